@@ -1,3 +1,4 @@
+using KvNode.Membership;
 using KvNode.MultiNode.Support;
 using KvNode.Ring;
 

@@ -1,11 +1,11 @@
 using Akka.Actor;
-using Simulator;
 using KvHistory;
 using KvMessages;
 using KvMessages.Client;
-using KvNode.Coordination;
+using KvNode.Peers.Health;
 using KvSimulation.Plans;
 using KvSimulation.Running;
+using Simulator;
 
 namespace KvSimulation.Tests;
 

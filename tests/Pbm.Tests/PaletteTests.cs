@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using KvNode.Admin.Commands.Palettes;
 using KvNode.Coordination;
+using KvNode.Peers;
 using KvNode.Ring;
 using Pbm.Tests.Support;
 

@@ -1,6 +1,8 @@
 using Akka.Actor;
 using KvMessages.Admin;
-using KvNode.Coordination;
+using KvNode.Peers;
+using KvNode.Peers.Health;
+using KvNode.Requests;
 
 namespace KvNode.Admin;
 

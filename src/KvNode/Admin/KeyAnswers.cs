@@ -1,7 +1,7 @@
 using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Replica;
-using KvNode.Coordination;
+using KvNode.Requests;
 using KvNode.Ring;
 
 namespace KvNode.Admin;

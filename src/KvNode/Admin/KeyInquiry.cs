@@ -1,6 +1,6 @@
 using Akka.Actor;
 using KvMessages.Replica;
-using KvNode.Coordination;
+using KvNode.Requests;
 
 namespace KvNode.Admin;
 

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages;
+using KvNode.Lifecycle;
 
 namespace KvNode.Admin;
 

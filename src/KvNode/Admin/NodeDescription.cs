@@ -1,7 +1,8 @@
 using KvMessages.Admin;
-using KvNode.Coordination;
 using KvNode.Hints;
-using KvNode.Telemetry;
+using KvNode.Lifecycle;
+using KvNode.Peers;
+using KvNode.Peers.Health;
 
 namespace KvNode.Admin;
 

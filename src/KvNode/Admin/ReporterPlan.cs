@@ -1,8 +1,9 @@
 using Akka.Actor;
-using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Replica;
+using KvNode.Requests;
 using KvNode.Ring;
 using KvNode.Settings;
-using KvNode.Storage;
 
 namespace KvNode.Admin;
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using KvNode.Files;
 
 namespace KvNode.Backup;
 

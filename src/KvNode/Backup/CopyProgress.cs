@@ -1,4 +1,3 @@
-using KvNode.Logging;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Backup;

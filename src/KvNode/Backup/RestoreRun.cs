@@ -1,4 +1,5 @@
 using KvNode.Clock;
+using KvNode.Files;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
 

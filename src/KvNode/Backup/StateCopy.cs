@@ -1,3 +1,4 @@
+using KvNode.Files;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using KvMessages;
+using KvNode.Files;
 using Microsoft.Win32.SafeHandles;
 
 namespace KvNode.Clock;

@@ -1,3 +1,5 @@
+using KvNode.Files;
+
 namespace KvNode.Clock;
 
 /// <summary>The <see cref="LoneSpans"/> in a file of their own.</summary>

@@ -1,4 +1,5 @@
 using KvNode.Backup;
+using KvNode.Hosting;
 using KvNode.Logging;
 using KvNode.Ring;
 using KvNode.Settings;

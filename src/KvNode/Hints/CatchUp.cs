@@ -1,8 +1,10 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
-using KvNode.Coordination;
 using KvNode.Logging;
+using KvNode.Peers;
+using KvNode.Peers.Health;
+using KvNode.Requests;
 
 namespace KvNode.Hints;
 

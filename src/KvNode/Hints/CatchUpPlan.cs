@@ -1,5 +1,6 @@
 using Akka.Actor;
-using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Peers;
 using KvNode.Ring;
 
 namespace KvNode.Hints;

@@ -1,5 +1,5 @@
 using Akka.Actor;
-using KvNode.Coordination;
+using KvNode.Peers;
 
 namespace KvNode.Hints;
 

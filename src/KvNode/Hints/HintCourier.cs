@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages.Replica;
-using KvNode.Coordination;
+using KvNode.Peers.Health;
+using KvNode.Requests;
 
 namespace KvNode.Hints;
 

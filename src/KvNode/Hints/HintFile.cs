@@ -1,3 +1,4 @@
+using KvNode.Files;
 using Microsoft.Win32.SafeHandles;
 
 namespace KvNode.Hints;

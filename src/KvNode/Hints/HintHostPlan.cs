@@ -1,6 +1,6 @@
 using Akka.Actor;
 using KvMessages;
-using KvNode.Coordination;
+using KvNode.Peers;
 using KvNode.Ring;
 using KvNode.Settings;
 

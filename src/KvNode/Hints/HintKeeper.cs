@@ -1,8 +1,9 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
-using KvNode.Coordination;
 using KvNode.Logging;
+using KvNode.Peers;
+using KvNode.Peers.Health;
 
 namespace KvNode.Hints;
 

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Logging;
-using KvNode.Storage;
+using KvNode.Replica;
 
 namespace KvNode.Hints;
 

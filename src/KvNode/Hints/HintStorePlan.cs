@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvNode.Lifecycle;
 
 namespace KvNode.Hints;
 

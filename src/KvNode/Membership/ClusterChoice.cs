@@ -15,7 +15,7 @@ internal sealed record ClusterChoice(string Node, Standing Own, IReadOnlySet<str
     {
         var best = peers.Where(peer => peer.Members > 0 && !IsWithUs(peer)).MaxBy(Standing.Of);
         if (Own.Members > 0)
-            return best is not null && IsWeakerThan(best) ? new Renew() : new Stay();
+            return best is not null && IsWeakerThan(best) ? new Rejoin() : new Stay();
         if (best is not null)
             return new Join(best.Seat);
         // Nobody has a cluster: the first by name begins, and the others wait for it.

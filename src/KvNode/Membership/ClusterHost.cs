@@ -1,7 +1,8 @@
 using Akka;
 using Akka.Actor;
 using Akka.Remote;
-using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Peers;
 using KvNode.Ring;
 using KvNode.Settings;
 using Microsoft.Extensions.Logging;

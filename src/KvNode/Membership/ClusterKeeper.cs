@@ -3,8 +3,8 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
 using KvMessages.Peer;
-using KvNode.Coordination;
 using KvNode.Logging;
+using KvNode.Peers;
 
 namespace KvNode.Membership;
 
@@ -19,7 +19,7 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
     /// <summary>A cluster is formed when the peers had the time to answer, and given up when several looks in a row
     /// have said so: news of a change takes a moment.</summary>
     private const int LooksToForm = 2;
-    private const int LooksToRenew = 3;
+    private const int LooksToRejoin = 3;
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<string, (PeerCluster Said, int Look)> _heard = [];
@@ -92,11 +92,11 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
         var own = _seat.Look();
         _alone = own.Own.Members == 0 ? _alone + 1 : 0;
         var step = Step(own);
-        _doubts = step is Renew ? _doubts + 1 : 0;
+        _doubts = step is Rejoin ? _doubts + 1 : 0;
         if (step is Form && _alone > LooksToForm)
             _seat.Join(_seat.Address);
-        else if (_doubts == LooksToRenew)
-            Renew(own);
+        else if (_doubts == LooksToRejoin)
+            Rejoin(own);
         foreach (var peer in plan.Peers.Others.Select(peer => peer.Member))
         {
             if (!IsWithUs(own, peer.Address))
@@ -130,7 +130,7 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
                 + $"{plan.Settings.StartDelay.TotalSeconds} s after its start";
     }
 
-    private void Renew(ClusterChoice own)
+    private void Rejoin(ClusterChoice own)
     {
         _log.Warning(LogTexts.ClusterGivenUp, own.Own.Members);
         _seat!.Abandon();

@@ -2,10 +2,11 @@ using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
+using KvNode.Hosting;
+using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Remoting;
 using KvNode.Settings;
-using KvNode.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Membership;

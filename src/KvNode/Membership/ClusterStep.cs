@@ -12,4 +12,4 @@ internal sealed record Form : ClusterStep;
 internal sealed record Join(string Seat) : ClusterStep;
 
 /// <summary>Gives up its place, to join another cluster as somebody new.</summary>
-internal sealed record Renew : ClusterStep;
+internal sealed record Rejoin : ClusterStep;

@@ -2,7 +2,7 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
-using KvNode.Coordination;
+using KvNode.Requests;
 using KvNode.Ring;
 
 namespace KvNode.Ranges;

@@ -1,6 +1,6 @@
 using Akka.Actor;
+using KvNode.Replica;
 using KvNode.Settings;
-using KvNode.Storage;
 
 namespace KvNode.Ranges;
 

@@ -1,6 +1,8 @@
 using Akka.Actor;
 using KvMessages.Client;
-using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Peers;
+using KvNode.Requests;
 using KvNode.Ring;
 
 namespace KvNode.Ranges;

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
+using KvNode.Lifecycle;
 using KvNode.Storage;
 
 namespace KvNode.Ranges;

@@ -1,5 +1,5 @@
+using KvNode.Peers;
 using KvNode.Replica;
-using KvNode.Ring;
 using KvNode.Settings;
 
 namespace KvNode.Ranges;
@@ -14,7 +14,7 @@ internal sealed record RangeStore
 
     public required LateRequests Late { get; init; }
 
-    /// <inheritdoc cref="Storage.EntryStore.Guard"/>
+    /// <inheritdoc cref="EntryStore.Guard"/>
     public RingGuard? Guard { get; init; }
 
     public required RangeSettings Settings { get; init; }

@@ -2,8 +2,8 @@ using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Remote;
-using KvNode.Admin;
-using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Peers;
 using KvNode.Remoting.Sockets;
 using KvNode.Settings;
 

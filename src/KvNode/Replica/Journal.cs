@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Event;
+using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Storage;
 

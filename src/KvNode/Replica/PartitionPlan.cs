@@ -1,5 +1,4 @@
 using KvNode.Clock;
-using KvNode.Storage;
 
 namespace KvNode.Replica;
 

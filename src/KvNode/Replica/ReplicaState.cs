@@ -6,7 +6,7 @@ namespace KvNode.Replica;
 /// What a partition's replica has to remember beside the entries that are held: which are on their way to the journal
 /// (only later writes are measured against these), and which versions a read may have got from here. A coordinator may
 /// stamp an entry anew only when enough replicas know that no read has seen it
-/// (<see cref="Coordination.WriteQuorum"/>). It decides, nothing else: the actor around it looks up and writes.
+/// (<c>WriteQuorum</c>). It decides, nothing else: the actor around it looks up and writes.
 /// </summary>
 /// <param name="highest">No entry of the partition is newer. Nobody knows what was shown before.</param>
 internal sealed class ReplicaState(Version highest)

@@ -2,7 +2,6 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Clock;
-using KvNode.Storage;
 
 namespace KvNode.Replica;
 

@@ -1,3 +1,5 @@
+using KvNode.Files;
+
 namespace KvNode.Ring;
 
 /// <summary>The ring in a file of its own, as the text that <see cref="RingText"/> describes.</summary>

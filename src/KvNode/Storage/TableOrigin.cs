@@ -1,4 +1,5 @@
 using System.Text;
+using KvNode.Files;
 
 namespace KvNode.Storage;
 

@@ -1,8 +1,9 @@
 using System.Diagnostics.Metrics;
 using Akka.Actor;
 using KvMessages.Admin;
-using KvNode.Coordination;
-using KvNode.Storage;
+using KvNode.Lifecycle;
+using KvNode.Replica;
+using KvNode.Requests;
 
 namespace KvNode.Telemetry;
 

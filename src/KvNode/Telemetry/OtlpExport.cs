@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages;
-using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Peers;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;

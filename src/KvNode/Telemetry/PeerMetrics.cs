@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
-using KvNode.Coordination;
+using KvNode.Peers;
+using KvNode.Peers.Health;
 
 namespace KvNode.Telemetry;
 

@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
-using KvNode.Coordination;
 using KvNode.Replica;
+using KvNode.Requests;
 
 namespace KvNode.Telemetry;
 

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
-using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Requests;
 
 namespace KvNode.Telemetry;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using KvNode.Storage;
+using KvNode.Replica;
 
 namespace KvNode.Telemetry;
 

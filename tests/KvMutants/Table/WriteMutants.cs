@@ -3,10 +3,10 @@ namespace KvMutants.Table;
 /// <summary>Bugs of who counts the answers to a write.</summary>
 internal static class WriteMutants
 {
-    private const string Quorum = "src/KvNode/Coordination/WriteQuorum.cs";
-    private const string Coordinator = "src/KvNode/Coordination/WriteCoordinator.cs";
-    private const string Ask = "src/KvNode/Coordination/ReplicaAsk.cs";
-    private const string Link = "src/KvNode/Links/PeerLink.cs";
+    private const string Quorum = "src/KvNode/Requests/WriteQuorum.cs";
+    private const string Coordinator = "src/KvNode/Requests/WriteCoordinator.cs";
+    private const string Ask = "src/KvNode/Requests/ReplicaAsk.cs";
+    private const string Link = "src/KvNode/Peers/Links/PeerLink.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [

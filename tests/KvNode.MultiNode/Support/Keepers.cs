@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Peer;
+using KvNode.Membership;
 using KvNode.Ring;
 
 namespace KvNode.MultiNode.Support;

@@ -1,7 +1,7 @@
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Admin;
-using KvNode.Coordination;
+using KvNode.Requests;
 using KvNode.Ring;
 
 namespace KvNode.Tests.Admin;

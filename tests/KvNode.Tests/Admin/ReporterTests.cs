@@ -5,9 +5,10 @@ using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Replica;
 using KvNode.Admin;
+using KvNode.Lifecycle;
 using KvNode.Settings;
-using KvNode.Tests.Coordination;
 using KvNode.Tests.Replica;
+using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Admin;
 

@@ -1,6 +1,7 @@
 using KvMessages;
 using KvNode.Backup;
 using KvNode.Clock;
+using KvNode.Files;
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;
 using KvNode.Tests.Storage;

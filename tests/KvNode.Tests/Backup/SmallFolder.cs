@@ -2,6 +2,7 @@ using KvMessages;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Clock;
+using KvNode.Files;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Sqlite;
 using KvNode.Tests.Storage;

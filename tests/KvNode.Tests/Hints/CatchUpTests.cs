@@ -1,7 +1,7 @@
 using Akka.TestKit;
 using KvMessages.Peer;
 using KvNode.Hints;
-using KvNode.Tests.Coordination;
+using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Hints;
 

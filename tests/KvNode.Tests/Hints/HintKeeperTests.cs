@@ -2,10 +2,10 @@ using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Peer;
 using KvMessages.Replica;
-using KvNode.Coordination;
 using KvNode.Hints;
+using KvNode.Peers;
 using KvNode.Settings;
-using KvNode.Tests.Coordination;
+using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Hints;
 

@@ -31,7 +31,7 @@ public sealed class ClusterChoiceTests
     [Fact]
     public void Of_two_clusters_the_smaller_one_is_given_up()
     {
-        Assert.Equal(new Renew(), Member("a", 1, "a").Next([Peer("b", 2)]));
+        Assert.Equal(new Rejoin(), Member("a", 1, "a").Next([Peer("b", 2)]));
         Assert.Equal(new Stay(), Member("b", 2, "b", "c").Next([Peer("a", 1)]));
     }
 
@@ -39,14 +39,14 @@ public sealed class ClusterChoiceTests
     public void Of_two_of_the_same_size_only_one_is_given_up()
     {
         Assert.Equal(new Stay(), Member("a", 1, "a").Next([Peer("b", 1, leader: "seat of b")]));
-        Assert.Equal(new Renew(), Member("b", 1, "b").Next([Peer("a", 1, leader: "seat of a")]));
+        Assert.Equal(new Rejoin(), Member("b", 1, "b").Next([Peer("a", 1, leader: "seat of a")]));
     }
 
     /// <summary>It was declared dead behind a broken network, and still counts the others as its own.</summary>
     [Fact]
     public void Who_was_removed_notices_that_the_others_do_not_know_it()
     {
-        Assert.Equal(new Renew(), Member("c", 1, "a", "b", "c").Next([Peer("a", 2)]));
+        Assert.Equal(new Rejoin(), Member("c", 1, "a", "b", "c").Next([Peer("a", 2)]));
         Assert.Equal(new Stay(), Member("a", 2, "a", "b").Next([Peer("c", 1, knowsReceiver: true)]));
     }
 

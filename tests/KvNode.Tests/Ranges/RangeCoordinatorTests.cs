@@ -6,7 +6,7 @@ using KvMessages.Replica;
 using KvNode.Ranges;
 using KvNode.Replica;
 using KvNode.Settings;
-using KvNode.Tests.Coordination;
+using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Ranges;
 

@@ -1,3 +1,4 @@
+using KvNode.Membership;
 using KvNode.Ring;
 
 namespace KvNode.Tests.Ring;

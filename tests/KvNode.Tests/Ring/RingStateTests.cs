@@ -1,5 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
+using KvNode.Membership;
 using KvNode.Ring;
 
 namespace KvNode.Tests.Ring;

@@ -1,4 +1,5 @@
 using System.Text;
+using KvNode.Hosting;
 using KvNode.Settings;
 
 namespace KvNode.Tests.Settings;

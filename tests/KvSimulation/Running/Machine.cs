@@ -1,10 +1,10 @@
 using Akka.Actor;
-using Simulator;
 using KvMessages.Client;
 using KvNode;
-using KvNode.Coordination;
 using KvNode.Hints;
-using KvNode.Ring;
+using KvNode.Membership;
+using KvNode.Requests;
+using Simulator;
 
 namespace KvSimulation.Running;
 

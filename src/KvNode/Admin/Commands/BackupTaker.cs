@@ -1,5 +1,5 @@
 using Akka.Actor;
-using KvNode.Storage;
+using KvNode.Replica;
 
 namespace KvNode.Admin.Commands;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using KvNode.Admin.Commands.Wire;
-using KvNode.Logging;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;

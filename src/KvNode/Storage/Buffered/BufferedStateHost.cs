@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvNode.Replica;
 using KvNode.Settings;
 using KvNode.Storage.Scrub;
 

@@ -2,6 +2,7 @@ using System.Text;
 using Akka.Event;
 using KvMessages;
 using KvMessages.Wire;
+using KvNode.Files;
 using KvNode.Logging;
 using KvNode.Storage.Scrub;
 using RocksDbSharp;

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Logging;
+using KvNode.Replica;
 
 namespace KvNode.Storage.Scrub;
 

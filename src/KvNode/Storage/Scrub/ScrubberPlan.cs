@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvNode.Lifecycle;
 using KvNode.Settings;
 
 namespace KvNode.Storage.Scrub;

@@ -3,6 +3,7 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Clock;
+using KvNode.Hosting;
 using KvNode.Replica;
 using KvNode.Storage;
 using KvNode.Tests.Clock;

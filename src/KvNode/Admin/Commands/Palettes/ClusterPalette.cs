@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Akka.Actor;
 using Akka.Cluster;
-using KvNode.Coordination;
 using KvNode.Membership;
+using KvNode.Peers;
 using KvNode.Ring;
 
 namespace KvNode.Admin.Commands.Palettes;

@@ -1,4 +1,5 @@
-using KvNode.Coordination;
+using KvNode.Peers;
+using KvNode.Peers.Health;
 
 namespace KvNode.Admin.Commands.Palettes;
 

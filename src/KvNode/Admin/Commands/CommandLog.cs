@@ -1,0 +1,24 @@
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Admin.Commands;
+
+/// <summary>What is logged of the commands of <c>pbm</c>.</summary>
+internal static partial class CommandLog
+{
+    [LoggerMessage(30, LogLevel.Information, "Commands of pbm are taken at {Urls}")]
+    public static partial void Listening(ILogger log, string urls);
+
+    [LoggerMessage(
+        31, LogLevel.Error,
+        "No commands of pbm are taken at {Host}:{Port}: {Reason}. See petabridge.cmd.host and .port")]
+    public static partial void NotListening(ILogger log, string host, int port, string reason);
+
+    [LoggerMessage(32, LogLevel.Information, "Commands of {Palette}: {Commands}")]
+    public static partial void Palette(ILogger log, string palette, string commands);
+
+    [LoggerMessage(33, LogLevel.Warning, "{Client} was refused: {Reason}")]
+    public static partial void Refused(ILogger log, string client, string reason);
+
+    [LoggerMessage(34, LogLevel.Error, "The command {Command} has failed: {Reason}")]
+    public static partial void Failed(ILogger log, Exception cause, string command, string reason);
+}

@@ -1,0 +1,29 @@
+using System.Globalization;
+using System.Text;
+using KvMessages;
+
+namespace KvNode.Files;
+
+/// <summary>A small text in a file of its own, with a line that has its checksum.</summary>
+/// <param name="whenDamaged">What it says, and what to do without.</param>
+internal abstract class CheckedFile(string path, string whenDamaged)
+{
+    private const string Checksum = "checksum ";
+
+    public string? Load()
+    {
+        if (!File.Exists(path))
+            return null;
+        // Whoever copied it as text may have changed the ends of its lines.
+        var content = File.ReadAllText(path).Replace("\r\n", "\n", StringComparison.Ordinal);
+        var end = content.LastIndexOf(Checksum, StringComparison.Ordinal);
+        return end >= 0 && content[end..] == LineFor(content[..end])
+            ? content[..end]
+            : throw new InvalidDataException($"{path} is damaged: {whenDamaged}");
+    }
+
+    public void Save(string text) => DiskSync.Replace(path, Encoding.UTF8.GetBytes(text + LineFor(text)));
+
+    private static string LineFor(string text) => string.Create(
+        CultureInfo.InvariantCulture, $"{Checksum}{XxHash64.Hash(Encoding.UTF8.GetBytes(text)):x16}\n");
+}

@@ -1,0 +1,73 @@
+using System.Globalization;
+using Akka.Configuration;
+using KvNode.Files;
+using KvNode.Settings;
+using KvNode.Storage;
+
+namespace KvNode.Hosting;
+
+/// <summary>
+/// The <c>akka.*</c> keys that follow from the node's own. A file or the command line beats them where it names the
+/// same key, but for those that the node's own code relies on.
+/// </summary>
+internal static class AkkaLayer
+{
+    /// <summary>Room in a remoting frame for all that is not the value or the page: key, version, paths.</summary>
+    private const int FrameOverhead = 64 * 1024;
+
+    public static Config For(NodeSettings settings)
+    {
+        var plugin = Plugin(settings);
+        var derived = ConfigurationFactory.ParseString(
+            $$"""
+            akka {
+              loglevel = {{AkkaLevel(settings.Log)}}
+              remote.dot-netty.tcp {
+                hostname = {{ConfigLayers.Quote(settings.Host)}}
+                port = {{settings.RemotePort.ToString(CultureInfo.InvariantCulture)}}
+                maximum-frame-size = {{FrameOf(settings)}}b
+              }
+              persistence.journal.sql { {{plugin}} }
+            }
+            """);
+        var decided = ConfigurationFactory.ParseString(
+            $$"""
+            akka {
+              actor.range-dispatcher.dedicated-thread-pool.thread-count = {{settings.Range.Threads}}
+              coordinated-shutdown {
+                terminate-actor-system = off
+                run-by-actor-system-terminate = off
+                run-by-clr-shutdown-hook = off
+                exit-clr = off
+              }
+            }
+            """);
+        return decided.WithFallback(settings.Config).WithFallback(derived);
+    }
+
+    private static string Plugin(NodeSettings settings)
+    {
+        var (database, file) = (settings.Database, new FolderFiles(settings.DataFolder).Journal);
+        return database.IsPostgres
+            ? $"provider-name = PostgreSQL.15, connection-string = {ConfigLayers.Quote(database.ConnectionString)}, "
+                + $"default.schema-name = {ConfigLayers.Quote(database.Schema)}"
+            : $"provider-name = SQLite.MS, connection-string = {ConfigLayers.Quote(JournalFile.ConnectionTo(file))}, "
+                + $"auto-initialize = {(IsElsewhere(settings) ? "on" : "off")}";
+    }
+
+    /// <summary>Then <see cref="JournalFile"/> has not made the plugin's table.</summary>
+    private static bool IsElsewhere(NodeSettings settings) =>
+        settings.Config.HasPath("akka.persistence.journal.sql.connection-string");
+
+    /// <summary>A page of a range is as large as a chunk, unless it holds a single value.</summary>
+    private static long FrameOf(NodeSettings settings) =>
+        (long)Math.Max(settings.Http.MaxValueSize, settings.Range.ChunkSize) + FrameOverhead;
+
+    private static string AkkaLevel(LogSettings log) => log.Level switch
+    {
+        Microsoft.Extensions.Logging.LogLevel.Debug => "DEBUG",
+        Microsoft.Extensions.Logging.LogLevel.Warning => "WARNING",
+        Microsoft.Extensions.Logging.LogLevel.Error => "ERROR",
+        _ => "INFO",
+    };
+}

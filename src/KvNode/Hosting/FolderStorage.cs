@@ -1,0 +1,114 @@
+using Akka.Event;
+using KvNode.Clock;
+using KvNode.Files;
+using KvNode.Hints;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Storage;
+using KvNode.Storage.Postgres;
+using KvNode.Storage.Rocks;
+using KvNode.Takeover;
+
+namespace KvNode.Hosting;
+
+/// <summary>A node's data folder, and the PostgreSQL database beside it if there is one.</summary>
+internal sealed class FolderStorage : INodeStorage
+{
+    /// <summary>A server notices after 10 s that a machine is gone.</summary>
+    private static readonly TimeSpan LockPatience = TimeSpan.FromSeconds(15);
+
+    private readonly NodeSettings _settings;
+    private readonly DataFolder _folder;
+    private readonly bool _isJournalNew;
+    private CeilingFile? _ceiling;
+    private PostgresLock? _lock;
+
+    /// <exception cref="IOException">The folder is of no use, or another node uses it.</exception>
+    public FolderStorage(NodeSettings settings)
+    {
+        _settings = settings;
+        _folder = DataFolder.Open(settings.DataFolder);
+        try
+        {
+            DiskReserve.Release(_folder.Files.Reserve);
+            if (!_folder.IsFormer)
+                FormerFiles.Remove(_folder.Files);
+            _isJournalNew = !File.Exists(_folder.Files.Journal);
+            if (!settings.Database.IsPostgres)
+                JournalFile.Prepare(_folder.Files.Journal, settings.Storage.Fsync);
+        }
+        catch
+        {
+            _folder.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Of the actor system, once there is one.</summary>
+    internal ILoggingAdapter Log { get; set; } = NoLogger.Instance;
+
+    internal DataFolder Folder => _folder;
+
+    /// <summary>Whether its files are those of the release before.</summary>
+    internal bool HasFormerFiles => _folder.IsFormer && !_settings.Database.IsPostgres;
+
+    public ICeilingStore OpenCeiling() => _ceiling = new CeilingFile(_folder.ClockFile);
+
+    public ILoneStore OpenLone() => new LoneFile(_folder.Files.Lone);
+
+    public IRingStore OpenRing() => new RingFile(_folder.Files.Ring);
+
+    public IEntryTable OpenTable()
+    {
+        var (database, storage) = (_settings.Database, _settings.Storage);
+        if (!database.IsPostgres)
+        {
+            TableOrigin.OfFiles(_folder.Path);
+            return OpenState(storage);
+        }
+
+        var place = new PostgresTableSettings(database.ConnectionString, database.Schema);
+        var table = PostgresEntryTable.Open(place);
+        _lock = new PostgresLock(place, table.Id, LockPatience);
+        TableOrigin.OfPostgres(_folder.Path, table);
+        return table;
+    }
+
+    public IHintFolder OpenHints()
+    {
+        // By now all databases are open. Whoever kills this node leaves the space for the next start, too.
+        DiskReserve.Keep(_folder.Files.Reserve);
+        return new HintFolder(_folder.Files.Hints);
+    }
+
+    public void Remember(string address) => _folder.Remember(address);
+
+    public void Dispose()
+    {
+        _ceiling?.Dispose();
+        _lock?.Dispose();
+        DiskReserve.Keep(_folder.Files.Reserve);
+        _folder.Dispose();
+    }
+
+    private RocksTable OpenState(StorageSettings storage)
+    {
+        var journal = _folder.Files.Journal;
+        var state = RocksTable.Open(
+            new RocksSettings(_folder.Files.State, storage.MemtableSize, storage.PageCache, storage.CheckBelow)
+            {
+                IsExpected = JournalOwner.Names(journal).Count > 0,
+                Log = Log,
+            });
+        try
+        {
+            JournalOwner.Check(journal, state, _isJournalNew);
+            return state;
+        }
+        catch
+        {
+            state.Dispose();
+            throw;
+        }
+    }
+}

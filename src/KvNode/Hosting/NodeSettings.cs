@@ -1,0 +1,115 @@
+using Akka.Configuration;
+using KvNode.Clock;
+using KvNode.Hosting;
+using KvNode.Membership;
+
+namespace KvNode.Settings;
+
+/// <summary>
+/// A node's configuration, typed and checked: what holds a value of this type needs no "bad value" cases.
+/// </summary>
+public sealed record NodeSettings
+{
+    internal const string DataKey = "kv.node.data";
+
+    /// <summary>What remoting listens on.</summary>
+    public required string Host { get; init; }
+
+    /// <summary>0 = a free one.</summary>
+    public required int RemotePort { get; init; }
+
+    /// <summary>A full path.</summary>
+    public required string DataFolder { get; init; }
+
+    /// <summary>
+    /// The ring's first members as <c>host:port</c>, this node included; empty = a ring of this node alone.
+    /// </summary>
+    public required IReadOnlyList<string> Ring { get; init; }
+
+    /// <summary>How the ring is kept from then on.</summary>
+    public required RingSettings RingKeeping { get; init; }
+
+    public required ListenerSettings Http { get; init; }
+
+    public required ReplicationSettings Replication { get; init; }
+
+    public required PeerSettings Peers { get; init; }
+
+    public required HintSettings Hints { get; init; }
+
+    public required MembershipSettings Membership { get; init; }
+
+    public required PbmSettings Pbm { get; init; }
+
+    public required ClockSettings Clock { get; init; }
+
+    public required DatabaseSettings Database { get; init; }
+
+    public required StorageSettings Storage { get; init; }
+
+    public required RangeSettings Range { get; init; }
+
+    public required AdminSettings Admin { get; init; }
+
+    /// <summary>How long requests in flight may take to finish when the node stops.</summary>
+    public required TimeSpan DrainTimeout { get; init; }
+
+    /// <summary>How long connections without a request stay open meanwhile.</summary>
+    public TimeSpan IdleStopTimeout { get; init; } = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>How long the memtables may take to be flushed when the node stops; zero = they are not.</summary>
+    public required TimeSpan FlushTimeout { get; init; }
+
+    public required LogSettings Log { get; init; }
+
+    public required TelemetrySettings Telemetry { get; init; }
+
+    /// <summary>All that was configured, for what has keys of its own.</summary>
+    public required Config Config { get; init; }
+
+    /// <summary>This node's name in the ring, unless its port is yet to be found.</summary>
+    public string Address => $"{Host}:{RemotePort}";
+
+    /// <exception cref="SettingsException">A key is unknown, or a value is no good; every fault is named.</exception>
+    public static NodeSettings Read(Config config)
+    {
+        var reader = new SettingsReader(config);
+        foreach (var fault in UnknownKeys.Misplaced(config, ConfigLayers.Reference))
+            reader.Fault(fault);
+        UnknownKeys.In(config, ConfigLayers.Reference, "kv").ForEach(reader.Fault);
+        reader.ThrowIfFaulty();
+        var settings = new NodeSettings
+        {
+            Host = RingAddresses.Host(reader),
+            RemotePort = reader.Number("kv.node.remote-port", 0, ushort.MaxValue),
+            DataFolder = reader.Folder(DataKey) is { Length: > 0 } folder ? Path.GetFullPath(folder) : "",
+            Ring = RingAddresses.Members(reader),
+            RingKeeping = RingSettings.Read(reader),
+            Http = ListenerSettings.Read(reader),
+            Replication = ReplicationSettings.Read(reader),
+            Peers = PeerSettings.Read(reader),
+            Hints = HintSettings.Read(reader),
+            Membership = MembershipSettings.Read(reader),
+            Pbm = PbmSettings.Read(reader),
+            Clock = new ClockSettings(
+                reader.Duration("kv.clock.max-drift", TimeSpan.FromMilliseconds(1)),
+                reader.Duration("kv.clock.ceiling-window", TimeSpan.FromMilliseconds(300))),
+            Database = DatabaseSettings.Read(reader),
+            Storage = StorageSettings.Read(reader),
+            Range = RangeSettings.Read(reader),
+            Admin = AdminSettings.Read(reader),
+            DrainTimeout = reader.Duration("kv.shutdown.drain-timeout", TimeSpan.Zero),
+            IdleStopTimeout = reader.Duration("kv.shutdown.idle-timeout", TimeSpan.Zero),
+            FlushTimeout = reader.Duration("kv.shutdown.flush-timeout", TimeSpan.Zero),
+            Log = LogSettings.Read(reader),
+            Telemetry = TelemetrySettings.Read(reader),
+            Config = config,
+        };
+        if (settings.DataFolder.Length == 0)
+            reader.Fault(DataKey, $"{DataKey} is empty");
+        reader.ThrowIfFaulty();
+        RingAddresses.Check(settings, reader);
+        reader.ThrowIfFaulty();
+        return settings;
+    }
+}

@@ -1,0 +1,75 @@
+using System.Text.RegularExpressions;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Hosting;
+
+/// <summary>
+/// A node's own address and the ring's first members. Whatever differs only in its looks is the same; what cannot be a
+/// node is refused before anything is stored, since the first start stores the ring for good.
+/// </summary>
+internal static partial class RingAddresses
+{
+    private const string HostKey = "kv.node.host";
+    private const string NodesKey = "kv.ring.nodes";
+    private const string Form = "write it as 10.0.0.1:4053 or [2001:db8::1]:4053";
+
+    public static string Host(SettingsReader reader)
+    {
+        var host = reader.Text(HostKey);
+        if (NodeAddress.HostIn(host) is { } good)
+            return good;
+        reader.Fault(
+            HostKey,
+            host.Length == 0
+                ? $"{HostKey} is empty"
+                : $"{HostKey} = {host}: must be a name or an address alone, as node1.example.com, 10.0.0.1 or [::1]");
+        return host;
+    }
+
+    public static IReadOnlyList<string> Members(SettingsReader reader)
+    {
+        var members = new List<string>();
+        foreach (var text in reader.List(NodesKey))
+        {
+            if (NodeAddress.Parse(text) is not { } member)
+                reader.Fault(NodesKey, $"{NodesKey}: '{text}' is not host:port; {WhyNot(text)}");
+            else if (members.Contains(member))
+                reader.Fault(NodesKey, $"{NodesKey}: {member} is there twice");
+            else
+                members.Add(member);
+        }
+
+        if (members.Count > HashRing.MaxMembers)
+            reader.Fault(NodesKey, $"{NodesKey} has {members.Count} members, {HashRing.MaxMembers} are the most");
+        return members;
+    }
+
+    /// <param name="settings">Complete, and each value of it good by itself.</param>
+    public static void Check(NodeSettings settings, SettingsReader reader)
+    {
+        if (settings.Ring.Count > 0 && !settings.Ring.Contains(settings.Address))
+        {
+            reader.Fault(
+                NodesKey,
+                $"{NodesKey} does not name this node, {settings.Address} ({HostKey} and kv.node.remote-port)");
+        }
+    }
+
+    private static string WhyNot(string text)
+    {
+        if (text.Split([',', ';', ' ', '\t', '|'], StringSplitOptions.RemoveEmptyEntries) is { Length: > 1 } parts
+            && parts.All(part => NodeAddress.Parse(part) is not null))
+            return $"commas separate members: {string.Join(',', parts)}";
+        // What stands before and behind the address in a URL, or in the name of an actor system.
+        var core = Wrapping().Replace(text, "");
+        if (core != text && NodeAddress.Parse(core) is { } inner)
+            return $"write {inner}";
+        if ((core.StartsWith('[') || !core.Contains(':')) && NodeAddress.HostIn(core) is { } host)
+            return $"the port is missing, as in {host}:4053 for its kv.node.remote-port";
+        return Form;
+    }
+
+    [GeneratedRegex("""^["'\s]*([a-z][a-z.+-]*://)?([^@/]*@)?|[/"'\s]*$""", RegexOptions.IgnoreCase)]
+    private static partial Regex Wrapping();
+}

@@ -1,9 +1,0 @@
-using Akka.Actor;
-
-namespace KvNode.Links;
-
-/// <summary>A replica's answer, on its way back over the link by which the question has come.</summary>
-/// <param name="Number">Of the question.</param>
-/// <param name="AskedBy">Which run of the other node has asked.</param>
-/// <param name="Reply">The answer.</param>
-internal sealed record LinkAnswer(uint Number, uint AskedBy, object Reply) : INoSerializationVerificationNeeded;

@@ -1,0 +1,101 @@
+using Akka.Event;
+using KvMessages.Peer;
+using KvNode.Clock;
+using KvNode.Logging;
+using KvNode.Peers.Health;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// Measures the other nodes' clocks by the probes of the <see cref="PeerMonitor"/>, whose part it is, and tells this
+/// node's clock what to think of itself. What is news of that it logs, once.
+/// </summary>
+internal sealed class ClockWatch
+{
+    private readonly HybridClock _clock;
+    private readonly TimeProvider _time;
+    private readonly PeerTable _peers;
+    private readonly Action<string?> _setRefusal;
+    private readonly ILoggingAdapter _log;
+    private readonly TimeSpan _silentAfter;
+    private readonly Dictionary<Peer, (ClockReading Reading, long At)> _readings = [];
+
+    /// <summary>Another node has answered, be it without its time; or there was none.</summary>
+    private bool _isAnswered;
+
+    private ClockVerdict _verdict = ClockVerdict.Agrees;
+    private ClockVerdict? _refused;
+
+    /// <param name="silentAfter">A peer that was not heard for so long has no voice.</param>
+    /// <param name="setRefusal">As <see cref="PeerMonitorPlan.SetClockRefusal"/>.</param>
+    public ClockWatch(
+        HybridClock clock, TimeProvider time, PeerTable peers, TimeSpan silentAfter, Action<string?> setRefusal,
+        ILoggingAdapter log)
+    {
+        (_clock, _time, _peers, _silentAfter) = (clock, time, peers, silentAfter);
+        (_setRefusal, _log) = (setRefusal, log);
+        Look();
+    }
+
+    public PeerHello Ask(PeerHello hello) => hello with { AskedAt = _clock.Steady };
+
+    /// <summary>Who does not ask for the time gets an answer without.</summary>
+    public PeerAlive Answer(PeerAlive alive, PeerHello hello) => hello.AskedAt is null
+        ? alive
+        : alive with { AskedAt = hello.AskedAt, Time = WallClock };
+
+    public void Hear(PeerAlive alive)
+    {
+        if (_peers.FindOther(alive.Node) is not { } peer)
+            return;
+        var isNews = !_isAnswered;
+        _isAnswered = true;
+        var now = _clock.Steady;
+        // Not what a former run of this node has asked: its steady clock began at another time.
+        if (alive.AskedAt is { } asked && asked <= now)
+        {
+            var reading = ClockReading.Of(alive.Time, asked, now);
+            isNews |= !_readings.TryGetValue(peer, out var former);
+            _readings[peer] = (isNews ? reading : former.Reading.With(reading), now);
+        }
+
+        if (isNews)
+            Look();
+    }
+
+    /// <summary>Compares the clocks as they are now.</summary>
+    public void Look()
+    {
+        var ring = _peers.Ring;
+        // Only answers tell the time: what a peer sends of its own accord arrives through a link that is half cut, too.
+        var heardSince = _clock.Steady - (long)_silentAfter.TotalMilliseconds;
+        var known = _peers.Others.Where(_readings.ContainsKey).Select(peer => new PeerClock(
+            peer.Member.Address, _readings[peer].Reading,
+            IsHeard: peer.State != HealthState.Open && _readings[peer].At >= heardSince));
+        _isAnswered |= _peers.Others.IsEmpty;
+        _clock.Comparison = ClockComparison.Of(
+            ring.Members.Length, WallClock - _clock.Steady, [.. known], _clock.MaxDrift, _isAnswered);
+        Tell(_clock.Comparison, _clock.Refusal);
+    }
+
+    private void Tell(ClockComparison comparison, ClockRefusal? refusal)
+    {
+        if (refusal is not null || _refused is not null)
+            _setRefusal(refusal?.Reason);
+        if (refusal is not null && refusal.Verdict != _refused)
+            _log.Error(LogTexts.ClockRefuses, refusal.Reason);
+        else if (refusal is null && _refused is not null)
+            _log.Info(LogTexts.ClockServes);
+        _refused = refusal?.Verdict;
+
+        if (comparison.Verdict == ClockVerdict.Differs && _verdict != ClockVerdict.Differs)
+        {
+            _log.Warning(
+                LogTexts.ClocksDiffer, string.Join(" and ", comparison.Nodes), Math.Abs(comparison.Difference) / 1000);
+        }
+
+        _verdict = comparison.Verdict;
+    }
+
+    private long WallClock => _time.GetUtcNow().ToUnixTimeMilliseconds();
+}

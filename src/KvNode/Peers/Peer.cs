@@ -1,0 +1,222 @@
+using System.Diagnostics.Metrics;
+using Akka.Actor;
+using KvMessages;
+using KvNode.Coordination;
+using KvNode.Peers.Health;
+using KvNode.Ring;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// One node of the ring, this one included, as the coordinators see it: its health, the questions open at it, and its
+/// replicas. Safe to use from all threads: coordinators ask, the <c>PeerMonitor</c> tells what it learns.
+/// </summary>
+public sealed class Peer
+{
+    private readonly Lock _lock = new();
+    private readonly TimeProvider _time;
+    private readonly ReplicaHealth _health;
+    private readonly ReadSpeed _speed;
+    private readonly OpenQuestions _reads = new();
+    private readonly OpenQuestions _others = new();
+    private readonly Func<int, IActorRef> _resolve;
+    private readonly IActorRef?[] _replicas = new IActorRef?[Key.Partitions];
+    private readonly KeyValuePair<string, object?> _tag;
+    private long _heardAt;
+
+    /// <param name="resolve">A reference to this node's replica of a partition; it is kept.</param>
+    public Peer(RingMember member, HealthSettings settings, TimeProvider time, Func<int, IActorRef> resolve)
+    {
+        Member = member;
+        _tag = new KeyValuePair<string, object?>("peer", member.Address);
+        _time = time;
+        _health = new ReplicaHealth(settings);
+        _speed = new ReadSpeed(_health.Reads, settings, time);
+        _resolve = resolve;
+        _heardAt = time.GetTimestamp();
+    }
+
+    public RingMember Member { get; }
+
+    /// <summary>Gets the seconds from each question to its answer; null = nobody measures them.</summary>
+    internal Histogram<double>? Answers { get; init; }
+
+    /// <summary>Why nothing may be asked there whatever its health; null = it may.</summary>
+    internal Func<string?> Obstacle { get; init; } = static () => null;
+
+    /// <inheritdoc cref="ReadSpeed.Median"/>
+    public TimeSpan ReadMedian => _speed.Median;
+
+    /// <inheritdoc cref="ReadSpeed.Percentile95"/>
+    public TimeSpan ReadPercentile95 => _speed.Percentile95;
+
+    /// <inheritdoc cref="ReadSpeed.Expected"/>
+    public TimeSpan ExpectedRead => _speed.Expected;
+
+    public HealthState State
+    {
+        get
+        {
+            lock (_lock)
+                return _health.State;
+        }
+    }
+
+    /// <summary>All of its health at one moment; a reason why it is not closed, and the questions open there.</summary>
+    internal (HealthState State, string? Reason, int InFlight) Condition
+    {
+        get
+        {
+            lock (_lock)
+                return (_health.State, _health.Reason, _health.InFlight);
+        }
+    }
+
+    /// <summary>How long nothing was heard from the peer.</summary>
+    public TimeSpan Silence => _time.GetElapsedTime(Volatile.Read(ref _heardAt));
+
+    public IActorRef ReplicaOf(int partition) => Volatile.Read(ref _replicas[partition]) ?? Resolve(partition);
+
+    /// <summary>A replica was made anew: the reference before is of no use any more.</summary>
+    public void SetReplica(int partition, IActorRef replica) => Volatile.Write(ref _replicas[partition], replica);
+
+    /// <summary>
+    /// Opens a question, or says why it must not be asked. When the peer is lost, the asker is told
+    /// <see cref="PeerLost"/>.
+    /// </summary>
+    internal bool TryBegin(OpenQuestion question, out string? refusal)
+    {
+        lock (_lock)
+        {
+            if ((refusal = Obstacle()) is not null || !_health.TryBegin(out refusal, question.Bytes))
+                return false;
+            question.StartedAt = _time.GetTimestamp();
+            ListOf(question).Add(question);
+            if (question.IsOfRead)
+                _speed.Wait(_reads.Oldest);
+            return true;
+        }
+    }
+
+    /// <summary>The question was answered.</summary>
+    /// <param name="wasRead">Whether its latency says something about reads.</param>
+    internal void Answered(OpenQuestion question, bool wasRead)
+    {
+        var now = _time.GetTimestamp();
+        Volatile.Write(ref _heardAt, now);
+        lock (_lock)
+        {
+            if (!Remove(question))
+                return;
+            _health.Answered();
+            if (wasRead)
+                _speed.Add(_time.GetElapsedTime(question.StartedAt, now));
+        }
+
+        Answers?.Record(_time.GetElapsedTime(question.StartedAt, now).TotalSeconds, _tag);
+    }
+
+    /// <summary>The peer is listened to from now on: what was before is no silence.</summary>
+    internal void Listen() => Volatile.Write(ref _heardAt, _time.GetTimestamp());
+
+    /// <summary>Nobody waits for the answer any more.</summary>
+    internal void GivenUp(OpenQuestion question)
+    {
+        lock (_lock)
+            Remove(question);
+    }
+
+    /// <summary>Counts questions that have been open for too long, each once.</summary>
+    internal void CountSlow(TimeSpan slowAfter)
+    {
+        lock (_lock)
+        {
+            CountSlow(_reads, slowAfter);
+            CountSlow(_others, slowAfter);
+        }
+    }
+
+    /// <inheritdoc cref="ReadSpeed.Fade"/>
+    internal void FadeReads()
+    {
+        lock (_lock)
+            _speed.Fade();
+    }
+
+    /// <summary>The peer is down. Everybody who waits for an answer of it is told so. True when that is news.</summary>
+    internal bool Lost(string reason)
+    {
+        var askers = new List<IActorRef>();
+        bool news;
+        lock (_lock)
+        {
+            news = _health.State != HealthState.Open;
+            _health.Lost(reason);
+            while ((_reads.Oldest ?? _others.Oldest) is { } question)
+            {
+                Remove(question);
+                askers.Add(question.Asker);
+            }
+        }
+
+        var lost = new PeerLost(reason);
+        foreach (var asker in askers)
+            asker.Tell(lost, ActorRefs.NoSender);
+        return news;
+    }
+
+    /// <summary>The peer has answered a probe. True when its breaker opened before, and is closed by this.</summary>
+    internal bool Probed()
+    {
+        Volatile.Write(ref _heardAt, _time.GetTimestamp());
+        lock (_lock)
+        {
+            var before = _health.State;
+            _health.Probed();
+            return before == HealthState.Open && _health.State == HealthState.Closed;
+        }
+    }
+
+    /// <summary>The peer has started anew.</summary>
+    internal void Restored()
+    {
+        Volatile.Write(ref _heardAt, _time.GetTimestamp());
+        lock (_lock)
+        {
+            _health.Restored();
+            _speed.Forget();
+        }
+    }
+
+    private bool Remove(OpenQuestion question)
+    {
+        if (!ListOf(question).Remove(question))
+            return false;
+        _health.End(question.Bytes);
+        if (question.IsOfRead)
+            _speed.Wait(_reads.Oldest);
+        return true;
+    }
+
+    private OpenQuestions ListOf(OpenQuestion question) => question.IsOfRead ? _reads : _others;
+
+    private void CountSlow(OpenQuestions open, TimeSpan slowAfter)
+    {
+        for (var question = open.Oldest; question is not null; question = question.Newer)
+        {
+            if (_time.GetElapsedTime(question.StartedAt) < slowAfter)
+                return;
+            if (question.IsSlow)
+                continue;
+            question.IsSlow = true;
+            _health.TimedOut($"does not answer within {slowAfter.TotalMilliseconds} ms");
+        }
+    }
+
+    private IActorRef Resolve(int partition)
+    {
+        var replica = _resolve(partition);
+        Volatile.Write(ref _replicas[partition], replica);
+        return replica;
+    }
+}

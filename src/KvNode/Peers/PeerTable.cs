@@ -1,0 +1,62 @@
+using System.Collections.Immutable;
+using KvNode.Ring;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// The ring that this node works with, and what is known of each of its nodes, this one included. Safe to use from all
+/// threads. Who needs the same ring twice takes it once.
+/// </summary>
+public sealed class PeerTable
+{
+    private readonly Func<RingMember, Peer> _peers;
+
+    /// <summary>Those of earlier rings too: who still works with one of these finds them.</summary>
+    private readonly Peer?[] _byOrdinal = new Peer?[HashRing.MaxMembers];
+
+    private volatile Table _current;
+
+    /// <param name="ring">The first one.</param>
+    /// <param name="peers">Called once for each member.</param>
+    public PeerTable(HashRing ring, RingMember self, Func<RingMember, Peer> peers)
+    {
+        _peers = peers;
+        Self = _byOrdinal[self.Ordinal] = peers(self);
+        _current = TableOf(ring);
+    }
+
+    public Peer Self { get; }
+
+    public HashRing Ring => _current.Ring;
+
+    public ImmutableArray<Peer> Others => _current.Others;
+
+    public Peer this[RingMember member] => _byOrdinal[member.Ordinal]!;
+
+    /// <summary>
+    /// The peer at this address, other than this node; null when there is none. Akka writes hosts in lower case.
+    /// </summary>
+    public Peer? FindOther(string address)
+    {
+        foreach (var peer in Others)
+        {
+            if (peer.Member.Address.Equals(address, StringComparison.OrdinalIgnoreCase))
+                return peer;
+        }
+
+        return null;
+    }
+
+    /// <summary>From now on this node works with that ring. To be called by one thread at a time.</summary>
+    internal void Follow(HashRing ring) => _current = TableOf(ring);
+
+    private Table TableOf(HashRing ring)
+    {
+        foreach (var member in ring.Members)
+            _byOrdinal[member.Ordinal] ??= _peers(member);
+        var others = ring.Members.Where(member => member.Address != Self.Member.Address);
+        return new Table(ring, [.. others.Select(member => this[member])]);
+    }
+
+    private sealed record Table(HashRing Ring, ImmutableArray<Peer> Others);
+}

@@ -1,0 +1,122 @@
+using Akka.Actor;
+using Akka.Event;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Clock;
+using KvNode.Logging;
+using KvNode.Settings;
+using KvNode.Storage;
+
+namespace KvNode.Replica;
+
+/// <summary>
+/// Turns values that have expired into tombstones of the same version, which win over them: page by page, through the
+/// partitions' own way of writing. It waits for the disk, so it has a thread of its own.
+/// </summary>
+/// <param name="partitions">Passes writes on to the partitions.</param>
+internal sealed class Sweeper(IEntryTable table, IActorRef partitions, NodeSettings settings, HybridClock clock)
+    : UntypedActor, IWithTimers
+{
+    public const string Name = "sweeper";
+
+    /// <summary>A partition that has not answered by then may never do so.</summary>
+    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private long _now;
+    private Entry? _last;
+    private int _unanswered;
+    private bool _isSweeping;
+    private string? _fault;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart() => Timers.StartPeriodicTimer(
+        Name, IntervalPassed.Instance, settings.Storage.SweepInterval, settings.Storage.SweepInterval);
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            // A value that a wrong clock has buried is gone on all replicas.
+            case IntervalPassed when !_isSweeping && clock.Comparison.IsMade:
+                Begin();
+                break;
+            case IntervalPassed:
+                break;
+            case ReplicaReply reply when _isSweeping && _unanswered > 0:
+                OnAnswer(reply);
+                break;
+            case ReceiveTimeout:
+                End("a partition does not answer");
+                break;
+            case ReplicaReply:
+                // Of a sweep that was given up.
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    private void Begin()
+    {
+        _isSweeping = true;
+        (_last, _fault) = (null, null);
+        // Other nodes' clocks may be behind.
+        _now = clock.Now - clock.MaxDrift;
+        SetReceiveTimeout(AnswerTimeout);
+        BuryPage();
+    }
+
+    private void BuryPage()
+    {
+        IReadOnlyList<Entry> expired;
+        try
+        {
+            using var reader = table.OpenReader();
+            expired = reader.Expired(_last, _now, settings.Storage.SweepBatch);
+        }
+        catch (EntryTableException e)
+        {
+            End(e.Message);
+            return;
+        }
+
+        if (expired.Count == 0)
+        {
+            End(null);
+            return;
+        }
+
+        _last = expired[^1];
+        _unanswered = expired.Count;
+        foreach (var entry in expired)
+            partitions.Tell(new WriteReplica(Entry.Tombstone(entry.Key, entry.Version)), Self);
+    }
+
+    private void OnAnswer(ReplicaReply reply)
+    {
+        _fault = (reply as ReplicaFailed)?.Reason ?? _fault;
+        if (--_unanswered > 0)
+            return;
+        if (_fault is null)
+            BuryPage();
+        else
+            End(_fault);
+    }
+
+    private void End(string? fault)
+    {
+        _isSweeping = false;
+        _unanswered = 0;
+        SetReceiveTimeout(null);
+        if (fault is not null)
+            _log.Warning(LogTexts.SweepFailed, settings.Storage.SweepInterval, fault);
+    }
+
+    private sealed record IntervalPassed : INoSerializationVerificationNeeded
+    {
+        public static IntervalPassed Instance { get; } = new();
+    }
+}

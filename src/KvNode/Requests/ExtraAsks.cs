@@ -1,0 +1,109 @@
+using KvNode.Settings;
+
+namespace KvNode.Requests;
+
+/// <summary>
+/// Bounds what all reads of a node ask beyond what they need: hedges, and comparisons in the background. An overloaded
+/// node is slow, so everybody would hedge, and make it slower. Each question that is needed earns a share of one more,
+/// a few a second are free, and some can be saved (as in the retry budget of Twitter's Finagle). Hedges may take all
+/// of that, comparisons leave half of it to them. Safe to use from all threads.
+/// </summary>
+public sealed class ExtraAsks
+{
+    /// <summary>So many can be saved, and are there at the start.</summary>
+    public const int Most = 100;
+
+    /// <summary>Without them, a node with few requests would never hedge.</summary>
+    public const int FreePerSecond = 10;
+
+    /// <summary>One question, in the unit of what is saved.</summary>
+    private const long One = 1_000_000;
+
+    /// <summary>
+    /// 2^32 divided by the golden ratio: its multiples modulo 2^32 are spread evenly, and follow no rhythm that a
+    /// client's requests may have.
+    /// </summary>
+    private const uint Stride = 2_654_435_769;
+
+    private readonly ReadSettings _settings;
+    private readonly TimeProvider _time;
+    private readonly AsksPerSecond _compared;
+    private readonly long _share;
+    private long _saved = Most * One;
+    private long _countedAt;
+    private uint _reads;
+    private long _hedges;
+    private long _comparisons;
+    private long _writeBacks;
+
+    public ExtraAsks(ReadSettings settings, TimeProvider time)
+    {
+        _settings = settings;
+        _time = time;
+        _compared = new AsksPerSecond(settings.CompareRate, time);
+        _share = (long)(settings.Budget * One);
+        _countedAt = time.GetTimestamp();
+    }
+
+    /// <summary>Replicas that were asked because another one was slow.</summary>
+    public long Hedges => Interlocked.Read(ref _hedges);
+
+    /// <summary>Replicas that were asked after the client had its answer.</summary>
+    public long Comparisons => Interlocked.Read(ref _comparisons);
+
+    /// <summary>Replicas that got from a read what they lacked. They need no budget: a read has to wait for most.
+    /// </summary>
+    public long WriteBacks => Interlocked.Read(ref _writeBacks);
+
+    /// <summary>A read asks so many replicas that it needs.</summary>
+    public void Earn(int needed) => Save(needed * _share);
+
+    /// <summary>Whether one replica more may be asked, because another one is slow.</summary>
+    public bool TryHedge()
+    {
+        if (!TrySpend(1, leaving: 0))
+            return false;
+        Interlocked.Increment(ref _hedges);
+        return true;
+    }
+
+    /// <summary>Whether a read that is answered may compare the replicas that it has not asked.</summary>
+    /// <param name="replicas">How many there are.</param>
+    /// <param name="ownMedian">How long this node's replicas take for half of the reads.</param>
+    public bool TryCompare(int replicas, TimeSpan ownMedian)
+    {
+        if (_settings.CompareShare == 0 || ownMedian > _settings.BusyAfter || !IsInSample())
+            return false;
+        if (!_compared.TryAsk(replicas) || !TrySpend(replicas, leaving: Most / 2))
+            return false;
+        Interlocked.Add(ref _comparisons, replicas);
+        return true;
+    }
+
+    /// <summary>A replica has what a read has written back.</summary>
+    public void CountWriteBack() => Interlocked.Increment(ref _writeBacks);
+
+    private bool IsInSample() =>
+        unchecked(Interlocked.Increment(ref _reads) * Stride) < _settings.CompareShare * uint.MaxValue;
+
+    private bool TrySpend(int asks, int leaving)
+    {
+        if (_share == 0)
+            return false;
+        var now = _time.GetTimestamp();
+        var passed = _time.GetElapsedTime(Interlocked.Exchange(ref _countedAt, now), now);
+        Save((long)(Math.Min(passed.TotalSeconds, Most) * FreePerSecond * One));
+        if (Interlocked.Add(ref _saved, -asks * One) >= leaving * One)
+            return true;
+        Interlocked.Add(ref _saved, asks * One);
+        return false;
+    }
+
+    /// <summary>Several threads may save at once a little more than there is room for: that does no harm.</summary>
+    private void Save(long amount)
+    {
+        var room = Most * One - Interlocked.Read(ref _saved);
+        if (room > 0)
+            Interlocked.Add(ref _saved, Math.Min(room, amount));
+    }
+}

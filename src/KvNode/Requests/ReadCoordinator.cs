@@ -1,0 +1,216 @@
+using System.Diagnostics;
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+
+namespace KvNode.Requests;
+
+/// <summary>
+/// One GET: asks the <c>ack</c> replicas expected to answer fastest, one more for each that fails or is slow, writes
+/// the newest entry back to the stale ones, answers the client, and stays until all that were asked have answered or
+/// the deadline has passed. After some reads the other replicas are asked as well, so that they do not stay stale.
+/// What to do next, <see cref="ReadQuorum"/> decides.
+/// </summary>
+internal sealed class ReadCoordinator : UntypedActor
+{
+    private ReadPlan _plan;
+    private readonly Replication _shared;
+    private readonly TimeSpan _until;
+    private readonly Activity? _span;
+    private readonly ReplicaAsks _asks;
+    private ReadQuorum _quorum;
+    private ReadReplica? _question;
+
+    /// <summary>Another one begins only when the ring has other members.</summary>
+    private int _round = 1;
+
+    private ICancelable? _timer;
+    private bool _answered;
+
+    internal ReadCoordinator(ReadPlan plan)
+    {
+        _plan = plan;
+        _shared = plan.Shared;
+        _asks = new ReplicaAsks(_shared.Peers);
+        _until = Context.System.Scheduler.MonotonicClock + plan.Request.Timeout;
+        _quorum = new ReadQuorum(plan.Request.Quorum);
+        _span = Spans.BeginUnder(plan.Request.Span, "kv.read", ActivityKind.Internal);
+    }
+
+    public static Props Props(GetEntity request, IActorRef replyTo, Replication shared) =>
+        Akka.Actor.Props.CreateBy(new ReadPlan(request, replyTo, shared, shared.Ring));
+
+    protected override void PreStart()
+    {
+        _shared.Extra.Earn(_plan.Request.Quorum.Ack);
+        _question = new ReadReplica(_plan.Request.Key) { Ring = _plan.Ring.Version, Deadline = _until };
+        Proceed();
+        ScheduleHedge();
+    }
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case ReplicaAnswer answer when answer.Round != _round:
+                return;
+            case ReplicaAnswer answer when !_answered && ReferenceEquals(answer.Reply, NotAsked.Moved):
+                Move();
+                break;
+            case ReplicaAnswer answer:
+                Count(answer);
+                break;
+            case HedgeDue:
+                Hedge();
+                break;
+            case ReplicaQuestion again:
+                ReplicaAsks.AskByActor(Context, again);
+                return;
+            case Deadline:
+                _quorum = _quorum.GiveUp(Deadline.Explain(_plan.Request.Timeout));
+                break;
+            default:
+                Unhandled(message);
+                return;
+        }
+
+        Proceed();
+        if (_answered && _quorum.IsComplete)
+            Context.Stop(Self);
+    }
+
+    protected override void PostStop()
+    {
+        _asks.GiveUp();
+        _timer?.Cancel();
+        _span?.Dispose();
+    }
+
+    private void Count(ReplicaAnswer answer)
+    {
+        if (answer.Reply is Held { Entry: { } entry })
+            _shared.Clock.Observe(entry.Version);
+        else if (answer.Reply is Journaled)
+            _shared.Extra.CountWriteBack();
+        _quorum = _quorum.Add(answer.Replica, answer.Reply);
+    }
+
+    /// <summary>The ring has other members by now: the replicas that the key has there are asked.</summary>
+    private void Move()
+    {
+        _plan = _plan.Renewed();
+        _question = _question! with { Ring = _plan.Ring.Version };
+        _quorum = new ReadQuorum(_plan.Request.Quorum);
+        _round++;
+    }
+
+    private void Hedge()
+    {
+        if (!_answered && _quorum.Unasked > 0 && _shared.Extra.TryHedge())
+            AskOneMore();
+        ScheduleHedge();
+    }
+
+    private void Proceed()
+    {
+        for (; ; )
+        {
+            (_quorum, var action, var replica) = _quorum.Next();
+            switch (action)
+            {
+                case ReadAction.Ask:
+                    Ask(replica, _question!);
+                    break;
+                case ReadAction.WriteBack:
+                    WriteBack(replica, _quorum.Newest!);
+                    break;
+                case ReadAction.Answer:
+                    Answer(_quorum.Response(_shared.Now, NameOf));
+                    break;
+                default:
+                    return;
+            }
+        }
+    }
+
+    private void Answer(ClientReply reply)
+    {
+        _answered = true;
+        _plan.ReplyTo.Tell(reply, Self);
+        if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
+            && _shared.Extra.TryCompare(others, _shared.Peers.Self.ReadMedian))
+        {
+            while (AskOneMore())
+            {
+                // Up to the last one.
+            }
+        }
+    }
+
+    private bool AskOneMore()
+    {
+        if (!_quorum.TryHedge(out _quorum, out var replica))
+            return false;
+        Ask(replica, _question!);
+        return true;
+    }
+
+    private void WriteBack(int replica, Entry newest) => Ask(replica, new WriteReplica(newest, IsWriteBack: true)
+    {
+        Ring = _shared.VersionOf(_plan.Ring),
+        Deadline = _until,
+    });
+
+    private void Ask(int replica, ReplicaRequest request)
+    {
+        if (replica < _plan.Replicas.Length)
+            _asks.Ask(Context, new ReplicaQuestion(_plan.Replicas[replica], request, _round, replica)
+            {
+                Ring = _plan.Ring,
+                Shared = _shared,
+                Span = _span,
+            });
+        else
+            Self.Tell(new ReplicaAnswer(_round, replica, NotAsked.NoSuchNode), Self);
+    }
+
+    /// <summary>One timer: for the next hedge while there is somebody left to ask, then for the deadline.</summary>
+    private void ScheduleHedge()
+    {
+        var scheduler = Context.System.Scheduler;
+        var left = _until - scheduler.MonotonicClock;
+        var hedge = HedgeAfter();
+        object due = _answered || _quorum.Unasked == 0 || hedge >= left ? Deadline.Passed : HedgeDue.Instance;
+        var delay = due is HedgeDue ? hedge : left;
+        _timer = scheduler.ScheduleTellOnceCancelable(
+            delay > TimeSpan.Zero ? delay : TimeSpan.Zero, Self, due, Self);
+    }
+
+    /// <summary>
+    /// As long as the slowest of those that are asked usually takes, up to a bound: else one that is always slow would
+    /// switch hedging off.
+    /// </summary>
+    private TimeSpan HedgeAfter()
+    {
+        var settings = _shared.Settings.Reads;
+        if (settings.HedgeAfter is { } configured)
+            return configured;
+        var hedge = settings.HedgeAfterMin;
+        for (var replica = 0; replica < _plan.Replicas.Length; replica++)
+        {
+            if (_quorum.IsOutstanding(replica) && _plan.Replicas[replica].ReadPercentile95 > hedge)
+                hedge = _plan.Replicas[replica].ReadPercentile95;
+        }
+
+        return hedge < settings.HedgeAfterMax ? hedge : settings.HedgeAfterMax;
+    }
+
+    private string NameOf(int replica) =>
+        replica < _plan.Replicas.Length ? _plan.Replicas[replica].Member.Address : "nobody";
+
+    private sealed class HedgeDue : INoSerializationVerificationNeeded
+    {
+        public static readonly HedgeDue Instance = new();
+    }
+}

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Lifecycle;
+using KvNode.Peers;
+using KvNode.Ring;
+
+namespace KvNode.Requests;
+
+/// <summary>What a <see cref="ReplicaAsk"/> is made for.</summary>
+internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int round, int replica)
+    : IActorPlan<ReplicaAsk>
+{
+    public Peer Peer { get; } = peer;
+
+    public ReplicaRequest Request { get; } = request;
+
+    /// <summary>The ring by which it is asked; null when the request names none.</summary>
+    public HashRing? Ring { get; init; }
+
+    /// <summary>Needed with <see cref="Ring"/>.</summary>
+    public Replication? Shared { get; init; }
+
+    /// <summary>The request by the ring of now; null when the key may have other replicas there.</summary>
+    public ReplicaRequest? Renewed => Shared!.Ring is var now && now.HasPlacesOf(Ring!)
+        ? Request with { Ring = now.Version }
+        : null;
+
+    /// <summary>The coordinator's; null = the request is not traced.</summary>
+    public Activity? Span { get; init; }
+
+    /// <summary>Whom to ask on that node; null = its replica of the key.</summary>
+    public IActorRef? Server { get; init; }
+
+    /// <summary>Whether a read waits for the answer.</summary>
+    public bool IsOfRead => Request is ReadReplica or WriteReplica { IsWriteBack: true };
+
+    /// <summary>Of the value that the replica gets.</summary>
+    public int Bytes => Request switch
+    {
+        WriteReplica write => write.Entry.Value.Length,
+        ReplaceReplica replace => replace.Entry.Value.Length,
+        _ => 0,
+    };
+
+    public IActorRef Target => Server ?? Peer.ReplicaOf(Request.Key.Partition);
+
+    public int Round { get; } = round;
+
+    /// <summary>Position of the replica, as the coordinator counts.</summary>
+    public int Replica { get; } = replica;
+
+    /// <summary>The span of the question; null = the request is not traced.</summary>
+    public Activity? BeginSpan()
+    {
+        var span = Spans.BeginUnder(Span, "kv.ask", ActivityKind.Client);
+        span?.SetTag("server.address", Peer.Member.Address);
+        return span;
+    }
+
+    public ActorBase Produce() => new ReplicaAsk(this);
+}

@@ -1,0 +1,225 @@
+using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+
+namespace KvNode.Requests;
+
+/// <summary>
+/// One PUT or DELETE: stamps an entry, sends it to its replicas, answers the client at <c>ack</c> acknowledgements, and
+/// stays until all have answered or the deadline has passed. What the answers mean, <see cref="WriteQuorum"/> decides.
+/// </summary>
+internal sealed class WriteCoordinator : UntypedActor
+{
+    private WritePlan _plan;
+    private readonly Replication _shared;
+    private readonly Activity? _span;
+    private readonly ReplicaAsks _asks;
+    private WriteQuorum _quorum;
+    private Entry? _entry;
+
+    /// <summary>The entry under the version that it is to get from a replica that replaces the one before.</summary>
+    private Entry? _replacement;
+
+    /// <summary>The one deadline of all that replicas are asked, also after the client has its answer.</summary>
+    private TimeSpan _until;
+
+    /// <summary>The entry may be on replicas of a former ring: nobody can say that its version is dead.</summary>
+    private bool _keepsVersion;
+
+    /// <summary>The entry gets its time later, see <see cref="Clock.LoneWrites"/>.</summary>
+    private bool _isLone;
+
+    private ICancelable? _deadline;
+    private bool _answered;
+
+    internal WriteCoordinator(WritePlan plan)
+    {
+        _plan = plan;
+        _shared = plan.Shared;
+        _asks = new ReplicaAsks(_shared.Peers);
+        _quorum = new WriteQuorum(plan.Request.Quorum);
+        _span = Spans.BeginUnder(plan.Request.Span, "kv.write", ActivityKind.Internal);
+    }
+
+    public static Props Props(ClientRequest request, IActorRef replyTo, Replication shared) =>
+        Akka.Actor.Props.CreateBy(new WritePlan(request, replyTo, shared, shared.Ring));
+
+    protected override void PreStart()
+    {
+        var (ack, from) = _plan.Request.Quorum;
+        if (ack > 1 && !_shared.Clock.Comparison.IsMade)
+        {
+            // Nobody else can be asked yet, and this node alone is not enough.
+            Refuse(new NotEnoughReplicas(ack, 0, from, OutcomeUnknown: false, NotAsked.NobodyHeard.Reason));
+            return;
+        }
+
+        _isLone = _shared.Lone.TryBegin(_plan.Request.Key);
+        if (!_shared.Clock.TryNext(out var version))
+        {
+            Refuse(new Unavailable(_shared.Clock.Hindrance, _shared.Settings.RetryAfter));
+            return;
+        }
+
+        var scheduler = Context.System.Scheduler;
+        _until = scheduler.MonotonicClock + _plan.Request.Timeout;
+        _deadline = scheduler.ScheduleTellOnceCancelable(_plan.Request.Timeout, Self, Deadline.Passed, Self);
+        _entry = _plan.Stamp(version);
+        AskAll();
+    }
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case ReplicaAnswer answer when IsReasonToMove(answer):
+                Move();
+                return;
+            case ReplicaAnswer answer:
+                Count(answer);
+                break;
+            case ReplicaQuestion again:
+                ReplicaAsks.AskByActor(Context, again);
+                return;
+            case Deadline:
+                _quorum = _quorum.GiveUp(Deadline.Explain(_plan.Request.Timeout));
+                break;
+            default:
+                Unhandled(message);
+                return;
+        }
+
+        if (!_answered)
+            Decide();
+        if (_answered && _quorum.IsComplete)
+            Context.Stop(Self);
+    }
+
+    protected override void PostStop()
+    {
+        _asks.GiveUp();
+        _deadline?.Cancel();
+        _span?.Dispose();
+        if (_isLone)
+            _shared.Lone.End();
+        if (_entry is null || _shared.Hints is not { } hints)
+            return;
+        foreach (var replica in _quorum.FinalAction())
+        {
+            if (replica < _plan.Replicas.Count)
+                hints.Add(_plan.Replicas[replica], _entry, _quorum.Quorum.From);
+        }
+    }
+
+    /// <summary>Nothing is written.</summary>
+    private void Refuse(ClientReply reply)
+    {
+        _plan.ReplyTo.Tell(reply, Self);
+        Context.Stop(Self);
+    }
+
+    private void AskAll()
+    {
+        var request = new WriteReplica(_entry!) { Ring = _shared.VersionOf(_plan.Ring), Deadline = _until };
+        for (var replica = 0; replica < _plan.Request.Quorum.From; replica++)
+        {
+            if (_quorum.IsToBeAsked(replica))
+                Ask(replica, request);
+        }
+    }
+
+    private void Ask(int replica, ReplicaRequest request)
+    {
+        if (replica >= _plan.Replicas.Count)
+        {
+            Self.Tell(new ReplicaAnswer(_quorum.Round, replica, NotAsked.NoSuchNode), Self);
+            return;
+        }
+
+        _asks.Ask(Context, new ReplicaQuestion(_shared.Peers[_plan.Replicas[replica]], request, _quorum.Round, replica)
+        {
+            Ring = _plan.Ring,
+            Shared = _shared,
+            Span = _span,
+        });
+    }
+
+    /// <summary>While a replica replaces the version, what the ring before has come to is waited for.</summary>
+    private bool IsReasonToMove(ReplicaAnswer answer) => !_answered && ReferenceEquals(answer.Reply, NotAsked.Moved)
+        && answer.Round == _quorum.Round && (_replacement is null || _replacement == _entry);
+
+    /// <summary>
+    /// The ring has other members by now: the entry goes to the replicas that the key has there, under its version, and
+    /// what others have answered counts for nothing.
+    /// </summary>
+    private void Move()
+    {
+        _plan = _plan.Renewed();
+        _quorum = _quorum.NextRound();
+        _keepsVersion = _quorum.WasSentBefore;
+        AskAll();
+    }
+
+    private void Count(ReplicaAnswer answer)
+    {
+        if (answer.Reply is Superseded superseded)
+            _shared.Clock.Observe(superseded.Version);
+        _quorum = _quorum.Add(answer.Round, answer.Replica, answer.Reply);
+    }
+
+    private void Decide()
+    {
+        switch (_quorum.Verdict)
+        {
+            case WriteVerdict.Acknowledged or WriteVerdict.Failed:
+                Answer(_quorum.Response(_entry!.Version, NameOf));
+                break;
+            // The clock is past the newer version, or the version is too far ahead to be followed.
+            case WriteVerdict.StampAnew when TryStamp(out var entry):
+                Begin(entry);
+                break;
+            case WriteVerdict.Replace when TryStamp(out _replacement):
+                var replica = _quorum.Replaceable;
+                _quorum = _quorum.Replacing();
+                Ask(replica, new ReplaceReplica(_replacement, _entry!.Version)
+                {
+                    Ring = _shared.VersionOf(_plan.Ring),
+                    Deadline = _until,
+                });
+                break;
+            case WriteVerdict.Replaced:
+                Begin(_replacement!);
+                break;
+            case WriteVerdict.StampAnew or WriteVerdict.Replace:
+                Answer(_quorum.GiveUp("not waited for").Response(_entry!.Version, NameOf));
+                break;
+        }
+    }
+
+    private bool TryStamp([NotNullWhen(true)] out Entry? entry)
+    {
+        entry = !_keepsVersion && _shared.Clock.TryNext(out var version) && version > _quorum.Newest
+            ? _entry!.Restamp(version)
+            : null;
+        return entry is not null;
+    }
+
+    /// <summary>A round with the entry under a new version; the one before is dead.</summary>
+    private void Begin(Entry entry)
+    {
+        _entry = entry;
+        _quorum = _quorum.NextRound();
+        AskAll();
+    }
+
+    private void Answer(ClientReply reply)
+    {
+        _answered = true;
+        _plan.ReplyTo.Tell(reply, Self);
+    }
+
+    private string NameOf(int replica) => replica < _plan.Replicas.Count ? _plan.Replicas[replica].Address : "nobody";
+}

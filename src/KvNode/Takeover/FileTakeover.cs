@@ -1,0 +1,117 @@
+using Akka.Configuration;
+using Akka.Event;
+using KvNode.Files;
+using KvNode.Logging;
+using KvNode.Settings;
+using KvNode.Storage;
+
+namespace KvNode.Takeover;
+
+/// <summary>
+/// Brings a data folder of format 2 to this release: all rows of its entry table, then the events that only its
+/// journals have, into the state. Its files stay as they are until all of it is durable there; then the folder gets
+/// its new format, and they go.
+/// </summary>
+internal sealed class FileTakeover(
+    DataFolder folder, StorageSettings settings, TimeProvider time, ILoggingAdapter log)
+{
+    private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(5);
+
+    private readonly FolderFiles _files = folder.Files;
+    private long _reportedAt = time.GetTimestamp();
+
+    /// <param name="open">Opens the state.</param>
+    /// <param name="node">The configuration of the node's actor system.</param>
+    /// <returns>The state, with everything.</returns>
+    /// <exception cref="IOException">The old data is damaged, or the disk has no room; it is as it was.</exception>
+    public async Task<IEntryTable> RunAsync(Func<IEntryTable> open, Config node)
+    {
+        log.Info(LogTexts.TakeoverBegins, folder.Path, FormerFiles.SizeOf(_files));
+        var state = await FillAsync(open, node);
+        try
+        {
+            folder.Renew();
+            FormerFiles.Remove(_files);
+            JournalFile.Prepare(_files.Journal, settings.Fsync);
+            return state;
+        }
+        catch
+        {
+            state.Dispose();
+            throw;
+        }
+    }
+
+    private async Task<IEntryTable> FillAsync(Func<IEntryTable> open, Config node)
+    {
+        using var table = new FormerTable(_files.Entries, settings.CheckBelow);
+        using var journal = FormerFiles.OpenJournal(_files);
+        var lastEvent = FormerFiles.LastEvent(journal);
+        var position = TakeoverPosition.Find(_files, $"{table.Id} {table.Flushes} {lastEvent}");
+        var space = new TakeoverSpace(_files);
+        space.Check();
+        IEntryTable? state = null;
+        try
+        {
+            state = open();
+            using var writer = state.OpenWriter();
+            CopyRows(table, writer, position);
+            var events = lastEvent is null && table.Marks.All(mark => mark.SequenceNr == 0)
+                ? 0
+                : await CopyEventsAsync(table, writer, node);
+            writer.Sync();
+            log.Info(LogTexts.TakeoverDone, table.Rows, events);
+            return state;
+        }
+        catch (Exception e)
+        {
+            state?.Dispose();
+            if (e is IOException)
+                space.Check();
+            throw;
+        }
+    }
+
+    private void CopyRows(FormerTable table, IEntryWriter writer, TakeoverPosition position)
+    {
+        var batches = new EntryBatches(writer, settings);
+        var bytes = 0L;
+        foreach (var (number, entry) in table.Read(position.Row))
+        {
+            batches.Add(entry);
+            bytes += entry.Value.Length + entry.Key.Utf8.Length;
+            if (bytes < settings.MemtableSize)
+                continue;
+            batches.End();
+            writer.Sync();
+            position.Save(number);
+            bytes = 0;
+            Report(number, table.Rows);
+        }
+
+        batches.End();
+    }
+
+    private async Task<long> CopyEventsAsync(FormerTable table, IEntryWriter writer, Config node)
+    {
+        var system = FormerSystem.Start(node);
+        try
+        {
+            var journals = new FormerJournals(system, table.Id, _files.Entries, table.Marks);
+            await journals.MoveAsync(writer, settings, trims: false);
+            return journals.Entries;
+        }
+        finally
+        {
+            await system.Terminate();
+        }
+    }
+
+    private void Report(long row, long rows)
+    {
+        if (time.GetElapsedTime(_reportedAt) < ReportInterval)
+            return;
+        _reportedAt = time.GetTimestamp();
+        log.Info(LogTexts.TakeoverProgress, row, rows);
+    }
+}

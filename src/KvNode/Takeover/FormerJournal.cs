@@ -1,0 +1,113 @@
+using Akka.Actor;
+using Akka.Persistence;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Storage;
+
+namespace KvNode.Takeover;
+
+/// <summary>
+/// A partition's journal of the release before, which had one persistent actor a partition and one event an entry. A
+/// snapshot says up to which event the entry table has them.
+/// </summary>
+internal sealed class FormerJournal : UntypedPersistentActor
+{
+    private readonly FormerCheck _check;
+    private readonly string _table;
+    private readonly TaskCompletionSource<FormerEvents> _read;
+    private readonly SortedDictionary<Key, Entry> _newest = [];
+    private TaskCompletionSource? _trimmed;
+
+    /// <param name="mark">How far the table has the partition's events.</param>
+    /// <param name="table">Its id.</param>
+    /// <param name="place">Where it is.</param>
+    /// <param name="read">Gets the events, or why they cannot be read.</param>
+    public FormerJournal(FlushMark mark, string table, string place, TaskCompletionSource<FormerEvents> read)
+    {
+        (_table, _read) = (table, read);
+        _check = new FormerCheck(mark, table, place);
+        PersistenceId = $"replica-{mark.Partition}";
+    }
+
+    public override string PersistenceId { get; }
+
+    protected override void OnRecover(object message)
+    {
+        try
+        {
+            Read(message);
+        }
+        catch (IOException e)
+        {
+            Fail(e);
+        }
+    }
+
+    protected override void OnCommand(object message)
+    {
+        switch (message)
+        {
+            // What the release before does after a flush: it still could open this.
+            case Trim trim:
+                _trimmed = trim.Done;
+                SaveSnapshot(new FlushedUpTo(_table));
+                break;
+            case SaveSnapshotSuccess saved:
+                DeleteMessages(saved.Metadata.SequenceNr);
+                break;
+            case DeleteMessagesSuccess:
+                _trimmed?.TrySetResult();
+                break;
+            case SaveSnapshotFailure failed:
+                _trimmed?.TrySetException(Failure(failed.Cause));
+                break;
+            case DeleteMessagesFailure failed:
+                _trimmed?.TrySetException(Failure(failed.Cause));
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    protected override void OnRecoveryFailure(Exception reason, object? message = null) =>
+        _read.TrySetException(Failure(reason));
+
+    private void Read(object message)
+    {
+        switch (message)
+        {
+            case SnapshotOffer { Snapshot: FlushedUpTo flushed } offer:
+                _check.Snapshot(flushed.TableId, offer.Metadata.SequenceNr);
+                break;
+            case Entry entry:
+                _check.Event(LastSequenceNr);
+                _newest[entry.Key] = Entry.Merge(entry, _newest.GetValueOrDefault(entry.Key))!;
+                break;
+            case EventRefused refused:
+                _check.Refusal(LastSequenceNr, refused.SequenceNr);
+                break;
+            case RecoveryCompleted:
+                _check.End(LastSequenceNr);
+                _read.TrySetResult(new FormerEvents([.. _newest.Values], LastSequenceNr));
+                break;
+            default:
+                throw new EntryTableException(
+                    $"event {LastSequenceNr} of {PersistenceId} is no entry but a {message.GetType().Name}. "
+                    + FormerTable.Cure);
+        }
+    }
+
+    private void Fail(Exception cause)
+    {
+        _read.TrySetException(cause);
+        Context.Stop(Self);
+    }
+
+    private EntryTableException Failure(Exception cause) => new(
+        $"the journal (journal.db, or the database) has failed at {PersistenceId}: {cause.Message}. If that does not "
+        + $"pass it is damaged. {FormerTable.Cure}", cause);
+
+    /// <summary>The table has all of its events.</summary>
+    internal sealed record Trim(TaskCompletionSource Done) : INoSerializationVerificationNeeded;
+}

@@ -1,0 +1,130 @@
+using System.Globalization;
+using KvMessages;
+using KvNode.Storage;
+using KvNode.Storage.Sqlite;
+
+namespace KvNode.Takeover;
+
+/// <summary>
+/// Reads the entry table of a folder of format 2, <c>entries.db</c>: one row a key, numbered one by one and never
+/// removed.
+/// </summary>
+internal sealed class FormerTable : IDisposable
+{
+    public const string Cure =
+        "Start the release that wrote it, or restore a backup of the data folder, or delete the folder and refill it "
+        + "from the replicas";
+
+    private const long Cache = 8 << 20;
+    private const string KnownFormat = "1";
+
+    private readonly SqliteFile _file;
+
+    /// <summary>A column that counts the rows; tables of the oldest nodes have none.</summary>
+    private readonly string _number = "0";
+
+    private readonly string _order = "key";
+
+    /// <param name="path">Of the file. One that does not exist, or is empty, has no rows.</param>
+    /// <param name="checkBelow">Up to this size, in bytes, its structure is checked, too.</param>
+    /// <exception cref="EntryTableException">It is damaged, or no such table.</exception>
+    public FormerTable(string path, long checkBelow)
+    {
+        _file = new SqliteFile(path, Cache);
+        try
+        {
+            IsEmpty = _file.Text("SELECT count(*) FROM sqlite_master") == "0";
+            if (IsEmpty)
+                return;
+            if (Meta("format") is var format and not KnownFormat)
+                throw new EntryTableException($"{path} has the format '{format}', known is {KnownFormat}. {Cure}");
+            if (new FileInfo(path).Length <= checkBelow
+                && _file.Text("PRAGMA integrity_check(1)") is var finding and not "ok")
+            {
+                throw new TableDamagedException($"{path} is damaged ({finding?.ReplaceLineEndings(" ")}). {Cure}");
+            }
+
+            Id = Meta("id");
+            Flushes = Meta("syncs");
+            Marks = ReadMarks();
+            if (_file.Text("SELECT sql LIKE '%WITHOUT ROWID%' FROM sqlite_master WHERE name = 'entry'") == "0")
+                _number = _order = "rowid";
+            Rows = long.Parse(
+                _file.Text($"SELECT ifnull(max({_number}), 0) FROM entry")!, CultureInfo.InvariantCulture);
+        }
+        catch
+        {
+            _file.Dispose();
+            throw;
+        }
+    }
+
+    public string Id { get; } = "";
+
+    /// <summary>A number that grows with every flush.</summary>
+    public string Flushes { get; } = "";
+
+    /// <summary>How far it has the events of the journals.</summary>
+    public IReadOnlyList<FlushMark> Marks { get; } = [];
+
+    /// <summary>How many there are; 0 when nobody has counted them.</summary>
+    public long Rows { get; }
+
+    private bool IsEmpty { get; }
+
+    /// <summary>All rows from one number on, in the order of their numbers.</summary>
+    /// <exception cref="EntryTableException">A row is damaged, or was lost.</exception>
+    public IEnumerable<(long Number, Entry Entry)> Read(long from)
+    {
+        if (IsEmpty)
+            yield break;
+        using var rows = _file.Prepare(
+            $"""
+            SELECT key, version, stored, checksum, {_number} FROM entry WHERE {_number} >= ?1 ORDER BY {_order}
+            """);
+        rows.Bind(1, from);
+        var last = from;
+        while (rows.Step())
+        {
+            var number = rows.Int64(4);
+            if (number > last + 1)
+                throw new TableDamagedException($"{_file.Path} is damaged: its row {last + 1} is missing. {Cure}");
+            last = number;
+            yield return (number, ReadEntry(rows));
+        }
+    }
+
+    public void Dispose() => _file.Dispose();
+
+    private Entry ReadEntry(SqliteQuery row)
+    {
+        try
+        {
+            var key = EntryRow.ReadKey(_file.Path, row.IsBlob(0) ? row.Blob(0) : []);
+            return EntryRow.Read(_file.Path, key, row.Int64(1), row.Blob(2), row.Int64(3));
+        }
+        catch (EntryDamagedException e)
+        {
+            throw new TableDamagedException($"{e.Message}; or its key is damaged, and was another one. {Cure}");
+        }
+    }
+
+    private List<FlushMark> ReadMarks()
+    {
+        var marks = new List<FlushMark>();
+        using var rows = _file.Prepare("SELECT partition, sequence_nr, ceiling, checksum FROM mark");
+        while (rows.Step())
+        {
+            var mark = new FlushMark((int)rows.Int64(0), rows.Int64(1), new Version((ulong)rows.Int64(2)));
+            marks.Add(mark.Checksum == rows.Int64(3)
+                ? mark
+                : throw new TableDamagedException(
+                    $"{_file.Path}: the mark of partition {mark.Partition} is damaged. {Cure}"));
+        }
+
+        return marks;
+    }
+
+    private string Meta(string name) => _file.Text($"SELECT value FROM meta WHERE name = '{name}'")
+        ?? throw new TableDamagedException($"{_file.Path} has no '{name}': it is damaged. {Cure}");
+}

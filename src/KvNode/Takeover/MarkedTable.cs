@@ -1,0 +1,27 @@
+using KvNode.Storage;
+
+namespace KvNode.Takeover;
+
+/// <summary>A table that has got other marks since it was opened.</summary>
+internal sealed class MarkedTable(IEntryTable table, IReadOnlyList<FlushMark> marks) : IEntryTable
+{
+    public string Id => table.Id;
+
+    public string Place => table.Place;
+
+    public IReadOnlyList<FlushMark> Marks => marks;
+
+    public TableSize Size => table.Size;
+
+    public int LostRanges => table.LostRanges;
+
+    public IEntryReader OpenReader() => table.OpenReader();
+
+    public IEntryReader OpenMainReader() => table.OpenMainReader();
+
+    public IEntryReader OpenScanner() => table.OpenScanner();
+
+    public IEntryWriter OpenWriter() => table.OpenWriter();
+
+    public void Dispose() => table.Dispose();
+}

@@ -1,0 +1,76 @@
+using KvHttp.Traffic;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Lifecycle;
+
+namespace KvNode.Tests.Lifecycle;
+
+public sealed class NodeStatusTests
+{
+    private static readonly Quorum All = new(1, 1);
+    private static readonly PutEntity Put = new(Key.Of("k"), All, TimeSpan.FromSeconds(1), default, null);
+    private static readonly DeleteEntity Delete = new(Key.Of("k"), All, TimeSpan.FromSeconds(1));
+    private static readonly GetEntity Get = new(Key.Of("k"), All, TimeSpan.FromSeconds(1));
+
+    private readonly NodeStatus _status =
+        new(DateTimeOffset.UnixEpoch, new TrafficRecorder(TimeProvider.System));
+
+    public NodeStatusTests() => _status.Serve(url: null);
+
+    [Fact]
+    public void A_node_without_an_obstacle_is_ready_and_refuses_nothing()
+    {
+        Assert.Equal(("ready", true, null), (_status.State, _status.IsReady, _status.Reason));
+        Assert.Null(_status.WhyRefused(Put));
+    }
+
+    [Fact]
+    public void An_obstacle_refuses_all_requests_until_it_is_gone()
+    {
+        _status.Set("ring", new Obstacle("another ring"));
+
+        Assert.Equal(("not-ready", false, "another ring"), (_status.State, _status.IsReady, _status.Reason));
+        Assert.All([Put, Delete, Get], (ClientRequest request) =>
+            Assert.Equal("another ring", _status.WhyRefused(request)));
+
+        _status.Set("ring", null);
+
+        Assert.True(_status.IsReady);
+        Assert.Null(_status.WhyRefused(Get));
+    }
+
+    [Fact]
+    public void An_obstacle_to_writes_lets_reads_pass()
+    {
+        _status.Set("clock", new Obstacle("a wrong clock", OnlyWrites: true));
+
+        Assert.False(_status.IsReady);
+        Assert.Equal("a wrong clock", _status.WhyRefused(Put));
+        Assert.Equal("a wrong clock", _status.WhyRefused(Delete));
+        Assert.Null(_status.WhyRefused(Get));
+    }
+
+    [Fact]
+    public void Of_several_obstacles_each_is_named_and_the_last_one_to_go_frees_the_node()
+    {
+        _status.Set("clock", new Obstacle("a wrong clock", OnlyWrites: true));
+        _status.Set("ring", new Obstacle("another ring"));
+
+        Assert.Equal("a wrong clock; another ring", _status.Reason);
+        Assert.Equal("another ring", _status.WhyRefused(Get));
+
+        _status.Set("ring", null);
+        Assert.False(_status.IsReady);
+        _status.Set("clock", null);
+        Assert.True(_status.IsReady);
+    }
+
+    [Fact]
+    public void A_node_that_stops_is_stopping_whatever_else_there_is()
+    {
+        _status.Set("ring", new Obstacle("another ring"));
+        _status.Stop();
+
+        Assert.Equal("stopping", _status.State);
+    }
+}

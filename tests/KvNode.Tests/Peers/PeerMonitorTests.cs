@@ -1,0 +1,237 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using Akka.Actor;
+using Akka.Remote;
+using Akka.TestKit;
+using KvMessages.Peer;
+using KvNode.Peers;
+using KvNode.Peers.Health;
+using KvNode.Settings;
+using KvNode.Tests.Requests;
+
+namespace KvNode.Tests.Peers;
+
+public sealed class PeerMonitorTests : ActorTest
+{
+    private static readonly Address Own = new("akka.tcp", "kv", "a", 1);
+    private static readonly Address Other = new("akka.tcp", "kv", "b", 1);
+
+    private readonly TaskCompletionSource _settled = new();
+    private readonly TaskCompletionSource _ended = new();
+    private readonly ConcurrentQueue<string> _disconnected = [];
+    private readonly Stage _stage;
+    private readonly TestProbe _b;
+    private readonly TestProbe _c;
+    private readonly Peer _peer;
+
+    public PeerMonitorTests()
+    {
+        _stage = new Stage(this);
+        (_b, _c) = (CreateTestProbe(), CreateTestProbe());
+        _peer = _stage.Peers.FindOther("b:1")!;
+    }
+
+    [Fact]
+    public void At_the_start_all_peers_are_greeted_and_it_has_settled_when_they_have_answered()
+    {
+        var monitor = Start();
+        Assert.Equal("a:1", _b.ExpectMsg<PeerHello>().Node);
+        Assert.Equal(77UL, _c.ExpectMsg<PeerHello>().Incarnation);
+
+        monitor.Tell(new PeerAlive("b:1", 1));
+        Assert.False(_settled.Task.IsCompleted);
+        monitor.Tell(new PeerAlive("c:1", 1));
+
+        AwaitCondition(() => _settled.Task.IsCompleted);
+    }
+
+    [Fact]
+    public void Peers_that_are_down_need_not_be_waited_for()
+    {
+        Start();
+
+        foreach (var host in new[] { "b", "c" })
+            Publish(new AssociationErrorEvent(
+                new IOException("refused"), Own, new Address("akka.tcp", "kv", host, 1), false,
+                Akka.Event.LogLevel.ErrorLevel));
+
+        AwaitCondition(() => _settled.Task.IsCompleted);
+        Assert.Equal(HealthState.Open, _peer.State);
+    }
+
+    [Fact]
+    public void Peers_that_say_nothing_are_waited_for_up_to_the_hello_timeout()
+    {
+        Start(helloTimeout: TimeSpan.FromMilliseconds(100));
+
+        AwaitCondition(() => _settled.Task.IsCompleted);
+    }
+
+    [Fact]
+    public void A_hello_is_answered_and_closes_the_breaker()
+    {
+        var monitor = Start();
+        _peer.Lost("gone");
+
+        monitor.Tell(new PeerHello("b:1", 1), TestActor);
+
+        Assert.Equal(new PeerAlive("a:1", 77), FishForMessage(message => message is PeerAlive));
+        Assert.Equal(HealthState.Closed, _peer.State);
+    }
+
+    [Fact]
+    public void A_peer_that_is_heard_and_does_not_answer_stays_down()
+    {
+        var monitor = Start();
+        monitor.Tell(new PeerAlive("b:1", 1));
+        Publish(new DisassociatedEvent(Own, Other, false));
+        AwaitCondition(() => _peer.State == HealthState.Open);
+
+        monitor.Tell(new PeerHello("b:1", 1), TestActor);
+
+        FishForMessage(message => message is PeerAlive);
+        Assert.Equal(HealthState.Open, _peer.State);
+    }
+
+    [Fact]
+    public void A_peer_that_is_heard_and_never_answers_gets_a_new_connection()
+    {
+        var monitor = Start(redialAfter: TimeSpan.FromMilliseconds(200));
+        monitor.Tell(new PeerAlive("c:1", 1));
+
+        AwaitCondition(() =>
+        {
+            monitor.Tell(new PeerHello("b:1", 1), TestActor);
+            return _disconnected.Contains("b:1");
+        });
+    }
+
+    [Fact]
+    public void A_broken_connection_opens_the_breaker_and_an_answered_probe_closes_it()
+    {
+        var monitor = Start();
+        monitor.Tell(new PeerAlive("b:1", 1));
+
+        Publish(new DisassociatedEvent(Own, Other, false));
+        AwaitCondition(() => _peer.State == HealthState.Open);
+
+        monitor.Tell(new PeerAlive("b:1", 1));
+        AwaitCondition(() => _peer.State == HealthState.Closed);
+    }
+
+    [Fact]
+    public void A_restarted_peer_is_not_waited_for_by_those_who_asked_its_run_before()
+    {
+        var monitor = Start();
+        monitor.Tell(new PeerAlive("b:1", 1));
+        AwaitCondition(() => _peer.Silence < TimeSpan.FromSeconds(1));
+        Assert.True(_peer.TryBegin(new OpenQuestion(TestActor), out _));
+
+        monitor.Tell(new PeerHello("b:1", 2));
+
+        Assert.Equal("was restarted", ((PeerLost)FishForMessage(message => message is PeerLost)).Reason);
+        AwaitCondition(() => _peer.State == HealthState.Closed);
+    }
+
+    [Fact]
+    public void A_peer_that_falls_silent_is_down_and_still_probed()
+    {
+        Start(silentAfter: TimeSpan.FromMilliseconds(100));
+
+        AwaitCondition(() => _peer.State == HealthState.Open);
+
+        for (var i = 0; i < 10; i++)
+            _b.ExpectMsg<PeerHello>();
+    }
+
+    [Fact]
+    public void The_time_before_the_monitor_started_is_no_silence()
+    {
+        AwaitCondition(() => _peer.Silence > TimeSpan.FromMilliseconds(300));
+
+        var sinceStart = Stopwatch.StartNew();
+        Start();
+
+        AwaitCondition(() => _peer.Silence < sinceStart.Elapsed);
+    }
+
+    [Fact]
+    public void News_of_a_peer_has_it_probed_at_once_and_changes_nothing_else()
+    {
+        var monitor = Start(probeInterval: Stage.Deadline);
+        _b.ExpectMsg<PeerHello>();
+
+        monitor.Tell(new LookAtPeer("b:1"));
+        monitor.Tell(new LookAtPeer("z:1"));
+
+        _b.ExpectMsg<PeerHello>();
+        Assert.Equal(HealthState.Closed, _peer.State);
+    }
+
+    [Fact]
+    public async Task A_node_that_a_peer_has_put_in_quarantine_ends()
+    {
+        Start();
+
+        Publish(new ThisActorSystemQuarantinedEvent(Own, Other));
+
+        await _ended.Task.WaitAsync(Stage.Deadline);
+    }
+
+    [Fact]
+    public void Who_is_not_in_the_ring_changes_nothing()
+    {
+        var monitor = Start();
+
+        monitor.Tell(new PeerHello("z:1", 1), TestActor);
+        Publish(new DisassociatedEvent(Own, new Address("akka.tcp", "kv", "z", 1), true));
+
+        FishForMessage(message => message is PeerAlive);
+        Assert.Equal(HealthState.Closed, _peer.State);
+    }
+
+    [Fact]
+    public void A_node_of_another_ring_is_warned_of_once()
+    {
+        var monitor = Start();
+
+        EventFilter.Warning(contains: "z:1 says hello, but is not in this node's ring").ExpectOne(() =>
+        {
+            for (var i = 0; i < 3; i++)
+                monitor.Tell(new PeerHello("z:1", 1), TestActor);
+            monitor.Tell(new PeerHello("b:1", 1), TestActor);
+            FishForMessage(message => message is PeerAlive);
+        });
+    }
+
+    private IActorRef Start(
+        TimeSpan? silentAfter = null, TimeSpan? helloTimeout = null, TimeSpan? probeInterval = null,
+        TimeSpan? redialAfter = null) =>
+        Sys.ActorOf(PeerMonitor.Props(new PeerMonitorPlan
+        {
+            Peers = _stage.Peers,
+            Settings = new PeerSettings(
+                probeInterval ?? TimeSpan.FromMilliseconds(20),
+                silentAfter ?? Stage.Deadline, helloTimeout ?? Stage.Deadline),
+            SlowAfter = Stage.Deadline,
+            Incarnation = 77,
+            MonitorOf = member => member.Address == "b:1" ? _b.Ref : _c.Ref,
+            RedialAfter = redialAfter ?? Stage.Deadline,
+            Disconnect = member => _disconnected.Enqueue(member.Address),
+            Time = TimeProvider.System,
+            Clock = _stage.Shared.Clock,
+            SetClockRefusal = _ => { },
+            Settled = _settled,
+            EndNode = () =>
+            {
+                _ended.TrySetResult();
+                return Task.CompletedTask;
+            },
+        }));
+
+    private void Publish(object @event)
+    {
+        _b.ExpectMsg<PeerHello>();
+        Sys.EventStream.Publish(@event);
+    }
+}

@@ -1,0 +1,63 @@
+using Akka.Actor;
+using Akka.TestKit;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Peers;
+using KvNode.Tests.Requests;
+
+namespace KvNode.Tests.Peers;
+
+public sealed class RingGuardTests : ActorTest
+{
+    private static readonly ReadReplica Read = new(Key.Of("k"));
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(5, true)]
+    public void Only_who_names_another_ring_is_turned_away_and_the_keeper_hears_of_it(ulong ring, bool isTurnedAway)
+    {
+        var (asker, keeper) = (CreateTestProbe(), CreateTestProbe());
+        var guard = new RingGuard(new Stage(this).Peers, keeper);
+
+        Assert.Equal(isTurnedAway, guard.TurnsAway(Read with { Ring = ring }, asker, TestActor));
+        Assert.False(guard.TurnsAway(Read with { Ring = Stage.First.Version }, asker, TestActor));
+
+        if (isTurnedAway)
+        {
+            Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), asker.ExpectMsg<OtherRing>());
+            Assert.Equal(asker.Ref.Path.Address, keeper.ExpectMsg<MetOtherRing>().Address);
+        }
+
+        asker.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
+    }
+
+    [Fact]
+    public void As_long_as_the_node_stands_apart_it_serves_itself_and_asks_others_to_come_again()
+    {
+        var (keeper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
+        var isApart = true;
+        var guard = new RingGuard(new Stage(this).Peers, keeper) { IsApart = () => isApart };
+        var read = Read with { Ring = Stage.First.Version };
+
+        Assert.True(guard.TurnsAway(read, other, TestActor));
+        Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), other.Probe.ExpectMsg<OtherRing>());
+        Assert.True(guard.TurnsAway(Read, other, TestActor));
+        Assert.Contains("just started", other.Probe.ExpectMsg<ReplicaFailed>().Reason);
+        Assert.False(guard.TurnsAway(read, TestActor, TestActor));
+        isApart = false;
+        Assert.False(guard.TurnsAway(read, other, TestActor));
+        keeper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
+    }
+
+    /// <summary>On another node.</summary>
+    private sealed class FarAsker(TestProbe probe) : MinimalActorRef
+    {
+        public TestProbe Probe => probe;
+
+        public override ActorPath Path { get; } = ActorPath.Parse("akka.tcp://kv@b:1/user/link");
+
+        public override IActorRefProvider Provider => ((IInternalActorRef)probe.Ref).Provider;
+
+        protected override void TellInternal(object message, IActorRef? sender) => probe.Ref.Tell(message, sender);
+    }
+}

@@ -1,0 +1,157 @@
+using Akka.TestKit;
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Membership;
+using KvNode.Ring;
+
+namespace KvNode.Tests.Requests;
+
+/// <summary>The ring changes while a coordinator is at work.</summary>
+public sealed class OtherRingTests : ActorTest
+{
+    private static readonly Quorum TwoOfThree = new(2, 3);
+
+    private readonly Stage _stage;
+
+    public OtherRingTests() => _stage = new Stage(this);
+
+    private static RingState Renewed => Stage.First.With(Stage.First.Seats[1].Renew(100));
+
+    /// <summary>With <c>d:1</c> in the place of <c>c:1</c>.</summary>
+    private static RingState Moved
+    {
+        get
+        {
+            var self = Stage.First.Seats[0];
+            return new TakeIn("d:1").ApplyTo(new TakeOut("c:1").ApplyTo(Stage.First, self, now: 5), self, now: 5);
+        }
+    }
+
+    [Fact]
+    public void A_replica_with_another_ring_is_asked_again_until_it_agrees_and_the_write_keeps_its_version()
+    {
+        _stage.Put(TwoOfThree);
+        var replica = _stage.Replicas[0];
+        var first = replica.ExpectMsg<WriteReplica>();
+        Assert.Equal(Stage.First.Version, first.Ring);
+        replica.Reply(OtherRing(5));
+        Assert.Equal(first, replica.ExpectMsg<WriteReplica>());
+
+        _stage.Peers.Follow(HashRing.Of(Renewed));
+        replica.Reply(OtherRing(5));
+
+        var last = replica.ExpectMsg<WriteReplica>();
+        Assert.Equal(first with { Ring = Renewed.Version }, last);
+        replica.Reply(new Journaled(last.Entry.Version));
+        Journal(_stage.Replicas[1]);
+        Assert.Equal(first.Entry.Version, _stage.Client.ExpectMsg<Written>().Version);
+    }
+
+    /// <summary>A question that was open twice made its peer's list of them a circle.</summary>
+    [Fact]
+    public void An_answer_of_another_ring_that_arrives_twice_has_the_replica_asked_again_once()
+    {
+        _stage.Put(TwoOfThree);
+        var replica = _stage.Replicas[0];
+        var first = replica.ExpectMsg<WriteReplica>();
+        replica.Reply(OtherRing(5));
+        replica.Reply(OtherRing(5));
+
+        Assert.Equal(first, replica.ExpectMsg<WriteReplica>());
+        replica.ExpectNoMsg(TimeSpan.FromMilliseconds(100));
+        Assert.True(_stage.PeerAt(0).Lost("gone"));
+    }
+
+    [Fact]
+    public void A_replica_of_a_ring_that_began_with_others_has_failed_at_once()
+    {
+        _stage.Put(new Quorum(3, 3));
+        _stage.Replicas[0].ExpectMsg<WriteReplica>();
+
+        _stage.Replicas[0].Reply(new OtherRing(5, Id: 77));
+
+        Assert.Contains("belongs to another ring", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
+    }
+
+    [Fact]
+    public void A_write_whose_ring_has_other_members_by_now_goes_to_those_under_its_version()
+    {
+        _stage.Put(TwoOfThree);
+        var former = new[] { "a:1", "b:1", "c:1" }.Select(_stage.ProbeOf).ToList();
+        var version = former[0].ExpectMsg<WriteReplica>().Entry.Version;
+        former[0].Reply(new Journaled(version));
+        former[2].ExpectMsg<WriteReplica>();
+        _stage.Peers.Follow(HashRing.Of(Moved));
+        former[1].ExpectMsg<WriteReplica>();
+
+        former[1].Reply(OtherRing(Moved.Version));
+
+        // What a:1 has answered by the former ring does not count.
+        Assert.Equal(version, Journal(_stage.ProbeOf("d:1")));
+        _stage.Client.ExpectNoMsg(TimeSpan.FromMilliseconds(50));
+        Assert.Equal(version, Journal(_stage.ProbeOf("b:1")));
+        Assert.Equal(new Written(version, 2, 3), _stage.Client.ExpectMsg<Written>());
+    }
+
+    [Fact]
+    public void A_write_that_former_replicas_may_hold_is_not_stamped_anew()
+    {
+        _stage.Put(TwoOfThree);
+        var version = _stage.ProbeOf("a:1").ExpectMsg<WriteReplica>().Entry.Version;
+        _stage.Peers.Follow(HashRing.Of(Moved));
+        _stage.ProbeOf("b:1").ExpectMsg<WriteReplica>();
+        _stage.ProbeOf("b:1").Reply(OtherRing(Moved.Version));
+
+        foreach (var address in new[] { "b:1", "d:1" })
+        {
+            _stage.ProbeOf(address).ExpectMsg<WriteReplica>();
+            _stage.ProbeOf(address).Reply(new Superseded(Version.Of(version.Milliseconds + 5, 0, 1)));
+        }
+
+        Assert.True(_stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
+    }
+
+    [Fact]
+    public void A_read_whose_ring_has_other_members_by_now_asks_those()
+    {
+        _stage.Get(new Quorum(3, 3));
+        foreach (var address in new[] { "a:1", "b:1" })
+        {
+            _stage.ProbeOf(address).ExpectMsg<ReadReplica>();
+            _stage.ProbeOf(address).Reply(new Held(null));
+        }
+
+        _stage.Peers.Follow(HashRing.Of(Moved));
+        _stage.ProbeOf("c:1").ExpectMsg<ReadReplica>();
+        _stage.ProbeOf("c:1").Reply(OtherRing(Moved.Version));
+
+        foreach (var address in new[] { "a:1", "b:1", "d:1" })
+        {
+            Assert.Equal(Moved.Version, _stage.ProbeOf(address).ExpectMsg<ReadReplica>().Ring);
+            _stage.ProbeOf(address).Reply(new Held(null));
+        }
+
+        Assert.Equal(new NotFound(3, 3), _stage.Client.ExpectMsg<NotFound>());
+    }
+
+    [Fact]
+    public void A_ring_that_has_become_smaller_than_the_quorum_fails_a_request_with_the_reason()
+    {
+        _stage.Peers.Follow(HashRing.Of(new TakeOut("c:1").ApplyTo(Stage.First, Stage.First.Seats[0], now: 5)));
+
+        _stage.Put(new Quorum(3, 3));
+        Assert.Contains("the ring has fewer nodes by now", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
+        _stage.Get(new Quorum(3, 3));
+        Assert.Contains("the ring has fewer nodes by now", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
+    }
+
+    private static OtherRing OtherRing(ulong version) => new(version, Stage.First.Id);
+
+    private static Version Journal(TestProbe replica)
+    {
+        var version = replica.ExpectMsg<WriteReplica>().Entry.Version;
+        replica.Reply(new Journaled(version));
+        return version;
+    }
+}

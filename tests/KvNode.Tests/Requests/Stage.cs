@@ -1,0 +1,98 @@
+using Akka.Actor;
+using Akka.TestKit;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Clock;
+using KvNode.Coordination;
+using KvNode.Hints;
+using KvNode.Peers;
+using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Tests.Clock;
+
+namespace KvNode.Tests.Requests;
+
+/// <summary>A ring of three nodes as one of them sees it, with probes for their replicas and for the client.</summary>
+internal sealed class Stage
+{
+    public static readonly TimeSpan Deadline = TimeSpan.FromSeconds(20);
+
+    private readonly TestKitBase _kit;
+    private readonly Dictionary<string, TestProbe> _probes = [];
+
+    /// <param name="hedgeAfter">Null = never.</param>
+    /// <param name="compareShare">Of the reads, those that compare the other replicas.</param>
+    public Stage(TestKitBase kit, TimeSpan? hedgeAfter = null, double compareShare = 0)
+    {
+        _kit = kit;
+        var ring = HashRing.Of(First);
+        foreach (var address in new[] { "a:1", "b:1", "c:1", "d:1" })
+            _probes[address] = kit.CreateTestProbe();
+        Client = kit.CreateTestProbe();
+        Peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
+            member, Health, TimeProvider.System,
+            _ => _probes[member.Address].Ref));
+        var clock = new HybridClock(
+            TimeProvider.System, Ceiling, 0, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
+        var settings = new ReplicationSettings(
+            null, Deadline, Deadline, TimeSpan.FromSeconds(1),
+            Reads with { HedgeAfter = hedgeAfter ?? Deadline, CompareShare = compareShare }, Health);
+        Shared = new Replication(Peers, clock, settings, TimeProvider.System) { Hints = Hints };
+    }
+
+    /// <summary>No peer is ever too slow.</summary>
+    public static HealthSettings Health { get; } = new(
+        MaxInFlight: 100, TimeoutsToOpen: 3, SuspectAfter: TimeSpan.FromMilliseconds(10), ForgetAfter: Deadline);
+
+    public static ReadSettings Reads { get; } = new()
+    {
+        HedgeAfter = null,
+        HedgeAfterMin = TimeSpan.Zero,
+        HedgeAfterMax = Deadline,
+        Budget = 0.1,
+        CompareShare = 0,
+        BusyAfter = Deadline,
+    };
+
+    /// <summary>Who is in the ring at first.</summary>
+    public static RingState First { get; } = RingState.Of("a:1", "b:1", "c:1");
+
+    public static Key Key { get; } = Key.Of("k");
+
+    public MemoryCeiling Ceiling { get; } = new();
+
+    /// <summary>Nobody but the test empties it.</summary>
+    public HintBox Hints { get; } = new(capacity: 10_000, new HintCounters(), TimeProvider.System);
+
+    public TestProbe Client { get; }
+
+    public PeerTable Peers { get; }
+
+    public Replication Shared { get; }
+
+    /// <summary>The replicas in the order of the preference list.</summary>
+    public TestProbe[] Replicas =>
+        [.. Shared.Ring.Replicas(Key, 3).AsSpan().ToArray().Select(member => _probes[member.Address])];
+
+    public Peer PeerAt(int position) => Peers[Shared.Ring.Replicas(Key, 3)[position]];
+
+    public TestProbe ProbeOf(string member) => _probes[member];
+
+    public IActorRef Put(Quorum quorum, string value = "v", TimeSpan? timeout = null) => Start(WriteCoordinator.Props(
+        new PutEntity(Key, quorum, timeout ?? Deadline, System.Text.Encoding.UTF8.GetBytes(value), null),
+        Client.Ref, Shared));
+
+    public IActorRef Delete(Quorum quorum) =>
+        Start(WriteCoordinator.Props(new DeleteEntity(Key, quorum, Deadline), Client.Ref, Shared));
+
+    public IActorRef Get(Quorum quorum, TimeSpan? timeout = null) =>
+        Start(ReadCoordinator.Props(new GetEntity(Key, quorum, timeout ?? Deadline), Client.Ref, Shared));
+
+    private IActorRef Start(Props props)
+    {
+        var coordinator = _kit.Sys.ActorOf(props);
+        _kit.Watch(coordinator);
+        return coordinator;
+    }
+}
