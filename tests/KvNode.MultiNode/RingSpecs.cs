@@ -21,9 +21,9 @@ public sealed class RingSpecs : IAsyncLifetime
     [Fact]
     public async Task Nodes_that_have_started_know_of_each_other_that_they_have_and_that_none_has_lost_anything()
     {
-        var ring = await Agreed("all know that all have started", ring => ring.Seats.All(seat => seat.Incarnation > 0));
+        var ring = await Agreed("all know that all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
 
-        Assert.All(ring.Seats, seat => Assert.False(seat.HasLostData));
+        Assert.All(ring.Nodes, node => Assert.False(node.HasLostData));
     }
 
     [Fact]
@@ -41,7 +41,7 @@ public sealed class RingSpecs : IAsyncLifetime
     [Fact]
     public async Task A_node_that_starts_with_an_old_ring_does_not_move_the_others_back()
     {
-        await Agreed("all have started", ring => ring.Seats.All(seat => seat.Incarnation > 0));
+        await Agreed("all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
         var file = Path.Combine(_cluster[2].DataFolder, "ring");
         var old = await File.ReadAllTextAsync(file);
         var version = await _cluster[0].Change(new Renew());
@@ -57,7 +57,7 @@ public sealed class RingSpecs : IAsyncLifetime
     [Fact]
     public async Task Changes_on_both_sides_of_a_cut_are_both_there_when_it_is_healed()
     {
-        await Agreed("all have started", ring => ring.Seats.All(seat => seat.Incarnation > 0));
+        await Agreed("all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
         _network.Isolate(_cluster[2].Address);
         await Task.WhenAll(_cluster[0].Change(new Renew()), _cluster[2].Change(new Renew()));
 
@@ -69,7 +69,7 @@ public sealed class RingSpecs : IAsyncLifetime
     [Fact]
     public async Task A_node_that_has_lost_its_data_folder_has_a_new_incarnation_and_all_know_it()
     {
-        var before = await Agreed("all have started", ring => ring.Seats.All(seat => seat.Incarnation > 0));
+        var before = await Agreed("all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
         await _cluster[2].Stop();
         Directory.Delete(_cluster[2].DataFolder, recursive: true);
 
@@ -84,7 +84,7 @@ public sealed class RingSpecs : IAsyncLifetime
     [Fact]
     public async Task A_coordinator_with_an_old_ring_gets_its_requests_through_when_it_has_the_new_one()
     {
-        await Agreed("all have started", ring => ring.Seats.All(seat => seat.Incarnation > 0));
+        await Agreed("all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
         var stale = _cluster[0];
         var obstacle = Directory.CreateDirectory(Path.Combine(stale.DataFolder, "ring.new"));
         var version = await _cluster[1].Change(new Renew());

@@ -4,7 +4,7 @@ using KvNode.Lifecycle;
 namespace KvNode.Admin;
 
 /// <summary>What a <see cref="ClusterInquiry"/> is made for.</summary>
-internal sealed record ClusterInquiryPlan(ReporterPlan Node) : IActorPlan<ClusterInquiry>
+internal sealed record ClusterInquiryPlan(ReporterPlan Node) : IActorProducer<ClusterInquiry>
 {
     public ActorBase Produce() => new ClusterInquiry(Node);
 }

@@ -33,7 +33,7 @@ internal sealed class NodeDescription(ReporterPlan plan)
     internal static HintReport HintsOf(HintCounters? counters) => counters is null
         ? new HintReport(0, 0, 0, [])
         : new HintReport(
-            counters.Stored, counters[HintFate.Delivered], counters.Dropped,
+            counters.Stored, counters[HintOutcome.Delivered], counters.Dropped,
             [
                 .. counters.Pending.OrderBy(pending => pending.Key, StringComparer.Ordinal).Select(pending =>
                     new PendingHints(pending.Key, pending.Value.Count, pending.Value.Bytes, pending.Value.OldestAt)),

@@ -33,7 +33,7 @@ internal static class PbmHost
             Flush = end => journal.Ask<FlushDone>(new FlushNow(), end),
             // As long as it takes: it ends by itself, and with the node.
             BackUp = folder => system
-                .ActorOf(BackupTaker.Props(
+                .ActorOf(BackupWorker.Props(
                     target => BackUp(settings, target, replication.Time, status, table, loggers)))
                 .Ask<Answer>(folder, Timeout.InfiniteTimeSpan),
             Settings = settings.Admin,

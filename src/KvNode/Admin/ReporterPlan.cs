@@ -8,13 +8,13 @@ using KvNode.Settings;
 namespace KvNode.Admin;
 
 /// <summary>What a <see cref="Reporter"/> is made for, and whom it asks or looks at.</summary>
-internal sealed record ReporterPlan : IActorPlan<Reporter>
+internal sealed record ReporterPlan : IActorProducer<Reporter>
 {
     public required NodeStatus Status { get; init; }
 
     public required Replication Shared { get; init; }
 
-    public required EntryStore Store { get; init; }
+    public required LocalReplica Store { get; init; }
 
     public required AdminSettings Settings { get; init; }
 

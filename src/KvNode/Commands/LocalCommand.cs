@@ -10,10 +10,10 @@ internal static class LocalCommand
 
     public static async Task<int> RunAsync(int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments)
     {
-        LocalPlan plan;
+        LocalCluster plan;
         try
         {
-            plan = LocalPlan.Make(nodes, files, assignments);
+            plan = LocalCluster.Make(nodes, files, assignments);
         }
         catch (SettingsException e)
         {

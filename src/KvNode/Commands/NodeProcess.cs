@@ -13,10 +13,10 @@ internal sealed class NodeProcess : IDisposable
     /// <summary>A node that says so often in a row that it is not ready needs somebody's help.</summary>
     private const int MostRefusals = 100;
 
-    private readonly LocalPlan.Node _node;
+    private readonly LocalCluster.Node _node;
     private readonly Process _process;
 
-    private NodeProcess(LocalPlan.Node node, Process process)
+    private NodeProcess(LocalCluster.Node node, Process process)
     {
         _node = node;
         _process = process;
@@ -28,7 +28,7 @@ internal sealed class NodeProcess : IDisposable
     /// <summary>The exit code.</summary>
     public Task<int> Ended { get; }
 
-    public static NodeProcess Start(LocalPlan.Node node)
+    public static NodeProcess Start(LocalCluster.Node node)
     {
         var start = new ProcessStartInfo(Environment.ProcessPath!)
         {

@@ -13,7 +13,7 @@ internal sealed record CatchUpPlan(
     Func<RingMember, IActorRef> KeeperOf,
     TimeSpan Timeout,
     TimeProvider Time,
-    TaskCompletionSource Done) : IActorPlan<CatchUp>
+    TaskCompletionSource Done) : IActorProducer<CatchUp>
 {
     public ActorBase Produce() => new CatchUp(this);
 }

@@ -3,7 +3,7 @@ using KvNode.Peers;
 
 namespace KvNode.Hints;
 
-/// <summary>A <see cref="HintCourier"/> has done what it could.</summary>
+/// <summary>A <see cref="HintDelivery"/> has done what it could.</summary>
 /// <param name="Delivered">Hints that the peer has got.</param>
 /// <param name="Fault">Why there are some left; null = there are none.</param>
 internal sealed record DeliveryEnded(Peer Peer, int Delivered, string? Fault) : INoSerializationVerificationNeeded;

@@ -7,7 +7,7 @@ namespace KvNode.Hints;
 /// </summary>
 public sealed class HintCounters
 {
-    private static readonly HintFate[] Fates = Enum.GetValues<HintFate>();
+    private static readonly HintOutcome[] Fates = Enum.GetValues<HintOutcome>();
 
     private readonly long[] _byFate = new long[Fates.Length];
     private readonly ConcurrentDictionary<string, HintBacklog> _pending = new(StringComparer.Ordinal);
@@ -18,7 +18,7 @@ public sealed class HintCounters
     public long Stored => Interlocked.Read(ref _stored);
 
     /// <summary>How many have ended like this.</summary>
-    public long this[HintFate fate] => Interlocked.Read(ref _byFate[(int)fate]);
+    public long this[HintOutcome fate] => Interlocked.Read(ref _byFate[(int)fate]);
 
     /// <summary>Those that nobody has got: what reads and repairs have to mend.</summary>
     public long Dropped => Fates.Where(IsDrop).Sum(fate => this[fate]);
@@ -37,7 +37,7 @@ public sealed class HintCounters
 
     internal void AddStored(int count) => Interlocked.Add(ref _stored, count);
 
-    internal void Add(HintFate fate, int count = 1) => Interlocked.Add(ref _byFate[(int)fate], count);
+    internal void Add(HintOutcome fate, int count = 1) => Interlocked.Add(ref _byFate[(int)fate], count);
 
     internal void SetPending(string peer, HintBacklog backlog)
     {
@@ -47,5 +47,5 @@ public sealed class HintCounters
             _pending.TryRemove(peer, out _);
     }
 
-    private static bool IsDrop(HintFate fate) => fate is not (HintFate.Delivered or HintFate.Overwritten);
+    private static bool IsDrop(HintOutcome fate) => fate is not (HintOutcome.Delivered or HintOutcome.Overwritten);
 }

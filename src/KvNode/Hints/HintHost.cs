@@ -24,7 +24,7 @@ internal sealed class HintHost
         var settings = plan.Settings.Hints;
         var counters = new HintCounters();
         if (settings.Enabled)
-            Box = new HintBox(settings.MaxWaiting, counters, plan.Time);
+            Box = new HintBuffer(settings.MaxWaiting, counters, plan.Time);
         _keeper = system.ActorOf(HintKeeper.Props(new HintKeeperPlan
         {
             Peers = plan.Peers,
@@ -38,7 +38,7 @@ internal sealed class HintHost
     }
 
     /// <summary>Where the coordinators leave hints; null = none are kept.</summary>
-    public HintBox? Box { get; }
+    public HintBuffer? Box { get; }
 
     /// <summary>To be called before the peers hear of this node: they ask for their hints then.</summary>
     public static HintHost Start(ActorSystem system, HintHostPlan plan)

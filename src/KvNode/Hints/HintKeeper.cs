@@ -9,7 +9,7 @@ namespace KvNode.Hints;
 
 /// <summary>
 /// Parent of what keeps a node's hints and of what delivers them. Looks now and then which peers can be reached and
-/// have something to get, and sends each of those a <see cref="HintCourier"/>. A peer that has just started asks for
+/// have something to get, and sends each of those a <see cref="HintDelivery"/>. A peer that has just started asks for
 /// its hints, and is told when it has them all.
 /// </summary>
 internal sealed class HintKeeper : UntypedActor
@@ -20,7 +20,7 @@ internal sealed class HintKeeper : UntypedActor
 
     private readonly HintKeeperPlan _plan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Dictionary<Peer, HintRoute> _routes = [];
+    private readonly Dictionary<Peer, HandoffState> _routes = [];
     private IActorRef _store = ActorRefs.Nobody;
     private ICancelable? _tick;
 
@@ -74,24 +74,24 @@ internal sealed class HintKeeper : UntypedActor
     protected override void PostStop() => _tick?.Cancel();
 
     /// <summary>To the nodes of the present ring. This one's own replicas can fail, too.</summary>
-    private List<HintRoute> Routes()
+    private List<HandoffState> Routes()
     {
         if (_plan.Store is null)
             return [];
-        List<HintRoute> routes = [];
+        List<HandoffState> routes = [];
         foreach (var peer in _plan.Peers.Others.Append(_plan.Peers.Self))
         {
             if (!_routes.TryGetValue(peer, out var route))
-                _routes[peer] = route = new HintRoute(peer);
+                _routes[peer] = route = new HandoffState(peer);
             routes.Add(route);
         }
 
         return routes;
     }
 
-    private void LookAt(HintRoute route)
+    private void LookAt(HandoffState route)
     {
-        if (route.Courier is not null)
+        if (route.Delivery is not null)
             return;
         var isWaitedFor = route.Asker is not null;
         if (!isWaitedFor && _plan.Counters.PendingFor(route.Address).Count == 0)
@@ -102,13 +102,13 @@ internal sealed class HintKeeper : UntypedActor
             Send(route, isWaitedFor);
     }
 
-    private void Send(HintRoute route, bool isUrgent) => route.Courier = Context.ActorOf(HintCourier.Props(
-        new HintDelivery(route.Peer, _store, _plan.Settings, _plan.Patience, _plan.Time, isUrgent)
+    private void Send(HandoffState route, bool isUrgent) => route.Delivery = Context.ActorOf(HintDelivery.Props(
+        new HintDeliveryPlan(route.Peer, _store, _plan.Settings, _plan.Patience, _plan.Time, isUrgent)
         {
             Timed = _plan.Timed,
         }));
 
-    private void OnEnded(HintRoute route, DeliveryEnded ended)
+    private void OnEnded(HandoffState route, DeliveryEnded ended)
     {
         route.End(ended.Delivered, isDrained: ended.Fault is null, _plan.Time.GetTimestamp());
         if (ended.Fault is null)
@@ -122,7 +122,7 @@ internal sealed class HintKeeper : UntypedActor
         TellWhenHandedOver();
     }
 
-    private void OnDrained(HintRoute route)
+    private void OnDrained(HandoffState route)
     {
         if (route.Delivered > 0 && (route.WasAway || route.Asker is not null))
         {
@@ -134,7 +134,7 @@ internal sealed class HintKeeper : UntypedActor
     }
 
     /// <param name="route">Null when nothing is ever kept for the one that asks.</param>
-    private void OnAsked(HintRoute? route)
+    private void OnAsked(HandoffState? route)
     {
         if (route is null)
         {
@@ -143,7 +143,7 @@ internal sealed class HintKeeper : UntypedActor
         }
 
         route.Asker = Sender;
-        route.Courier?.Tell(new Hurry(), Self);
+        route.Delivery?.Tell(new Hurry(), Self);
         if (_lastAsker is null)
             LookAt(route);
     }
@@ -153,9 +153,9 @@ internal sealed class HintKeeper : UntypedActor
         _lastAsker = Sender;
         foreach (var route in Routes())
         {
-            route.Courier?.Tell(new Hurry(), Self);
+            route.Delivery?.Tell(new Hurry(), Self);
             // Also when nothing seems to be kept: the last requests may have left something a moment ago.
-            if (route.Courier is null && route.Peer.State != HealthState.Open)
+            if (route.Delivery is null && route.Peer.State != HealthState.Open)
                 Send(route, isUrgent: true);
         }
 
@@ -164,7 +164,7 @@ internal sealed class HintKeeper : UntypedActor
 
     private void TellWhenHandedOver()
     {
-        if (_lastAsker is { } asker && _routes.Values.All(route => route.Courier is null))
+        if (_lastAsker is { } asker && _routes.Values.All(route => route.Delivery is null))
             asker.Tell(new HandedOver(), Self);
     }
 

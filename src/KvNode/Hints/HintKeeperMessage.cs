@@ -11,5 +11,5 @@ internal sealed record HandOver : HintKeeperMessage;
 /// <summary>Nothing more can be delivered.</summary>
 internal sealed record HandedOver : HintKeeperMessage;
 
-/// <summary>To a <see cref="HintCourier"/>: somebody waits for its end.</summary>
+/// <summary>To a <see cref="HintDelivery"/>: somebody waits for its end.</summary>
 internal sealed record Hurry : HintKeeperMessage;

@@ -7,7 +7,7 @@ using KvNode.Settings;
 namespace KvNode.Hints;
 
 /// <summary>What a <see cref="HintKeeper"/> is made for.</summary>
-internal sealed record HintKeeperPlan : IActorPlan<HintKeeper>
+internal sealed record HintKeeperPlan : IActorProducer<HintKeeper>
 {
     public required PeerTable Peers { get; init; }
 

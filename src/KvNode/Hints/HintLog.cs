@@ -111,7 +111,7 @@ internal sealed class HintLog : IDisposable
     /// <param name="leaveOut">Says what becomes of a hint that is not to be delivered; null = it is.</param>
     /// <exception cref="IOException">The disk fails.</exception>
     public HintPage Read(
-        int maxCount, long maxBytes, Action<string> warn, Func<Hint, HintFate?>? leaveOut = null)
+        int maxCount, long maxBytes, Action<string> warn, Func<Hint, HintOutcome?>? leaveOut = null)
     {
         while (_segments.Count > 0)
         {
@@ -205,10 +205,10 @@ internal sealed class HintLog : IDisposable
     }
 
     private HintPage Read(
-        HintSegment segment, int maxCount, long maxBytes, Action<string> warn, Func<Hint, HintFate?> leaveOut)
+        HintSegment segment, int maxCount, long maxBytes, Action<string> warn, Func<Hint, HintOutcome?> leaveOut)
     {
         var hints = new List<Hint>();
-        var leftOut = new List<HintFate>();
+        var leftOut = new List<HintOutcome>();
         var end = _offset;
         while (hints.Count < maxCount && leftOut.Count < MaxLeftOut && end < segment.Length
             && (hints.Count == 0 || maxBytes > 0))

@@ -8,7 +8,7 @@ internal sealed record HintPage(IReadOnlyList<Hint> Hints, int Segment, long End
     public static readonly HintPage Empty = new([], Segment: -1, End: 0);
 
     /// <summary>Why others, in between, are not delivered: one for each.</summary>
-    public IReadOnlyList<HintFate> LeftOut { get; init; } = [];
+    public IReadOnlyList<HintOutcome> LeftOut { get; init; } = [];
 
     /// <summary>There was nothing more in the log.</summary>
     public bool IsEmpty => Hints.Count + LeftOut.Count == 0;

@@ -26,7 +26,7 @@ internal sealed class HintQueue : IDisposable
     {
         var bytes = 0;
         var fitting = hints.TakeWhile(hint => _log.HasRoomFor(bytes += HintCodec.SizeOf(hint.Entry))).Count();
-        _plan.Counters.Add(HintFate.LogFull, hints.Count - fitting);
+        _plan.Counters.Add(HintOutcome.LogFull, hints.Count - fitting);
         var before = _log.Count;
         try
         {
@@ -38,7 +38,7 @@ internal sealed class HintQueue : IDisposable
             foreach (var hint in hints.Take(stored))
                 _newest.Add(hint.Entry);
             _plan.Counters.AddStored(stored);
-            _plan.Counters.Add(HintFate.DiskFailed, fitting - stored);
+            _plan.Counters.Add(HintOutcome.DiskFailed, fitting - stored);
             Publish();
         }
     }
@@ -65,7 +65,7 @@ internal sealed class HintQueue : IDisposable
             _log.Append([.. failed]);
             if (!_log.Advance(page))
                 return;
-            _plan.Counters.Add(HintFate.Delivered, page.Hints.Count - failed.Count);
+            _plan.Counters.Add(HintOutcome.Delivered, page.Hints.Count - failed.Count);
             foreach (var fate in page.LeftOut)
                 _plan.Counters.Add(fate);
         }
@@ -80,7 +80,7 @@ internal sealed class HintQueue : IDisposable
     {
         try
         {
-            _plan.Counters.Add(HintFate.TooOld, _log.DropOlderThan(_plan.Horizon));
+            _plan.Counters.Add(HintOutcome.TooOld, _log.DropOlderThan(_plan.Horizon));
             _log.Sync();
         }
         finally
@@ -91,14 +91,14 @@ internal sealed class HintQueue : IDisposable
 
     public void Dispose() => _log.Dispose();
 
-    private HintFate? LeaveOut(Hint hint) => hint.CreatedAt < _plan.Horizon ? HintFate.TooOld
-        : _newest.HasNewerThan(hint.Entry) ? HintFate.Overwritten
+    private HintOutcome? LeaveOut(Hint hint) => hint.CreatedAt < _plan.Horizon ? HintOutcome.TooOld
+        : _newest.HasNewerThan(hint.Entry) ? HintOutcome.Overwritten
         : _plan.IsReplica(_peer, hint) ? null
-        : HintFate.Moved;
+        : HintOutcome.Moved;
 
     private void Publish()
     {
-        _plan.Counters.Add(HintFate.Damaged, _log.Lost - _lost);
+        _plan.Counters.Add(HintOutcome.Damaged, _log.Lost - _lost);
         _lost = _log.Lost;
         if (_log.Count == 0)
             _newest.Clear();

@@ -34,7 +34,7 @@ internal sealed class HintStore : UntypedActor
     }
 
     public static Props Props(HintStorePlan plan) =>
-        Akka.Actor.Props.CreateBy(plan).WithDispatcher(EntryStore.Dispatcher);
+        Akka.Actor.Props.CreateBy(plan).WithDispatcher(LocalReplica.Dispatcher);
 
     protected override void PreStart()
     {
@@ -111,7 +111,7 @@ internal sealed class HintStore : UntypedActor
                 _isFailing = false;
             // One that is open counts its hints itself.
             else if (queue is null)
-                _plan.Box.Counters.Add(HintFate.DiskFailed, hints.Count);
+                _plan.Box.Counters.Add(HintOutcome.DiskFailed, hints.Count);
         }
     }
 

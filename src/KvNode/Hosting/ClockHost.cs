@@ -39,9 +39,9 @@ internal static class ClockHost
         : NotAsked.NobodyHeard.Reason;
 
     /// <summary>Gives what the node writes before it hears another one its time, as soon as that is known.</summary>
-    public static void TimeLoneWrites(ActorSystem system, IActorRef replicas, EntryStore store, Replication shared) =>
+    public static void TimeLoneWrites(ActorSystem system, IActorRef replicas, LocalReplica store, Replication shared) =>
         system.ActorOf(
-            Props.Create(() => new LoneTimer(store.State.Table, replicas, shared.Clock, shared.Lone))
-                .WithDispatcher(EntryStore.Dispatcher),
-            LoneTimer.Name);
+            Props.Create(() => new LoneRestamper(store.State.Table, replicas, shared.Clock, shared.Lone))
+                .WithDispatcher(LocalReplica.Dispatcher),
+            LoneRestamper.Name);
 }

@@ -18,7 +18,7 @@ internal static class EntryStoreHost
 {
     /// <summary>Done when the journal is read.</summary>
     /// <exception cref="IOException">The state or the journal is of no use; the message says what to do.</exception>
-    public static async Task<EntryStore> StartAsync(
+    public static async Task<LocalReplica> StartAsync(
         ActorSystem system, INodeStorage storage, StorageSettings settings, TimeProvider time)
     {
         if (storage is FolderStorage folder)
@@ -44,7 +44,7 @@ internal static class EntryStoreHost
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var journal = system.ActorOf(Props.Create(() => new Journal(plan, recovered)), Journal.Name);
         await recovered.Task;
-        return new EntryStore
+        return new LocalReplica
         {
             State = state,
             Table = table,
@@ -58,12 +58,12 @@ internal static class EntryStoreHost
     private static void BeginJournal(ActorSystem system) => Persistence.Instance.Apply(system).JournalFor(null);
 
     public static void StartUpkeep(
-        ActorSystem system, IActorRef replicas, EntryStore store, NodeSettings settings, HybridClock clock,
+        ActorSystem system, IActorRef replicas, LocalReplica store, NodeSettings settings, HybridClock clock,
         TimeProvider time)
     {
         system.ActorOf(
             Props.Create(() => new Sweeper(store.State.Table, replicas, settings, clock))
-                .WithDispatcher(EntryStore.Dispatcher),
+                .WithDispatcher(LocalReplica.Dispatcher),
             Sweeper.Name);
         if (settings.Storage.ScrubInterval is not null)
         {

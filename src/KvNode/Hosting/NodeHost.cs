@@ -195,7 +195,7 @@ public sealed class NodeHost : IAsyncDisposable
     }
 
     private static void StartReporter(
-        ActorSystem system, NodeSettings settings, NodeStatus status, Replication replication, EntryStore store) =>
+        ActorSystem system, NodeSettings settings, NodeStatus status, Replication replication, LocalReplica store) =>
         system.ActorOf(Reporter.Props(new ReporterPlan
         {
             Status = status,

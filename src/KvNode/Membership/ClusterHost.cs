@@ -28,7 +28,7 @@ internal static class ClusterHost
             KeeperOf = member => resolve(member, ClusterKeeper.Name),
             PeerMonitor = resolve(peers.Self.Member, PeerMonitor.Name),
             Settings = settings.Membership,
-            TakeSeat = ended => ClusterSeat.Take(settings, node, loggers, ended),
+            TakeSeat = ended => ClusterSystem.Take(settings, node, loggers, ended),
         }), ClusterKeeper.Name);
         // While the requests in flight are finished: the others need not hear of it first.
         NodeStop.Of(system).Add(

@@ -23,7 +23,7 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<string, (PeerCluster Said, int Look)> _heard = [];
-    private ClusterSeat? _seat;
+    private ClusterSystem? _system;
     private string? _joining;
     private IActorRef? _leaver;
     private int _look;
@@ -53,20 +53,20 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
                     plan.PeerMonitor.Tell(new LookAtPeer(node), Self);
                 break;
             case ClusterEvent.IMemberEvent:
-                _seat?.ClearFormerSeats();
+                _system?.DownFormerMembers();
                 break;
             case ClusterView.Get:
-                Sender.Tell(new ClusterView(_seat?.Cluster, WhyWithoutCluster()), Self);
+                Sender.Tell(new ClusterView(_system?.Cluster, WhyWithoutCluster()), Self);
                 break;
-            case SeatLost:
-                _seat = null;
+            case SystemEnded:
+                _system = null;
                 _leaver?.Tell(Done.Instance, Self);
                 break;
             case Leave:
                 _leaver = Sender;
-                if (_seat is null)
+                if (_system is null)
                     Sender.Tell(Done.Instance, Self);
-                _seat?.Leave();
+                _system?.Leave();
                 break;
             case Due:
                 break;
@@ -76,25 +76,25 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
         }
     }
 
-    protected override void PostStop() => _seat?.Abandon();
+    protected override void PostStop() => _system?.Abandon();
 
     private void Look()
     {
         _look++;
-        if (_seat is null)
+        if (_system is null)
         {
             var self = Self;
-            _seat = plan.TakeSeat(() => self.Tell(new SeatLost(), ActorRefs.NoSender));
-            _seat.Subscribe(Self);
+            _system = plan.TakeSeat(() => self.Tell(new SystemEnded(), ActorRefs.NoSender));
+            _system.Subscribe(Self);
             (_joining, _alone, _doubts) = (null, 0, 0);
         }
 
-        var own = _seat.Look();
+        var own = _system.Look();
         _alone = own.Own.Members == 0 ? _alone + 1 : 0;
         var step = Step(own);
         _doubts = step is Rejoin ? _doubts + 1 : 0;
         if (step is Form && _alone > LooksToForm)
-            _seat.Join(_seat.Address);
+            _system.Join(_system.Address);
         else if (_doubts == LooksToRejoin)
             Rejoin(own);
         foreach (var peer in plan.Peers.Others.Select(peer => peer.Member))
@@ -107,22 +107,22 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
     private void Hear(PeerCluster said)
     {
         _heard[said.Node] = (said, _look);
-        if (_seat is null)
+        if (_system is null)
             return;
-        var own = _seat.Look();
+        var own = _system.Look();
         if (said.WantsAnswer)
             Sender.Tell(Say(own, said.Node, wantsAnswer: false), Self);
         // At once: as long as nobody has a cluster, the next look decides.
-        if (_leaver is null && Step(own) is Join(var seat) && seat != _joining)
+        if (_leaver is null && Step(own) is Join(var address) && address != _joining)
         {
-            _joining = seat;
-            _seat.Join(seat);
+            _joining = address;
+            _system.Join(address);
         }
     }
 
     private string? WhyWithoutCluster()
     {
-        if (_seat is { IsMember: true })
+        if (_system is { IsMember: true })
             return null;
         return plan.Peers.Others.IsEmpty
             ? "this node is alone in its ring, and in no cluster"
@@ -133,7 +133,7 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
     private void Rejoin(ClusterChoice own)
     {
         _log.Warning(LogTexts.ClusterGivenUp, own.Own.Members);
-        _seat!.Abandon();
+        _system!.Abandon();
     }
 
     private ClusterStep Step(ClusterChoice own) =>
@@ -143,8 +143,8 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
         _heard.TryGetValue(node, out var heard) && own.IsWithUs(heard.Said);
 
     private PeerCluster Say(ClusterChoice own, string receiver, bool wantsAnswer) => new(
-        own.Node, plan.Incarnation, _seat!.Address, own.Own.Members, own.Own.Leader,
-        _heard.TryGetValue(receiver, out var heard) && own.Seats.Contains(heard.Said.Seat), wantsAnswer);
+        own.Node, plan.Incarnation, _system!.Address, own.Own.Members, own.Own.Leader,
+        _heard.TryGetValue(receiver, out var heard) && own.Addresses.Contains(heard.Said.Seat), wantsAnswer);
 
     /// <summary>The node stops. Answered with <see cref="Done"/> when it has left its cluster.</summary>
     internal sealed class Leave : INoSerializationVerificationNeeded
@@ -152,7 +152,7 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
         public static readonly Leave Instance = new();
     }
 
-    private sealed record SeatLost : INoSerializationVerificationNeeded;
+    private sealed record SystemEnded : INoSerializationVerificationNeeded;
 
     private sealed class Due : INoSerializationVerificationNeeded
     {

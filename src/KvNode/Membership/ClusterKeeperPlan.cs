@@ -6,7 +6,7 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>What a <see cref="ClusterKeeper"/> is made for.</summary>
-internal sealed record ClusterKeeperPlan : IActorPlan<ClusterKeeper>
+internal sealed record ClusterKeeperPlan : IActorProducer<ClusterKeeper>
 {
     /// <summary>The nodes of the ring, this one included.</summary>
     public required PeerTable Peers { get; init; }
@@ -23,7 +23,7 @@ internal sealed record ClusterKeeperPlan : IActorPlan<ClusterKeeper>
     public required MembershipSettings Settings { get; init; }
 
     /// <summary>Takes a new place, and calls the function when it is lost.</summary>
-    public required Func<Action, ClusterSeat> TakeSeat { get; init; }
+    public required Func<Action, ClusterSystem> TakeSeat { get; init; }
 
     public ActorBase Produce() => new ClusterKeeper(this);
 }

@@ -10,16 +10,16 @@ namespace KvNode.Membership;
 internal abstract record RingChange : INoSerializationVerificationNeeded
 {
     /// <param name="ring">What is known of it.</param>
-    /// <param name="self">The seat of the node that is asked.</param>
+    /// <param name="self">The node of the node that is asked.</param>
     /// <param name="now">Milliseconds since the Unix epoch.</param>
     /// <exception cref="InvalidOperationException">This cannot be done, or not by this node.</exception>
-    public abstract RingState ApplyTo(RingState ring, RingSeat self, long now);
+    public abstract RingState ApplyTo(RingState ring, RingNode self, long now);
 }
 
 /// <summary>Takes a node into the ring.</summary>
 internal sealed record TakeIn(string Address) : RingChange
 {
-    public override RingState ApplyTo(RingState ring, RingSeat self, long now)
+    public override RingState ApplyTo(RingState ring, RingNode self, long now)
     {
         if (ring.Find(Address) is not null)
             return ring;
@@ -28,11 +28,11 @@ internal sealed record TakeIn(string Address) : RingChange
         if (self.HasLostData)
             throw new InvalidOperationException(
                 $"{self.Address} has lost its data folder, and with it which ordinals it has given: ask another node");
-        var taken = ring.Seats.Select(seat => seat.Ordinal);
+        var taken = ring.Nodes.Select(node => node.Ordinal);
         // The ordinals of first members are nobody's to give: 0 stands for none.
         var ordinal = Ordinals.GivenBy(self.Ordinal, ring.Founders).Except(taken).FirstOrDefault();
         return ordinal > 0
-            ? ring.With(new RingSeat(ordinal, address, RingStatus.Up, First: 0, Incarnation: 0))
+            ? ring.With(new RingNode(ordinal, address, RingStatus.Up, First: 0, Incarnation: 0))
             : throw new InvalidOperationException($"{self.Address} has no ordinal left to give: ask another node");
     }
 }
@@ -40,20 +40,20 @@ internal sealed record TakeIn(string Address) : RingChange
 /// <summary>Takes a node out of the ring, for ever: if it comes back, it has another ordinal.</summary>
 internal sealed record TakeOut(string Address) : RingChange
 {
-    public override RingState ApplyTo(RingState ring, RingSeat self, long now)
+    public override RingState ApplyTo(RingState ring, RingNode self, long now)
     {
         var address = NodeAddress.Canonical(Address);
         if (ring.Members is [var last] && last.Address == address)
             throw new InvalidOperationException($"{address} is the last node of the ring");
-        return ring.Seats.Where(seat => seat.Address == address)
-            .Aggregate(ring, (state, seat) => state.With(seat with { Status = RingStatus.Removed }));
+        return ring.Nodes.Where(node => node.Address == address)
+            .Aggregate(ring, (state, node) => state.With(node with { Status = RingStatus.Removed }));
     }
 }
 
 /// <summary>Gives the node that is asked a new incarnation, as if it had begun with a new data folder.</summary>
 internal sealed record Renew : RingChange
 {
-    public override RingState ApplyTo(RingState ring, RingSeat self, long now) =>
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
         ring.With(self.Renew(Math.Max(now, self.Incarnation + 1)));
 }
 

@@ -23,7 +23,7 @@ internal sealed class RingKeeper : UntypedActor
     private readonly Backoff _backoff;
     private readonly string _address;
 
-    private readonly RingCompany _company;
+    private readonly RingAgreement _agreement;
 
     /// <summary>When a node was told because of a request.</summary>
     private readonly Dictionary<Peer, long> _told = [];
@@ -52,12 +52,12 @@ internal sealed class RingKeeper : UntypedActor
         _address = plan.Peers.Self.Member.Address;
         _ring = _known = plan.Ring;
         _incarnation = plan.Ring.Find(_address)!.Incarnation;
-        _company = plan.Company;
+        _agreement = plan.Company;
         _backoff = new Backoff(plan.Settings.Storage.RestartBackoffMin, plan.Settings.Storage.RestartBackoffMax);
     }
 
     public static Props Props(RingKeeperPlan plan) =>
-        Akka.Actor.Props.CreateBy(plan).WithDispatcher(EntryStore.Dispatcher);
+        Akka.Actor.Props.CreateBy(plan).WithDispatcher(LocalReplica.Dispatcher);
 
     protected override void PreStart()
     {
@@ -76,7 +76,7 @@ internal sealed class RingKeeper : UntypedActor
                 Sender.Tell(News, Self);
                 break;
             case RingDigest same:
-                _company.Agreed(same.Node);
+                _agreement.Agreed(same.Node);
                 Judge();
                 break;
             case RingNews news:
@@ -127,7 +127,7 @@ internal sealed class RingKeeper : UntypedActor
 
         if (_known.WhyForeign(other) is { } reason)
         {
-            var isNews = _company.Met(news.Node, hasSelf: other.Find(_address) is not null);
+            var isNews = _agreement.Met(news.Node, hasSelf: other.Find(_address) is not null);
             Judge();
             // A node that is wrong itself must not send anybody to the right ones.
             if (isNews && _whyApart is null)
@@ -138,7 +138,7 @@ internal sealed class RingKeeper : UntypedActor
             return;
         }
 
-        _company.Agreed(news.Node);
+        _agreement.Agreed(news.Node);
         _known = WithOwnIncarnation(_known.Merge(other));
         Save();
         if (!news.IsAnswer && !other.Includes(_ring))
@@ -231,7 +231,7 @@ internal sealed class RingKeeper : UntypedActor
     /// <summary>Says once that the node must not serve, then rarely.</summary>
     private void Judge()
     {
-        var reason = _company.WhyApart(_ring);
+        var reason = _agreement.WhyApart(_ring);
         if (reason == _whyApart && (reason is null
             || _plan.Time.GetElapsedTime(_toldAt) < _plan.Settings.RingKeeping.RemindInterval))
             return;

@@ -7,7 +7,7 @@ using KvNode.Settings;
 namespace KvNode.Membership;
 
 /// <summary>What a <see cref="RingKeeper"/> is made for.</summary>
-internal sealed record RingKeeperPlan : IActorPlan<RingKeeper>
+internal sealed record RingKeeperPlan : IActorProducer<RingKeeper>
 {
     public required IRingStore Store { get; init; }
 
@@ -17,7 +17,7 @@ internal sealed record RingKeeperPlan : IActorPlan<RingKeeper>
     /// <summary>Gets each new ring.</summary>
     public required PeerTable Peers { get; init; }
 
-    public required RingCompany Company { get; init; }
+    public required RingAgreement Company { get; init; }
 
     /// <summary>Gets why the node must not serve, whenever that changes; null when it may.</summary>
     public required Action<string?> SetApart { get; init; }

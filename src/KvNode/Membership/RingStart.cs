@@ -56,7 +56,7 @@ internal sealed class RingStart
         ActorSystem system, NodeSettings settings, PeerTable peers, TimeProvider time,
         Func<RingMember, IActorRef> keeperOf, Action<string?> setApart)
     {
-        var company = new RingCompany(Self.Address, settings.Ring, settings.RingKeeping.RemindInterval, time);
+        var company = new RingAgreement(Self.Address, settings.Ring, settings.RingKeeping.RemindInterval, time);
         setApart(company.WhyApart(_state));
         return system.ActorOf(
             RingKeeper.Props(new RingKeeperPlan
@@ -88,15 +88,15 @@ internal sealed class RingStart
     /// <summary>A new data folder: the node has a new incarnation, whether it knows of others or not.</summary>
     private static RingStart Begin(IRingStore store, RingState first, string address, TimeProvider time)
     {
-        var seat = first.Find(address) ?? throw new IOException($"{address} is not in the ring {Names(first)}");
-        var state = first.With(seat.Renew(time.GetUtcNow().ToUnixTimeMilliseconds()));
+        var node = first.Find(address) ?? throw new IOException($"{address} is not in the ring {Names(first)}");
+        var state = first.With(node.Renew(time.GetUtcNow().ToUnixTimeMilliseconds()));
         store.Save(state.ToString());
         return new RingStart(store, state, address);
     }
 
     /// <summary>A node that is its whole ring may take any address, as one whose port is free each time.</summary>
     private static bool IsAlone(RingState stored, RingState first) =>
-        stored.Seats.Length == 1 && first.Seats.Length == 1 && stored.Id != first.Id;
+        stored.Nodes.Length == 1 && first.Nodes.Length == 1 && stored.Id != first.Id;
 
     private static IEnumerable<string> AddressesOf(RingState ring) => ring.Members.Select(member => member.Address);
 

@@ -7,7 +7,7 @@ using KvNode.Settings;
 namespace KvNode.Peers;
 
 /// <summary>What a <see cref="PeerMonitor"/> is made for.</summary>
-public sealed record PeerMonitorPlan : IActorPlan<PeerMonitor>
+public sealed record PeerMonitorPlan : IActorProducer<PeerMonitor>
 {
     public required PeerTable Peers { get; init; }
 

@@ -9,17 +9,17 @@ internal sealed class PageServer : UntypedActor
 {
     public const string Name = "ranges";
 
-    private readonly RangeStore _store;
+    private readonly RangeSource _store;
     private readonly IActorRef[] _readers;
     private int _next;
 
-    internal PageServer(RangeStore store)
+    internal PageServer(RangeSource store)
     {
         _store = store;
         _readers = new IActorRef[store.Settings.Threads];
     }
 
-    public static Props Props(RangeStore store) => Akka.Actor.Props.CreateBy(new Producer(store));
+    public static Props Props(RangeSource store) => Akka.Actor.Props.CreateBy(new Producer(store));
 
     protected override void PreStart()
     {
@@ -37,7 +37,7 @@ internal sealed class PageServer : UntypedActor
             Unhandled(message);
     }
 
-    private sealed class Producer(RangeStore store) : IActorPlan<PageServer>
+    private sealed class Producer(RangeSource store) : IActorProducer<PageServer>
     {
         public ActorBase Produce() => new PageServer(store);
     }

@@ -7,11 +7,11 @@ namespace KvNode.Ranges;
 /// <summary>Starts what serves ranges from a node's entries; it ends with the actor system.</summary>
 internal static class RangeHost
 {
-    public static RangeStore Start(ActorSystem system, EntryStore entries, RangeSettings settings)
+    public static RangeSource Start(ActorSystem system, LocalReplica entries, RangeSettings settings)
     {
         var readers = new ReaderPool(entries.State.Table, capacity: 2 * settings.Threads);
         system.RegisterOnTermination(readers.Dispose);
-        var store = new RangeStore
+        var store = new RangeSource
         {
             Readers = readers,
             Late = entries.Late,

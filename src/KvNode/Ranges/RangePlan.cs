@@ -9,11 +9,11 @@ namespace KvNode.Ranges;
 
 /// <summary>What the range coordinators of a node share.</summary>
 /// <param name="PagesOf">The page server of a node.</param>
-internal sealed record RangeNode(Replication Replication, RangeStore Store, Func<RingMember, IActorRef> PagesOf);
+internal sealed record RangeNode(Replication Replication, RangeSource Store, Func<RingMember, IActorRef> PagesOf);
 
 /// <summary>What a <see cref="RangeCoordinator"/> is made for.</summary>
 internal sealed class RangePlan(RangeEntities request, IActorRef replyTo, RangeNode node, HashRing ring)
-    : IActorPlan<RangeCoordinator>
+    : IActorProducer<RangeCoordinator>
 {
     public RangeEntities Request => request;
 

@@ -12,7 +12,7 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class RangeReader : UntypedActor
 {
-    private readonly RangeStore _store;
+    private readonly RangeSource _store;
     private readonly bool _keepsSnapshot;
     private readonly Queue<(ScanPage Page, IActorRef Asker)> _waiting = [];
 
@@ -30,7 +30,7 @@ internal sealed class RangeReader : UntypedActor
 
     private ICancelable? _timer;
 
-    internal RangeReader(RangeStore store, bool keepsSnapshot)
+    internal RangeReader(RangeSource store, bool keepsSnapshot)
     {
         _store = store;
         _keepsSnapshot = keepsSnapshot;
@@ -38,8 +38,8 @@ internal sealed class RangeReader : UntypedActor
 
     /// <param name="keepsSnapshot">False: each page comes from a snapshot of its own, and nothing is held between
     /// pages.</param>
-    public static Props Props(RangeStore store, bool keepsSnapshot) =>
-        Akka.Actor.Props.CreateBy(new Producer(store, keepsSnapshot)).WithDispatcher(RangeStore.Dispatcher);
+    public static Props Props(RangeSource store, bool keepsSnapshot) =>
+        Akka.Actor.Props.CreateBy(new Producer(store, keepsSnapshot)).WithDispatcher(RangeSource.Dispatcher);
 
     protected override void OnReceive(object message)
     {
@@ -159,7 +159,7 @@ internal sealed class RangeReader : UntypedActor
     /// </summary>
     private sealed record TooOld(int Round) : INoSerializationVerificationNeeded;
 
-    private sealed class Producer(RangeStore store, bool keepsSnapshot) : IActorPlan<RangeReader>
+    private sealed class Producer(RangeSource store, bool keepsSnapshot) : IActorProducer<RangeReader>
     {
         public ActorBase Produce() => new RangeReader(store, keepsSnapshot);
     }

@@ -55,7 +55,7 @@ internal sealed class Journal : UntypedActor, IWithTimers
     {
         var (plan, self) = (_plan, Self);
         _flusher = Context.ActorOf(
-            Props.Create(() => new StateFlusher(plan, self)).WithDispatcher(EntryStore.Dispatcher), StateFlusher.Name);
+            Props.Create(() => new StateFlusher(plan, self)).WithDispatcher(LocalReplica.Dispatcher), StateFlusher.Name);
         _groupDue = plan.Time.CreateTimer(
             _ => self.Tell(GroupDue.Instance), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         OpenLog();

@@ -15,7 +15,7 @@ internal sealed class PartitionReplica : UntypedActor
 {
     private readonly PartitionPlan _plan;
     private readonly ReplicaState _state;
-    private readonly EntryStore _store;
+    private readonly LocalReplica _store;
     private readonly WaitingRequests _waiting = new();
 
     public PartitionReplica(PartitionPlan plan)
@@ -95,7 +95,7 @@ internal sealed class PartitionReplica : UntypedActor
             case ReplaceReplica replace when IsNearEnough(replace.Entry, asker):
                 Replace(replace, asker);
                 break;
-            case TimeReplica time:
+            case RestampReplica time:
                 GiveTime(time, asker);
                 break;
         }
@@ -160,7 +160,7 @@ internal sealed class PartitionReplica : UntypedActor
     }
 
     /// <summary>What is on its way to the journal may be what has to get it.</summary>
-    private void GiveTime(TimeReplica time, IActorRef asker)
+    private void GiveTime(RestampReplica time, IActorRef asker)
     {
         if (!TryFind(time, Version.None, asker, out var held))
             return;

@@ -13,7 +13,7 @@ internal sealed class Replicas : UntypedActor
     private readonly IActorRef[] _replicas = new IActorRef[Key.Partitions];
 
     /// <param name="publish">Called with the reference of each replica.</param>
-    public Replicas(HybridClock clock, EntryStore store, Action<int, IActorRef> publish)
+    public Replicas(HybridClock clock, LocalReplica store, Action<int, IActorRef> publish)
     {
         for (var partition = 0; partition < _replicas.Length; partition++)
         {

@@ -8,7 +8,7 @@ namespace KvNode.Requests;
 
 /// <summary>What a <see cref="ReadCoordinator"/> is made for.</summary>
 internal sealed class ReadPlan(GetEntity request, IActorRef replyTo, Replication shared, HashRing ring)
-    : IActorPlan<ReadCoordinator>
+    : IActorProducer<ReadCoordinator>
 {
     public GetEntity Request { get; } = request;
 

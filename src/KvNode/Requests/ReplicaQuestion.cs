@@ -10,7 +10,7 @@ namespace KvNode.Requests;
 
 /// <summary>What a <see cref="ReplicaAsk"/> is made for.</summary>
 internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int round, int replica)
-    : IActorPlan<ReplicaAsk>
+    : IActorProducer<ReplicaAsk>
 {
     public Peer Peer { get; } = peer;
 

@@ -23,7 +23,7 @@ public sealed record Replication(
     internal LoneWrites Lone { get; } = new(Clock);
 
     /// <summary>Takes what replicas have missed; null = nobody keeps that.</summary>
-    public HintBox? Hints { get; init; }
+    public HintBuffer? Hints { get; init; }
 
     /// <summary>
     /// What a question says of the ring by which its replica was chosen: the version of now, if that has all keys in

@@ -8,7 +8,7 @@ namespace KvNode.Requests;
 
 /// <summary>What a <see cref="WriteCoordinator"/> is made for.</summary>
 internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replication shared, HashRing ring)
-    : IActorPlan<WriteCoordinator>
+    : IActorProducer<WriteCoordinator>
 {
     public ClientRequest Request { get; } = request;
 

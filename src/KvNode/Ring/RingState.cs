@@ -13,10 +13,10 @@ public sealed class RingState
 {
     private readonly string _text;
 
-    internal RingState(ulong id, int founders, ImmutableArray<RingSeat> seats)
+    internal RingState(ulong id, int founders, ImmutableArray<RingNode> nodes)
     {
-        (Id, Founders, Seats) = (id, founders, seats);
-        _text = RingText.Write(Id, Founders, Seats);
+        (Id, Founders, Nodes) = (id, founders, nodes);
+        _text = RingText.Write(Id, Founders, Nodes);
         // 0 stands for no ring at all.
         Version = Math.Max(1, HashOf(_text));
     }
@@ -28,10 +28,10 @@ public sealed class RingState
     public int Founders { get; }
 
     /// <summary>By ordinal.</summary>
-    public ImmutableArray<RingSeat> Seats { get; }
+    public ImmutableArray<RingNode> Nodes { get; }
 
     /// <summary>Members were taken in or out since it began.</summary>
-    public bool HasChanged => Seats.Length > Founders || Seats.Any(seat => seat.Status == RingStatus.Removed);
+    public bool HasChanged => Nodes.Length > Founders || Nodes.Any(node => node.Status == RingStatus.Removed);
 
     /// <summary>The hash of all of it; never 0.</summary>
     public ulong Version { get; }
@@ -44,13 +44,13 @@ public sealed class RingState
     {
         get
         {
-            var seats = Seats.Any(seat => seat.Status == RingStatus.Up)
-                ? Seats.Where(seat => seat.Status == RingStatus.Up)
-                : Seats.Take(1);
+            var nodes = Nodes.Any(node => node.Status == RingStatus.Up)
+                ? Nodes.Where(node => node.Status == RingStatus.Up)
+                : Nodes.Take(1);
             return
             [
-                .. seats.DistinctBy(seat => seat.Address).OrderBy(seat => seat.PlacedAs, StringComparer.Ordinal)
-                    .Select(seat => new RingMember(seat.Address, seat.Ordinal) { PlacedAs = seat.PlacedAs }),
+                .. nodes.DistinctBy(node => node.Address).OrderBy(node => node.PlacedAs, StringComparer.Ordinal)
+                    .Select(node => new RingMember(node.Address, node.Ordinal) { PlacedAs = node.PlacedAs }),
             ];
         }
     }
@@ -63,16 +63,16 @@ public sealed class RingState
         var members = HashRing.FirstMembers(addresses);
         return new RingState(
             IdOf(members.Select(member => member.Address)), members.Length,
-            [.. members.Select(member => new RingSeat(member.Ordinal, member.Address, RingStatus.Up, 0, 0))]);
+            [.. members.Select(member => new RingNode(member.Ordinal, member.Address, RingStatus.Up, 0, 0))]);
     }
 
-    /// <summary>The seat that a member uses; null when this address is no member's.</summary>
-    public RingSeat? Find(string address)
+    /// <summary>The node that a member uses; null when this address is no member's.</summary>
+    public RingNode? Find(string address)
     {
         foreach (var member in Members)
         {
             if (member.Address == address)
-                return Seats.First(seat => seat.Ordinal == member.Ordinal);
+                return Nodes.First(node => node.Ordinal == member.Ordinal);
         }
 
         return NodeAddress.Canonical(address) is var canonical && canonical != address ? Find(canonical) : null;
@@ -83,8 +83,8 @@ public sealed class RingState
     {
         if (Id != other.Id || Founders != other.Founders)
             return $"its ring began with {Beginning(other)}, this node's with {Beginning(this)}";
-        return Seats.Join(
-            other.Seats, seat => seat.Ordinal, seat => seat.Ordinal,
+        return Nodes.Join(
+            other.Nodes, node => node.Ordinal, node => node.Ordinal,
             (mine, its) => mine.Address == its.Address
                 ? null
                 : $"its ring has {its.Address} as number {its.Ordinal}, this node's has {mine.Address}")
@@ -94,14 +94,14 @@ public sealed class RingState
     /// <summary>What both know. Only for states of one ring (<see cref="WhyForeign"/>).</summary>
     public RingState Merge(RingState other) => Version == other.Version
         ? this
-        : With(Seats.Concat(other.Seats).GroupBy(seat => seat.Ordinal)
+        : With(Nodes.Concat(other.Nodes).GroupBy(node => node.Ordinal)
             .Select(same => same.Aggregate((one, two) => one.Merge(two))));
 
     /// <summary>True when the other one would add nothing.</summary>
     public bool Includes(RingState other) => Merge(other).Version == Version;
 
-    /// <summary>With this in the place of what is known of the seat, or as a new one.</summary>
-    public RingState With(RingSeat seat) => With(Seats.Where(other => other.Ordinal != seat.Ordinal).Append(seat));
+    /// <summary>With this in the place of what is known of the node, or as a new one.</summary>
+    public RingState With(RingNode node) => With(Nodes.Where(other => other.Ordinal != node.Ordinal).Append(node));
 
     /// <summary>As nodes send and keep it: see <see cref="RingText"/>.</summary>
     public override string ToString() => _text;
@@ -111,10 +111,10 @@ public sealed class RingState
         HashOf(string.Join('\n', founders.Order(StringComparer.Ordinal)));
 
     private static string Beginning(RingState state) =>
-        string.Join(", ", state.Seats.Take(state.Founders).Select(seat => seat.Address));
+        string.Join(", ", state.Nodes.Take(state.Founders).Select(node => node.Address));
 
     private static ulong HashOf(string text) => XxHash64.Hash(Encoding.UTF8.GetBytes(text));
 
-    private RingState With(IEnumerable<RingSeat> seats) =>
-        new(Id, Founders, [.. seats.OrderBy(seat => seat.Ordinal)]);
+    private RingState With(IEnumerable<RingNode> nodes) =>
+        new(Id, Founders, [.. nodes.OrderBy(node => node.Ordinal)]);
 }

@@ -6,21 +6,21 @@ namespace KvNode.Telemetry;
 /// <summary>What a node keeps for replicas that missed it.</summary>
 internal static class HintMetrics
 {
-    private static readonly (HintFate Fate, string Reason)[] Drops =
+    private static readonly (HintOutcome Fate, string Reason)[] Drops =
     [
-        (HintFate.TooOld, "too_old"),
-        (HintFate.LogFull, "log_full"),
-        (HintFate.DiskSlow, "disk_slow"),
-        (HintFate.DiskFailed, "disk_failed"),
-        (HintFate.Damaged, "damaged"),
-        (HintFate.Moved, "moved"),
+        (HintOutcome.TooOld, "too_old"),
+        (HintOutcome.LogFull, "log_full"),
+        (HintOutcome.DiskSlow, "disk_slow"),
+        (HintOutcome.DiskFailed, "disk_failed"),
+        (HintOutcome.Damaged, "damaged"),
+        (HintOutcome.Moved, "moved"),
     ];
 
     public static void AddTo(Meter meter, HintCounters hints, TimeProvider time)
     {
         meter.CreateObservableCounter("kv.hints.stored", () => hints.Stored, "{hint}", "Hints that were kept.");
         meter.CreateObservableCounter(
-            "kv.hints.delivered", () => hints[HintFate.Delivered], "{hint}", "Hints that their node has got.");
+            "kv.hints.delivered", () => hints[HintOutcome.Delivered], "{hint}", "Hints that their node has got.");
         meter.CreateObservableCounter(
             "kv.hints.dropped",
             () => Drops.Select(drop => new Measurement<long>(

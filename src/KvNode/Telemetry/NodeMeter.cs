@@ -45,7 +45,7 @@ internal sealed class NodeMeter : IExtension, IDisposable
     public static NodeMeter Of(ActorSystem system) => system.WithExtension<NodeMeter, Provider>();
 
     /// <summary>The parts have been started.</summary>
-    public void Observe(Replication shared, EntryStore store, long memoryLimit)
+    public void Observe(Replication shared, LocalReplica store, long memoryLimit)
     {
         PeerMetrics.AddTo(Meter, shared.Peers);
         RingMetrics.AddTo(Meter, shared);

@@ -6,7 +6,7 @@ namespace KvNode.Telemetry;
 /// <summary>What a node holds.</summary>
 internal static class StorageMetrics
 {
-    public static void AddTo(Meter meter, EntryStore store, long limit)
+    public static void AddTo(Meter meter, LocalReplica store, long limit)
     {
         meter.CreateObservableUpDownCounter(
             "kv.entry_table", () => store.State.Table.Size.Bytes, "By", "The entry table on the disk.");

@@ -17,7 +17,7 @@ public sealed class HintKeeperTests : ActorTest
 
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-hints-").FullName;
     private readonly HintCounters _counters = new();
-    private readonly HintBox _box;
+    private readonly HintBuffer _buffer;
     private readonly Stage _stage;
     private readonly Peer _peer;
     private readonly TestProbe _replica;
@@ -28,7 +28,7 @@ public sealed class HintKeeperTests : ActorTest
         _stage = new Stage(this);
         _peer = _stage.Peers.FindOther("b:1")!;
         _replica = _stage.ProbeOf("b:1");
-        _box = new HintBox(1_000_000, _counters, TimeProvider.System);
+        _buffer = new HintBuffer(1_000_000, _counters, TimeProvider.System);
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class HintKeeperTests : ActorTest
         _peer.Restored();
 
         Assert.Equal([1, 2, 3], Enumerable.Range(0, 3).Select(_ => Take()).Order());
-        AwaitAssert(() => Assert.Equal((3, 0), (_counters[HintFate.Delivered], _counters.Pending.Count)), Patience);
+        AwaitAssert(() => Assert.Equal((3, 0), (_counters[HintOutcome.Delivered], _counters.Pending.Count)), Patience);
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class HintKeeperTests : ActorTest
 
         Assert.Equal(7, Take());
 
-        AwaitAssert(() => Assert.Equal((1L, 1L), (_counters.Stored, _counters[HintFate.Delivered])), Patience);
+        AwaitAssert(() => Assert.Equal((1L, 1L), (_counters.Stored, _counters[HintOutcome.Delivered])), Patience);
     }
 
     [Fact]
@@ -69,7 +69,7 @@ public sealed class HintKeeperTests : ActorTest
         // And not answered. Then the next one is.
         Assert.Equal(1, Take());
 
-        AwaitAssert(() => Assert.Equal(1, _counters[HintFate.Delivered]), Patience);
+        AwaitAssert(() => Assert.Equal(1, _counters[HintOutcome.Delivered]), Patience);
     }
 
     [Fact]
@@ -119,7 +119,7 @@ public sealed class HintKeeperTests : ActorTest
     {
         _stage.Peers.FindOther("c:1")!.Lost("connection refused");
         var keeper = Start();
-        _box.Add(_stage.Peers.FindOther("c:1")!.Member, HintSamples.Hint(5).Entry, from: 3);
+        _buffer.Add(_stage.Peers.FindOther("c:1")!.Member, HintSamples.Hint(5).Entry, from: 3);
         Leave(1);
         keeper.Tell(new HandOver(), TestActor);
         ExpectNoMsg(Moment);
@@ -152,7 +152,7 @@ public sealed class HintKeeperTests : ActorTest
         {
             Peers = _stage.Peers,
             Settings = settings,
-            Store = isOn ? new HintStorePlan(_box, queues, settings.SyncInterval) : null,
+            Store = isOn ? new HintStorePlan(_buffer, queues, settings.SyncInterval) : null,
             Counters = _counters,
             Patience = patience ?? Patience,
             Time = TimeProvider.System,
@@ -162,7 +162,7 @@ public sealed class HintKeeperTests : ActorTest
     private void Leave(params int[] numbers)
     {
         foreach (var number in numbers)
-            _box.Add(_peer.Member, HintSamples.Hint(number).Entry, from: 3);
+            _buffer.Add(_peer.Member, HintSamples.Hint(number).Entry, from: 3);
     }
 
     private void AwaitStored(int count) => AwaitAssert(() => Assert.Equal(count, _counters.Stored), Patience);

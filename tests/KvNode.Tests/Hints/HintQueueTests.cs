@@ -21,7 +21,7 @@ public sealed class HintQueueTests : IDisposable
         _queue.Append([.. Enumerable.Range(1, 30).Select(version => HintOf($"k{version % 3}", version))]);
 
         Assert.Equal([28, 29, 30], Deliver());
-        Assert.Equal((30, 3, 27), (_counters.Stored, _counters[HintFate.Delivered], _counters[HintFate.Overwritten]));
+        Assert.Equal((30, 3, 27), (_counters.Stored, _counters[HintOutcome.Delivered], _counters[HintOutcome.Overwritten]));
         Assert.Equal((0L, HintBacklog.None), (_counters.Dropped, _counters.PendingFor("b:1")));
     }
 
@@ -46,7 +46,7 @@ public sealed class HintQueueTests : IDisposable
 
         _queue.Settle(page, [page.Hints[0]]);
 
-        Assert.Equal(1, _counters[HintFate.Delivered]);
+        Assert.Equal(1, _counters[HintOutcome.Delivered]);
         Assert.Equal(page.Hints[0], Assert.Single(_queue.Read(10, 1_000).Hints));
         Assert.Equal((1, page.Hints[0].CreatedAt), Backlog());
     }
@@ -60,12 +60,12 @@ public sealed class HintQueueTests : IDisposable
         _time.Milliseconds += (long)Window.TotalMilliseconds / 2 + 1;
 
         Assert.Equal([2], Deliver());
-        Assert.Equal(1, _counters[HintFate.TooOld]);
+        Assert.Equal(1, _counters[HintOutcome.TooOld]);
 
         _queue.Append([HintOf("m", 3)]);
         _time.Milliseconds += (long)Window.TotalMilliseconds + 1;
         _queue.Sync();
-        Assert.Equal((2L, 0), (_counters[HintFate.TooOld], _counters.PendingFor("b:1").Count));
+        Assert.Equal((2L, 0), (_counters[HintOutcome.TooOld], _counters.PendingFor("b:1").Count));
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class HintQueueTests : IDisposable
         for (var version = 1; version <= 100; version++)
             _queue.Append([HintOf($"k{version}", version)]);
 
-        var dropped = _counters[HintFate.LogFull];
+        var dropped = _counters[HintOutcome.LogFull];
         Assert.InRange(dropped, 1, 99);
         Assert.Equal(100, _counters.Stored + dropped);
         Assert.Equal(Enumerable.Range(1, 100 - (int)dropped), Deliver());
@@ -87,7 +87,7 @@ public sealed class HintQueueTests : IDisposable
         _moved.Add("k");
 
         Assert.Equal([2], Deliver());
-        Assert.Equal((1L, 1L), (_counters[HintFate.Moved], _counters.Dropped));
+        Assert.Equal((1L, 1L), (_counters[HintOutcome.Moved], _counters.Dropped));
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class HintQueueTests : IDisposable
         folder.Fails = false;
         _queue.Append([HintOf("n", 4)]);
 
-        Assert.Equal((2L, 2L), (_counters.Stored, _counters[HintFate.DiskFailed]));
+        Assert.Equal((2L, 2L), (_counters.Stored, _counters[HintOutcome.DiskFailed]));
         Assert.Equal([1, 4], Deliver());
     }
 

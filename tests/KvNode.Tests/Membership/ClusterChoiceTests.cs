@@ -50,10 +50,10 @@ public sealed class ClusterChoiceTests
         Assert.Equal(new Stay(), Member("a", 2, "a", "b").Next([Peer("c", 1, knowsReceiver: true)]));
     }
 
-    private static ClusterChoice Alone(string node) => new(node, new Standing(0, ""), new HashSet<string>());
+    private static ClusterChoice Alone(string node) => new(node, new ClusterRank(0, ""), new HashSet<string>());
 
     private static ClusterChoice Member(string node, int reached, params string[] known) =>
-        new(node, new Standing(reached, $"seat of {node}"), known.Select(name => $"seat of {name}").ToHashSet());
+        new(node, new ClusterRank(reached, $"seat of {node}"), known.Select(name => $"seat of {name}").ToHashSet());
 
     private static PeerCluster Peer(string node, int members = 0, string leader = "", bool knowsReceiver = false) =>
         new(node, 1, $"seat of {node}", members, leader, knowsReceiver, WantsAnswer: true);

@@ -17,7 +17,7 @@ public sealed class RingKeeperTests : ActorTest
     private static readonly RingState First = RingState.Of("a:1", "b:1", "c:1");
 
     private readonly MemoryRing _store = new();
-    private readonly RingState _ring = First.With(First.Seats[0].Renew(100));
+    private readonly RingState _ring = First.With(First.Nodes[0].Renew(100));
     private readonly PeerTable _peers;
     private readonly ConcurrentQueue<string?> _apart = new();
     private readonly TestProbe _b;
@@ -69,7 +69,7 @@ public sealed class RingKeeperTests : ActorTest
     public void News_are_saved_worked_with_and_passed_on()
     {
         var keeper = Start();
-        var news = new TakeIn("d:1").ApplyTo(_ring, _ring.Seats[1], now: 5);
+        var news = new TakeIn("d:1").ApplyTo(_ring, _ring.Nodes[1], now: 5);
 
         keeper.Tell(new RingNews("b:1", news.ToString()), TestActor);
 
@@ -86,10 +86,10 @@ public sealed class RingKeeperTests : ActorTest
     {
         var keeper = Start();
 
-        keeper.Tell(new RingNews("b:1", First.With(First.Seats[1].Renew(200)).ToString()), TestActor);
+        keeper.Tell(new RingNews("b:1", First.With(First.Nodes[1].Renew(200)).ToString()), TestActor);
 
         var merged = RingText.Read(ExpectMsg<RingNews>().State);
-        Assert.Equal([100, 200, 0], merged.Seats.Select(seat => seat.Incarnation));
+        Assert.Equal([100, 200, 0], merged.Nodes.Select(node => node.Incarnation));
     }
 
     /// <summary>Of two nodes that both cannot save each would tell the other what it knows, again and again.</summary>
@@ -110,7 +110,7 @@ public sealed class RingKeeperTests : ActorTest
     {
         _store.IsFull = true;
         var keeper = Start("kv.storage.restart-backoff-min=10ms");
-        var news = _ring.With(_ring.Seats[1].Renew(200));
+        var news = _ring.With(_ring.Nodes[1].Renew(200));
 
         keeper.Tell(new RingNews("b:1", news.ToString()), TestActor);
         keeper.Tell(new RingDigest("b:1", news.Version), TestActor);
@@ -142,7 +142,7 @@ public sealed class RingKeeperTests : ActorTest
     {
         var keeper = Start();
 
-        keeper.Tell(new RingNews("b:1", First.With(First.Seats[0].Renew(5_000)).ToString()), TestActor);
+        keeper.Tell(new RingNews("b:1", First.With(First.Nodes[0].Renew(5_000)).ToString()), TestActor);
 
         var self = RingText.Read(ExpectMsg<RingNews>().State).Find("a:1")!;
         Assert.Equal((100, 5_001), (self.First, self.Incarnation));
@@ -227,7 +227,7 @@ public sealed class RingKeeperTests : ActorTest
         Store = _store,
         Ring = _ring,
         Peers = _peers,
-        Company = new RingCompany("a:1", ["a:1", "b:1", "c:1"], TimeSpan.FromMinutes(10), TimeProvider.System),
+        Company = new RingAgreement("a:1", ["a:1", "b:1", "c:1"], TimeSpan.FromMinutes(10), TimeProvider.System),
         SetApart = _apart.Enqueue,
         Settings = NodeSettings.Read(ConfigLayers.Load([], settings)),
         Time = TimeProvider.System,

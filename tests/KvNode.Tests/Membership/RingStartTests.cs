@@ -20,7 +20,7 @@ public sealed class RingStartTests : ActorTest
         var start = Load(["c:1", "a:1", "b:1"], "b:1");
 
         Assert.Equal(new RingMember("b:1", 1), start.Self);
-        Assert.Equal(new RingSeat(1, "b:1", RingStatus.Up, 5_000, 5_000), RingText.Read(_store.Load()!).Find("b:1"));
+        Assert.Equal(new RingNode(1, "b:1", RingStatus.Up, 5_000, 5_000), RingText.Read(_store.Load()!).Find("b:1"));
         Assert.Equal(RingText.Read(_store.Load()!).Version, start.Ring.Version);
     }
 

@@ -233,7 +233,7 @@ public sealed class RangeCoordinatorTests : ActorTest
 
     private static Entry[] Values(params string[] keys) => [.. keys.Select(key => RangeSamples.Of(key, 1))];
 
-    private static RangeStore StoreOf(TimeSpan idle, MemoryTable table) => new()
+    private static RangeSource StoreOf(TimeSpan idle, MemoryTable table) => new()
     {
         Readers = new ReaderPool(table, 1),
         Late = new LateRequests(new HandClock()),

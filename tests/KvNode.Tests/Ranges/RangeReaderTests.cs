@@ -135,7 +135,7 @@ public sealed class RangeReaderTests : ActorTest
 
     private IActorRef Reader(bool keepsSnapshot, TimeSpan? snapshotAge = null) =>
         Sys.ActorOf(RangeReader.Props(
-            new RangeStore
+            new RangeSource
             {
                 Late = new LateRequests(Sys.Scheduler),
                 Readers = new ReaderPool(_table, 2),

@@ -8,7 +8,7 @@ namespace KvNode.Tests.Replica;
 /// <summary>What partitions share, with the parts that a test is not about left out.</summary>
 internal static class TestStore
 {
-    public static EntryStore Of(IEntryState state, IActorRef? journal = null, LateRequests? late = null) => new()
+    public static LocalReplica Of(IEntryState state, IActorRef? journal = null, LateRequests? late = null) => new()
     {
         State = state,
         Table = state.Table,

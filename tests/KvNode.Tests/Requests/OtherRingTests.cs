@@ -16,14 +16,14 @@ public sealed class OtherRingTests : ActorTest
 
     public OtherRingTests() => _stage = new Stage(this);
 
-    private static RingState Renewed => Stage.First.With(Stage.First.Seats[1].Renew(100));
+    private static RingState Renewed => Stage.First.With(Stage.First.Nodes[1].Renew(100));
 
     /// <summary>With <c>d:1</c> in the place of <c>c:1</c>.</summary>
     private static RingState Moved
     {
         get
         {
-            var self = Stage.First.Seats[0];
+            var self = Stage.First.Nodes[0];
             return new TakeIn("d:1").ApplyTo(new TakeOut("c:1").ApplyTo(Stage.First, self, now: 5), self, now: 5);
         }
     }
@@ -138,7 +138,7 @@ public sealed class OtherRingTests : ActorTest
     [Fact]
     public void A_ring_that_has_become_smaller_than_the_quorum_fails_a_request_with_the_reason()
     {
-        _stage.Peers.Follow(HashRing.Of(new TakeOut("c:1").ApplyTo(Stage.First, Stage.First.Seats[0], now: 5)));
+        _stage.Peers.Follow(HashRing.Of(new TakeOut("c:1").ApplyTo(Stage.First, Stage.First.Nodes[0], now: 5)));
 
         _stage.Put(new Quorum(3, 3));
         Assert.Contains("the ring has fewer nodes by now", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);

@@ -63,7 +63,7 @@ internal sealed class Stage
     public MemoryCeiling Ceiling { get; } = new();
 
     /// <summary>Nobody but the test empties it.</summary>
-    public HintBox Hints { get; } = new(capacity: 10_000, new HintCounters(), TimeProvider.System);
+    public HintBuffer Hints { get; } = new(capacity: 10_000, new HintCounters(), TimeProvider.System);
 
     public TestProbe Client { get; }
 

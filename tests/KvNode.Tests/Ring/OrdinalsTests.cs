@@ -47,10 +47,10 @@ public sealed class OrdinalsTests
                     known[one] = changed;
                 foreach (var member in known[one].Members)
                     known.TryAdd(member.Address, known[one]);
-                foreach (var seat in known[one].Seats)
+                foreach (var node in known[one].Nodes)
                 {
-                    owners.TryAdd(seat.Ordinal, seat.Address);
-                    Assert.Equal(owners[seat.Ordinal], seat.Address);
+                    owners.TryAdd(node.Ordinal, node.Address);
+                    Assert.Equal(owners[node.Ordinal], node.Address);
                 }
             }
 

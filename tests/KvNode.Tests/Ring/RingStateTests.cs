@@ -34,11 +34,11 @@ public sealed class RingStateTests
     {
         var both = a.Merge(b);
         Assert.True(both.Includes(a) && both.Includes(b));
-        foreach (var seat in a.Seats)
+        foreach (var node in a.Nodes)
         {
-            var merged = both.Seats.Single(other => other.Ordinal == seat.Ordinal);
-            Assert.True(merged.Status >= seat.Status && merged.Incarnation >= seat.Incarnation);
-            Assert.True(merged.HasLostData || !seat.HasLostData);
+            var merged = both.Nodes.Single(other => other.Ordinal == node.Ordinal);
+            Assert.True(merged.Status >= node.Status && merged.Incarnation >= node.Incarnation);
+            Assert.True(merged.HasLostData || !node.HasLostData);
         }
     }).QuickCheckThrowOnFailure();
 
@@ -49,11 +49,11 @@ public sealed class RingStateTests
     [Fact]
     public void Two_incarnations_of_one_node_show_that_it_has_lost_its_data_whoever_has_heard_of_which()
     {
-        var seat = Three.Find("b:1")!;
-        var (former, present) = (Three.With(seat.Renew(100)), Three.With(seat.Renew(200)));
+        var node = Three.Find("b:1")!;
+        var (former, present) = (Three.With(node.Renew(100)), Three.With(node.Renew(200)));
 
         Assert.False(former.Find("b:1")!.HasLostData);
-        Assert.Equal(new RingSeat(1, "b:1", RingStatus.Up, 100, 200), present.Merge(former).Find("b:1"));
+        Assert.Equal(new RingNode(1, "b:1", RingStatus.Up, 100, 200), present.Merge(former).Find("b:1"));
         Assert.True(former.Merge(present).Find("b:1")!.HasLostData);
     }
 
@@ -73,22 +73,22 @@ public sealed class RingStateTests
     public void Two_nodes_that_take_each_other_out_do_not_leave_a_ring_of_nobody()
     {
         var two = RingState.Of("a:1", "b:1");
-        var one = new TakeOut("b:1").ApplyTo(two, two.Seats[0], now: 5);
-        var other = new TakeOut("a:1").ApplyTo(two, two.Seats[1], now: 5);
+        var one = new TakeOut("b:1").ApplyTo(two, two.Nodes[0], now: 5);
+        var other = new TakeOut("a:1").ApplyTo(two, two.Nodes[1], now: 5);
 
         Assert.Equal([new RingMember("a:1", 0)], one.Merge(other).Members.ToArray());
-        Assert.Throws<InvalidOperationException>(() => new TakeOut("a:1").ApplyTo(one, one.Seats[0], 5));
+        Assert.Throws<InvalidOperationException>(() => new TakeOut("a:1").ApplyTo(one, one.Nodes[0], 5));
     }
 
     [Fact]
     public void A_node_that_two_take_in_at_the_same_time_is_one_member_with_two_ordinals_of_its_own()
     {
-        var one = new TakeIn("d:1").ApplyTo(Three, Three.Seats[0], 5);
-        var other = new TakeIn("d:1").ApplyTo(Three, Three.Seats[1], 5);
+        var one = new TakeIn("d:1").ApplyTo(Three, Three.Nodes[0], 5);
+        var other = new TakeIn("d:1").ApplyTo(Three, Three.Nodes[1], 5);
 
         var both = one.Merge(other);
 
-        Assert.Equal([3, 4], both.Seats.Where(seat => seat.Address == "d:1").Select(seat => seat.Ordinal));
+        Assert.Equal([3, 4], both.Nodes.Where(node => node.Address == "d:1").Select(node => node.Ordinal));
         Assert.Equal(new RingMember("d:1", 3), both.Members[^1]);
         Assert.Equal(4, both.Members.Length);
     }
@@ -96,7 +96,7 @@ public sealed class RingStateTests
     [Fact]
     public void Rings_that_began_with_other_members_are_foreign_and_say_with_whom()
     {
-        Assert.Null(Three.WhyForeign(new TakeIn("d:1").ApplyTo(Three, Three.Seats[0], 5)));
+        Assert.Null(Three.WhyForeign(new TakeIn("d:1").ApplyTo(Three, Three.Nodes[0], 5)));
         Assert.Equal(
             "its ring began with a:1, b:1, this node's with a:1, b:1, c:1",
             Three.WhyForeign(RingState.Of("a:1", "b:1")));
@@ -109,7 +109,7 @@ public sealed class RingStateTests
 
         Assert.Equal("its ring has e:1 as number 3, this node's has d:1", one.WhyForeign(other));
 
-        static RingSeat SeatOf(string address) => new(3, address, RingStatus.Up, 0, 0);
+        static RingNode SeatOf(string address) => new(3, address, RingStatus.Up, 0, 0);
     }
 
     /// <summary>States of one ring, as members of it may know them.</summary>
@@ -118,15 +118,15 @@ public sealed class RingStateTests
         get
         {
             var times = Gen.Choose(0, 4);
-            var seat = Gen.Choose(0, 5).SelectMany(ordinal => Gen.Choose(0, 1).SelectMany(status =>
-                times.SelectMany(one => times.Select(other => new RingSeat(
+            var node = Gen.Choose(0, 5).SelectMany(ordinal => Gen.Choose(0, 1).SelectMany(status =>
+                times.SelectMany(one => times.Select(other => new RingNode(
                     ordinal, $"{(char)('a' + ordinal)}:1", (RingStatus)status,
                     one == 0 || other == 0 ? Math.Max(one, other) : Math.Min(one, other), Math.Max(one, other))
                 {
                     PlacedAs = $"{(char)((one == 1 ? 'A' : 'a') + ordinal)}:{(other == 1 ? "01" : "1")}",
                 }))));
-            return Gen.ListOf(seat)
-                .Select(seats => seats.Aggregate(Three, (state, known) => state.With(known))).ToArbitrary();
+            return Gen.ListOf(node)
+                .Select(nodes => nodes.Aggregate(Three, (state, known) => state.With(known))).ToArbitrary();
         }
     }
 }

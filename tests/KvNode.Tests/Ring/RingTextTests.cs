@@ -19,8 +19,8 @@ public sealed class RingTextTests
         var state = RingText.Read(Text);
 
         Assert.Equal(Text, state.ToString());
-        Assert.Equal(new RingSeat(1, "b:1", RingStatus.Removed, 17, 1_766_000_000_000), state.Seats[1]);
-        Assert.Equal("a host with spaces:1", state.Seats[2].Address);
+        Assert.Equal(new RingNode(1, "b:1", RingStatus.Removed, 17, 1_766_000_000_000), state.Nodes[1]);
+        Assert.Equal("a host with spaces:1", state.Nodes[2].Address);
     }
 
     /// <summary>It is in the files of running nodes, and its hash in every request.</summary>
@@ -41,7 +41,7 @@ public sealed class RingTextTests
         var current = RingState.Of("db-1:1", "[::1]:1", "db-2:1");
 
         Assert.Equal(current.Id, former.Id);
-        Assert.Equal(["DB-1:1", "[0:0:0:0:0:0:0:1]:1", "db-2:1"], former.Seats.Select(seat => seat.PlacedAs));
+        Assert.Equal(["DB-1:1", "[0:0:0:0:0:0:0:1]:1", "db-2:1"], former.Nodes.Select(node => node.PlacedAs));
         Assert.Equal("db-1:1", former.Find("Db-1:1")!.Address);
         Assert.Equal(former.ToString(), RingText.Read(former.ToString()).ToString());
         Assert.Equal(VirtualNodes.Distances([new RingMember("DB-1:1", 0)]), VirtualNodes.Distances(
@@ -54,10 +54,10 @@ public sealed class RingTextTests
     [InlineData("ring xyz 1\n0 up 0 0 a:1\n", "its id is 'xyz'")]
     [InlineData("ring 0000000000000001 0\n0 up 0 0 a:1\n", "'0' is no number from 1 to 1024")]
     [InlineData("ring 0000000000000001 1\n1024 up 0 0 a:1\n", "'1024' is no number from 0 to 1023")]
-    [InlineData("ring 0000000000000001 1\n0 joining 0 0 a:1\n", "no seat of a ring: '0 joining 0 0 a:1'")]
-    [InlineData("ring 0000000000000001 1\n0 7 0 0 a:1\n", "no seat of a ring: '0 7 0 0 a:1'")]
+    [InlineData("ring 0000000000000001 1\n0 joining 0 0 a:1\n", "no node of a ring: '0 joining 0 0 a:1'")]
+    [InlineData("ring 0000000000000001 1\n0 7 0 0 a:1\n", "no node of a ring: '0 7 0 0 a:1'")]
     [InlineData("ring 0000000000000001 1\n0 up 0 -1 a:1\n", "'-1' is no incarnation")]
-    [InlineData("ring 0000000000000001 1\n0 up 0 0\n", "no seat of a ring")]
+    [InlineData("ring 0000000000000001 1\n0 up 0 0\n", "no node of a ring")]
     [InlineData("ring 0000000000000001 1\n", "no ring state that this release writes")]
     [InlineData("ring 1 1\n0 up 0 0 a:1\n", "no ring state that this release writes")]
     [InlineData("ring 0000000000000001 1\n0 up 0 0 a:1", "no ring state that this release writes")]
@@ -68,5 +68,5 @@ public sealed class RingTextTests
 
     private static string Former(params string[] sorted) => RingText.Write(
         RingState.IdOf(sorted), sorted.Length,
-        sorted.Select((address, ordinal) => new RingSeat(ordinal, address, RingStatus.Up, 0, 0)));
+        sorted.Select((address, ordinal) => new RingNode(ordinal, address, RingStatus.Up, 0, 0)));
 }

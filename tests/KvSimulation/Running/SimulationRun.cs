@@ -117,8 +117,8 @@ internal sealed class SimulationRun
     private void CountHints(HintCounters hints)
     {
         _reached.Add("hint stored", (int)hints.Stored);
-        _reached.Add("hint delivered", (int)hints[HintFate.Delivered]);
-        _reached.Add("hint overwritten", (int)hints[HintFate.Overwritten]);
+        _reached.Add("hint delivered", (int)hints[HintOutcome.Delivered]);
+        _reached.Add("hint overwritten", (int)hints[HintOutcome.Overwritten]);
         _reached.Add("hint dropped", (int)hints.Dropped);
     }
 

@@ -34,7 +34,7 @@ internal sealed class PeerLinks(
     public void Serve(Func<ReplicaRequest, IActorRef> replicaFor)
     {
         _replicaFor = replicaFor;
-        system.ActorOf(Props.Create(() => new ParcelDesk(To)), ParcelDesk.Name);
+        system.ActorOf(Props.Create(() => new ParcelRouter(To)), ParcelRouter.Name);
     }
 
     private IActorRef Start(string node)
@@ -43,7 +43,7 @@ internal sealed class PeerLinks(
         var plan = new PeerLinkPlan
         {
             Node = node,
-            Other = resolve(node, ParcelDesk.Name),
+            Other = resolve(node, ParcelRouter.Name),
             Run = (uint)AddressUidExtension.Uid(system),
             MaxParcel = (int)(frame ?? int.MaxValue) - Overhead,
             MaxOnTheWay = maxOnTheWay,

@@ -34,7 +34,7 @@ internal static class BufferedStateHost
             var backlog = new Backlog();
             Func<IEntryReader> open = i == 0 ? table.OpenMainReader : table.OpenReader;
             var props = Props.Create(() => new RowLoader(open, MaxBatch, backlog))
-                .WithDispatcher(i == 0 ? EntryStore.LookupDispatcher : EntryStore.Dispatcher);
+                .WithDispatcher(i == 0 ? LocalReplica.LookupDispatcher : LocalReplica.Dispatcher);
             loaders[i] = (system.ActorOf(props, $"row-loader-{i}"), backlog);
         }
 

@@ -43,7 +43,7 @@ internal sealed class Scrubber : UntypedActor
     }
 
     public static Props Props(ScrubberPlan plan) =>
-        Akka.Actor.Props.CreateBy(plan).WithDispatcher(EntryStore.Dispatcher);
+        Akka.Actor.Props.CreateBy(plan).WithDispatcher(LocalReplica.Dispatcher);
 
     protected override void PreStart() => Begin();
 

@@ -9,7 +9,7 @@ namespace KvNode.Storage.Scrub;
 /// <param name="Damage">Where it tells what it has found.</param>
 internal sealed record ScrubberPlan(
     IEntryTable Table, KnownDamage Damage, StorageSettings Settings, TimeProvider Time)
-    : IActorPlan<Scrubber>
+    : IActorProducer<Scrubber>
 {
     public ActorBase Produce() => new Scrubber(this);
 }

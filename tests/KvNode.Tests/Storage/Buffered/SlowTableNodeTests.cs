@@ -19,7 +19,7 @@ public sealed class SlowTableNodeTests : ActorTest
 
     private readonly MemoryTable _table = new();
     private readonly ConcurrentDictionary<int, IActorRef> _replicas = new();
-    private readonly EntryStore _store;
+    private readonly LocalReplica _store;
 
     public SlowTableNodeTests()
         : base(TestConfig.LocalInMemory)

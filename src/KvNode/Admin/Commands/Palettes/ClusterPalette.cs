@@ -64,12 +64,12 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
             throw new CommandFailedException(
                 $"'{_member.In(given)}' is no address of the form akka.tcp://system@host:port");
         var view = await ViewAsync(end);
-        var seat = view.Cluster ?? throw new CommandFailedException(view.Missing!);
+        var own = view.Cluster ?? throw new CommandFailedException(view.Missing!);
         if (view.Missing is null)
             throw new CommandFailedException(
-                $"{seat.SelfAddress} is in a cluster already; it has to leave that first");
-        seat.Join(member);
-        return new Answer($"{seat.SelfAddress} asks {member} to let it join");
+                $"{own.SelfAddress} is in a cluster already; it has to leave that first");
+        own.Join(member);
+        return new Answer($"{own.SelfAddress} asks {member} to let it join");
     }
 
     private async Task<Answer> LeaveAsync(ParseResult given, CancellationToken end)

@@ -12,7 +12,7 @@ namespace KvNode.Replica;
 /// own way of writing. Then it ends. It waits for the disk, so it has a thread of its own.
 /// </summary>
 /// <param name="partitions">Passes requests on to the partitions.</param>
-internal sealed class LoneTimer(IEntryTable table, IActorRef partitions, HybridClock clock, LoneWrites writes)
+internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, HybridClock clock, LoneWrites writes)
     : UntypedActor, IWithTimers
 {
     public const string Name = "lone-timer";
@@ -79,7 +79,7 @@ internal sealed class LoneTimer(IEntryTable table, IActorRef partitions, HybridC
         var keys = _keys!.Next(Batch);
         _unanswered = keys.Count;
         foreach (var key in keys)
-            partitions.Tell(new TimeReplica(key), Self);
+            partitions.Tell(new RestampReplica(key), Self);
         if (keys.Count == 0)
             End();
     }

@@ -4,7 +4,7 @@ using KvNode.Ring;
 namespace KvNode.Tests.Membership;
 
 /// <summary>Whether <c>a:1</c> may serve.</summary>
-public sealed class RingCompanyTests
+public sealed class RingAgreementTests
 {
     private static readonly TimeSpan Memory = TimeSpan.FromMinutes(10);
 
@@ -42,8 +42,8 @@ public sealed class RingCompanyTests
     public void Once_members_were_changed_the_ring_counts_and_not_the_configuration()
     {
         var ring = RingState.Of("a:1");
-        var joined = new TakeIn("x:1").ApplyTo(ring, ring.Seats[0], now: 5);
-        var left = new TakeOut("b:1").ApplyTo(RingState.Of("a:1", "b:1"), ring.Seats[0], now: 5);
+        var joined = new TakeIn("x:1").ApplyTo(ring, ring.Nodes[0], now: 5);
+        var left = new TakeOut("b:1").ApplyTo(RingState.Of("a:1", "b:1"), ring.Nodes[0], now: 5);
 
         Assert.Null(Company("a:1", "b:1", "c:1").WhyApart(joined));
         Assert.Null(Company("a:1", "b:1", "c:1").WhyApart(left));
@@ -113,5 +113,5 @@ public sealed class RingCompanyTests
         Assert.False(company.Met("b:1", hasSelf: false));
     }
 
-    private RingCompany Company(params string[] configured) => new("a:1", configured, Memory, _time);
+    private RingAgreement Company(params string[] configured) => new("a:1", configured, Memory, _time);
 }

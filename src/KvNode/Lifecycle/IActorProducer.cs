@@ -4,7 +4,7 @@ namespace KvNode.Lifecycle;
 
 /// <summary>What an actor is made for, and makes it.</summary>
 /// <typeparam name="TActor">Its type.</typeparam>
-internal interface IActorPlan<TActor> : IIndirectActorProducer
+internal interface IActorProducer<TActor> : IIndirectActorProducer
     where TActor : ActorBase
 {
     Type IIndirectActorProducer.ActorType => typeof(TActor);

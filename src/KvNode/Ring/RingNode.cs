@@ -7,7 +7,7 @@ namespace KvNode.Ring;
 /// <param name="First">The node's first incarnation; 0 = it has never started.</param>
 /// <param name="Incarnation">Its present one. Each data folder that the node begins with is one, and later ones are
 /// greater.</param>
-public sealed record RingSeat(int Ordinal, string Address, RingStatus Status, long First, long Incarnation)
+public sealed record RingNode(int Ordinal, string Address, RingStatus Status, long First, long Incarnation)
 {
     /// <inheritdoc cref="RingMember.PlacedAs"/>
     public string PlacedAs { get; init; } = Address;
@@ -15,8 +15,8 @@ public sealed record RingSeat(int Ordinal, string Address, RingStatus Status, lo
     /// <summary>The node has begun with another data folder since it is in the ring.</summary>
     public bool HasLostData => Incarnation != First;
 
-    /// <summary>What two nodes know of the same seat: commutative, associative, idempotent.</summary>
-    public RingSeat Merge(RingSeat other) => this with
+    /// <summary>What two nodes know of the same node: commutative, associative, idempotent.</summary>
+    public RingNode Merge(RingNode other) => this with
     {
         Status = Status > other.Status ? Status : other.Status,
         First = First == 0 || other.First == 0 ? Math.Max(First, other.First) : Math.Min(First, other.First),
@@ -27,7 +27,7 @@ public sealed record RingSeat(int Ordinal, string Address, RingStatus Status, lo
     };
 
     /// <summary>The node has begun with a new data folder.</summary>
-    public RingSeat Renew(long incarnation) =>
+    public RingNode Renew(long incarnation) =>
         this with { First = First == 0 ? incarnation : First, Incarnation = incarnation };
 
     private static bool IsBefore(string one, string other) => string.CompareOrdinal(one, other) < 0;

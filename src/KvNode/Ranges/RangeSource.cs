@@ -5,7 +5,7 @@ using KvNode.Settings;
 namespace KvNode.Ranges;
 
 /// <summary>What a node's range readers share.</summary>
-internal sealed record RangeStore
+internal sealed record RangeSource
 {
     /// <summary>Of the actors that read the entry table and wait for it.</summary>
     public const string Dispatcher = "akka.actor.range-dispatcher";
@@ -14,7 +14,7 @@ internal sealed record RangeStore
 
     public required LateRequests Late { get; init; }
 
-    /// <inheritdoc cref="EntryStore.Guard"/>
+    /// <inheritdoc cref="LocalReplica.Guard"/>
     public RingGuard? Guard { get; init; }
 
     public required RangeSettings Settings { get; init; }

@@ -1,7 +1,7 @@
 namespace KvNode.Hints;
 
 /// <summary>What can become of a hint.</summary>
-public enum HintFate : byte
+public enum HintOutcome : byte
 {
     /// <summary>The peer has it, or holds something newer.</summary>
     Delivered,

@@ -10,7 +10,7 @@ using KvNode.Tests.Storage;
 namespace KvNode.Tests.Replica;
 
 /// <summary>The partitions are a probe.</summary>
-public sealed class LoneTimerTests : ActorTest
+public sealed class LoneRestamperTests : ActorTest
 {
     private readonly ManualTime _time = new();
     private readonly MemoryCeiling _ceiling = new();
@@ -20,7 +20,7 @@ public sealed class LoneTimerTests : ActorTest
     private HybridClock _clock;
     private LoneWrites _writes;
 
-    public LoneTimerTests()
+    public LoneRestamperTests()
         : base(TestConfig.Local)
     {
         _partitions = CreateTestProbe();
@@ -72,7 +72,7 @@ public sealed class LoneTimerTests : ActorTest
         var timer = EventFilter.Warning(contains: "the journal fails").ExpectOne(() =>
         {
             var started = Start();
-            _partitions.ExpectMsg<TimeReplica>();
+            _partitions.ExpectMsg<RestampReplica>();
             started.Tell(new ReplicaFailed("the journal fails"), _partitions);
             return started;
         });
@@ -101,14 +101,14 @@ public sealed class LoneTimerTests : ActorTest
     private IActorRef Start()
     {
         var (table, partitions, clock, writes) = (_table, _partitions.Ref, _clock, _writes);
-        return Watch(Sys.ActorOf(Props.Create(() => new LoneTimer(table, partitions, clock, writes))));
+        return Watch(Sys.ActorOf(Props.Create(() => new LoneRestamper(table, partitions, clock, writes))));
     }
 
     private void Answer(params string[] keys)
     {
         foreach (var key in keys)
         {
-            Assert.Equal(key, _partitions.ExpectMsg<TimeReplica>().Key.ToString());
+            Assert.Equal(key, _partitions.ExpectMsg<RestampReplica>().Key.ToString());
             _partitions.Reply(new Journaled(Version.Of(1, 0, 0)));
         }
     }

@@ -5,7 +5,7 @@ using KvNode.Storage;
 namespace KvNode.Hints;
 
 /// <summary>What a <see cref="HintKeeper"/> knows of the hints for one peer.</summary>
-internal sealed class HintRoute(Peer peer)
+internal sealed class HandoffState(Peer peer)
 {
     private static readonly TimeSpan LeastPause = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(10);
@@ -17,7 +17,7 @@ internal sealed class HintRoute(Peer peer)
     public string Address => Peer.Member.Address;
 
     /// <summary>Who delivers now; null = nobody.</summary>
-    public IActorRef? Courier { get; set; }
+    public IActorRef? Delivery { get; set; }
 
     /// <summary>Who is told when there is nothing left.</summary>
     public IActorRef? Asker { get; set; }
@@ -37,7 +37,7 @@ internal sealed class HintRoute(Peer peer)
 
     public void End(int delivered, bool isDrained, long now)
     {
-        Courier = null;
+        Delivery = null;
         EndedAt = now;
         Delivered += delivered;
         if (delivered > 0 || isDrained)

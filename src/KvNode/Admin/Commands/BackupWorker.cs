@@ -7,18 +7,18 @@ namespace KvNode.Admin.Commands;
 /// Takes one backup of the running node. That blocks its thread, so it has one of its own. A client that goes away
 /// meanwhile does not end it; a node that stops does.
 /// </summary>
-internal sealed class BackupTaker : UntypedActor
+internal sealed class BackupWorker : UntypedActor
 {
     private readonly Func<string, Answer> _take;
 
-    public BackupTaker(Func<string, Answer> take)
+    public BackupWorker(Func<string, Answer> take)
     {
         _take = take;
     }
 
     /// <param name="take">Copies to a folder and says what. The folder is the message, the answer its.</param>
     public static Props Props(Func<string, Answer> take) =>
-        Akka.Actor.Props.Create<BackupTaker>(take).WithDispatcher(EntryStore.Dispatcher);
+        Akka.Actor.Props.Create<BackupWorker>(take).WithDispatcher(LocalReplica.Dispatcher);
 
     protected override void OnReceive(object message)
     {

@@ -3,7 +3,7 @@ using KvNode.Settings;
 namespace KvNode.Commands;
 
 /// <summary>Who runs where in a local cluster.</summary>
-internal sealed record LocalPlan(IReadOnlyList<LocalPlan.Node> Nodes)
+internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
 {
     public string Welcome =>
         $"""
@@ -31,7 +31,7 @@ internal sealed record LocalPlan(IReadOnlyList<LocalPlan.Node> Nodes)
 
     /// <exception cref="SettingsException">The configuration, the number of nodes or
     /// the ports are of no use.</exception>
-    public static LocalPlan Make(int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments)
+    public static LocalCluster Make(int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments)
     {
         if (nodes < 1)
             throw new SettingsException($"--nodes {nodes}: at least 1");
@@ -44,7 +44,7 @@ internal sealed record LocalPlan(IReadOnlyList<LocalPlan.Node> Nodes)
                 $"{nodes} ports from {string.Join(", ", ports)} on go beyond {ushort.MaxValue}");
 
         var peers = string.Join(',', Enumerable.Range(0, nodes).Select(i => $"{first.Host}:{first.RemotePort + i}"));
-        return new LocalPlan([.. Enumerable.Range(0, nodes).Select(i => NodeAt(i, first, peers, files, assignments))]);
+        return new LocalCluster([.. Enumerable.Range(0, nodes).Select(i => NodeAt(i, first, peers, files, assignments))]);
     }
 
     private static Node NodeAt(

@@ -3,7 +3,7 @@ using KvNode.Ring;
 
 namespace KvNode.Tests.Hints;
 
-public sealed class HintBoxTests : ActorTest
+public sealed class HintBufferTests : ActorTest
 {
     private static readonly RingMember Replica = HashRing.Of("a:1").Members[0];
 
@@ -12,13 +12,13 @@ public sealed class HintBoxTests : ActorTest
     [Fact]
     public void Beyond_its_capacity_hints_are_dropped_and_counted_until_it_is_emptied()
     {
-        var box = new HintBox(capacity: 3_000, _counters, TimeProvider.System);
+        var box = new HintBuffer(capacity: 3_000, _counters, TimeProvider.System);
         for (var i = 0; i < 20; i++)
             box.Add(Replica, HintSamples.Hint(i).Entry, from: 3);
 
         var taken = box.Take().Count;
         Assert.InRange(taken, 5, 15);
-        Assert.Equal(20 - taken, _counters[HintFate.DiskSlow]);
+        Assert.Equal(20 - taken, _counters[HintOutcome.DiskSlow]);
 
         box.Add(Replica, HintSamples.Hint(20).Entry, from: 3);
         Assert.Single(box.Take());
@@ -28,7 +28,7 @@ public sealed class HintBoxTests : ActorTest
     [Fact]
     public void The_store_is_told_once_each_time_that_there_is_something_again()
     {
-        var box = new HintBox(capacity: 3_000, _counters, TimeProvider.System);
+        var box = new HintBuffer(capacity: 3_000, _counters, TimeProvider.System);
         box.Attach(TestActor);
         for (var round = 0; round < 2; round++)
         {

@@ -6,7 +6,7 @@ using KvNode.Storage.Scrub;
 namespace KvNode.Replica;
 
 /// <summary>What a node's partitions share to keep their entries.</summary>
-internal sealed record EntryStore
+internal sealed record LocalReplica
 {
     /// <summary>Of the actors that wait for a disk or a server: a thread for each.</summary>
     public const string Dispatcher = "akka.actor.storage-dispatcher";

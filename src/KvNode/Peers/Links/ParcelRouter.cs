@@ -8,7 +8,7 @@ namespace KvNode.Peers.Links;
 /// the node that has sent it.
 /// </summary>
 /// <param name="linkTo">The link with a node, given as <c>host:port</c>.</param>
-internal sealed class ParcelDesk(Func<string, IActorRef> linkTo) : UntypedActor
+internal sealed class ParcelRouter(Func<string, IActorRef> linkTo) : UntypedActor
 {
     public const string Name = "parcels";
 

@@ -15,12 +15,12 @@ namespace KvNode.Membership;
 /// A node's place in a cluster: an actor system of its own. One that has left a cluster, or was removed from it, can
 /// never join again; so this one can be made anew, while the node's own system goes on serving.
 /// </summary>
-internal sealed class ClusterSeat
+internal sealed class ClusterSystem
 {
     private readonly ActorSystem _system;
     private readonly string _node;
 
-    private ClusterSeat(ActorSystem system, string node)
+    private ClusterSystem(ActorSystem system, string node)
     {
         _system = system;
         Cluster = Cluster.Get(system);
@@ -36,7 +36,7 @@ internal sealed class ClusterSeat
 
     /// <param name="node">The node's name in the ring, which the members have as a role.</param>
     /// <param name="ended">Called when the place is lost, for whatever reason.</param>
-    public static ClusterSeat Take(NodeSettings settings, string node, ILoggerFactory loggers, Action ended)
+    public static ClusterSystem Take(NodeSettings settings, string node, ILoggerFactory loggers, Action ended)
     {
         var leaveTimeout = $"{(long)settings.Membership.LeaveTimeout.TotalMilliseconds}ms";
         var own = ConfigurationFactory.ParseString(
@@ -71,19 +71,19 @@ internal sealed class ClusterSeat
             "kv-cluster", RemotingHost.SetupOf(own.WithFallback(AkkaLayer.For(settings))));
         LogTarget.Set(system, loggers);
         system.RegisterOnTermination(ended);
-        return new ClusterSeat(system, node);
+        return new ClusterSystem(system, node);
     }
 
     /// <summary>What this node knows of its cluster, to compare it with what others say.</summary>
     public ClusterChoice Look()
     {
         var state = Cluster.State;
-        var seats = state.Members.Select(member => member.Address.ToString()).ToHashSet();
-        var reached = seats.Contains(Address) ? state.Members.Except(state.Unreachable).Count : 0;
-        return new ClusterChoice(_node, new Standing(reached, state.Leader?.ToString() ?? ""), seats);
+        var addresses = state.Members.Select(member => member.Address.ToString()).ToHashSet();
+        var reached = addresses.Contains(Address) ? state.Members.Except(state.Unreachable).Count : 0;
+        return new ClusterChoice(_node, new ClusterRank(reached, state.Leader?.ToString() ?? ""), addresses);
     }
 
-    public void Join(string seat) => Cluster.Join(Akka.Actor.Address.Parse(seat));
+    public void Join(string address) => Cluster.Join(Akka.Actor.Address.Parse(address));
 
     /// <summary>The subscriber gets an event for each member that is lost, found, or changes its status.</summary>
     public void Subscribe(IActorRef subscriber) => Cluster.Subscribe(
@@ -93,7 +93,7 @@ internal sealed class ClusterSeat
     /// <summary>
     /// A run of this node that crashed has left its place behind. It is certainly dead, and nobody else can know that.
     /// </summary>
-    public void ClearFormerSeats()
+    public void DownFormerMembers()
     {
         foreach (var member in Cluster.State.Members)
         {

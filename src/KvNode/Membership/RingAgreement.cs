@@ -10,7 +10,7 @@ namespace KvNode.Membership;
 /// <param name="self">The node's address.</param>
 /// <param name="configured">The first members that its configuration names; none = this node alone.</param>
 /// <param name="memory">What a node has said is news again after so long.</param>
-internal sealed class RingCompany(
+internal sealed class RingAgreement(
     string self, IReadOnlyList<string> configured, TimeSpan memory, TimeProvider time)
 {
     private const string WayOut =

@@ -9,7 +9,7 @@ namespace KvNode.Hints;
 /// dropped, and counted. Safe to use from all threads.
 /// </summary>
 /// <param name="capacity">In bytes of memory.</param>
-public sealed class HintBox(long capacity, HintCounters counters, TimeProvider time)
+public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvider time)
 {
     /// <summary>What the objects of a hint take beside its bytes.</summary>
     private const int Overhead = 250;
@@ -32,7 +32,7 @@ public sealed class HintBox(long capacity, HintCounters counters, TimeProvider t
         {
             if (_bytes + size > capacity)
             {
-                counters.Add(HintFate.DiskSlow);
+                counters.Add(HintOutcome.DiskSlow);
                 return;
             }
 
