@@ -1,8 +1,10 @@
 using Akka.Actor;
 using KvMessages.Admin;
+using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
+using KvNode.Settings;
 
 namespace KvNode.Admin;
 
@@ -10,34 +12,24 @@ namespace KvNode.Admin;
 /// Asks all nodes of the ring at the same time what they tell of themselves, and gives its parent one
 /// <see cref="ClusterReport"/>: when all have answered, or at the deadline.
 /// </summary>
-internal sealed class ClusterInquiry : UntypedActor
+internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication shared) : UntypedActor
 {
-    private readonly ReporterPlan _plan;
-    private readonly ClusterAnswers _answers;
-    private readonly long _began;
+    private readonly ClusterAnswers _answers = new(shared.Ring);
+    private readonly long _began = shared.Time.GetTimestamp();
     private ICancelable? _deadline;
-
-    internal ClusterInquiry(ReporterPlan plan)
-    {
-        _plan = plan;
-        _answers = new ClusterAnswers(plan.Shared.Ring);
-        _began = plan.Shared.Time.GetTimestamp();
-    }
-
-    public static Props Props(ClusterInquiryPlan plan) => Akka.Actor.Props.CreateBy(plan);
 
     protected override void PreStart()
     {
         foreach (var member in _answers.Ring.Members)
         {
-            if (ReasonNotToAsk(_plan.Shared.Peers[member]) is { } reason)
+            if (ReasonNotToAsk(shared.Peers[member]) is { } reason)
                 _answers.Fail(member.Address, reason);
             else
-                _plan.ReporterOf(member).Tell(DescribeNode.Instance, Self);
+                remoting.Resolve(member.Address, Reporter.Name).Tell(DescribeNode.Instance, Self);
         }
 
         _deadline = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            _plan.Settings.ReportTimeout, Self, Deadline.Passed, Self);
+            settings.ReportTimeout, Self, Deadline.Passed, Self);
     }
 
     protected override void OnReceive(object message)
@@ -49,7 +41,7 @@ internal sealed class ClusterInquiry : UntypedActor
                 break;
             case Deadline:
                 foreach (var member in _answers.Missing)
-                    _answers.Fail(member.Address, ReasonOfSilence(_plan.Shared.Peers[member]));
+                    _answers.Fail(member.Address, ReasonOfSilence(shared.Peers[member]));
                 break;
             default:
                 Unhandled(message);
@@ -58,25 +50,25 @@ internal sealed class ClusterInquiry : UntypedActor
 
         if (_answers.Missing.Count > 0)
             return;
-        var from = _plan.Shared.Settings.ReplicasIn(_answers.Ring);
-        Context.Parent.Tell(_answers.Report(_plan.Shared.Peers.Self.Member.Address, _plan.Shared.Now, from), Self);
+        var from = shared.Settings.ReplicasIn(_answers.Ring);
+        Context.Parent.Tell(_answers.Report(shared.Peers.Self.Member.Address, shared.Now, from), Self);
         Context.Stop(Self);
     }
 
     protected override void PostStop() => _deadline?.Cancel();
 
     /// <summary>No clock is ahead of itself.</summary>
-    private double SkewOf(NodeReport report) => report.Address == _plan.Shared.Peers.Self.Member.Address
+    private double SkewOf(NodeReport report) => report.Address == shared.Peers.Self.Member.Address
         ? 0
-        : ClusterAnswers.SkewOf(report.Time, _plan.Shared.Now, _plan.Shared.Time.GetElapsedTime(_began));
+        : ClusterAnswers.SkewOf(report.Time, shared.Now, shared.Time.GetElapsedTime(_began));
 
     /// <summary>
     /// One that is down for being slow still tells of itself. Who is gone would keep all others waiting until the
     /// deadline.
     /// </summary>
-    private string? ReasonNotToAsk(Peer peer) => peer.Silence >= _plan.Settings.ReportTimeout
+    private string? ReasonNotToAsk(Peer peer) => peer.Silence >= settings.ReportTimeout
         && peer.Condition is { State: HealthState.Open, Reason: var reason } ? reason : null;
 
     private string ReasonOfSilence(Peer peer) =>
-        peer.Condition.Reason ?? Deadline.Explain(_plan.Settings.ReportTimeout);
+        peer.Condition.Reason ?? Deadline.Explain(settings.ReportTimeout);
 }

@@ -1,6 +1,8 @@
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Replica;
 using KvNode.Requests;
+using KvNode.Settings;
 
 namespace KvNode.Admin;
 
@@ -8,26 +10,16 @@ namespace KvNode.Admin;
 /// Asks every node on a key's preference list what it holds, and gives the asker one
 /// <see cref="KvMessages.Admin.KeyReport"/>. What differs is left as it is: only reads mend it.
 /// </summary>
-internal sealed class KeyInquiry : UntypedActor
+internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings settings, Replication shared) : UntypedActor
 {
-    private readonly KeyInquiryPlan _plan;
-    private readonly KeyAnswers _answers;
+    private readonly KeyAnswers _answers = new(key, shared.Ring, shared.Settings.ReplicasIn(shared.Ring));
     private ICancelable? _deadline;
-
-    internal KeyInquiry(KeyInquiryPlan plan)
-    {
-        _plan = plan;
-        var shared = plan.Node.Shared;
-        _answers = new KeyAnswers(plan.Key, shared.Ring, shared.Settings.ReplicasIn(shared.Ring));
-    }
-
-    public static Props Props(KeyInquiryPlan plan) => Akka.Actor.Props.CreateBy(plan);
 
     protected override void PreStart()
     {
-        var (shared, timeout) = (_plan.Node.Shared, _plan.Node.Settings.ReportTimeout);
+        var timeout = settings.ReportTimeout;
         var scheduler = Context.System.Scheduler;
-        var question = new ReadReplica(_plan.Key)
+        var question = new ReadReplica(key)
         {
             Ring = _answers.Ring.Version,
             Deadline = scheduler.MonotonicClock + timeout,
@@ -53,7 +45,7 @@ internal sealed class KeyInquiry : UntypedActor
                 _answers.Add(answer.Replica, answer.Reply);
                 break;
             case Deadline:
-                _answers.GiveUp(Deadline.Explain(_plan.Node.Settings.ReportTimeout));
+                _answers.GiveUp(Deadline.Explain(settings.ReportTimeout));
                 break;
             default:
                 Unhandled(message);
@@ -62,7 +54,7 @@ internal sealed class KeyInquiry : UntypedActor
 
         if (!_answers.IsComplete)
             return;
-        _plan.Asker.Tell(_answers.Report(_plan.Node.Shared.Now), Context.Parent);
+        asker.Tell(_answers.Report(shared.Now), Context.Parent);
         Context.Stop(Self);
     }
 

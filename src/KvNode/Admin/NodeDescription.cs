@@ -3,15 +3,17 @@ using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
+using KvNode.Replica;
+using KvNode.Requests;
 
 namespace KvNode.Admin;
 
 /// <summary>Puts together what a node tells of itself, from what its parts count anyway. Asks nobody.</summary>
-internal sealed class NodeDescription(ReporterPlan plan)
+internal sealed class NodeDescription(NodeStatus status, Replication shared, LocalReplica store, HintCounters? hints)
 {
     public NodeReport Now()
     {
-        var (status, peers) = (plan.Status, plan.Shared.Peers);
+        var peers = shared.Peers;
         return new NodeReport
         {
             Address = peers.Self.Member.Address,
@@ -20,11 +22,11 @@ internal sealed class NodeDescription(ReporterPlan plan)
             Reason = status.Reason,
             Version = Build.Version,
             StartedAt = status.StartedAt.ToUnixTimeMilliseconds(),
-            Time = plan.Shared.Now,
-            RingVersion = plan.Shared.Ring.Version.ToString("x16", null),
+            Time = shared.Now,
+            RingVersion = shared.Ring.Version.ToString("x16", null),
             Storage = Storage(),
             Traffic = status.Traffic.Report(),
-            Hints = HintsOf(plan.Shared.Hints?.Counters),
+            Hints = HintsOf(hints),
             Repairs = Repairs(),
             Peers = [.. peers.Others.Select(PeerOf)],
         };
@@ -59,14 +61,14 @@ internal sealed class NodeDescription(ReporterPlan plan)
 
     private StorageReport Storage()
     {
-        var (state, size) = (plan.Store.State, plan.Store.State.Table.Size);
+        var (state, size) = (store.State, store.State.Table.Size);
         return new StorageReport(
-            size.Rows, size.Bytes, state.Unflushed, Environment.WorkingSet, plan.Store.Damage.Count);
+            size.Rows, size.Bytes, state.Unflushed, Environment.WorkingSet, store.Damage.Count);
     }
 
     private RepairReport Repairs()
     {
-        var extra = plan.Shared.Extra;
-        return new RepairReport(extra.WriteBacks, extra.Hedges, extra.Comparisons, plan.Store.Late.Dropped);
+        var extra = shared.Extra;
+        return new RepairReport(extra.WriteBacks, extra.Hedges, extra.Comparisons, store.Late.Dropped);
     }
 }

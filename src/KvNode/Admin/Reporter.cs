@@ -1,5 +1,8 @@
 using Akka.Actor;
 using KvMessages.Admin;
+using KvNode.Lifecycle;
+using KvNode.Requests;
+using KvNode.Settings;
 
 namespace KvNode.Admin;
 
@@ -7,12 +10,10 @@ namespace KvNode.Admin;
 /// Tells what a node knows of itself, of the cluster and of a key, to whoever looks into it. Changes nothing, and has
 /// nothing to do until it is asked.
 /// </summary>
-internal sealed class Reporter : UntypedActor
+internal sealed class Reporter(NodeContext node, AdminSettings settings, Replication shared, NodeDescription self)
+    : UntypedActor
 {
     public const string Name = "reporter";
-
-    private readonly ReporterPlan _plan;
-    private readonly NodeDescription _node;
 
     /// <summary>Who waits for the report on the cluster that is being made.</summary>
     private readonly List<IActorRef> _askers = [];
@@ -23,26 +24,23 @@ internal sealed class Reporter : UntypedActor
     private ClusterReport? _last;
     private long _lastAt;
 
-    internal Reporter(ReporterPlan plan) => (_plan, _node) = (plan, new NodeDescription(plan));
-
-    public static Props Props(ReporterPlan plan) => Akka.Actor.Props.CreateBy(plan);
-
     protected override void OnReceive(object message)
     {
         switch (message)
         {
             case DescribeNode:
-                Sender.Tell(_node.Now(), Self);
+                Sender.Tell(self.Now(), Self);
                 break;
-            case DescribeCluster when _last is not null && Age < _plan.Settings.ShareReportFor:
+            case DescribeCluster when _last is not null && Age < settings.ShareReportFor:
                 Sender.Tell(_last, Self);
                 break;
             case DescribeCluster:
                 _askers.Add(Sender);
-                _inquiry ??= Context.Watch(Context.ActorOf(ClusterInquiry.Props(new ClusterInquiryPlan(_plan))));
+                _inquiry ??= Context.Watch(
+                    Context.ActorOf(Props.Create(() => new ClusterInquiry(node.Remoting, settings, shared))));
                 break;
             case InspectKey inspect:
-                Context.ActorOf(KeyInquiry.Props(new KeyInquiryPlan(inspect.Key, Sender, _plan)));
+                Context.ActorOf(Props.Create(() => new KeyInquiry(inspect.Key, Sender, settings, shared)));
                 break;
             case ClusterReport report:
                 Share(report);
@@ -63,11 +61,11 @@ internal sealed class Reporter : UntypedActor
     /// <summary>An inquiry that fails has lost what it was told.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
 
-    private TimeSpan Age => _plan.Shared.Time.GetElapsedTime(_lastAt);
+    private TimeSpan Age => shared.Time.GetElapsedTime(_lastAt);
 
     private void Share(ClusterReport report)
     {
-        (_last, _lastAt) = (report, _plan.Shared.Time.GetTimestamp());
+        (_last, _lastAt) = (report, shared.Time.GetTimestamp());
         foreach (var asker in _askers)
             asker.Tell(report, Self);
         _askers.Clear();

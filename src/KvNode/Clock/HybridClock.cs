@@ -160,7 +160,7 @@ public sealed class HybridClock : IDisposable
     /// Moves past a version that was seen. False, and counted, when it is further ahead of the ring's time than the
     /// allowed drift: it is not adopted then, and must not be stored either.
     /// </summary>
-    public bool Observe(Version seen)
+    public bool TryObserve(Version seen)
     {
         if (seen.Milliseconds > Read(_comparison.AtMost).RingTime + _maxDrift)
         {

@@ -21,7 +21,7 @@ internal static class BackupCommand
         catch (SettingsException e)
         {
             await Console.Error.WriteLineAsync(e.Message);
-            return Program.BadUsage;
+            return ExitCode.BadUsage;
         }
 
         using var loggers = HostLoggers.Create(settings.Log);
@@ -29,14 +29,14 @@ internal static class BackupCommand
         try
         {
             await Console.Out.WriteLineAsync(Take(settings, Path.GetFullPath(target), log));
-            return Program.CleanStop;
+            return ExitCode.CleanStop;
         }
         catch (Exception e)
         {
             var isKnown = e is IOException or UnauthorizedAccessException or InvalidDataException
                 or OperationCanceledException;
             BackupLog.Failed(log, isKnown ? null : e, e.Message);
-            return Program.Failure;
+            return ExitCode.Failure;
         }
     }
 

@@ -18,7 +18,7 @@ internal static class LocalCommand
         catch (SettingsException e)
         {
             await Console.Error.WriteLineAsync(e.Message);
-            return Program.BadUsage;
+            return ExitCode.BadUsage;
         }
 
         using var signal = new StopSignal();
@@ -26,7 +26,7 @@ internal static class LocalCommand
         try
         {
             if (!await AreReadyAsync(processes, signal))
-                return signal.WasGiven ? Program.CleanStop : Program.Failure;
+                return signal.WasGiven ? ExitCode.CleanStop : ExitCode.Failure;
             await Console.Out.WriteLineAsync(plan.Welcome);
             return await WatchAsync(processes, signal);
         }
@@ -51,11 +51,11 @@ internal static class LocalCommand
         {
             var ended = Task.WhenAny(running.Select(process => process.Ended));
             if (await Task.WhenAny(ended, signal.Given) == signal.Given)
-                return Program.CleanStop;
+                return ExitCode.CleanStop;
 
             // The terminal's Ctrl+C reaches the nodes, too, and perhaps before it is known here.
             if (running.TrueForAll(EndedCleanly))
-                return Program.CleanStop;
+                return ExitCode.CleanStop;
 
             foreach (var process in running.Where(process => process.Ended.IsCompleted))
             {
@@ -67,9 +67,9 @@ internal static class LocalCommand
         }
 
         await Console.Error.WriteLineAsync("no node is left");
-        return Program.Failure;
+        return ExitCode.Failure;
     }
 
     private static bool EndedCleanly(NodeProcess process) =>
-        process.Ended is { IsCompletedSuccessfully: true, Result: Program.CleanStop };
+        process.Ended is { IsCompletedSuccessfully: true, Result: ExitCode.CleanStop };
 }

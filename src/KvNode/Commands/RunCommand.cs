@@ -26,7 +26,7 @@ internal static class RunCommand
         catch (SettingsException e)
         {
             await Console.Error.WriteLineAsync(e.Message);
-            return Program.BadUsage;
+            return ExitCode.BadUsage;
         }
 
         using var loggers = HostLoggers.Create(settings.Log);
@@ -40,18 +40,18 @@ internal static class RunCommand
                 NodeLog.Unused(log, string.Join('\n', unused));
             using var signal = new StopSignal();
             if (restore is not null && !Restore(Path.GetFullPath(restore), settings, signal, log))
-                return Program.CleanStop;
+                return ExitCode.CleanStop;
             return await ServeAsync(settings, endWithStdin, signal, loggers, log);
         }
         catch (Exception e) when (StartFault.In(settings.Config, e) is { } fault)
         {
             NodeLog.Misconfigured(log, fault);
-            return Program.BadUsage;
+            return ExitCode.BadUsage;
         }
         catch (Exception e)
         {
             NodeLog.Failed(log, e, StartFault.CauseOf(e).Message);
-            return Program.Failure;
+            return ExitCode.Failure;
         }
     }
 
@@ -86,20 +86,20 @@ internal static class RunCommand
         var starting = NodeHost.StartAsync(settings, loggers, TimeProvider.System);
         // A signal during the start ends the process at once: nothing was served yet.
         if (await Task.WhenAny(starting, signal.Given) != starting)
-            return Program.CleanStop;
+            return ExitCode.CleanStop;
         await using var node = await starting;
         NodeLog.Ready(log, string.Join(", ", node.Urls));
 
         if (await Task.WhenAny(signal.Given, node.WhenEnded) != signal.Given)
         {
             NodeLog.EndedByItself(log);
-            return Program.Failure;
+            return ExitCode.Failure;
         }
 
         NodeLog.Stopping(log, await signal.Given);
         await node.StopAsync();
         NodeLog.Stopped(log);
-        return Program.CleanStop;
+        return ExitCode.CleanStop;
     }
 
     /// <summary>

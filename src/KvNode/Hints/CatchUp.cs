@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
-using KvNode.Logging;
+using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
@@ -12,37 +12,28 @@ namespace KvNode.Hints;
 /// A node has started: asks the peers that can be reached for what they keep for it, and waits until each has delivered
 /// all of it, or for so long.
 /// </summary>
-internal sealed class CatchUp : UntypedActor
+/// <param name="done">Done when the node need not wait any longer.</param>
+internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeout, TaskCompletionSource done)
+    : UntypedActor
 {
     public const string Name = "catch-up";
 
     /// <summary>A peer that starts at the same moment may not have heard it the first time.</summary>
     private static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(200);
 
-    private readonly CatchUpPlan _plan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly List<Peer> _waitingFor;
-    private readonly HintsPlease _please;
-    private readonly long _beganAt;
+    private readonly List<Peer> _waitingFor = [.. peers.Others];
+    private readonly HintsPlease _please = new(node.Remoting.Address);
+    private readonly long _beganAt = node.Time.GetTimestamp();
     private ICancelable? _tick;
     private ICancelable? _timeout;
     private int _delivered;
-
-    internal CatchUp(CatchUpPlan plan)
-    {
-        _plan = plan;
-        _waitingFor = [.. plan.Peers.Others];
-        _please = new HintsPlease(plan.Peers.Self.Member.Address);
-        _beganAt = plan.Time.GetTimestamp();
-    }
-
-    public static Props Props(CatchUpPlan plan) => Akka.Actor.Props.CreateBy(plan);
 
     protected override void PreStart()
     {
         var scheduler = Context.System.Scheduler;
         _tick = scheduler.ScheduleTellRepeatedlyCancelable(AskEvery, AskEvery, Self, AskAgain.Instance, Self);
-        _timeout = scheduler.ScheduleTellOnceCancelable(_plan.Timeout, Self, Deadline.Passed, Self);
+        _timeout = scheduler.ScheduleTellOnceCancelable(timeout, Self, Deadline.Passed, Self);
         Ask();
     }
 
@@ -59,7 +50,7 @@ internal sealed class CatchUp : UntypedActor
                 EndWhenAllHaveDelivered();
                 break;
             case Deadline:
-                _log.Info(LogTexts.CatchUpTimedOut,
+                _log.Info(HintEvents.CatchUpTimedOut,
                     string.Join(", ", _waitingFor.Select(peer => peer.Member.Address)));
                 End();
                 break;
@@ -73,7 +64,7 @@ internal sealed class CatchUp : UntypedActor
     {
         _tick?.Cancel();
         _timeout?.Cancel();
-        _plan.Done.TrySetResult();
+        done.TrySetResult();
     }
 
     private void Ask()
@@ -81,7 +72,7 @@ internal sealed class CatchUp : UntypedActor
         // They deliver when they are back.
         _waitingFor.RemoveAll(peer => peer.State == HealthState.Open);
         foreach (var peer in _waitingFor)
-            _plan.KeeperOf(peer.Member).Tell(_please, Self);
+            node.Remoting.Resolve(peer.Member.Address, HintKeeper.Name).Tell(_please, Self);
         EndWhenAllHaveDelivered();
     }
 
@@ -96,7 +87,7 @@ internal sealed class CatchUp : UntypedActor
         if (_delivered > 0)
         {
             _log.Info(
-                LogTexts.CaughtUp, _delivered, (long)_plan.Time.GetElapsedTime(_beganAt).TotalMilliseconds);
+                HintEvents.CaughtUp, _delivered, (long)node.Time.GetElapsedTime(_beganAt).TotalMilliseconds);
         }
 
         Context.Stop(Self);

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages;
+using KvNode.Requests;
 using KvNode.Ring;
 
 namespace KvNode.Hints;
@@ -9,7 +10,7 @@ namespace KvNode.Hints;
 /// dropped, and counted. Safe to use from all threads.
 /// </summary>
 /// <param name="capacity">In bytes of memory.</param>
-public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvider time)
+public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvider time) : IHintSink
 {
     /// <summary>What the objects of a hint take beside its bytes.</summary>
     private const int Overhead = 250;
@@ -21,9 +22,7 @@ public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvide
 
     public HintCounters Counters => counters;
 
-    /// <summary>A replica has missed an entry.</summary>
-    /// <param name="from">How many replicas the write was meant for.</param>
-    internal void Add(RingMember replica, Entry entry, int from)
+    public void Add(RingMember replica, Entry entry, int from)
     {
         var size = HintCodec.SizeOf(entry) + Overhead;
         var hint = new Hint(entry, time.GetUtcNow().ToUnixTimeMilliseconds(), from);

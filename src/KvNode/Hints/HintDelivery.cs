@@ -1,7 +1,9 @@
 using Akka.Actor;
 using KvMessages.Replica;
+using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
+using KvNode.Settings;
 
 namespace KvNode.Hints;
 
@@ -10,12 +12,14 @@ namespace KvNode.Hints;
 /// nothing is left or nothing gets through. The peer's replicas take a hint as the write-back of a read: that may have
 /// returned it.
 /// </summary>
-internal sealed class HintDelivery : UntypedActor
+/// <param name="store">The <see cref="HintStore"/>.</param>
+/// <param name="isUrgent">Somebody waits for the end: it begins at the highest rate.</param>
+internal sealed class HintDelivery(Replication shared, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
+    : UntypedActor
 {
-    private readonly HintDeliveryPlan _plan;
     private readonly List<Hint> _failed = [];
     private readonly HashSet<int> _unanswered = [];
-    private HintPace _pace;
+    private HintPace _pace = isUrgent ? HintPace.Fastest(LimitsOf(settings)) : HintPace.Start(LimitsOf(settings));
     private HintPage _page = HintPage.Empty;
     private int _batch;
     private long _beganAt;
@@ -23,15 +27,8 @@ internal sealed class HintDelivery : UntypedActor
     private string? _fault;
     private ICancelable? _timer;
 
-    internal HintDelivery(HintDeliveryPlan plan)
-    {
-        _plan = plan;
-        var settings = plan.Settings;
-        var limits = new HintPaceLimits(settings.MinRate, settings.MaxRate, settings.SlowBatch);
-        _pace = plan.IsUrgent ? HintPace.Fastest(limits) : HintPace.Start(limits);
-    }
-
-    public static Props Props(HintDeliveryPlan plan) => Akka.Actor.Props.CreateBy(plan);
+    /// <summary>A batch that takes longer is given up, and the delivery with it.</summary>
+    private TimeSpan Patience => shared.Settings.Deadline;
 
     protected override void PreStart() => AskForPage();
 
@@ -70,18 +67,20 @@ internal sealed class HintDelivery : UntypedActor
 
     protected override void PostStop() => _timer?.Cancel();
 
+    private static HintPaceLimits LimitsOf(HintSettings hints) => new(hints.MinRate, hints.MaxRate, hints.SlowBatch);
+
     /// <summary>A peer that has yet to show that it is quick enough takes one question at a time.</summary>
     private void AskForPage()
     {
-        var count = _plan.Peer.State == HealthState.Closed ? _plan.Settings.Batch : 1;
-        _plan.Store.Tell(new ReadHints(_plan.Peer.Member.Address, count, _plan.Settings.BatchSize), Self);
+        var count = peer.State == HealthState.Closed ? settings.Batch : 1;
+        store.Tell(new ReadHints(peer.Member.Address, count, settings.BatchSize), Self);
     }
 
     private void Begin(HintPage page)
     {
         _page = page;
         _batch++;
-        _beganAt = _plan.Time.GetTimestamp();
+        _beganAt = shared.Time.GetTimestamp();
         if (page.Hints.Count == 0)
         {
             Settle();
@@ -90,13 +89,14 @@ internal sealed class HintDelivery : UntypedActor
         }
 
         _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            _plan.Patience, Self, new BatchTimedOut(_batch), Self);
-        var deadline = Context.System.Scheduler.MonotonicClock + _plan.Patience;
+            Patience, Self, new BatchTimedOut(_batch), Self);
+        var deadline = Context.System.Scheduler.MonotonicClock + Patience;
         for (var i = 0; i < page.Hints.Count; i++)
         {
             _unanswered.Add(i);
-            var request = new WriteReplica(_plan.Timed(page.Hints[i].Entry), IsWriteBack: true) { Deadline = deadline };
-            Context.ActorOf(ReplicaAsk.Props(new ReplicaQuestion(_plan.Peer, request, _batch, i)));
+            var entry = shared.Clock.Lone.Timed(page.Hints[i].Entry);
+            var request = new WriteReplica(entry, IsWriteBack: true) { Deadline = deadline };
+            Context.ActorOf(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i)));
         }
     }
 
@@ -117,12 +117,12 @@ internal sealed class HintDelivery : UntypedActor
     {
         _timer?.Cancel();
         var count = _page.Hints.Count;
-        var took = _plan.Time.GetElapsedTime(_beganAt);
+        var took = shared.Time.GetElapsedTime(_beganAt);
         _pace = _pace.After(count, took, _failed.Count > 0);
         if (_failed.Count == count)
         {
             // A peer that is gone gets them in their order when it is back. One that refuses them gets others first.
-            if (_plan.Peer.State != HealthState.Open)
+            if (peer.State != HealthState.Open)
                 Settle();
             End(_fault);
             return;
@@ -140,19 +140,19 @@ internal sealed class HintDelivery : UntypedActor
     {
         _failed.AddRange(_unanswered.Order().Select(i => _page.Hints[i]));
         Settle();
-        End($"no answer within {_plan.Patience.TotalMilliseconds} ms");
+        End($"no answer within {Patience.TotalMilliseconds} ms");
     }
 
     private void Settle()
     {
         _delivered += _page.Hints.Count - _failed.Count;
-        _plan.Store.Tell(new SettleHints(_plan.Peer.Member.Address, _page, [.. _failed]), Self);
+        store.Tell(new SettleHints(peer.Member.Address, _page, [.. _failed]), Self);
         _failed.Clear();
     }
 
     private void End(string? fault)
     {
-        Context.Parent.Tell(new DeliveryEnded(_plan.Peer, _delivered, fault), Self);
+        Context.Parent.Tell(new DeliveryEnded(peer, _delivered, fault), Self);
         Context.Stop(Self);
     }
 

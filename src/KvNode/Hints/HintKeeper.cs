@@ -1,9 +1,10 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
-using KvNode.Logging;
 using KvNode.Peers;
 using KvNode.Peers.Health;
+using KvNode.Requests;
+using KvNode.Settings;
 
 namespace KvNode.Hints;
 
@@ -12,33 +13,27 @@ namespace KvNode.Hints;
 /// have something to get, and sends each of those a <see cref="HintDelivery"/>. A peer that has just started asks for
 /// its hints, and is told when it has them all.
 /// </summary>
-internal sealed class HintKeeper : UntypedActor
+/// <param name="store">Makes the <see cref="HintStore"/>. Null = this node keeps no hints.</param>
+internal sealed class HintKeeper(Replication shared, HintSettings settings, HintCounters counters, Props? store)
+    : UntypedActor
 {
     public const string Name = "hints";
 
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
 
-    private readonly HintKeeperPlan _plan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Dictionary<Peer, HandoffState> _routes = [];
+    private readonly Dictionary<Peer, HandoffState> _handoffs = [];
     private IActorRef _store = ActorRefs.Nobody;
     private ICancelable? _tick;
 
     /// <summary>Who waits for the end of the last deliveries: the node stops.</summary>
     private IActorRef? _lastAsker;
 
-    internal HintKeeper(HintKeeperPlan plan)
-    {
-        _plan = plan;
-    }
-
-    public static Props Props(HintKeeperPlan plan) => Akka.Actor.Props.CreateBy(plan);
-
     protected override void PreStart()
     {
-        if (_plan.Store is null)
+        if (store is null)
             return;
-        _store = Context.ActorOf(HintStore.Props(_plan.Store), HintStore.Name);
+        _store = Context.ActorOf(store, HintStore.Name);
         _tick = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
             LookEvery, LookEvery, Self, Look.Instance, Self);
     }
@@ -48,16 +43,16 @@ internal sealed class HintKeeper : UntypedActor
         switch (message)
         {
             case Look when _lastAsker is null:
-                foreach (var route in Routes())
-                    LookAt(route);
+                foreach (var handoff in Handoffs())
+                    LookAt(handoff);
                 break;
             case Look:
                 break;
             case DeliveryEnded ended:
-                OnEnded(_routes[ended.Peer], ended);
+                OnEnded(_handoffs[ended.Peer], ended);
                 break;
             case HintsPlease please:
-                OnAsked(Routes().Find(route => route.Address == please.Node));
+                OnAsked(Handoffs().Find(handoff => handoff.Address == please.Node));
                 break;
             case HandOver:
                 BeginHandOver();
@@ -74,89 +69,86 @@ internal sealed class HintKeeper : UntypedActor
     protected override void PostStop() => _tick?.Cancel();
 
     /// <summary>To the nodes of the present ring. This one's own replicas can fail, too.</summary>
-    private List<HandoffState> Routes()
+    private List<HandoffState> Handoffs()
     {
-        if (_plan.Store is null)
+        if (store is null)
             return [];
-        List<HandoffState> routes = [];
-        foreach (var peer in _plan.Peers.Others.Append(_plan.Peers.Self))
+        List<HandoffState> handoffs = [];
+        foreach (var peer in shared.Peers.Others.Append(shared.Peers.Self))
         {
-            if (!_routes.TryGetValue(peer, out var route))
-                _routes[peer] = route = new HandoffState(peer);
-            routes.Add(route);
+            if (!_handoffs.TryGetValue(peer, out var handoff))
+                _handoffs[peer] = handoff = new HandoffState(peer);
+            handoffs.Add(handoff);
         }
 
-        return routes;
+        return handoffs;
     }
 
-    private void LookAt(HandoffState route)
+    private void LookAt(HandoffState handoff)
     {
-        if (route.Delivery is not null)
+        if (handoff.Delivery is not null)
             return;
-        var isWaitedFor = route.Asker is not null;
-        if (!isWaitedFor && _plan.Counters.PendingFor(route.Address).Count == 0)
+        var isWaitedFor = handoff.Asker is not null;
+        if (!isWaitedFor && counters.PendingFor(handoff.Address).Count == 0)
             return;
-        if (route.Peer.State == HealthState.Open)
-            route.WasAway = true;
-        else if (_plan.Time.GetElapsedTime(route.EndedAt) >= route.Pause)
-            Send(route, isWaitedFor);
+        if (handoff.Peer.State == HealthState.Open)
+            handoff.WasAway = true;
+        else if (shared.Time.GetElapsedTime(handoff.EndedAt) >= handoff.Pause)
+            Send(handoff, isWaitedFor);
     }
 
-    private void Send(HandoffState route, bool isUrgent) => route.Delivery = Context.ActorOf(HintDelivery.Props(
-        new HintDeliveryPlan(route.Peer, _store, _plan.Settings, _plan.Patience, _plan.Time, isUrgent)
-        {
-            Timed = _plan.Timed,
-        }));
+    private void Send(HandoffState handoff, bool isUrgent) => handoff.Delivery = Context.ActorOf(
+        Props.Create(() => new HintDelivery(shared, settings, handoff.Peer, _store, isUrgent)));
 
-    private void OnEnded(HandoffState route, DeliveryEnded ended)
+    private void OnEnded(HandoffState handoff, DeliveryEnded ended)
     {
-        route.End(ended.Delivered, isDrained: ended.Fault is null, _plan.Time.GetTimestamp());
+        handoff.End(ended.Delivered, isDrained: ended.Fault is null, shared.Time.GetTimestamp());
         if (ended.Fault is null)
-            OnDrained(route);
-        else if (route.WasAway || route.Asker is not null)
+            OnDrained(handoff);
+        else if (handoff.WasAway || handoff.Asker is not null)
         {
-            _log.Info(LogTexts.HintsInterrupted,
-                route.Address, route.Delivered, _plan.Counters.PendingFor(route.Address).Count, ended.Fault);
+            _log.Info(HintEvents.HintsInterrupted,
+                handoff.Address, handoff.Delivered, counters.PendingFor(handoff.Address).Count, ended.Fault);
         }
 
         TellWhenHandedOver();
     }
 
-    private void OnDrained(HandoffState route)
+    private void OnDrained(HandoffState handoff)
     {
-        if (route.Delivered > 0 && (route.WasAway || route.Asker is not null))
+        if (handoff.Delivered > 0 && (handoff.WasAway || handoff.Asker is not null))
         {
-            _log.Info(LogTexts.HintsDrained, route.Address, route.Delivered, _plan.Counters);
+            _log.Info(HintEvents.HintsDrained, handoff.Address, handoff.Delivered, counters);
         }
 
-        route.Asker?.Tell(new HintsDelivered(_plan.Peers.Self.Member.Address, route.Delivered), Self);
-        route.Drained();
+        handoff.Asker?.Tell(new HintsDelivered(shared.Peers.Self.Member.Address, handoff.Delivered), Self);
+        handoff.Drained();
     }
 
-    /// <param name="route">Null when nothing is ever kept for the one that asks.</param>
-    private void OnAsked(HandoffState? route)
+    /// <param name="handoff">Null when nothing is ever kept for the one that asks.</param>
+    private void OnAsked(HandoffState? handoff)
     {
-        if (route is null)
+        if (handoff is null)
         {
-            Sender.Tell(new HintsDelivered(_plan.Peers.Self.Member.Address, 0), Self);
+            Sender.Tell(new HintsDelivered(shared.Peers.Self.Member.Address, 0), Self);
             return;
         }
 
-        route.Asker = Sender;
-        route.Delivery?.Tell(new Hurry(), Self);
+        handoff.Asker = Sender;
+        handoff.Delivery?.Tell(new Hurry(), Self);
         if (_lastAsker is null)
-            LookAt(route);
+            LookAt(handoff);
     }
 
     private void BeginHandOver()
     {
         _lastAsker = Sender;
-        foreach (var route in Routes())
+        foreach (var handoff in Handoffs())
         {
-            route.Delivery?.Tell(new Hurry(), Self);
+            handoff.Delivery?.Tell(new Hurry(), Self);
             // Also when nothing seems to be kept: the last requests may have left something a moment ago.
-            if (route.Delivery is null && route.Peer.State != HealthState.Open)
-                Send(route, isUrgent: true);
+            if (handoff.Delivery is null && handoff.Peer.State != HealthState.Open)
+                Send(handoff, isUrgent: true);
         }
 
         TellWhenHandedOver();
@@ -164,7 +156,7 @@ internal sealed class HintKeeper : UntypedActor
 
     private void TellWhenHandedOver()
     {
-        if (_lastAsker is { } asker && _routes.Values.All(route => route.Delivery is null))
+        if (_lastAsker is { } asker && _handoffs.Values.All(handoff => handoff.Delivery is null))
             asker.Tell(new HandedOver(), Self);
     }
 

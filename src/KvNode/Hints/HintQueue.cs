@@ -8,16 +8,21 @@ namespace KvNode.Hints;
 /// </summary>
 internal sealed class HintQueue : IDisposable
 {
-    private readonly HintQueuePlan _plan;
+    private readonly HintRetention _retention;
+    private readonly HintCounters _counters;
+    private readonly Action<string> _warn;
     private readonly string _peer;
     private readonly NewestHints _newest = new();
     private readonly HintLog _log;
     private int _lost;
 
-    public HintQueue(string peer, HintQueuePlan plan)
+    /// <param name="warn">Is told of damage.</param>
+    public HintQueue(
+        string peer, IHintFolder folder, HintLogLimits limits, HintRetention retention, HintCounters counters,
+        Action<string> warn)
     {
-        (_peer, _plan) = (peer, plan);
-        _log = HintLog.Open(plan.Folder, peer, plan.Limits, plan.Warn, hint => _newest.Add(hint.Entry));
+        (_peer, _retention, _counters, _warn) = (peer, retention, counters, warn);
+        _log = HintLog.Open(folder, peer, limits, warn, hint => _newest.Add(hint.Entry));
         Publish();
     }
 
@@ -26,7 +31,7 @@ internal sealed class HintQueue : IDisposable
     {
         var bytes = 0;
         var fitting = hints.TakeWhile(hint => _log.HasRoomFor(bytes += HintCodec.SizeOf(hint.Entry))).Count();
-        _plan.Counters.Add(HintOutcome.LogFull, hints.Count - fitting);
+        _counters.Add(HintOutcome.LogFull, hints.Count - fitting);
         var before = _log.Count;
         try
         {
@@ -37,8 +42,8 @@ internal sealed class HintQueue : IDisposable
             var stored = _log.Count - before;
             foreach (var hint in hints.Take(stored))
                 _newest.Add(hint.Entry);
-            _plan.Counters.AddStored(stored);
-            _plan.Counters.Add(HintOutcome.DiskFailed, fitting - stored);
+            _counters.AddStored(stored);
+            _counters.Add(HintOutcome.DiskFailed, fitting - stored);
             Publish();
         }
     }
@@ -48,7 +53,7 @@ internal sealed class HintQueue : IDisposable
     {
         try
         {
-            return _log.Read(maxCount, maxBytes, _plan.Warn, LeaveOut);
+            return _log.Read(maxCount, maxBytes, _warn, LeaveOut);
         }
         finally
         {
@@ -65,9 +70,9 @@ internal sealed class HintQueue : IDisposable
             _log.Append([.. failed]);
             if (!_log.Advance(page))
                 return;
-            _plan.Counters.Add(HintOutcome.Delivered, page.Hints.Count - failed.Count);
+            _counters.Add(HintOutcome.Delivered, page.Hints.Count - failed.Count);
             foreach (var fate in page.LeftOut)
-                _plan.Counters.Add(fate);
+                _counters.Add(fate);
         }
         finally
         {
@@ -80,7 +85,7 @@ internal sealed class HintQueue : IDisposable
     {
         try
         {
-            _plan.Counters.Add(HintOutcome.TooOld, _log.DropOlderThan(_plan.Horizon));
+            _counters.Add(HintOutcome.TooOld, _log.DropOlderThan(_retention.Horizon));
             _log.Sync();
         }
         finally
@@ -91,17 +96,17 @@ internal sealed class HintQueue : IDisposable
 
     public void Dispose() => _log.Dispose();
 
-    private HintOutcome? LeaveOut(Hint hint) => hint.CreatedAt < _plan.Horizon ? HintOutcome.TooOld
+    private HintOutcome? LeaveOut(Hint hint) => hint.CreatedAt < _retention.Horizon ? HintOutcome.TooOld
         : _newest.HasNewerThan(hint.Entry) ? HintOutcome.Overwritten
-        : _plan.IsReplica(_peer, hint) ? null
+        : _retention.IsReplica(_peer, hint) ? null
         : HintOutcome.Moved;
 
     private void Publish()
     {
-        _plan.Counters.Add(HintOutcome.Damaged, _log.Lost - _lost);
+        _counters.Add(HintOutcome.Damaged, _log.Lost - _lost);
         _lost = _log.Lost;
         if (_log.Count == 0)
             _newest.Clear();
-        _plan.Counters.SetPending(_peer, new HintBacklog(_log.Count, _log.Bytes, _log.OldestAt));
+        _counters.SetPending(_peer, new HintBacklog(_log.Count, _log.Bytes, _log.OldestAt));
     }
 }

@@ -1,24 +1,23 @@
 using Akka.Actor;
 using Akka.Event;
-using KvNode.Logging;
-using KvNode.Replica;
+using KvNode.Storage;
 
 namespace KvNode.Hints;
 
 /// <summary>
 /// Owns the logs of hints, one a peer. It blocks its thread, so it has one of its own; what the coordinators leave in
-/// the box is written a few milliseconds later, all at once. A disk that fails costs hints, which are counted, and
+/// the buffer is written a few milliseconds later, all at once. A disk that fails costs hints, which are counted, and
 /// nothing else.
 /// </summary>
-internal sealed class HintStore : UntypedActor
+internal sealed class HintStore(
+    HintBuffer buffer, IHintFolder folder, HintLogLimits limits, HintRetention retention, TimeSpan syncInterval)
+    : UntypedActor
 {
     public const string Name = "store";
 
     /// <summary>So that many hints share a write.</summary>
     private static readonly TimeSpan WriteDelay = TimeSpan.FromMilliseconds(10);
 
-    private readonly HintStorePlan _plan;
-    private readonly HintQueuePlan _queuePlan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<string, HintQueue> _queues = new(StringComparer.Ordinal);
     private ICancelable? _tick;
@@ -27,27 +26,22 @@ internal sealed class HintStore : UntypedActor
     /// <summary>The disk has failed, and nothing was written since.</summary>
     private bool _isFailing;
 
-    internal HintStore(HintStorePlan plan)
-    {
-        _plan = plan;
-        _queuePlan = plan.Queues with { Warn = what => _log.Warning(LogTexts.HintsDamaged, what) };
-    }
-
-    public static Props Props(HintStorePlan plan) =>
-        Akka.Actor.Props.CreateBy(plan).WithDispatcher(LocalReplica.Dispatcher);
+    public static Props Props(
+        HintBuffer buffer, IHintFolder folder, HintLogLimits limits, HintRetention retention, TimeSpan syncInterval) =>
+        Akka.Actor.Props.Create(() => new HintStore(buffer, folder, limits, retention, syncInterval))
+            .WithDispatcher(StorageDispatchers.Blocking);
 
     protected override void PreStart()
     {
         // Also those for nodes that have left the ring: they grow too old, and are dropped.
         Guard(() =>
         {
-            foreach (var peer in HintLog.PeersIn(_queuePlan.Folder))
+            foreach (var peer in HintLog.PeersIn(folder))
                 QueueFor(peer);
         });
-        _plan.Box.Attach(Self);
-        var interval = _plan.SyncInterval;
+        buffer.Attach(Self);
         _tick = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
-            interval, interval, Self, Tick.Instance, Self);
+            syncInterval, syncInterval, Self, Tick.Instance, Self);
     }
 
     protected override void OnReceive(object message)
@@ -97,13 +91,15 @@ internal sealed class HintStore : UntypedActor
     private HintQueue QueueFor(string peer)
     {
         if (!_queues.TryGetValue(peer, out var queue))
-            _queues[peer] = queue = new HintQueue(peer, _queuePlan);
+            _queues[peer] = queue = new HintQueue(peer, folder, limits, retention, buffer.Counters, OnDamage);
         return queue;
     }
 
+    private void OnDamage(string what) => _log.Warning(HintEvents.HintsDamaged, what);
+
     private void Write()
     {
-        foreach (var group in _plan.Box.Take().GroupBy(waiting => waiting.Peer, waiting => waiting.Hint))
+        foreach (var group in buffer.Take().GroupBy(waiting => waiting.Peer, waiting => waiting.Hint))
         {
             List<Hint> hints = [.. group];
             HintQueue? queue = null;
@@ -111,7 +107,7 @@ internal sealed class HintStore : UntypedActor
                 _isFailing = false;
             // One that is open counts its hints itself.
             else if (queue is null)
-                _plan.Box.Counters.Add(HintOutcome.DiskFailed, hints.Count);
+                buffer.Counters.Add(HintOutcome.DiskFailed, hints.Count);
         }
     }
 
@@ -139,7 +135,7 @@ internal sealed class HintStore : UntypedActor
         catch (IOException e)
         {
             if (!_isFailing)
-                _log.Warning(LogTexts.HintsNotKept, e.Message);
+                _log.Warning(HintEvents.HintsNotKept, e.Message);
             _isFailing = true;
             return false;
         }

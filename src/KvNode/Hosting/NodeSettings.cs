@@ -10,7 +10,7 @@ namespace KvNode.Settings;
 /// </summary>
 public sealed record NodeSettings
 {
-    internal const string DataKey = "kv.node.data";
+    private const string DataKey = Variables.DataKey;
 
     /// <summary>What remoting listens on.</summary>
     public required string Host { get; init; }

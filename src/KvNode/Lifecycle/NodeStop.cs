@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Event;
-using KvNode.Logging;
 
 namespace KvNode.Lifecycle;
 
@@ -118,7 +117,7 @@ internal sealed class NodeStop : IExtension
         }
         catch (TimeoutException e)
         {
-            _log.Warning(LogTexts.StopStepFailed, LastStep, e.Message);
+            _log.Warning(LifecycleEvents.StopStepFailed, LastStep, e.Message);
         }
     }
 
@@ -152,7 +151,7 @@ internal sealed class NodeStop : IExtension
         }
         catch (Exception e)
         {
-            _log.Warning(LogTexts.StopStepFailed, step.Name, e.Message);
+            _log.Warning(LifecycleEvents.StopStepFailed, step.Name, e.Message);
         }
     }
 

@@ -5,11 +5,12 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Logging;
 
-/// <summary>Finds the event that a text of <see cref="LogTexts"/> is.</summary>
+/// <summary>Finds the event that a logged text stands for.</summary>
 internal static class LogEvents
 {
     private static readonly FrozenDictionary<string, (EventId Id, IReadOnlyList<string> Names)> ByText =
-        typeof(LogTexts).GetFields()
+        typeof(LogEvents).Assembly.GetCustomAttributes<LogsEventsAttribute>()
+            .SelectMany(events => events.Texts.GetFields())
             .Select(field => (Field: field, Event: field.GetCustomAttribute<LogEventAttribute>()!))
             .ToFrozenDictionary(
                 text => (string)text.Field.GetRawConstantValue()!,

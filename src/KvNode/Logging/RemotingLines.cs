@@ -40,7 +40,7 @@ internal sealed class RemotingLines
         var message = line.Message as LogMessage;
         var text = message?.Format ?? line.Message?.ToString() ?? "";
         // Each peer may have a wrong certificate of its own. The peer itself has another port at every attempt.
-        if (text == LogTexts.CertificateRefused)
+        if (LogEvents.Of(line).Names is [_, "subject", ..])
             text += message!.Parameters().ElementAt(1);
         return Array.Exists(OfConnections, start => text.StartsWith(start, StringComparison.Ordinal))
             || IsRepeated((line.LogClass, text), line.Timestamp);

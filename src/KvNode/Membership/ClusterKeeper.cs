@@ -1,9 +1,10 @@
 using Akka;
 using Akka.Actor;
 using Akka.Cluster;
+using Akka.Configuration;
 using Akka.Event;
 using KvMessages.Peer;
-using KvNode.Logging;
+using KvNode.Lifecycle;
 using KvNode.Peers;
 
 namespace KvNode.Membership;
@@ -12,7 +13,9 @@ namespace KvNode.Membership;
 /// Sees to it that this node is in a cluster with those nodes of the ring that it reaches, beside everything else:
 /// nothing waits for it. It finds the others through the ring, so nobody has to name seed nodes.
 /// </summary>
-internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWithTimers
+/// <param name="akka">The configuration that the node's own actor system was made from.</param>
+internal sealed class ClusterKeeper(NodeContext node, MembershipSettings settings, Config akka, PeerTable peers)
+    : UntypedActor, IWithTimers
 {
     public const string Name = "cluster";
 
@@ -23,6 +26,7 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<string, (PeerCluster Said, int Look)> _heard = [];
+    private readonly IActorRef _monitor = node.Remoting.Resolve(node.Remoting.Address, PeerMonitor.Name);
     private ClusterSystem? _system;
     private string? _joining;
     private IActorRef? _leaver;
@@ -32,25 +36,23 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(ClusterKeeperPlan plan) => Akka.Actor.Props.CreateBy(plan);
-
     protected override void PreStart() =>
-        Timers.StartPeriodicTimer(Name, Due.Instance, plan.Settings.StartDelay, plan.Settings.LookInterval);
+        Timers.StartPeriodicTimer(Name, Due.Instance, settings.StartDelay, settings.LookInterval);
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
             // A ring of one needs no cluster.
-            case Due when _leaver is null && !plan.Peers.Others.IsEmpty:
+            case Due when _leaver is null && !peers.Others.IsEmpty:
                 Look();
                 break;
             case PeerCluster said:
                 Hear(said);
                 break;
             case ClusterEvent.ReachabilityEvent news:
-                foreach (var node in news.Member.Roles)
-                    plan.PeerMonitor.Tell(new LookAtPeer(node), Self);
+                foreach (var peer in news.Member.Roles)
+                    _monitor.Tell(new LookAtPeer(peer), Self);
                 break;
             case ClusterEvent.IMemberEvent:
                 _system?.DownFormerMembers();
@@ -84,7 +86,7 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
         if (_system is null)
         {
             var self = Self;
-            _system = plan.TakeSeat(() => self.Tell(new SystemEnded(), ActorRefs.NoSender));
+            _system = ClusterSystem.Start(node, settings, akka, () => self.Tell(new SystemEnded(), ActorRefs.NoSender));
             _system.Subscribe(Self);
             (_joining, _alone, _doubts) = (null, 0, 0);
         }
@@ -97,10 +99,10 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
             _system.Join(_system.Address);
         else if (_doubts == LooksToRejoin)
             Rejoin(own);
-        foreach (var peer in plan.Peers.Others.Select(peer => peer.Member))
+        foreach (var peer in peers.Others.Select(peer => peer.Member))
         {
             if (!IsWithUs(own, peer.Address))
-                plan.KeeperOf(peer).Tell(Say(own, peer.Address, wantsAnswer: true), Self);
+                node.Remoting.Resolve(peer.Address, Name).Tell(Say(own, peer.Address, wantsAnswer: true), Self);
         }
     }
 
@@ -124,26 +126,26 @@ internal sealed class ClusterKeeper(ClusterKeeperPlan plan) : UntypedActor, IWit
     {
         if (_system is { IsMember: true })
             return null;
-        return plan.Peers.Others.IsEmpty
+        return peers.Others.IsEmpty
             ? "this node is alone in its ring, and in no cluster"
             : "this node is in no cluster yet: it looks for one "
-                + $"{plan.Settings.StartDelay.TotalSeconds} s after its start";
+                + $"{settings.StartDelay.TotalSeconds} s after its start";
     }
 
     private void Rejoin(ClusterChoice own)
     {
-        _log.Warning(LogTexts.ClusterGivenUp, own.Own.Members);
+        _log.Warning(MembershipEvents.ClusterGivenUp, own.Own.Members);
         _system!.Abandon();
     }
 
     private ClusterStep Step(ClusterChoice own) =>
         own.Next([.. _heard.Values.Where(heard => _look - heard.Look <= 1).Select(heard => heard.Said)]);
 
-    private bool IsWithUs(ClusterChoice own, string node) =>
-        _heard.TryGetValue(node, out var heard) && own.IsWithUs(heard.Said);
+    private bool IsWithUs(ClusterChoice own, string peer) =>
+        _heard.TryGetValue(peer, out var heard) && own.IsWithUs(heard.Said);
 
     private PeerCluster Say(ClusterChoice own, string receiver, bool wantsAnswer) => new(
-        own.Node, plan.Incarnation, _system!.Address, own.Own.Members, own.Own.Leader,
+        own.Node, node.Remoting.Run, _system!.Address, own.Own.Members, own.Own.Leader,
         _heard.TryGetValue(receiver, out var heard) && own.Addresses.Contains(heard.Said.Seat), wantsAnswer);
 
     /// <summary>The node stops. Answered with <see cref="Done"/> when it has left its cluster.</summary>

@@ -2,12 +2,10 @@ using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
-using KvNode.Hosting;
 using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Remoting;
 using KvNode.Settings;
-using Microsoft.Extensions.Logging;
 
 namespace KvNode.Membership;
 
@@ -34,16 +32,16 @@ internal sealed class ClusterSystem
 
     public string Address => Cluster.SelfAddress.ToString();
 
-    /// <param name="node">The node's name in the ring, which the members have as a role.</param>
+    /// <summary>Its role in the cluster is the node's name in the ring.</summary>
     /// <param name="ended">Called when the place is lost, for whatever reason.</param>
-    public static ClusterSystem Take(NodeSettings settings, string node, ILoggerFactory loggers, Action ended)
+    public static ClusterSystem Start(NodeContext node, MembershipSettings settings, Config akka, Action ended)
     {
-        var leaveTimeout = $"{(long)settings.Membership.LeaveTimeout.TotalMilliseconds}ms";
+        var leaveTimeout = $"{(long)settings.LeaveTimeout.TotalMilliseconds}ms";
         var own = ConfigurationFactory.ParseString(
             $$"""
             akka {
               actor.provider = cluster
-              cluster { roles = [{{ConfigLayers.Quote(node)}}], app-version = "{{Build.Release}}" }
+              cluster { roles = [{{ConfigLayers.Quote(node.Remoting.Address)}}], app-version = "{{Build.Release}}" }
               remote {
                 untrusted-mode = off
                 retry-gate-closed-for = 1s
@@ -52,7 +50,7 @@ internal sealed class ClusterSystem
               }
               scheduler.tick-duration = 100ms
               remote.dot-netty.tcp {
-                port = {{settings.Membership.Port.ToString(CultureInfo.InvariantCulture)}}
+                port = {{settings.Port.ToString(CultureInfo.InvariantCulture)}}
                 public-port = 0
               }
               coordinated-shutdown {
@@ -67,11 +65,10 @@ internal sealed class ClusterSystem
               }
             }
             """);
-        var system = ActorSystem.Create(
-            "kv-cluster", RemotingHost.SetupOf(own.WithFallback(AkkaLayer.For(settings))));
-        LogTarget.Set(system, loggers);
+        var system = ActorSystem.Create("kv-cluster", RemotingStartup.SetupOf(own.WithFallback(akka)));
+        LogTarget.Set(system, node.Loggers);
         system.RegisterOnTermination(ended);
-        return new ClusterSystem(system, node);
+        return new ClusterSystem(system, node.Remoting.Address);
     }
 
     /// <summary>What this node knows of its cluster, to compare it with what others say.</summary>

@@ -1,10 +1,10 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
-using KvNode.Logging;
+using KvNode.Lifecycle;
 using KvNode.Peers;
-using KvNode.Replica;
 using KvNode.Ring;
+using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.Membership;
@@ -14,28 +14,26 @@ namespace KvNode.Membership;
 /// merges what it hears, saves that, and only then lets the node work with it and others know. Nothing here depends on
 /// who can be reached.
 /// </summary>
-internal sealed class RingKeeper : UntypedActor
+internal sealed class RingKeeper(
+    NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
+    TimeSpan askAgainAfter, Backoff backoff) : UntypedActor
 {
     public const string Name = "ring";
 
-    private readonly RingKeeperPlan _plan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Backoff _backoff;
-    private readonly string _address;
-
-    private readonly RingAgreement _agreement;
+    private readonly string _address = start.Self.Address;
 
     /// <summary>When a node was told because of a request.</summary>
     private readonly Dictionary<Peer, long> _told = [];
 
     /// <summary>As saved: what this node works with, and what others hear of it.</summary>
-    private RingState _ring;
+    private RingState _ring = start.State;
 
     /// <summary>With what could not be saved yet.</summary>
-    private RingState _known;
+    private RingState _known = start.State;
 
     /// <summary>Of this node: that of its data folder, whatever others have heard of former ones.</summary>
-    private long _incarnation;
+    private long _incarnation = start.State.Find(start.Self.Address)!.Incarnation;
 
     /// <summary>Why this node must not serve, as it was last said, and when.</summary>
     private string? _whyApart;
@@ -46,24 +44,15 @@ internal sealed class RingKeeper : UntypedActor
     private ICancelable? _tick;
     private ICancelable? _again;
 
-    internal RingKeeper(RingKeeperPlan plan)
-    {
-        _plan = plan;
-        _address = plan.Peers.Self.Member.Address;
-        _ring = _known = plan.Ring;
-        _incarnation = plan.Ring.Find(_address)!.Incarnation;
-        _agreement = plan.Company;
-        _backoff = new Backoff(plan.Settings.Storage.RestartBackoffMin, plan.Settings.Storage.RestartBackoffMax);
-    }
-
-    public static Props Props(RingKeeperPlan plan) =>
-        Akka.Actor.Props.CreateBy(plan).WithDispatcher(LocalReplica.Dispatcher);
+    /// <param name="reason">Why the ring keeps the node from serving; null when it does not.</param>
+    public static void SetApart(NodeStatus status, string? reason) =>
+        status.Set("ring", reason is null ? null : new Obstacle(reason));
 
     protected override void PreStart()
     {
         Judge();
-        TellNext(_plan.Peers.Others.Length, Digest);
-        var interval = _plan.Settings.RingKeeping.GossipInterval;
+        TellNext(peers.Others.Length, Digest);
+        var interval = settings.GossipInterval;
         _tick = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
             interval, interval, Self, Tick.Instance, Self);
     }
@@ -76,7 +65,7 @@ internal sealed class RingKeeper : UntypedActor
                 Sender.Tell(News, Self);
                 break;
             case RingDigest same:
-                _agreement.Agreed(same.Node);
+                agreement.Agreed(same.Node);
                 Judge();
                 break;
             case RingNews news:
@@ -112,6 +101,8 @@ internal sealed class RingKeeper : UntypedActor
 
     private RingNews News => new(_address, _ring.ToString());
 
+    private IActorRef KeeperOf(RingMember member) => node.Remoting.Resolve(member.Address, Name);
+
     private void Hear(RingNews news)
     {
         RingState other;
@@ -121,24 +112,24 @@ internal sealed class RingKeeper : UntypedActor
         }
         catch (FormatException e)
         {
-            _log.Warning(LogTexts.RingUnreadable, news.Node, e.Message);
+            _log.Warning(MembershipEvents.RingUnreadable, news.Node, e.Message);
             return;
         }
 
         if (_known.WhyForeign(other) is { } reason)
         {
-            var isNews = _agreement.Met(news.Node, hasSelf: other.Find(_address) is not null);
+            var isNews = agreement.Met(news.Node, hasSelf: other.Find(_address) is not null);
             Judge();
             // A node that is wrong itself must not send anybody to the right ones.
             if (isNews && _whyApart is null)
-                _log.Warning(LogTexts.RingIsOther, news.Node, reason);
+                _log.Warning(MembershipEvents.RingIsOther, news.Node, reason);
             // One that does not count this node as a member would never hear of the difference.
             if (!news.IsAnswer)
                 Sender.Tell(News with { IsAnswer = true }, Self);
             return;
         }
 
-        _agreement.Agreed(news.Node);
+        agreement.Agreed(news.Node);
         _known = WithOwnIncarnation(_known.Merge(other));
         Save();
         if (!news.IsAnswer && !other.Includes(_ring))
@@ -162,8 +153,8 @@ internal sealed class RingKeeper : UntypedActor
         try
         {
             var self = _known.Find(_address) ?? throw new InvalidOperationException($"{_address} has left the ring");
-            var changed = change.ApplyTo(_known, self, _plan.Time.GetUtcNow().ToUnixTimeMilliseconds());
-            _plan.Store.Save(changed.ToString());
+            var changed = change.ApplyTo(_known, self, node.Time.GetUtcNow().ToUnixTimeMilliseconds());
+            start.Store.Save(changed.ToString());
             _incarnation = changed.Find(_address)?.Incarnation ?? _incarnation;
             _known = changed;
             Publish(changed);
@@ -181,66 +172,65 @@ internal sealed class RingKeeper : UntypedActor
             return;
         try
         {
-            _plan.Store.Save(_known.ToString());
+            start.Store.Save(_known.ToString());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            var pause = _backoff.Next();
-            _log.Error(LogTexts.RingNotSaved, pause.TotalMilliseconds, e.Message);
+            var pause = backoff.Next();
+            _log.Error(MembershipEvents.RingNotSaved, pause.TotalMilliseconds, e.Message);
             _waitsForDisk = true;
             _again = Context.System.Scheduler.ScheduleTellOnceCancelable(pause, Self, SaveAgain.Instance, Self);
             return;
         }
 
-        _backoff.Reset();
+        backoff.Reset();
         Publish(_known);
     }
 
     private void Publish(RingState ring)
     {
         foreach (var difference in RingDifference.Between(_ring, ring))
-            _log.Info(LogTexts.RingChanged, difference);
+            _log.Info(MembershipEvents.RingChanged, difference);
         _ring = ring;
         Judge();
-        _plan.Peers.Follow(HashRing.Of(ring, _plan.Peers.Ring));
-        TellNext(_plan.Settings.RingKeeping.FanOut, News);
+        peers.Follow(HashRing.Of(ring, peers.Ring));
+        TellNext(settings.FanOut, News);
     }
 
     /// <summary>
     /// Requests wait for the two to agree. There may be thousands of them, but one message is enough: not another one
     /// before they would have asked again.
     /// </summary>
-    private void TellAtOnce(string node)
+    private void TellAtOnce(string address)
     {
-        var pause = _plan.Settings.Replication.AskAgainAfter;
-        if (_plan.Peers.FindOther(node) is not { } peer
-            || (_told.TryGetValue(peer, out var told) && _plan.Time.GetElapsedTime(told) < pause))
+        if (peers.FindOther(address) is not { } peer
+            || (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter))
             return;
-        _told[peer] = _plan.Time.GetTimestamp();
-        _plan.KeeperOf(peer.Member).Tell(News, Self);
+        _told[peer] = node.Time.GetTimestamp();
+        KeeperOf(peer.Member).Tell(News, Self);
     }
 
     /// <summary>All others have their turn, one after the other.</summary>
     private void TellNext(int count, RingMessage message)
     {
-        var others = _plan.Peers.Others;
+        var others = peers.Others;
         for (var i = 0; i < Math.Min(count, others.Length); i++)
-            _plan.KeeperOf(others[(int)((uint)_turn++ % others.Length)].Member).Tell(message, Self);
+            KeeperOf(others[(int)((uint)_turn++ % others.Length)].Member).Tell(message, Self);
     }
 
     /// <summary>Says once that the node must not serve, then rarely.</summary>
     private void Judge()
     {
-        var reason = _agreement.WhyApart(_ring);
+        var reason = agreement.WhyApart(_ring);
         if (reason == _whyApart && (reason is null
-            || _plan.Time.GetElapsedTime(_toldAt) < _plan.Settings.RingKeeping.RemindInterval))
+            || node.Time.GetElapsedTime(_toldAt) < settings.RemindInterval))
             return;
-        (_whyApart, _toldAt) = (reason, _plan.Time.GetTimestamp());
-        _plan.SetApart(reason);
+        (_whyApart, _toldAt) = (reason, node.Time.GetTimestamp());
+        SetApart(node.Status, reason);
         if (reason is null)
-            _log.Info(LogTexts.RingShared);
+            _log.Info(MembershipEvents.RingShared);
         else
-            _log.Error(LogTexts.RingApart, reason);
+            _log.Error(MembershipEvents.RingApart, reason);
     }
 
     private sealed class Tick : INoSerializationVerificationNeeded

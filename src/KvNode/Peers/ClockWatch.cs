@@ -1,7 +1,6 @@
 using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Clock;
-using KvNode.Logging;
 using KvNode.Peers.Health;
 
 namespace KvNode.Peers;
@@ -27,7 +26,7 @@ internal sealed class ClockWatch
     private ClockVerdict? _refused;
 
     /// <param name="silentAfter">A peer that was not heard for so long has no voice.</param>
-    /// <param name="setRefusal">As <see cref="PeerMonitorPlan.SetClockRefusal"/>.</param>
+    /// <param name="setRefusal">Gets why the clock hands out no versions; null when it does again.</param>
     public ClockWatch(
         HybridClock clock, TimeProvider time, PeerTable peers, TimeSpan silentAfter, Action<string?> setRefusal,
         ILoggingAdapter log)
@@ -83,15 +82,15 @@ internal sealed class ClockWatch
         if (refusal is not null || _refused is not null)
             _setRefusal(refusal?.Reason);
         if (refusal is not null && refusal.Verdict != _refused)
-            _log.Error(LogTexts.ClockRefuses, refusal.Reason);
+            _log.Error(PeerEvents.ClockRefuses, refusal.Reason);
         else if (refusal is null && _refused is not null)
-            _log.Info(LogTexts.ClockServes);
+            _log.Info(PeerEvents.ClockServes);
         _refused = refusal?.Verdict;
 
         if (comparison.Verdict == ClockVerdict.Differs && _verdict != ClockVerdict.Differs)
         {
             _log.Warning(
-                LogTexts.ClocksDiffer, string.Join(" and ", comparison.Nodes), Math.Abs(comparison.Difference) / 1000);
+                PeerEvents.ClocksDiffer, string.Join(" and ", comparison.Nodes), Math.Abs(comparison.Difference) / 1000);
         }
 
         _verdict = comparison.Verdict;

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using Akka.Actor;
-using KvMessages;
 using KvNode.Coordination;
 using KvNode.Peers.Health;
 using KvNode.Ring;
@@ -13,19 +12,22 @@ namespace KvNode.Peers;
 /// </summary>
 public sealed class Peer
 {
+    /// <summary>Why no other node is asked at first, see <see cref="Clock.HybridClock.IsApart"/>.</summary>
+    internal const string NobodyHeard = "no other node has answered since this one started";
+
     private readonly Lock _lock = new();
     private readonly TimeProvider _time;
     private readonly ReplicaHealth _health;
     private readonly ReadSpeed _speed;
     private readonly OpenQuestions _reads = new();
     private readonly OpenQuestions _others = new();
-    private readonly Func<int, IActorRef> _resolve;
-    private readonly IActorRef?[] _replicas = new IActorRef?[Key.Partitions];
+    private readonly Func<string, IActorRef> _resolve;
     private readonly KeyValuePair<string, object?> _tag;
+    private IActorRef? _replicas;
     private long _heardAt;
 
-    /// <param name="resolve">A reference to this node's replica of a partition; it is kept.</param>
-    public Peer(RingMember member, HealthSettings settings, TimeProvider time, Func<int, IActorRef> resolve)
+    /// <param name="resolve">Finds <see cref="Replicas"/> by the address, when it is first needed.</param>
+    public Peer(RingMember member, HealthSettings settings, TimeProvider time, Func<string, IActorRef> resolve)
     {
         Member = member;
         _tag = new KeyValuePair<string, object?>("peer", member.Address);
@@ -75,10 +77,8 @@ public sealed class Peer
     /// <summary>How long nothing was heard from the peer.</summary>
     public TimeSpan Silence => _time.GetElapsedTime(Volatile.Read(ref _heardAt));
 
-    public IActorRef ReplicaOf(int partition) => Volatile.Read(ref _replicas[partition]) ?? Resolve(partition);
-
-    /// <summary>A replica was made anew: the reference before is of no use any more.</summary>
-    public void SetReplica(int partition, IActorRef replica) => Volatile.Write(ref _replicas[partition], replica);
+    /// <summary>Takes its questions: the link with it, or this node's <see cref="RingGuard"/>.</summary>
+    public IActorRef Replicas => _replicas ??= _resolve(Member.Address);
 
     /// <summary>
     /// Opens a question, or says why it must not be asked. When the peer is lost, the asker is told
@@ -211,12 +211,5 @@ public sealed class Peer
             question.IsSlow = true;
             _health.TimedOut($"does not answer within {slowAfter.TotalMilliseconds} ms");
         }
-    }
-
-    private IActorRef Resolve(int partition)
-    {
-        var replica = _resolve(partition);
-        Volatile.Write(ref _replicas[partition], replica);
-        return replica;
     }
 }

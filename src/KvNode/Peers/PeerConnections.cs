@@ -10,6 +10,8 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     private readonly Dictionary<Peer, long> _changes = [];
     private long _lookedAt = time.GetTimestamp();
 
+    public TimeSpan RedialAfter => patience;
+
     /// <summary>
     /// To be called before peers are looked at, at a steady pace. A node that was stopped for a while has heard nobody:
     /// then all have their time again.

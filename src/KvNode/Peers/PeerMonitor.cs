@@ -2,7 +2,9 @@ using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
 using KvMessages.Peer;
-using KvNode.Logging;
+using KvNode.Clock;
+using KvNode.Lifecycle;
+using KvNode.Settings;
 
 namespace KvNode.Peers;
 
@@ -11,16 +13,23 @@ namespace KvNode.Peers;
 /// each at a steady pace; takes note of connections that break, and breaks those that lead nowhere. What it learns goes
 /// to the <see cref="Peer"/>s, from which the coordinators work.
 /// </summary>
-internal sealed class PeerMonitor : UntypedActor
+/// <param name="slowAfter">A question that is open for so long counts as slow.</param>
+/// <param name="settled">Done when each peer has answered the first hello or is down, or at its timeout.</param>
+internal sealed class PeerMonitor(
+    NodeContext node, PeerSettings settings, PeerTable peers, HybridClock clock, TimeSpan slowAfter,
+    TaskCompletionSource settled) : UntypedActor
 {
     public const string Name = "peers";
 
-    private readonly PeerMonitorPlan _plan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly PeerHello _hello;
-    private readonly PeerAlive _alive;
-    private readonly ClockWatch _clocks;
-    private readonly PeerConnections _connections;
+    private readonly PeerHello _hello = new(node.Remoting.Address, node.Remoting.Run);
+    private readonly PeerAlive _alive = new(node.Remoting.Address, node.Remoting.Run);
+    private readonly ClockWatch _clocks = new(
+        clock, node.Time, peers, settings.SilentAfter,
+        reason => node.Status.Set("clock", reason is null ? null : new Obstacle(reason, OnlyWrites: true)),
+        Context.GetLogger());
+
+    private readonly PeerConnections _connections = new(node.Remoting.LongestDial + settings.SilentAfter, node.Time);
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
     private readonly Dictionary<Peer, ulong> _incarnations = [];
 
@@ -28,40 +37,26 @@ internal sealed class PeerMonitor : UntypedActor
     private readonly HashSet<string> _strangers = [];
 
     /// <summary>Peers that have neither answered the first hello nor are known to be down.</summary>
-    private readonly HashSet<Peer> _unsettled;
+    private readonly HashSet<Peer> _unsettled = [.. peers.Others];
 
     private ICancelable? _tick;
     private ICancelable? _helloTimeout;
-
-    internal PeerMonitor(PeerMonitorPlan plan)
-    {
-        _plan = plan;
-        var self = plan.Peers.Self.Member.Address;
-        _hello = new PeerHello(self, plan.Incarnation);
-        _alive = new PeerAlive(self, plan.Incarnation);
-        _clocks = new ClockWatch(
-            plan.Clock, plan.Time, plan.Peers, plan.Settings.SilentAfter, plan.SetClockRefusal, _log);
-        _connections = new PeerConnections(plan.RedialAfter, plan.Time);
-        _unsettled = [.. plan.Peers.Others];
-    }
-
-    public static Props Props(PeerMonitorPlan plan) => Akka.Actor.Props.CreateBy(plan);
 
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(RemotingLifecycleEvent));
         Settle();
-        foreach (var peer in _plan.Peers.Others)
+        foreach (var peer in peers.Others)
         {
             peer.Listen();
             Probe(peer);
         }
 
         var scheduler = Context.System.Scheduler;
-        var interval = _plan.Settings.ProbeInterval;
+        var interval = settings.ProbeInterval;
         _tick = scheduler.ScheduleTellRepeatedlyCancelable(interval, interval, Self, Tick.Instance, Self);
         _helloTimeout =
-            scheduler.ScheduleTellOnceCancelable(_plan.Settings.HelloTimeout, Self, HelloTimeout.Instance, Self);
+            scheduler.ScheduleTellOnceCancelable(settings.HelloTimeout, Self, HelloTimeout.Instance, Self);
     }
 
     protected override void OnReceive(object message)
@@ -84,7 +79,7 @@ internal sealed class PeerMonitor : UntypedActor
                 Settle();
                 break;
             case LookAtPeer look:
-                if (_plan.Peers.FindOther(look.Node) is { } peer)
+                if (peers.FindOther(look.Node) is { } peer)
                     Probe(peer);
                 break;
             case DisassociatedEvent broken:
@@ -99,8 +94,8 @@ internal sealed class PeerMonitor : UntypedActor
             case ThisActorSystemQuarantinedEvent refused:
                 // Nothing passes between the two until one of them has a new run, and the other one is in good health.
                 var refuser = $"{refused.RemoteAddress.Host}:{refused.RemoteAddress.Port}";
-                _log.Error(LogTexts.NodeQuarantined, refuser);
-                _ = _plan.EndNode();
+                _log.Error(PeerEvents.NodeQuarantined, refuser);
+                _ = node.Stop.RunAsync(node.Time);
                 break;
             case AssociatedEvent made:
                 if (FindOther(made.RemoteAddress) is { } connected)
@@ -126,10 +121,10 @@ internal sealed class PeerMonitor : UntypedActor
     /// </param>
     private void Heard(PeerMessage message, bool isAnswer)
     {
-        if (_plan.Peers.FindOther(message.Node) is not { } peer)
+        if (peers.FindOther(message.Node) is not { } peer)
         {
             if (_strangers.Add(message.Node))
-                _log.Warning(LogTexts.PeerUnknown, message.Node);
+                _log.Warning(PeerEvents.PeerUnknown, message.Node);
             return;
         }
 
@@ -137,11 +132,11 @@ internal sealed class PeerMonitor : UntypedActor
         if (isKnown && before == message.Incarnation)
         {
             if (isAnswer && peer.Probed())
-                _log.Info(LogTexts.PeerBack, message.Node);
+                _log.Info(PeerEvents.PeerBack, message.Node);
         }
         else
         {
-            _log.Info(LogTexts.PeerUp, message.Node);
+            _log.Info(PeerEvents.PeerUp, message.Node);
             _incarnations[peer] = message.Incarnation;
             // What the run before was asked, nobody will answer.
             if (isKnown)
@@ -158,14 +153,14 @@ internal sealed class PeerMonitor : UntypedActor
 
     private void Look()
     {
-        _plan.Peers.Self.FadeReads();
+        peers.Self.FadeReads();
         _connections.BeginLook();
-        foreach (var peer in _plan.Peers.Others)
+        foreach (var peer in peers.Others)
         {
-            if (peer.Silence > _plan.Settings.SilentAfter)
-                Lost(peer, $"was not heard for {_plan.Settings.SilentAfter.TotalMilliseconds} ms");
+            if (peer.Silence > settings.SilentAfter)
+                Lost(peer, $"was not heard for {settings.SilentAfter.TotalMilliseconds} ms");
             else
-                peer.CountSlow(_plan.SlowAfter);
+                peer.CountSlow(slowAfter);
             peer.FadeReads();
             if (_connections.IsStale(peer))
                 Disconnect(peer);
@@ -191,31 +186,31 @@ internal sealed class PeerMonitor : UntypedActor
     {
         var isNews = peer.Lost(reason);
         if (isNews)
-            _log.Warning(LogTexts.PeerDown, peer.Member.Address, reason);
+            _log.Warning(PeerEvents.PeerDown, peer.Member.Address, reason);
         _unsettled.Remove(peer);
         Settle();
         return isNews;
     }
 
-    private Peer? FindOther(Address address) => _plan.Peers.FindOther($"{address.Host}:{address.Port}");
+    private Peer? FindOther(Address address) => peers.FindOther($"{address.Host}:{address.Port}");
 
     private void Disconnect(Peer peer)
     {
-        _log.Warning(LogTexts.PeerRedialled, peer.Member.Address, _plan.RedialAfter.TotalMilliseconds);
-        _plan.Disconnect(peer.Member);
+        _log.Warning(PeerEvents.PeerRedialled, peer.Member.Address, _connections.RedialAfter.TotalMilliseconds);
+        node.Remoting.Disconnect(peer.Member.Address);
     }
 
     private void Probe(Peer peer)
     {
         if (!_monitors.TryGetValue(peer, out var monitor))
-            _monitors[peer] = monitor = _plan.MonitorOf(peer.Member);
+            _monitors[peer] = monitor = node.Remoting.Resolve(peer.Member.Address, Name);
         monitor.Tell(_clocks.Ask(_hello), Self);
     }
 
     private void Settle()
     {
         if (_unsettled.Count == 0)
-            _plan.Settled.TrySetResult();
+            settled.TrySetResult();
     }
 
     private sealed class Tick : INoSerializationVerificationNeeded

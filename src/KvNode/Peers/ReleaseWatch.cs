@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
-using KvNode.Logging;
+using KvNode.Lifecycle;
 using KvNode.Peers.Health;
 using KvNode.Remoting;
 
@@ -11,18 +11,21 @@ namespace KvNode.Peers;
 /// Looks whether peers with which no connection stands run a former release (<see cref="FormerRelease"/>). While there
 /// is one, this node is not ready: the two would be two rings that both take writes.
 /// </summary>
-internal sealed class ReleaseWatch : UntypedActor, IWithTimers
+/// <param name="interval">Time between two looks, and the longest that one takes.</param>
+/// <param name="firstLook">Done when the node's status has the result of the first one.</param>
+internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan interval, TaskCompletionSource firstLook)
+    : UntypedActor, IWithTimers
 {
     public const string Name = "releases";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly ReleaseWatchPlan _plan;
+    private readonly Func<string, Task<bool>> _isFormer =
+        RemotingStartup.LookForFormer(node.System, interval, node.Time);
+
     private readonly HashSet<Peer> _former = [];
 
     /// <summary>Those that have closed or refused a connection since the last look: a silent peer has not.</summary>
     private readonly HashSet<Peer> _suspects = [];
-
-    public ReleaseWatch(ReleaseWatchPlan plan) => _plan = plan;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -34,7 +37,7 @@ internal sealed class ReleaseWatch : UntypedActor, IWithTimers
         {
             case DisassociatedEvent or AssociationErrorEvent:
                 var address = ((AssociationEvent)message).RemoteAddress;
-                if (_plan.Peers.FindOther($"{address.Host}:{address.Port}") is { } peer)
+                if (peers.FindOther($"{address.Host}:{address.Port}") is { } peer)
                     _suspects.Add(peer);
                 break;
             case AssociationEvent:
@@ -53,8 +56,8 @@ internal sealed class ReleaseWatch : UntypedActor, IWithTimers
         }
     }
 
-    private async Task<Seen> SeeAsync(Peer[] peers) =>
-        new(await Task.WhenAll(peers.Select(async peer => (peer, await _plan.IsFormer(peer.Member.Address)))));
+    private async Task<Seen> SeeAsync(Peer[] suspects) =>
+        new(await Task.WhenAll(suspects.Select(async peer => (peer, await _isFormer(peer.Member.Address)))));
 
     private void Take(Seen seen)
     {
@@ -63,11 +66,14 @@ internal sealed class ReleaseWatch : UntypedActor, IWithTimers
             if (!isFormer)
                 _former.Remove(peer);
             else if (_former.Add(peer))
-                _log.Error(LogTexts.PeerOfFormerRelease, peer.Member.Address);
+                _log.Error(PeerEvents.PeerOfFormerRelease, peer.Member.Address);
         }
 
-        _plan.Found([.. _former.Select(peer => peer.Member.Address)]);
-        Timers.StartSingleTimer(Name, Look.Instance, _plan.Interval);
+        node.Status.Set("release", _former.FirstOrDefault() is { } former
+            ? new Obstacle($"{former.Member.Address} runs a former release, which does not understand this one")
+            : null);
+        firstLook.TrySetResult();
+        Timers.StartSingleTimer(Name, Look.Instance, interval);
     }
 
     /// <summary>Begins to look. To be sent once, when the peers have been greeted.</summary>

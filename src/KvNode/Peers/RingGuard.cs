@@ -4,33 +4,37 @@ using KvMessages.Replica;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Keeps a node's replicas from serving who works with another ring: its quorums would not meet those of the others.
-/// And from serving any other node too early.
+/// The door to this node's replicas: questions from other nodes and from its own coordinators all pass here. It turns
+/// away whoever works with another ring, since their quorums might not overlap. It runs on the sender's thread.
 /// </summary>
-/// <param name="peers">Knows the ring that this node works with.</param>
-/// <param name="keeper">Is told who works with another one: the two exchange what they know.</param>
-internal sealed class RingGuard(PeerTable peers, IActorRef keeper)
+/// <param name="keeper">Is told which node has another ring, so that the two exchange what they know.</param>
+/// <param name="isApart">While true, other nodes are turned away: <see cref="Clock.HybridClock.IsApart"/>.</param>
+/// <param name="serverOf">Finds the actor that answers a question.</param>
+internal sealed class RingGuard(
+    PeerTable peers, IActorRef keeper, Func<bool> isApart, Func<ReplicaRequest, IActorRef> serverOf) : MinimalActorRef
 {
     private static readonly ReplicaFailed TooEarly = new("has just started, and serves no other node yet");
 
-    /// <summary>As <see cref="Clock.HybridClock.IsApart"/>.</summary>
-    public Func<bool> IsApart { get; init; } = static () => false;
+    public override ActorPath Path { get; } = keeper.Path / "guard";
 
-    /// <summary>True when the asker got <see cref="OtherRing"/> for an answer: nothing else is to be done.</summary>
-    public bool TurnsAway(ReplicaRequest request, IActorRef asker, IActorRef replica)
+    public override IActorRefProvider Provider => ((IInternalActorRef)keeper).Provider;
+
+    protected override void TellInternal(object message, IActorRef? sender)
     {
-        var ring = peers.Ring;
-        if (IsApart() && asker.Path.Address.HasGlobalScope)
+        var (request, asker, ring) = ((ReplicaRequest)message, sender!, peers.Ring);
+        if (isApart() && asker.Path.Address.HasGlobalScope)
         {
-            // The same ring: who knows how asks again a little later.
-            asker.Tell(request.Ring == 0 ? TooEarly : new OtherRing(ring.Version, ring.Id), replica);
-            return true;
+            // An asker that names a ring asks again a little later.
+            asker.Tell(request.Ring == 0 ? TooEarly : new OtherRing(ring.Version, ring.Id), this);
         }
-
-        if (request.Ring == ring.Version || request.Ring == 0)
-            return false;
-        asker.Tell(new OtherRing(ring.Version, ring.Id), replica);
-        keeper.Tell(new MetOtherRing(asker.Path.Address), replica);
-        return true;
+        else if (request.Ring == ring.Version || request.Ring == 0)
+        {
+            serverOf(request).Tell(request, asker);
+        }
+        else
+        {
+            asker.Tell(new OtherRing(ring.Version, ring.Id), this);
+            keeper.Tell(new MetOtherRing(asker.Path.Address), this);
+        }
     }
 }

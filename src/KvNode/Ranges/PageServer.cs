@@ -1,6 +1,5 @@
 using Akka.Actor;
 using KvMessages.Replica;
-using KvNode.Lifecycle;
 
 namespace KvNode.Ranges;
 
@@ -13,13 +12,13 @@ internal sealed class PageServer : UntypedActor
     private readonly IActorRef[] _readers;
     private int _next;
 
-    internal PageServer(RangeSource store)
+    public PageServer(RangeSource store)
     {
         _store = store;
         _readers = new IActorRef[store.Settings.Threads];
     }
 
-    public static Props Props(RangeSource store) => Akka.Actor.Props.CreateBy(new Producer(store));
+    public static Props Props(RangeSource store) => Akka.Actor.Props.Create(() => new PageServer(store));
 
     protected override void PreStart()
     {
@@ -29,16 +28,9 @@ internal sealed class PageServer : UntypedActor
 
     protected override void OnReceive(object message)
     {
-        if (message is ScanPage page && _store.Guard?.TurnsAway(page, Sender, Self) == true)
-            return;
         if (message is ScanPage)
             _readers[(int)((uint)_next++ % _readers.Length)].Forward(message);
         else
             Unhandled(message);
-    }
-
-    private sealed class Producer(RangeSource store) : IActorProducer<PageServer>
-    {
-        public ActorBase Produce() => new PageServer(store);
     }
 }

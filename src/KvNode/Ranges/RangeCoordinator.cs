@@ -44,23 +44,23 @@ internal sealed class RangeCoordinator : UntypedActor
     {
         _plan = plan;
         _request = plan.Request;
-        _chunkSize = plan.Node.Store.Settings.ChunkSize;
-        _now = plan.Node.Replication.Now;
+        _chunkSize = plan.Own.Settings.ChunkSize;
+        _now = plan.Shared.Now;
         _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now);
         _asks = new IActorRef?[plan.Sources.Length];
         _faults = new string?[plan.Sources.Length];
         _asker = plan.ReplyTo;
     }
 
-    public static Props Props(RangeEntities request, IActorRef replyTo, RangeNode node) =>
-        Akka.Actor.Props.CreateBy(new RangePlan(request, replyTo, node, node.Replication.Ring));
+    public static Props Props(RangeEntities request, IActorRef replyTo, Replication shared, RangeSource own) =>
+        Akka.Actor.Props.CreateBy(new RangePlan(request, replyTo, shared, own, shared.Ring));
 
     protected override void PreStart()
     {
         _targets = _request.IsCluster
-            ? [.. _plan.Sources.Select(peer => _plan.Node.PagesOf(peer.Member))]
-            : [Context.ActorOf(RangeReader.Props(_plan.Node.Store, keepsSnapshot: true), "reader")];
-        Context.SetReceiveTimeout(_plan.Node.Store.Settings.IdleTimeout);
+            ? [.. _plan.Sources.Select(peer => peer.Replicas)]
+            : [Context.ActorOf(RangeReader.Props(_plan.Own, keepsSnapshot: true), "reader")];
+        Context.SetReceiveTimeout(_plan.Own.Settings.IdleTimeout);
         AskForPages();
     }
 
@@ -123,14 +123,14 @@ internal sealed class RangeCoordinator : UntypedActor
             position ?? _request.Start, AfterStart: position is not null, _request.End,
             LiveAt: _request.IsCluster ? null : _now, MaxEntries(), _chunkSize)
         {
-            Ring = _plan.Node.Replication.VersionOf(_plan.Ring),
+            Ring = _plan.Shared.VersionOf(_plan.Ring),
             Deadline = _pagesUntil,
         };
         _asks[source] = Context.ActorOf(ReplicaAsk.Props(
             new ReplicaQuestion(_plan.Sources[source], page, _round, source)
             {
                 Ring = _plan.Ring,
-                Shared = _plan.Node.Replication,
+                Shared = _plan.Shared,
                 Server = _targets[source],
             }));
         _outstanding++;
@@ -212,7 +212,7 @@ internal sealed class RangeCoordinator : UntypedActor
         return lacking is { } found ? NotEnough(found) : null;
     }
 
-    private TimeSpan RetryAfter => _plan.Node.Replication.Settings.RetryAfter;
+    private TimeSpan RetryAfter => _plan.Shared.Settings.RetryAfter;
 
     private bool IsScanned(RingMember member) => _faults[_plan.SourceOf(member)] is null;
 

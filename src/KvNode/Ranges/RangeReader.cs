@@ -1,7 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
-using KvNode.Lifecycle;
+using KvNode.Requests;
 using KvNode.Storage;
 
 namespace KvNode.Ranges;
@@ -76,8 +76,12 @@ internal sealed class RangeReader : UntypedActor
     {
         while (_current is null && _waiting.TryDequeue(out var next))
         {
-            if (_store.Late.Drop(next.Page))
+            if (_store.Late.IsLate(next.Page))
+            {
+                _store.Late.CountDropped();
                 continue;
+            }
+
             _current = next;
             if (Continues(next.Page))
                 Read();

@@ -1,4 +1,3 @@
-using KvNode.Peers;
 using KvNode.Replica;
 using KvNode.Settings;
 
@@ -13,9 +12,6 @@ internal sealed record RangeSource
     public required ReaderPool Readers { get; init; }
 
     public required LateRequests Late { get; init; }
-
-    /// <inheritdoc cref="LocalReplica.Guard"/>
-    public RingGuard? Guard { get; init; }
 
     public required RangeSettings Settings { get; init; }
 }

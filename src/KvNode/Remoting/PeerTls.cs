@@ -4,7 +4,6 @@ using System.Security.Cryptography.X509Certificates;
 using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote.Transport.DotNetty;
-using KvNode.Logging;
 
 namespace KvNode.Remoting;
 
@@ -119,7 +118,7 @@ internal sealed class PeerTls
             return true;
         var reasons = chain?.ChainStatus.Select(status => status.StatusInformation.Trim()) ?? [];
         log.Error(
-            LogTexts.CertificateRefused, peer, certificate?.Subject ?? "none",
+            RemotingEvents.CertificateRefused, peer, certificate?.Subject ?? "none",
             string.Join(", ", reasons.Prepend((errors & ~_tolerated).ToString())));
         return false;
     }

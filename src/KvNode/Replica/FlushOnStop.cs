@@ -11,11 +11,11 @@ namespace KvNode.Replica;
 internal static class FlushOnStop
 {
     /// <param name="limit">Zero = leave it all to the next start.</param>
-    public static void Register(ActorSystem system, IActorRef journal, TimeSpan limit)
+    public static void Register(NodeContext node, IActorRef journal, TimeSpan limit)
     {
         if (limit == TimeSpan.Zero)
             return;
-        NodeStop.Of(system).Add(StopPhase.Flush, "flush", limit, async () =>
+        node.Stop.Add(StopPhase.Flush, "flush", limit, async () =>
         {
             try
             {
@@ -23,7 +23,7 @@ internal static class FlushOnStop
             }
             catch (AskTimeoutException)
             {
-                system.Log.Warning(
+                node.System.Log.Warning(
                     "not all was flushed within {0} ms: the next start replays the rest from the journal",
                     limit.TotalMilliseconds);
             }

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Lifecycle;
-using KvNode.Logging;
+using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.Replica;
@@ -11,15 +11,17 @@ namespace KvNode.Replica;
 /// <see cref="JournalLog"/> fails, writes are refused until that has been opened anew; then the state has what the log
 /// has, whatever the replicas were told.
 /// </summary>
-internal sealed class Journal : UntypedActor, IWithTimers
+/// <param name="recovered">Done when writes are taken; fails when the first recovery does.</param>
+internal sealed class Journal(
+    NodeContext node, IEntryState state, StorageSettings settings, TaskCompletionSource recovered)
+    : UntypedActor, IWithTimers
 {
     public const string Name = "journal";
 
-    private readonly JournalPlan _plan;
-    private readonly TaskCompletionSource _recovered;
+    private readonly JournalMetrics _metrics = new(node.Meter);
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Backoff _backoff;
-    private readonly WriteGroups _groups;
+    private readonly Backoff _backoff = settings.NewBackoff();
+    private readonly WriteGroups _groups = new(settings.GroupSize, settings.MemtableSize);
 
     /// <summary>Replacements that the log may have: nobody may read their keys before it is known.</summary>
     private readonly List<JournalRefusal> _unsure = [];
@@ -41,22 +43,14 @@ internal sealed class Journal : UntypedActor, IWithTimers
 
     private bool _isGathering;
 
-    /// <param name="recovered">Done when writes are taken; fails when the first recovery does.</param>
-    public Journal(JournalPlan plan, TaskCompletionSource recovered)
-    {
-        (_plan, _recovered) = (plan, recovered);
-        _backoff = new Backoff(plan.Settings.RestartBackoffMin, plan.Settings.RestartBackoffMax);
-        _groups = new WriteGroups(plan.Settings.GroupSize, plan.Settings.MemtableSize);
-    }
-
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
-        var (plan, self) = (_plan, Self);
-        _flusher = Context.ActorOf(
-            Props.Create(() => new StateFlusher(plan, self)).WithDispatcher(LocalReplica.Dispatcher), StateFlusher.Name);
-        _groupDue = plan.Time.CreateTimer(
+        var self = Self;
+        var flusher = Props.Create(() => new StateFlusher(node, state, settings, _metrics, self));
+        _flusher = Context.ActorOf(flusher.WithDispatcher(StorageDispatchers.Blocking), StateFlusher.Name);
+        _groupDue = node.Time.CreateTimer(
             _ => self.Tell(GroupDue.Instance), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         OpenLog();
     }
@@ -116,12 +110,12 @@ internal sealed class Journal : UntypedActor, IWithTimers
             case GroupCommitted committed:
                 OnCommitted(committed.SequenceNr);
                 break;
-            case LogRecovered recovered:
-                OnRecovered(recovered.Entries);
+            case LogRecovered log:
+                OnRecovered(log.Entries);
                 break;
             case LogWritten when _hasFailed:
                 _hasFailed = false;
-                _log.Info(LogTexts.JournalBack);
+                _log.Info(ReplicaEvents.JournalBack);
                 break;
             case LogReplaced:
                 OpenLog();
@@ -134,7 +128,7 @@ internal sealed class Journal : UntypedActor, IWithTimers
 
     private void OpenLog()
     {
-        var (state, mayLoseItsEnd) = (_plan.State, !_plan.Settings.Fsync);
+        var mayLoseItsEnd = !settings.Fsync;
         _events = Context.ActorOf(Props.Create(() => new JournalLog(state, mayLoseItsEnd)));
     }
 
@@ -150,16 +144,16 @@ internal sealed class Journal : UntypedActor, IWithTimers
         Commit();
     }
 
-    private string? StateIsFull() => _plan.State.IsFull
-        ? $"the state is full: {_plan.Settings.MemtableSize} bytes wait to be flushed to {_plan.State.Table.Place}"
+    private string? StateIsFull() => state.IsFull
+        ? $"the state is full: {settings.MemtableSize} bytes wait to be flushed to {state.Table.Place}"
         : null;
 
     private void Commit()
     {
-        if (!_groups.MayGrow || _plan.Settings.GroupDelay == TimeSpan.Zero)
+        if (!_groups.MayGrow || settings.GroupDelay == TimeSpan.Zero)
             CommitNow();
         else if (!_isGathering)
-            _isGathering = _groupDue!.Change(_plan.Settings.GroupDelay, Timeout.InfiniteTimeSpan);
+            _isGathering = _groupDue!.Change(settings.GroupDelay, Timeout.InfiniteTimeSpan);
     }
 
     private void CommitNow()
@@ -167,19 +161,19 @@ internal sealed class Journal : UntypedActor, IWithTimers
         _isGathering = false;
         if (_groups.Next() is not { } group)
             return;
-        _committingSince = _plan.Time.GetTimestamp();
+        _committingSince = node.Time.GetTimestamp();
         _events.Tell(group, Self);
     }
 
     private void OnCommitted(long sequenceNr)
     {
-        _plan.Commits?.Record(_plan.Time.GetElapsedTime(_committingSince).TotalSeconds);
+        _metrics.Commits.Record(node.Time.GetElapsedTime(_committingSince).TotalSeconds);
         var (writes, group) = _groups.Committed();
         // The next commit waits for the disk while this one is applied.
         Commit();
         try
         {
-            _plan.State.Apply(group.Entries, sequenceNr);
+            state.Apply(group.Entries, sequenceNr);
         }
         catch (EntryTableException e)
         {
@@ -191,7 +185,7 @@ internal sealed class Journal : UntypedActor, IWithTimers
 
         // Not when it was read: a full disk lets it be read and takes nothing.
         _backoff.Reset();
-        _plan.Committed?.Add(writes.Count);
+        _metrics.Committed.Add(writes.Count);
         foreach (var write in writes)
             write.Replica.Tell(write, Self);
         FlushIfDue(writes.Count);
@@ -200,7 +194,7 @@ internal sealed class Journal : UntypedActor, IWithTimers
     private void FlushIfDue(long committed)
     {
         _unflushed += committed;
-        if (_unflushed < _plan.Settings.FlushAfterEvents && !_plan.State.IsFlushDue)
+        if (_unflushed < settings.FlushAfterEvents && !state.IsFlushDue)
             return;
         _unflushed = 0;
         _flusher.Tell(FlushDue.Instance, Self);
@@ -209,7 +203,7 @@ internal sealed class Journal : UntypedActor, IWithTimers
     /// <param name="replayed">Entries that the next start would replay again.</param>
     private void OnRecovered(long replayed)
     {
-        _recovered.TrySetResult();
+        recovered.TrySetResult();
         _fault = null;
         // The state has them now, or nobody ever will.
         _unsure.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
@@ -226,18 +220,18 @@ internal sealed class Journal : UntypedActor, IWithTimers
         _fault = $"the journal has failed: {cause.Message}";
         Refuse(_fault);
         // A node that cannot read its journal does not start.
-        if (_recovered.TrySetException(new IOException(WhyUnreadable(cause), cause)))
+        if (recovered.TrySetException(new IOException(WhyUnreadable(cause), cause)))
             return;
         if (cause is TableStoppedException)
         {
-            _log.Error(cause, LogTexts.StateStopped, cause.Message);
-            NodeStop.Of(Context.System).Fail(cause);
+            _log.Error(cause, ReplicaEvents.StateStopped, cause.Message);
+            node.Stop.Fail(cause);
             return;
         }
 
         _hasFailed = true;
         var pause = _backoff.Next();
-        _log.Error(LogTexts.JournalFailed, pause.TotalMilliseconds, cause.Message);
+        _log.Error(ReplicaEvents.JournalFailed, pause.TotalMilliseconds, cause.Message);
         Timers.StartSingleTimer("open", OpenAgain.Instance, pause);
     }
 

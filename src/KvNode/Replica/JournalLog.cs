@@ -2,7 +2,6 @@ using Akka.Actor;
 using Akka.Event;
 using Akka.Persistence;
 using KvMessages.Replica;
-using KvNode.Logging;
 using KvNode.Storage;
 
 namespace KvNode.Replica;
@@ -90,7 +89,7 @@ internal sealed class JournalLog : UntypedPersistentActor
                 OnDeleted();
                 break;
             case DeleteMessagesFailure failed:
-                Log.Warning(LogTexts.TrimFailed, failed.Cause.Message);
+                Log.Warning(ReplicaEvents.TrimFailed, failed.Cause.Message);
                 _toDelete = _deleted;
                 OnDeleted();
                 break;
@@ -144,7 +143,7 @@ internal sealed class JournalLog : UntypedPersistentActor
             if (!_mayLoseItsEnd)
                 throw _check.TooOld(LastSequenceNr);
             // Its numbers must not be used twice: the state would take new events for those that it has.
-            Log.Warning(LogTexts.JournalCutShort, LastSequenceNr, _state.Mark.SequenceNr);
+            Log.Warning(ReplicaEvents.JournalCutShort, LastSequenceNr, _state.Mark.SequenceNr);
             _state.BeginJournal(LastSequenceNr);
             Context.Parent.Tell(new LogReplaced(), Self);
         }

@@ -14,12 +14,8 @@ internal sealed class LateRequests(ITimeProvider clock)
 
     public long Dropped => Interlocked.Read(ref _dropped);
 
-    /// <summary>True when the request is to be dropped; it is counted then.</summary>
-    public bool Drop(ReplicaRequest request)
-    {
-        if (request.Deadline == TimeSpan.MaxValue || clock.MonotonicClock < request.Deadline)
-            return false;
-        Interlocked.Increment(ref _dropped);
-        return true;
-    }
+    public bool IsLate(ReplicaRequest request) =>
+        request.Deadline != TimeSpan.MaxValue && clock.MonotonicClock >= request.Deadline;
+
+    public void CountDropped() => Interlocked.Increment(ref _dropped);
 }

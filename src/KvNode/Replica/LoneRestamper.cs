@@ -2,7 +2,6 @@ using Akka.Actor;
 using Akka.Event;
 using KvMessages.Replica;
 using KvNode.Clock;
-using KvNode.Logging;
 using KvNode.Storage;
 
 namespace KvNode.Replica;
@@ -99,7 +98,7 @@ internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, Hyb
     private void End()
     {
         clock.Lone.Finish();
-        _log.Info(LogTexts.LoneWritesTimed, _timed);
+        _log.Info(ReplicaEvents.LoneWritesTimed, _timed);
         Context.Stop(Self);
     }
 
@@ -119,7 +118,7 @@ internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, Hyb
     private void GiveUp(string reason)
     {
         if (!_isFailing)
-            _log.Warning(LogTexts.LoneWritesWait, reason);
+            _log.Warning(ReplicaEvents.LoneWritesWait, reason);
         _isFailing = true;
         _keys?.Dispose();
         (_keys, _unanswered, _fault) = (null, 0, null);

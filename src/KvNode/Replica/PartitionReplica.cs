@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
+using KvNode.Clock;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 
@@ -13,19 +14,17 @@ namespace KvNode.Replica;
 /// </summary>
 internal sealed class PartitionReplica : UntypedActor
 {
-    private readonly PartitionPlan _plan;
+    private readonly HybridClock _clock;
     private readonly ReplicaState _state;
     private readonly LocalReplica _store;
     private readonly WaitingRequests _waiting = new();
 
-    public PartitionReplica(PartitionPlan plan)
-    {
-        _plan = plan;
-        _store = plan.Store;
-        _state = plan.State;
-    }
+    /// <param name="state">Outlives the actor, which is made anew after an unexpected failure.</param>
+    public PartitionReplica(HybridClock clock, LocalReplica store, ReplicaState state) =>
+        (_clock, _store, _state) = (clock, store, state);
 
-    public static Props Props(PartitionPlan plan) => Akka.Actor.Props.Create(() => new PartitionReplica(plan));
+    public static Props Props(HybridClock clock, LocalReplica store, ReplicaState state) =>
+        Akka.Actor.Props.Create(() => new PartitionReplica(clock, store, state));
 
     protected override void OnReceive(object message)
     {
@@ -64,8 +63,12 @@ internal sealed class PartitionReplica : UntypedActor
 
     private void Serve(ReplicaRequest request, IActorRef asker)
     {
-        if (_store.Late.Drop(request) || _store.Guard?.TurnsAway(request, asker, Self) == true)
+        if (_store.Late.IsLate(request))
+        {
+            _store.Late.CountDropped();
             return;
+        }
+
         if (_state.IsBeingReplaced(request.Key))
         {
             _waiting.Add(request, asker);
@@ -89,14 +92,14 @@ internal sealed class PartitionReplica : UntypedActor
             case ReadReplica read:
                 Read(read, asker);
                 break;
-            case WriteReplica write when IsNearEnough(write.Entry, asker):
+            case WriteReplica write:
                 Write(write, asker);
                 break;
-            case ReplaceReplica replace when IsNearEnough(replace.Entry, asker):
+            case ReplaceReplica replace:
                 Replace(replace, asker);
                 break;
             case RestampReplica time:
-                GiveTime(time, asker);
+                Restamp(time, asker);
                 break;
         }
     }
@@ -112,6 +115,12 @@ internal sealed class PartitionReplica : UntypedActor
 
     private void Write(WriteReplica write, IActorRef asker)
     {
+        if (!_clock.TryObserve(write.Entry.Version))
+        {
+            asker.Tell(TooFarAhead(write.Entry), Self);
+            return;
+        }
+
         Entry? held = null;
         if (!_state.IsNewest(write.Entry) && !TryFind(write, write.Entry.Version, asker, out held))
             return;
@@ -139,6 +148,12 @@ internal sealed class PartitionReplica : UntypedActor
     /// <summary>Replaces an entry that no read has seen by the same one under a newer version.</summary>
     private void Replace(ReplaceReplica replace, IActorRef asker)
     {
+        if (!_clock.TryObserve(replace.Entry.Version))
+        {
+            asker.Tell(TooFarAhead(replace.Entry), Self);
+            return;
+        }
+
         if (!TryFind(replace, Version.None, asker, out var held))
             return;
         switch (_state.DecideReplace(replace.Entry, replace.Replaced, held))
@@ -160,13 +175,13 @@ internal sealed class PartitionReplica : UntypedActor
     }
 
     /// <summary>What is on its way to the journal may be what has to get it.</summary>
-    private void GiveTime(RestampReplica time, IActorRef asker)
+    private void Restamp(RestampReplica time, IActorRef asker)
     {
         if (!TryFind(time, Version.None, asker, out var held))
             return;
         if (_state.IsJournaling(time.Key))
             _waiting.Add(time, asker);
-        else if (held is not null && _plan.Clock.Lone.TimeOf(held.Version) is { } version)
+        else if (held is not null && _clock.Lone.TimeOf(held.Version) is { } version)
         {
             var timed = held.Restamp(version);
             _state.Begin(timed);
@@ -210,13 +225,6 @@ internal sealed class PartitionReplica : UntypedActor
             Serve(request, asker);
     }
 
-    /// <summary>Otherwise the clock cannot follow, and the asker is told.</summary>
-    private bool IsNearEnough(Entry entry, IActorRef asker)
-    {
-        var isNear = _plan.Clock.Observe(entry.Version);
-        if (!isNear)
-            asker.Tell(
-                new ReplicaFailed($"the version {entry.Version} is too far ahead of this node's clock"), Self);
-        return isNear;
-    }
+    private static ReplicaFailed TooFarAhead(Entry entry) =>
+        new($"the version {entry.Version} is too far ahead of this node's clock");
 }

@@ -17,8 +17,8 @@ internal sealed class Replicas : UntypedActor
     {
         for (var partition = 0; partition < _replicas.Length; partition++)
         {
-            var plan = new PartitionPlan(clock, store, new ReplicaState(store.State.Highest));
-            _replicas[partition] = Context.ActorOf(PartitionReplica.Props(plan), NameOf(partition));
+            var props = PartitionReplica.Props(clock, store, new ReplicaState(store.State.Highest));
+            _replicas[partition] = Context.ActorOf(props, NameOf(partition));
             publish(partition, _replicas[partition]);
         }
     }

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Lifecycle;
-using KvNode.Logging;
+using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.Replica;
@@ -10,15 +10,15 @@ namespace KvNode.Replica;
 /// Flushes the state when much was committed, or some time ago, and then has the journal trimmed: so a start has little
 /// to replay. It waits for the disk, so it has a thread of its own.
 /// </summary>
-internal sealed class StateFlusher : UntypedActor, IWithTimers
+internal sealed class StateFlusher(
+    NodeContext node, IEntryState state, StorageSettings settings, JournalMetrics metrics, IActorRef journal)
+    : UntypedActor, IWithTimers
 {
     public const string Name = "flusher";
 
     private const string Retry = "retry";
 
-    private readonly JournalPlan _plan;
-    private readonly IActorRef _journal;
-    private readonly Backoff _backoff;
+    private readonly Backoff _backoff = settings.NewBackoff();
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly List<IActorRef> _askers = [];
 
@@ -28,16 +28,10 @@ internal sealed class StateFlusher : UntypedActor, IWithTimers
     private bool _isTrimming;
     private bool _isDue;
 
-    public StateFlusher(JournalPlan plan, IActorRef journal)
-    {
-        (_plan, _journal) = (plan, journal);
-        _backoff = new Backoff(plan.Settings.RestartBackoffMin, plan.Settings.RestartBackoffMax);
-    }
-
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart() => Timers.StartPeriodicTimer(
-        "interval", FlushDue.Instance, _plan.Settings.FlushInterval, _plan.Settings.FlushInterval);
+        "interval", FlushDue.Instance, settings.FlushInterval, settings.FlushInterval);
 
     protected override void OnReceive(object message)
     {
@@ -69,28 +63,28 @@ internal sealed class StateFlusher : UntypedActor, IWithTimers
 
     private void Flush()
     {
-        var began = _plan.Time.GetTimestamp();
+        var began = node.Time.GetTimestamp();
         try
         {
-            var sequenceNr = _plan.State.Flush();
-            _plan.Flushes?.Record(_plan.Time.GetElapsedTime(began).TotalSeconds);
-            _log.Debug(LogTexts.Flushed, sequenceNr);
+            var sequenceNr = state.Flush();
+            metrics.Flushes.Record(node.Time.GetElapsedTime(began).TotalSeconds);
+            _log.Debug(ReplicaEvents.Flushed, sequenceNr);
             _backoff.Reset();
             (_isDue, _isTrimming) = (false, true);
             _served.AddRange(_askers);
             _askers.Clear();
-            _journal.Tell(new TrimLog(sequenceNr), Self);
+            journal.Tell(new TrimLog(sequenceNr), Self);
         }
         catch (TableStoppedException e)
         {
-            _log.Error(e, LogTexts.StateStopped, e.Message);
-            NodeStop.Of(Context.System).Fail(e);
+            _log.Error(e, ReplicaEvents.StateStopped, e.Message);
+            node.Stop.Fail(e);
         }
         catch (EntryTableException e)
         {
             // The journal has everything.
             var pause = _backoff.Next();
-            _log.Error(LogTexts.FlushFailed, pause.TotalMilliseconds, e.Message);
+            _log.Error(ReplicaEvents.FlushFailed, pause.TotalMilliseconds, e.Message);
             _isDue = false;
             Timers.StartSingleTimer(Retry, FlushDue.Instance, pause);
         }

@@ -3,7 +3,6 @@ using Akka.Event;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Clock;
-using KvNode.Logging;
 using KvNode.Settings;
 using KvNode.Storage;
 
@@ -14,7 +13,7 @@ namespace KvNode.Replica;
 /// partitions' own way of writing. It waits for the disk, so it has a thread of its own.
 /// </summary>
 /// <param name="partitions">Passes writes on to the partitions.</param>
-internal sealed class Sweeper(IEntryTable table, IActorRef partitions, NodeSettings settings, HybridClock clock)
+internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSettings settings, HybridClock clock)
     : UntypedActor, IWithTimers
 {
     public const string Name = "sweeper";
@@ -32,7 +31,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, NodeSetti
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart() => Timers.StartPeriodicTimer(
-        Name, IntervalPassed.Instance, settings.Storage.SweepInterval, settings.Storage.SweepInterval);
+        Name, IntervalPassed.Instance, settings.SweepInterval, settings.SweepInterval);
 
     protected override void OnReceive(object message)
     {
@@ -75,7 +74,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, NodeSetti
         try
         {
             using var reader = table.OpenReader();
-            expired = reader.Expired(_last, _now, settings.Storage.SweepBatch);
+            expired = reader.Expired(_last, _now, settings.SweepBatch);
         }
         catch (EntryTableException e)
         {
@@ -112,7 +111,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, NodeSetti
         _unanswered = 0;
         SetReceiveTimeout(null);
         if (fault is not null)
-            _log.Warning(LogTexts.SweepFailed, settings.Storage.SweepInterval, fault);
+            _log.Warning(ReplicaEvents.SweepFailed, settings.SweepInterval, fault);
     }
 
     private sealed record IntervalPassed : INoSerializationVerificationNeeded

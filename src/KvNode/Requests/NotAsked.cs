@@ -10,9 +10,6 @@ public sealed record NotAsked(string Reason) : ReplicaReply
     /// <summary>In the place of a replica for which the ring has no node any more.</summary>
     public static readonly NotAsked NoSuchNode = new("the ring has fewer nodes by now");
 
-    /// <summary>Until then a node exchanges no entries with others, see <see cref="Clock.HybridClock"/>.</summary>
-    public static readonly NotAsked NobodyHeard = new("no other node has answered since this one started");
-
     /// <summary>By the ring of now the key may have other replicas: all of the request is to begin anew.</summary>
     public static readonly NotAsked Moved = new("the ring has changed");
 }

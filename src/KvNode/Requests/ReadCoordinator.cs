@@ -90,7 +90,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Count(ReplicaAnswer answer)
     {
         if (answer.Reply is Held { Entry: { } entry })
-            _shared.Clock.Observe(entry.Version);
+            _shared.Clock.TryObserve(entry.Version);
         else if (answer.Reply is Journaled)
             _shared.Extra.CountWriteBack();
         _quorum = _quorum.Add(answer.Replica, answer.Reply);

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
-using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Ring;
 
@@ -30,7 +29,7 @@ internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int rou
     /// <summary>The coordinator's; null = the request is not traced.</summary>
     public Activity? Span { get; init; }
 
-    /// <summary>Whom to ask on that node; null = its replica of the key.</summary>
+    /// <summary>Whom to ask on that node; null = its replicas.</summary>
     public IActorRef? Server { get; init; }
 
     /// <summary>Whether a read waits for the answer.</summary>
@@ -44,7 +43,7 @@ internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int rou
         _ => 0,
     };
 
-    public IActorRef Target => Server ?? Peer.ReplicaOf(Request.Key.Partition);
+    public IActorRef Target => Server ?? Peer.Replicas;
 
     public int Round { get; } = round;
 

@@ -1,12 +1,14 @@
 using KvNode.Clock;
-using KvNode.Hints;
 using KvNode.Peers;
 using KvNode.Ring;
 using KvNode.Settings;
 
 namespace KvNode.Requests;
 
-/// <summary>What all the coordinators of a node share.</summary>
+/// <summary>
+/// What all the coordinators of a node share. Read <see cref="WriteCoordinator"/> next, then
+/// <see cref="ReadCoordinator"/>.
+/// </summary>
 public sealed record Replication(
     PeerTable Peers,
     HybridClock Clock,
@@ -23,7 +25,7 @@ public sealed record Replication(
     internal LoneWrites Lone { get; } = new(Clock);
 
     /// <summary>Takes what replicas have missed; null = nobody keeps that.</summary>
-    public HintBuffer? Hints { get; init; }
+    public IHintSink? Hints { get; init; }
 
     /// <summary>
     /// What a question says of the ring by which its replica was chosen: the version of now, if that has all keys in

@@ -4,6 +4,7 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
+using KvNode.Peers;
 
 namespace KvNode.Requests;
 
@@ -53,7 +54,7 @@ internal sealed class WriteCoordinator : UntypedActor
         if (ack > 1 && !_shared.Clock.Comparison.IsMade)
         {
             // Nobody else can be asked yet, and this node alone is not enough.
-            Refuse(new NotEnoughReplicas(ack, 0, from, OutcomeUnknown: false, NotAsked.NobodyHeard.Reason));
+            Refuse(new NotEnoughReplicas(ack, 0, from, OutcomeUnknown: false, Peer.NobodyHeard));
             return;
         }
 
@@ -166,7 +167,7 @@ internal sealed class WriteCoordinator : UntypedActor
     private void Count(ReplicaAnswer answer)
     {
         if (answer.Reply is Superseded superseded)
-            _shared.Clock.Observe(superseded.Version);
+            _shared.Clock.TryObserve(superseded.Version);
         _quorum = _quorum.Add(answer.Round, answer.Replica, answer.Reply);
     }
 
@@ -177,26 +178,35 @@ internal sealed class WriteCoordinator : UntypedActor
             case WriteVerdict.Acknowledged or WriteVerdict.Failed:
                 Answer(_quorum.Response(_entry!.Version, NameOf));
                 break;
-            // The clock is past the newer version, or the version is too far ahead to be followed.
-            case WriteVerdict.StampAnew when TryStamp(out var entry):
-                Begin(entry);
-                break;
-            case WriteVerdict.Replace when TryStamp(out _replacement):
-                var replica = _quorum.Replaceable;
-                _quorum = _quorum.Replacing();
-                Ask(replica, new ReplaceReplica(_replacement, _entry!.Version)
-                {
-                    Ring = _shared.VersionOf(_plan.Ring),
-                    Deadline = _until,
-                });
+            case WriteVerdict.StampAnew or WriteVerdict.Replace:
+                Restamp();
                 break;
             case WriteVerdict.Replaced:
                 Begin(_replacement!);
                 break;
-            case WriteVerdict.StampAnew or WriteVerdict.Replace:
-                Answer(_quorum.GiveUp("not waited for").Response(_entry!.Version, NameOf));
-                break;
         }
+    }
+
+    /// <summary>Replicas hold a newer version. The clock is past it, unless it is too far ahead to follow.</summary>
+    private void Restamp()
+    {
+        if (!TryStamp(out var entry))
+            Answer(_quorum.GiveUp("not waited for").Response(_entry!.Version, NameOf));
+        else if (_quorum.Verdict == WriteVerdict.StampAnew)
+            Begin(entry);
+        else
+            Replace(entry);
+    }
+
+    private void Replace(Entry entry)
+    {
+        var replica = _quorum.Replaceable;
+        (_replacement, _quorum) = (entry, _quorum.Replacing());
+        Ask(replica, new ReplaceReplica(entry, _entry!.Version)
+        {
+            Ring = _shared.VersionOf(_plan.Ring),
+            Deadline = _until,
+        });
     }
 
     private bool TryStamp([NotNullWhen(true)] out Entry? entry)

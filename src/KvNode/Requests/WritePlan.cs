@@ -1,7 +1,6 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
-using KvNode.Lifecycle;
 using KvNode.Ring;
 
 namespace KvNode.Requests;

@@ -6,11 +6,14 @@ namespace KvNode.Settings;
 /// <summary>The environment variables that a node reads, and the keys that they set.</summary>
 internal static class Variables
 {
+    /// <summary>The key of the data folder.</summary>
+    public const string DataKey = "kv.node.data";
+
     public static IReadOnlyDictionary<string, string> Keys { get; } = new Dictionary<string, string>
     {
         ["KV_HOST"] = "kv.node.host",
         ["KV_REMOTE_PORT"] = "kv.node.remote-port",
-        ["KV_DATA"] = NodeSettings.DataKey,
+        ["KV_DATA"] = DataKey,
         ["KV_PEERS"] = "kv.ring.nodes",
         ["KV_HTTP_HOST"] = "kv.http.host",
         ["KV_HTTP_PORT"] = "kv.http.port",
@@ -31,7 +34,7 @@ internal static class Variables
         {
             if (variable(name) is not { } value)
                 continue;
-            var text = key == NodeSettings.DataKey ? TypedText.Folder(value) : TypedText.Meant(value);
+            var text = key == DataKey ? TypedText.Folder(value) : TypedText.Meant(value);
             var source = new ConfigSource(name, $"{key} = {ConfigLayers.Quote(text)}");
             weaker = new HoconText(source).Parse(variable).WithFallback(weaker);
         }

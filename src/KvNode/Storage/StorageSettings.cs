@@ -1,3 +1,5 @@
+using KvNode.Storage;
+
 namespace KvNode.Settings;
 
 public sealed record StorageSettings
@@ -64,6 +66,9 @@ public sealed record StorageSettings
 
     /// <summary>The longest such pause.</summary>
     public required TimeSpan RestartBackoffMax { get; init; }
+
+    /// <summary>The pauses between attempts to use a disk that has failed.</summary>
+    internal Backoff NewBackoff() => new(RestartBackoffMin, RestartBackoffMax);
 
     internal static StorageSettings Read(SettingsReader reader)
     {

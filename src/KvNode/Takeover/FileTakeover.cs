@@ -1,7 +1,6 @@
 using Akka.Configuration;
 using Akka.Event;
 using KvNode.Files;
-using KvNode.Logging;
 using KvNode.Settings;
 using KvNode.Storage;
 
@@ -26,7 +25,7 @@ internal sealed class FileTakeover(
     /// <exception cref="IOException">The old data is damaged, or the disk has no room; it is as it was.</exception>
     public async Task<IEntryTable> RunAsync(Func<IEntryTable> open, Config node)
     {
-        log.Info(LogTexts.TakeoverBegins, folder.Path, FormerFiles.SizeOf(_files));
+        log.Info(TakeoverEvents.TakeoverBegins, folder.Path, FormerFiles.SizeOf(_files));
         var state = await FillAsync(open, node);
         try
         {
@@ -60,7 +59,7 @@ internal sealed class FileTakeover(
                 ? 0
                 : await CopyEventsAsync(table, writer, node);
             writer.Sync();
-            log.Info(LogTexts.TakeoverDone, table.Rows, events);
+            log.Info(TakeoverEvents.TakeoverDone, table.Rows, events);
             return state;
         }
         catch (Exception e)
@@ -112,6 +111,6 @@ internal sealed class FileTakeover(
         if (time.GetElapsedTime(_reportedAt) < ReportInterval)
             return;
         _reportedAt = time.GetTimestamp();
-        log.Info(LogTexts.TakeoverProgress, row, rows);
+        log.Info(TakeoverEvents.TakeoverProgress, row, rows);
     }
 }

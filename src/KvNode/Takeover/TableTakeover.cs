@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Files;
-using KvNode.Logging;
 using KvNode.Settings;
 using KvNode.Storage;
 
@@ -42,7 +41,7 @@ internal sealed class TableTakeover(ActorSystem system, IEntryTable table, Stora
                 return table;
             writer.Mark(marks);
             writer.Sync();
-            system.Log.Info(LogTexts.JournalsTakenOver, table.Place, former.Entries);
+            system.Log.Info(TakeoverEvents.JournalsTakenOver, table.Place, former.Entries);
             return new MarkedTable(table, marks);
         }
         finally

@@ -27,7 +27,7 @@ internal static class OtlpExport
             "akka-kv", serviceVersion: Build.Version, serviceInstanceId: self.Member.Address);
         var metrics = Sdk.CreateMeterProviderBuilder()
             .SetResourceBuilder(resource)
-            .AddMeter(NodeMeter.Name, "Microsoft.AspNetCore.Server.Kestrel", "System.Runtime")
+            .AddMeter(TelemetryStartup.MeterName, "Microsoft.AspNetCore.Server.Kestrel", "System.Runtime")
             .AddOtlpExporter(options => SendTo(options, endpoint, "v1/metrics"))
             .Build();
         var traces = Sdk.CreateTracerProviderBuilder()

@@ -14,7 +14,7 @@ internal static class StorageMutants
             new Edit(
                 Journal,
                 "_events.Tell(group, Self);",
-                "_plan.State.Apply(group.Entries, _plan.State.Mark.SequenceNr); _events.Tell(group, Self);"))
+                "state.Apply(group.Entries, state.Mark.SequenceNr); _events.Tell(group, Self);"))
         {
             Options = "--nodes 1 --faults crash,disk --fault-interval 1 --hot-keys 1 --rate 20",
             Limit = 20,
@@ -24,8 +24,8 @@ internal static class StorageMutants
             "The journal forgets what the state has in memory only",
             new Edit(
                 "src/KvNode/Replica/StateFlusher.cs",
-                "var sequenceNr = _plan.State.Flush();",
-                "var sequenceNr = _plan.State.Mark.SequenceNr;"))
+                "var sequenceNr = state.Flush();",
+                "var sequenceNr = state.Mark.SequenceNr;"))
         {
             Options = "--nodes 1 --faults crash",
             Limit = 10,

@@ -1,11 +1,9 @@
 using Akka.Actor;
 using Akka.TestKit;
-using KvHttp.Traffic;
 using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Replica;
 using KvNode.Admin;
-using KvNode.Lifecycle;
 using KvNode.Settings;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Requests;
@@ -111,14 +109,12 @@ public sealed class ReporterTests : ActorTest
     private static AdminSettings Settings(TimeSpan reportTimeout, TimeSpan shareReportFor) =>
         new(reportTimeout, shareReportFor, FlushTimeout: Long);
 
-    private IActorRef Start(AdminSettings settings) => Sys.ActorOf(Reporter.Props(new ReporterPlan
+    private IActorRef Start(AdminSettings settings)
     {
-        Status = new NodeStatus(DateTimeOffset.UnixEpoch, new TrafficRecorder(TimeProvider.System)),
-        Shared = _stage.Shared,
-        Store = TestStore.Of(new MemoryState()),
-        Settings = settings,
-        ReporterOf = member => _reporters[member.Address].Ref,
-    }));
+        var node = TestNode.In(Sys, new FakeRemoting(address => _reporters[address].Ref));
+        var self = new NodeDescription(node.Status, _stage.Shared, TestStore.Of(new MemoryState()), hints: null);
+        return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Shared, self)));
+    }
 
     private void AnswerAll()
     {

@@ -58,8 +58,8 @@ public sealed class ComparedClockTests : IDisposable
     {
         Compare(3, 90_000, 90_000);
 
-        Assert.True(_clock.Observe(Version.Of(_time.Milliseconds + 90_000, 0, 2)));
-        Assert.False(_clock.Observe(Version.Of(_time.Milliseconds + 151_000, 0, 2)));
+        Assert.True(_clock.TryObserve(Version.Of(_time.Milliseconds + 90_000, 0, 2)));
+        Assert.False(_clock.TryObserve(Version.Of(_time.Milliseconds + 151_000, 0, 2)));
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed class HybridClockTests
         using var clock = Start();
         var seen = Version.Of(_time.Milliseconds + 59_000, counter: 7, node: 9);
 
-        Assert.True(clock.Observe(seen));
+        Assert.True(clock.TryObserve(seen));
 
         Assert.True(Next(clock) > seen);
     }
@@ -82,7 +82,7 @@ public sealed class HybridClockTests
         using var clock = Start();
         var before = Next(clock);
 
-        Assert.True(clock.Observe(Version.Of(1, 0, 0)));
+        Assert.True(clock.TryObserve(Version.Of(1, 0, 0)));
 
         Assert.Equal(_time.Milliseconds, Next(clock).Milliseconds);
         Assert.True(Next(clock) > before);
@@ -93,8 +93,8 @@ public sealed class HybridClockTests
     {
         using var clock = Start();
 
-        Assert.True(clock.Observe(Version.Of(_time.Milliseconds + 60_000, 0, 0)));
-        Assert.False(clock.Observe(Version.Of(_time.Milliseconds + 60_001, 0, 0)));
+        Assert.True(clock.TryObserve(Version.Of(_time.Milliseconds + 60_000, 0, 0)));
+        Assert.False(clock.TryObserve(Version.Of(_time.Milliseconds + 60_001, 0, 0)));
 
         Assert.Equal(1, clock.Refused);
         Assert.Equal(_time.Milliseconds + 60_000, Next(clock).Milliseconds);
@@ -223,7 +223,7 @@ public sealed class HybridClockTests
                 if (kind == 0)
                     time.Milliseconds += by;
                 else if (kind == 1)
-                    clock.Observe(Version.Of(time.Milliseconds + by, 0, 2));
+                    clock.TryObserve(Version.Of(time.Milliseconds + by, 0, 2));
                 else if (kind == 2)
                     clock = new HybridClock(time, ceiling, 1, Settings);
                 if (!clock.TryNext(out var next))

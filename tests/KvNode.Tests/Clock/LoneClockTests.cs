@@ -60,7 +60,7 @@ public sealed class LoneClockTests : IDisposable
     public void None_gets_a_time_that_has_yet_to_come()
     {
         Next();
-        Assert.True(_clock.Observe(Version.Of(_time.Milliseconds - 5, 0, 2)));
+        Assert.True(_clock.TryObserve(Version.Of(_time.Milliseconds - 5, 0, 2)));
         var above = Next();
         _time.Milliseconds += 100;
 

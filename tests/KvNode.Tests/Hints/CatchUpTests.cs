@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Peer;
 using KvNode.Hints;
@@ -56,6 +57,9 @@ public sealed class CatchUpTests : ActorTest
         AwaitCondition(() => _done.Task.IsCompleted);
     }
 
-    private void Start(TimeSpan timeout) => Sys.ActorOf(CatchUp.Props(new CatchUpPlan(
-        _stage.Peers, member => member.Address == "b:1" ? _b.Ref : _c.Ref, timeout, TimeProvider.System, _done)));
+    private void Start(TimeSpan timeout)
+    {
+        var node = TestNode.In(Sys, new FakeRemoting(peer => peer == "b:1" ? _b.Ref : _c.Ref));
+        Sys.ActorOf(Props.Create(() => new CatchUp(node, _stage.Peers, timeout, _done)));
+    }
 }

@@ -139,24 +139,11 @@ public sealed class HintKeeperTests : ActorTest
     private IActorRef Start(bool isOn = true, TimeSpan? patience = null)
     {
         var settings = HintSettings.Read(new SettingsReader(ConfigLayers.Reference));
-        var queues = new HintQueuePlan
-        {
-            Folder = new HintFolder(_folder),
-            Limits = new HintLogLimits(MaxSize: 1_000_000, SegmentSize: 100_000, MaxRecord: 5_000),
-            Counters = _counters,
-            Window = settings.Window,
-            Time = TimeProvider.System,
-            IsReplica = (_, _) => true,
-        };
-        return Sys.ActorOf(HintKeeper.Props(new HintKeeperPlan
-        {
-            Peers = _stage.Peers,
-            Settings = settings,
-            Store = isOn ? new HintStorePlan(_buffer, queues, settings.SyncInterval) : null,
-            Counters = _counters,
-            Patience = patience ?? Patience,
-            Time = TimeProvider.System,
-        }));
+        var limits = new HintLogLimits(MaxSize: 1_000_000, SegmentSize: 100_000, MaxRecord: 5_000);
+        var retention = new HintRetention(settings.Window, TimeProvider.System, (_, _) => true);
+        var store = HintStore.Props(_buffer, new HintFolder(_folder), limits, retention, settings.SyncInterval);
+        var shared = _stage.Shared with { Settings = _stage.Shared.Settings with { Deadline = patience ?? Patience } };
+        return Sys.ActorOf(Props.Create(() => new HintKeeper(shared, settings, _counters, isOn ? store : null)));
     }
 
     private void Leave(params int[] numbers)

@@ -118,15 +118,11 @@ public sealed class HintQueueTests : IDisposable
     private Hint HintOf(string key, int version) =>
         new(Entry.Put(Key.Of(key), new Version((ulong)version), new byte[20]), _time.Milliseconds, From: 3);
 
-    private HintQueue Open(IHintFolder? folder = null) => new("b:1", new HintQueuePlan
-    {
-        Folder = folder ?? new HintFolder(_folder),
-        Limits = new HintLogLimits(MaxSize: 4_000, SegmentSize: 1_000, MaxRecord: 1_000),
-        Counters = _counters,
-        Window = Window,
-        Time = _time,
-        IsReplica = (_, hint) => !_moved.Contains(hint.Entry.Key.ToString()),
-    });
+    private HintQueue Open(IHintFolder? folder = null) => new(
+        "b:1", folder ?? new HintFolder(_folder),
+        new HintLogLimits(MaxSize: 4_000, SegmentSize: 1_000, MaxRecord: 1_000),
+        new HintRetention(Window, _time, (_, hint) => !_moved.Contains(hint.Entry.Key.ToString())),
+        _counters, _ => { });
 
     /// <summary>All that there is; the versions that the peer gets.</summary>
     private List<int> Deliver()

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using Akka.Event;
 using KvNode.Logging;
+using KvNode.Peers;
 
 namespace KvNode.Tests.Logging;
 
@@ -9,8 +10,10 @@ public sealed partial class LogEventTests
 {
     private static readonly (FieldInfo Field, LogEventAttribute Event, string Text)[] All =
     [
-        .. typeof(LogTexts).GetFields().Select(field => (
-            field, field.GetCustomAttribute<LogEventAttribute>()!, (string)field.GetRawConstantValue()!)),
+        .. typeof(LogEvents).Assembly.GetTypes().Select(type => type.GetFields())
+            .Where(fields => fields.Any(field => field.IsDefined(typeof(LogEventAttribute))))
+            .SelectMany(fields => fields).Select(field => (
+                field, field.GetCustomAttribute<LogEventAttribute>()!, (string)field.GetRawConstantValue()!)),
     ];
 
     [Fact]
@@ -22,6 +25,10 @@ public sealed partial class LogEventTests
     }
 
     [Fact]
+    public void The_events_of_all_folders_are_found_by_their_texts() => Assert.All(All, text =>
+        Assert.Equal(text.Event.Id, LogEvents.Of(new Info(null, "source", typeof(LogEventTests), text.Text)).Id.Id));
+
+    [Fact]
     public void Each_hole_of_a_text_has_a_name() => Assert.All(All, text => Assert.Equal(
         text.Event.Names.Count,
         Hole().Matches(text.Text).Select(hole => hole.Groups[1].Value).Distinct().Count()));
@@ -31,7 +38,7 @@ public sealed partial class LogEventTests
     {
         var logged = new Warning(
             null, "source", typeof(LogEventTests),
-            new FormattedMessage(LogTexts.PeerDown, "n2:4053", "is in quarantine"));
+            new FormattedMessage(PeerEvents.PeerDown, "n2:4053", "is in quarantine"));
         var (id, names) = LogEvents.Of(logged);
         var message = new LoggedMessage(logged, names);
 

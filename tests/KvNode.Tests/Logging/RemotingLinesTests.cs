@@ -1,6 +1,7 @@
 using Akka.Event;
 using Akka.Remote;
 using KvNode.Logging;
+using KvNode.Remoting;
 
 namespace KvNode.Tests.Logging;
 
@@ -50,7 +51,7 @@ public sealed class RemotingLinesTests
     private static Warning Of(string source, Type type, string text) => new(null, source, type, text);
 
     private sealed class Refusal(params object[] values)
-        : LogMessage(DefaultLogMessageFormatter.Instance, LogTexts.CertificateRefused)
+        : LogMessage(DefaultLogMessageFormatter.Instance, RemotingEvents.CertificateRefused)
     {
         public override string Unformatted() => Format;
 

@@ -1,7 +1,7 @@
-using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Peer;
+using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Ring;
@@ -19,7 +19,7 @@ public sealed class RingKeeperTests : ActorTest
     private readonly MemoryRing _store = new();
     private readonly RingState _ring = First.With(First.Nodes[0].Renew(100));
     private readonly PeerTable _peers;
-    private readonly ConcurrentQueue<string?> _apart = new();
+    private readonly NodeContext _node;
     private readonly TestProbe _b;
     private readonly TestProbe _c;
 
@@ -28,6 +28,7 @@ public sealed class RingKeeperTests : ActorTest
     {
         (_b, _c) = (CreateTestProbe(), CreateTestProbe());
         var ring = HashRing.Of(_ring);
+        _node = TestNode.In(Sys, new FakeRemoting(peer => peer == "b:1" ? _b.Ref : _c.Ref));
         _peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
             member, Stage.Health, TimeProvider.System, _ => ActorRefs.Nobody));
     }
@@ -207,10 +208,11 @@ public sealed class RingKeeperTests : ActorTest
             keeper.Tell(new RingNews("c:1", foreign), TestActor);
             keeper.Tell(new RingNews("c:1", foreign), TestActor);
         });
+        Assert.NotNull(_node.Status.Reason);
         EventFilter.Info(contains: "shares its ring again")
             .ExpectOne(() => keeper.Tell(new RingDigest("c:1", _ring.Version), TestActor));
 
-        Assert.Equal([true, false], _apart.Select(reason => reason is not null));
+        Assert.Null(_node.Status.Reason);
     }
 
     [Fact]
@@ -222,15 +224,11 @@ public sealed class RingKeeperTests : ActorTest
             .ExpectOne(() => keeper.Tell(new RingNews("b:1", "nonsense"), TestActor));
     }
 
-    private IActorRef Start(params string[] settings) => Sys.ActorOf(RingKeeper.Props(new RingKeeperPlan
+    private IActorRef Start(params string[] assignments)
     {
-        Store = _store,
-        Ring = _ring,
-        Peers = _peers,
-        Company = new RingAgreement("a:1", ["a:1", "b:1", "c:1"], TimeSpan.FromMinutes(10), TimeProvider.System),
-        SetApart = _apart.Enqueue,
-        Settings = NodeSettings.Read(ConfigLayers.Load([], settings)),
-        Time = TimeProvider.System,
-        KeeperOf = member => member.Address == "b:1" ? _b.Ref : _c.Ref,
-    }));
+        var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
+        return new RingStartup(_store, _ring, "a:1").Start(
+            _node, settings.RingKeeping, ["a:1", "b:1", "c:1"], _peers, settings.Replication.AskAgainAfter,
+            settings.Storage.NewBackoff());
+    }
 }

@@ -4,6 +4,7 @@ using Akka.Actor;
 using Akka.Remote;
 using Akka.TestKit;
 using KvMessages.Peer;
+using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Settings;
@@ -206,28 +207,20 @@ public sealed class PeerMonitorTests : ActorTest
 
     private IActorRef Start(
         TimeSpan? silentAfter = null, TimeSpan? helloTimeout = null, TimeSpan? probeInterval = null,
-        TimeSpan? redialAfter = null) =>
-        Sys.ActorOf(PeerMonitor.Props(new PeerMonitorPlan
+        TimeSpan? redialAfter = null)
+    {
+        var settings = new PeerSettings(
+            probeInterval ?? TimeSpan.FromMilliseconds(20),
+            silentAfter ?? Stage.Deadline, helloTimeout ?? Stage.Deadline);
+        var node = TestNode.In(Sys, new FakeRemoting(peer => peer == "b:1" ? _b.Ref : _c.Ref)
         {
-            Peers = _stage.Peers,
-            Settings = new PeerSettings(
-                probeInterval ?? TimeSpan.FromMilliseconds(20),
-                silentAfter ?? Stage.Deadline, helloTimeout ?? Stage.Deadline),
-            SlowAfter = Stage.Deadline,
-            Incarnation = 77,
-            MonitorOf = member => member.Address == "b:1" ? _b.Ref : _c.Ref,
-            RedialAfter = redialAfter ?? Stage.Deadline,
-            Disconnect = member => _disconnected.Enqueue(member.Address),
-            Time = TimeProvider.System,
-            Clock = _stage.Shared.Clock,
-            SetClockRefusal = _ => { },
-            Settled = _settled,
-            EndNode = () =>
-            {
-                _ended.TrySetResult();
-                return Task.CompletedTask;
-            },
-        }));
+            LongestDial = (redialAfter ?? Stage.Deadline) - settings.SilentAfter,
+            Disconnected = _disconnected,
+        });
+        node.Stop.Add(StopPhase.Announce, "test", TimeSpan.Zero, () => Task.FromResult(_ended.TrySetResult()));
+        return Sys.ActorOf(Props.Create(
+            () => new PeerMonitor(node, settings, _stage.Peers, _stage.Shared.Clock, Stage.Deadline, _settled)));
+    }
 
     private void Publish(object @event)
     {

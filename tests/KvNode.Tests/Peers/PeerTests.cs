@@ -103,7 +103,7 @@ public sealed class PeerTests : ActorTest
     }
 
     [Fact]
-    public void A_replica_is_resolved_once_and_replaced_when_it_is_made_anew()
+    public void Its_replicas_are_resolved_once_when_they_are_first_needed()
     {
         var resolved = 0;
         var peer = new Peer(new RingMember("b:1", 1), Stage.Health, _time, _ =>
@@ -111,13 +111,10 @@ public sealed class PeerTests : ActorTest
             resolved++;
             return TestActor;
         });
-        peer.ReplicaOf(7);
-        peer.ReplicaOf(7);
+        Assert.Equal(0, resolved);
 
+        Assert.Equal([TestActor, TestActor], [peer.Replicas, peer.Replicas]);
         Assert.Equal(1, resolved);
-        var anew = CreateTestProbe();
-        peer.SetReplica(7, anew.Ref);
-        Assert.Equal(anew.Ref, peer.ReplicaOf(7));
     }
 
     [Fact]

@@ -17,11 +17,14 @@ public sealed class RingGuardTests : ActorTest
     public void Only_who_names_another_ring_is_turned_away_and_the_keeper_hears_of_it(ulong ring, bool isTurnedAway)
     {
         var (asker, keeper) = (CreateTestProbe(), CreateTestProbe());
-        var guard = new RingGuard(new Stage(this).Peers, keeper);
+        var guard = new RingGuard(new Stage(this).Peers, keeper.Ref, () => false, _ => TestActor);
 
-        Assert.Equal(isTurnedAway, guard.TurnsAway(Read with { Ring = ring }, asker, TestActor));
-        Assert.False(guard.TurnsAway(Read with { Ring = Stage.First.Version }, asker, TestActor));
+        guard.Tell(Read with { Ring = ring }, asker.Ref);
+        guard.Tell(Read with { Ring = Stage.First.Version }, asker.Ref);
 
+        if (!isTurnedAway)
+            ExpectMsgFrom(asker.Ref, Read);
+        ExpectMsgFrom(asker.Ref, Read with { Ring = Stage.First.Version });
         if (isTurnedAway)
         {
             Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), asker.ExpectMsg<OtherRing>());
@@ -36,16 +39,18 @@ public sealed class RingGuardTests : ActorTest
     {
         var (keeper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
         var isApart = true;
-        var guard = new RingGuard(new Stage(this).Peers, keeper) { IsApart = () => isApart };
+        var guard = new RingGuard(new Stage(this).Peers, keeper.Ref, () => isApart, _ => TestActor);
         var read = Read with { Ring = Stage.First.Version };
 
-        Assert.True(guard.TurnsAway(read, other, TestActor));
+        guard.Tell(read, other);
         Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), other.Probe.ExpectMsg<OtherRing>());
-        Assert.True(guard.TurnsAway(Read, other, TestActor));
+        guard.Tell(Read, other);
         Assert.Contains("just started", other.Probe.ExpectMsg<ReplicaFailed>().Reason);
-        Assert.False(guard.TurnsAway(read, TestActor, TestActor));
+        guard.Tell(read, TestActor);
+        ExpectMsgFrom(TestActor, read);
         isApart = false;
-        Assert.False(guard.TurnsAway(read, other, TestActor));
+        guard.Tell(read, other);
+        ExpectMsgFrom(other, read);
         keeper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
     }
 

@@ -25,7 +25,7 @@ public sealed class RangeCoordinatorTests : ActorTest
         _stage = new Stage(this);
         _client = CreateTestProbe();
         foreach (var member in _stage.Shared.Ring.Members)
-            _servers[member.Address] = CreateTestProbe();
+            _servers[member.Address] = _stage.ProbeOf(member.Address);
     }
 
     [Fact]
@@ -220,8 +220,7 @@ public sealed class RangeCoordinatorTests : ActorTest
         var store = StoreOf(Long, table);
         var request = new RangeEntities(
             RangeSamples.First, null, 10, IsCluster: false, new Quorum(1, 1), TimeSpan.FromSeconds(10));
-        var range = Sys.ActorOf(RangeCoordinator.Props(
-            request, _client.Ref, new RangeNode(_stage.Shared, store, _ => ActorRefs.Nobody)));
+        var range = Sys.ActorOf(RangeCoordinator.Props(request, _client.Ref, _stage.Shared, store));
         Watch(range);
 
         Assert.Contains("a damaged row", _client.ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);
@@ -245,8 +244,8 @@ public sealed class RangeCoordinatorTests : ActorTest
     {
         var request = new RangeEntities(
             RangeSamples.First, end, limit, IsCluster: true, Quorum.Majority(3), timeout ?? Long);
-        var range = Sys.ActorOf(RangeCoordinator.Props(request, _client.Ref, new RangeNode(
-            _stage.Shared, StoreOf(idle ?? Long, new MemoryTable()), member => _servers[member.Address].Ref)));
+        var range = Sys.ActorOf(RangeCoordinator.Props(
+            request, _client.Ref, _stage.Shared, StoreOf(idle ?? Long, new MemoryTable())));
         return Watch(range);
     }
 

@@ -199,8 +199,8 @@ public sealed class JournalFaultTests : ActorTest
 
     private IActorRef Open(IEntryState state, StorageSettings settings)
     {
-        var plan = new JournalPlan(state, settings, TimeProvider.System);
-        return Sys.ActorOf(Props.Create(() => new Journal(plan, _recovered)));
+        var node = TestNode.In(Sys);
+        return Sys.ActorOf(Props.Create(() => new Journal(node, state, settings, _recovered)));
     }
 
     private Entry Next(string key) => Samples.Put(key, ++_version);

@@ -14,9 +14,9 @@ public abstract class PartitionTest : ActorTest
         : base(TestConfig.LocalInMemory)
     {
         Late = new LateRequests(Time);
-        var plan = new JournalPlan(State, KvNode.Tests.Storage.Samples.Settings, TimeProvider.System);
+        var (node, settings) = (TestNode.In(Sys), KvNode.Tests.Storage.Samples.Settings);
         var recovered = new TaskCompletionSource();
-        Journal = Sys.ActorOf(Props.Create(() => new KvNode.Replica.Journal(plan, recovered)));
+        Journal = Sys.ActorOf(Props.Create(() => new KvNode.Replica.Journal(node, State, settings, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
     }
 
@@ -43,7 +43,7 @@ public abstract class PartitionTest : ActorTest
     internal IActorRef Start(IActorRef? journal = null)
     {
         var store = TestStore.Of(State, journal ?? Journal, Late);
-        return Sys.ActorOf(PartitionReplica.Props(new PartitionPlan(Clock, store, new ReplicaState(State.Highest))));
+        return Sys.ActorOf(PartitionReplica.Props(Clock, store, new ReplicaState(State.Highest)));
     }
 
     internal ReplicaReply Write(IActorRef replica, Entry entry)

@@ -125,7 +125,7 @@ public sealed class SweeperTests : ActorTest
             Clock = defaults.Clock with { MaxDrift = TimeSpan.FromMilliseconds(Grace) },
         };
         var (table, partitions, clock) = (_table, _partitions.Ref, _clock);
-        return Sys.ActorOf(Props.Create(() => new Sweeper(table, partitions, settings, clock)));
+        return Sys.ActorOf(Props.Create(() => new Sweeper(table, partitions, settings.Storage, clock)));
     }
 
     private void ExpectTombstones(IActorRef sweeper, params string[] keys)

@@ -222,7 +222,7 @@ public sealed class WriteCoordinatorTests : ActorTest
     public void Without_a_ceiling_for_the_clock_nothing_is_sent()
     {
         _stage.Ceiling.Broken = true;
-        _stage.Shared.Clock.Observe(Version.Of(_stage.Shared.Now + 50_000, 0, 1));
+        _stage.Shared.Clock.TryObserve(Version.Of(_stage.Shared.Now + 50_000, 0, 1));
 
         var coordinator = _stage.Put(TwoOfThree);
 

@@ -18,7 +18,7 @@ internal static class DeadMeters
             InstrumentPublished = (instrument, _) => meters.Add(instrument.Meter),
         };
         listener.Start();
-        foreach (var meter in meters.Where(meter => meter.Name == NodeMeter.Name))
+        foreach (var meter in meters.Where(meter => meter.Name == TelemetryStartup.MeterName))
             meter.Dispose();
     }
 }

@@ -76,7 +76,7 @@ internal sealed class Machine
     public List<HintCounters> Hints { get; } = [];
 
     /// <summary>The node keeps nothing for others.</summary>
-    public bool HasNoHints => Node?.Replication.Hints is not { Counters.Pending.Count: > 0 };
+    public bool HasNoHints => Node?.Replication.Hints is not HintBuffer { Counters.Pending.Count: > 0 };
 
     /// <summary>Nobody is served any more, or soon nobody: also when the node has decided so by itself.</summary>
     public bool IsEnding => Node is null || CoordinatedShutdown.Get(Node.System).ShutdownReason is not null;
@@ -171,7 +171,7 @@ internal sealed class Machine
         _failedStarts = 0;
         Node = start.Result;
         Extra.Add(Node.Replication.Extra);
-        if (Node.Replication.Hints is { } hints)
+        if (Node.Replication.Hints is HintBuffer hints)
             Hints.Add(hints.Counters);
         _tell($"n{Number} serves");
         Then(Node.WhenEnded, _ => Ended(process));

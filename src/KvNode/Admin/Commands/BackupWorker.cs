@@ -1,5 +1,5 @@
 using Akka.Actor;
-using KvNode.Replica;
+using KvNode.Storage;
 
 namespace KvNode.Admin.Commands;
 
@@ -18,7 +18,7 @@ internal sealed class BackupWorker : UntypedActor
 
     /// <param name="take">Copies to a folder and says what. The folder is the message, the answer its.</param>
     public static Props Props(Func<string, Answer> take) =>
-        Akka.Actor.Props.Create<BackupWorker>(take).WithDispatcher(LocalReplica.Dispatcher);
+        Akka.Actor.Props.Create<BackupWorker>(take).WithDispatcher(StorageDispatchers.Blocking);
 
     protected override void OnReceive(object message)
     {

@@ -4,7 +4,7 @@ using Akka.Event;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
-using KvNode.Logging;
+using KvNode.Lifecycle;
 
 namespace KvNode.Peers.Links;
 
@@ -12,20 +12,28 @@ namespace KvNode.Peers.Links;
 /// All that this node and another one ask and answer each other about replicas. What its mailbox holds travels as one
 /// <see cref="Parcel"/>; it never waits for more, so a lone question goes at once.
 /// </summary>
-internal sealed class PeerLink : UntypedActor
+/// <param name="peer">The other node, as <c>host:port</c>.</param>
+/// <param name="maxOnTheWay">Bytes of values that may be on their way to it as answers.</param>
+/// <param name="replicas">Takes its questions.</param>
+internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay, IActorRef replicas) : UntypedActor
 {
     /// <summary>
     /// A parcel of so many bytes is sent; a longer message travels alone, and does not hold up short ones.
     /// </summary>
     private const int FullAt = 32 * 1024;
 
+    /// <summary>Room in a remote message for what is not the parcel.</summary>
+    internal const int Overhead = 4 * 1024;
+
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
 
-    private readonly PeerLinkPlan _plan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly IScheduler _clock = Context.System.Scheduler;
-    private readonly ParcelWriter _parcel;
-    private readonly LinkFlow _flow;
+    private readonly IActorRef _other = remoting.Resolve(peer, ParcelRouter.Name);
+    private readonly int _maxParcel = remoting.MaxFrame - Overhead;
+    private readonly uint _run = remoting.Run;
+    private readonly ParcelWriter _parcel = new(remoting.Run);
+    private readonly LinkFlow _flow = new(maxOnTheWay);
     private readonly Dictionary<uint, OpenAsk> _open = [];
     private uint _last;
 
@@ -34,13 +42,6 @@ internal sealed class PeerLink : UntypedActor
 
     private TimeSpan _lookedAt;
     private bool _isDue;
-
-    public PeerLink(PeerLinkPlan plan)
-    {
-        _plan = plan;
-        _parcel = new ParcelWriter(plan.Run);
-        _flow = new LinkFlow(plan.MaxOnTheWay);
-    }
 
     protected override void OnReceive(object message)
     {
@@ -100,10 +101,10 @@ internal sealed class PeerLink : UntypedActor
         try
         {
             while (!_parcel.TryAdd(
-                number, message, _clock.MonotonicClock, limit: _parcel.IsEmpty ? _plan.MaxParcel : FullAt))
+                number, message, _clock.MonotonicClock, limit: _parcel.IsEmpty ? _maxParcel : FullAt))
             {
                 if (_parcel.IsEmpty)
-                    return $"a message of more than {_plan.MaxParcel} bytes is not sent: is kv.http.max-value-size the "
+                    return $"a message of more than {_maxParcel} bytes is not sent: is kv.http.max-value-size the "
                         + "same on all nodes?";
                 Send();
             }
@@ -133,7 +134,7 @@ internal sealed class PeerLink : UntypedActor
         {
             // An empty one is no news: else both would tell each other for ever.
             var sent = _flow.Send(_parcel.IsEmpty ? 0 : _parcel.Size);
-            _plan.Other.Tell(_parcel.Take(_otherRun, sent, _flow.Taken), Self);
+            _other.Tell(_parcel.Take(_otherRun, sent, _flow.Taken), Self);
         }
     }
 
@@ -150,16 +151,16 @@ internal sealed class PeerLink : UntypedActor
                 _flow.BeginAnew();
             }
 
-            _flow.Receive(reader.Sent, reader.AskedBy == _plan.Run ? reader.Taken : null);
+            _flow.Receive(reader.Sent, reader.AskedBy == _run ? reader.Taken : null);
             if (_flow.IsDue)
                 SendSoon();
 
             while (reader.Next())
-                Deliver(reader.Number, reader.IsQuestion, MessageOf(reader), isOwn: reader.AskedBy == _plan.Run);
+                Deliver(reader.Number, reader.IsQuestion, MessageOf(reader), isOwn: reader.AskedBy == _run);
         }
         catch (SerializationException e)
         {
-            _log.Warning(LogTexts.ParcelDamaged, _plan.Node, e.Message);
+            _log.Warning(PeerEvents.ParcelDamaged, peer, e.Message);
         }
     }
 
@@ -179,7 +180,7 @@ internal sealed class PeerLink : UntypedActor
     private void Deliver(uint number, bool isQuestion, object message, bool isOwn)
     {
         if (message is ReplicaRequest question)
-            _plan.ReplicaFor(question).Tell(question, new LinkedAsker(Self, _plan.Other, number, _otherRun));
+            replicas.Tell(question, new LinkedAsker(Self, _other, number, _otherRun));
         else if (isQuestion)
             Answer(number, message);
         else if (isOwn && _open.Remove(number, out var ask))

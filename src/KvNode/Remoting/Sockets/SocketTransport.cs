@@ -5,7 +5,6 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote.Transport;
-using KvNode.Logging;
 
 namespace KvNode.Remoting.Sockets;
 
@@ -127,7 +126,7 @@ internal sealed class SocketTransport : Transport, IDisposable
             catch (SocketException e)
             {
                 // Mostly there are too many open files: some will be closed.
-                _log.Error(LogTexts.ConnectionNotTaken, e.Message);
+                _log.Error(RemotingEvents.ConnectionNotTaken, e.Message);
                 var pause = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 System.Scheduler.Advanced.ScheduleOnce(PauseAfterError, pause.SetResult);
                 await pause.Task;

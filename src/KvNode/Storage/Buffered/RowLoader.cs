@@ -2,7 +2,6 @@ using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Event;
 using KvMessages;
-using KvNode.Logging;
 
 namespace KvNode.Storage.Buffered;
 
@@ -105,7 +104,7 @@ internal sealed class RowLoader : UntypedActor
         }
 
         if (fault is EntryDamagedException && _damaged.Count < MaxReports && _damaged.Add(request.Key))
-            _log.Error(LogTexts.LookupFailed, fault.Message);
+            _log.Error(StorageEvents.LookupFailed, fault.Message);
         request.Fail(fault.Message);
     }
 
@@ -130,7 +129,7 @@ internal sealed class RowLoader : UntypedActor
         catch (Exception e)
         {
             // Of a class that is not ours: whoever waits is told, and so is the log.
-            _log.Error(e, LogTexts.LookupFailed, e.Message);
+            _log.Error(e, StorageEvents.LookupFailed, e.Message);
             fault = e;
             Close();
         }

@@ -3,7 +3,6 @@ using Akka.Event;
 using KvMessages;
 using KvMessages.Wire;
 using KvNode.Files;
-using KvNode.Logging;
 using KvNode.Storage.Scrub;
 using RocksDbSharp;
 
@@ -90,7 +89,7 @@ internal static class RocksRescue
             foreach (var entry in Readable(rows, lost))
             {
                 if (copied++ % ReportEvery == 0)
-                    log.Warning(LogTexts.StateCopied, source.Place, copied - 1);
+                    log.Warning(StorageEvents.StateCopied, source.Place, copied - 1);
                 batch.Put(entry.Key.Utf8.Span, EntryCodec.ToBytes(entry), target.Entries);
                 ExpiryIndex.Add(batch, target.Expiry, entry);
                 if (batch.AsSpan().Length < BatchSize)

@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Akka.Event;
-using KvNode.Logging;
-using KvNode.Replica;
+using KvNode.Settings;
 
 namespace KvNode.Storage.Scrub;
 
@@ -10,7 +9,10 @@ namespace KvNode.Storage.Scrub;
 /// before anybody is told that a key does not exist whose row is hidden by it. What it finds is an error in the log,
 /// and in the answers that it touches. It blocks its thread while it reads, so it has one of its own.
 /// </summary>
-internal sealed class Scrubber : UntypedActor
+/// <param name="table">Not the guarded one.</param>
+/// <param name="damage">Gets what was found.</param>
+internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time)
+    : UntypedActor
 {
     public const string Name = "scrubber";
 
@@ -23,10 +25,9 @@ internal sealed class Scrubber : UntypedActor
     /// <summary>Ranges of a scrub that are logged one by one.</summary>
     private const int MaxReports = 100;
 
-    private readonly ScrubberPlan _plan;
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly ScrubPacing _pacing;
-    private readonly Backoff _backoff;
+    private readonly ScrubPacing _pacing = new(settings.ScrubRate);
+    private readonly Backoff _backoff = settings.NewBackoff();
     private IEntryReader? _reader;
     private ScrubRun _run = new(Page);
     private IReadOnlyList<DamagedRange> _before = [];
@@ -35,15 +36,9 @@ internal sealed class Scrubber : UntypedActor
     private long _restingSince;
     private int _reported;
 
-    internal Scrubber(ScrubberPlan plan)
-    {
-        _plan = plan;
-        _pacing = new ScrubPacing(plan.Settings.ScrubRate);
-        _backoff = new Backoff(plan.Settings.RestartBackoffMin, plan.Settings.RestartBackoffMax);
-    }
-
-    public static Props Props(ScrubberPlan plan) =>
-        Akka.Actor.Props.CreateBy(plan).WithDispatcher(LocalReplica.Dispatcher);
+    public static Props Props(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time) =>
+        Akka.Actor.Props.Create(() => new Scrubber(table, damage, settings, time))
+            .WithDispatcher(StorageDispatchers.Blocking);
 
     protected override void PreStart() => Begin();
 
@@ -72,23 +67,23 @@ internal sealed class Scrubber : UntypedActor
     private void Begin()
     {
         _run = new ScrubRun(Page);
-        _before = _plan.Damage.Ranges;
+        _before = damage.Ranges;
         _reported = 0;
-        _beganAt = _restingSince = _plan.Time.GetTimestamp();
+        _beganAt = _restingSince = time.GetTimestamp();
         Self.Tell(Step.Instance, Self);
     }
 
     private void TakeStep()
     {
-        var began = _plan.Time.GetTimestamp();
-        _pacing.Rested(_plan.Time.GetElapsedTime(_restingSince, began));
+        var began = time.GetTimestamp();
+        _pacing.Rested(time.GetElapsedTime(_restingSince, began));
         try
         {
-            var bytes = _run.Step(_reader ??= _plan.Table.OpenScanner());
+            var bytes = _run.Step(_reader ??= table.OpenScanner());
             _backoff.Reset();
             Report();
-            _restingSince = _plan.Time.GetTimestamp();
-            var rest = _pacing.Read(bytes, _plan.Time.GetElapsedTime(began, _restingSince));
+            _restingSince = time.GetTimestamp();
+            var rest = _pacing.Read(bytes, time.GetElapsedTime(began, _restingSince));
             if (_run.IsDone)
                 End();
             else if (rest < ShortestRest)
@@ -107,38 +102,38 @@ internal sealed class Scrubber : UntypedActor
     {
         if (_reported == _run.Ranges.Count)
             return;
-        _plan.Damage.Set(_before.Concat(_run.Ranges), _run.DamagedRows);
+        damage.Set(_before.Concat(_run.Ranges), _run.DamagedRows);
         for (; _reported < _run.Ranges.Count; _reported++)
         {
             if (_reported < MaxReports)
-                _log.Error(LogTexts.RangeDamaged, _plan.Table.Place, _run.Ranges[_reported]);
+                _log.Error(StorageEvents.RangeDamaged, table.Place, _run.Ranges[_reported]);
         }
     }
 
     private void End()
     {
         Close();
-        _plan.Damage.Set(_run.Ranges, _run.DamagedRows);
-        var took = _plan.Time.GetElapsedTime(_beganAt).TotalSeconds;
+        damage.Set(_run.Ranges, _run.DamagedRows);
+        var took = time.GetElapsedTime(_beganAt).TotalSeconds;
         if (_run.Ranges.Count == 0)
         {
-            _log.Info(LogTexts.ScrubFoundNothing, _plan.Table.Place, _run.Rows, _run.Bytes, took);
+            _log.Info(StorageEvents.ScrubFoundNothing, table.Place, _run.Rows, _run.Bytes, took);
         }
         else
         {
             _log.Error(
-                LogTexts.ScrubFoundDamage,
-                _plan.Table.Place, _run.DamagedRows, _run.Ranges.Count, _run.Rows, _run.Bytes, took);
+                StorageEvents.ScrubFoundDamage,
+                table.Place, _run.DamagedRows, _run.Ranges.Count, _run.Rows, _run.Bytes, took);
         }
 
-        Schedule(_plan.Settings.ScrubInterval!.Value, BeginAgain.Instance);
+        Schedule(settings.ScrubInterval!.Value, BeginAgain.Instance);
     }
 
     private void Retry(EntryTableException failure)
     {
         Close();
         var pause = _backoff.Next();
-        _log.Warning(LogTexts.ScrubFailed, pause.TotalMilliseconds, failure.Message);
+        _log.Warning(StorageEvents.ScrubFailed, pause.TotalMilliseconds, failure.Message);
         Schedule(pause, Step.Instance);
     }
 
@@ -150,7 +145,7 @@ internal sealed class Scrubber : UntypedActor
 
     private void Schedule(TimeSpan delay, object message)
     {
-        _restingSince = _plan.Time.GetTimestamp();
+        _restingSince = time.GetTimestamp();
         _next = Context.System.Scheduler.ScheduleTellOnceCancelable(delay, Self, message, Self);
     }
 

@@ -4,7 +4,9 @@ using KvMessages;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
+using KvNode.Peers;
 using KvNode.Peers.Links;
+using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers.Links;
 
@@ -27,20 +29,13 @@ public sealed class PeerLinkTests : ActorTest
     public PeerLinkTests()
     {
         (_other, _replica, _asker) = (CreateTestProbe(), CreateTestProbe(), CreateTestProbe());
-        var plan = new PeerLinkPlan
+        var remoting = new FakeRemoting(_ => _other) { Run = Run, MaxFrame = MaxParcel + PeerLink.Overhead };
+        var replicas = new RingGuard(new Stage(this).Peers, TestActor, () => false, _ =>
         {
-            Node = "b:1",
-            Other = _other,
-            Run = Run,
-            MaxParcel = MaxParcel,
-            MaxOnTheWay = MaxOnTheWay,
-            ReplicaFor = _ =>
-            {
-                _mayGoOn.Wait(TimeSpan.FromSeconds(20));
-                return _replica;
-            },
-        };
-        _link = Sys.ActorOf(Props.Create(() => new PeerLink(plan)));
+            _mayGoOn.Wait(TimeSpan.FromSeconds(20));
+            return _replica;
+        });
+        _link = Sys.ActorOf(Props.Create(() => new PeerLink(remoting, "b:1", MaxOnTheWay, replicas)));
     }
 
     [Fact]

@@ -3,7 +3,6 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Clock;
-using KvNode.Hosting;
 using KvNode.Replica;
 using KvNode.Storage;
 using KvNode.Tests.Clock;
@@ -38,7 +37,7 @@ public sealed class SlowTableNodeTests : ActorTest
             new MemoryCeiling(),
             0,
             new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
-        _store = EntryStoreHost.StartAsync(Sys, new MemoryStorage(_table), settings, TimeProvider.System).Result;
+        _store = ReplicaStartup.RecoverAsync(TestNode.In(Sys), settings, _table, syncJournal: () => { }).Result;
         Action<int, IActorRef> publish = (partition, replica) => _replicas[partition] = replica;
         Sys.ActorOf(Props.Create(() => new Replicas(clock, _store, publish)));
         AwaitCondition(() => _replicas.Count == Key.Partitions);

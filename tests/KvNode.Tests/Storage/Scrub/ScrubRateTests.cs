@@ -28,7 +28,7 @@ public sealed class ScrubRateTests : ActorTest
         var table = new ScriptedTable([.. Enumerable.Range(0, 60).Select(i => Good($"k{i:d2}", size: Page / 16))]);
         var settings = Samples.Settings with { ScrubRate = Page / 4, ScrubInterval = TimeSpan.FromHours(1) };
         var scrubber = Sys.ActorOf(
-            Scrubber.Props(new ScrubberPlan(table, new KnownDamage(), settings, _time)));
+            Scrubber.Props(table, new KnownDamage(), settings, _time));
         for (var page = 1; page <= 3; page++)
         {
             Settle(scrubber);
@@ -46,7 +46,7 @@ public sealed class ScrubRateTests : ActorTest
         var table = new ScriptedTable(Good("a"));
         var settings = Samples.Settings with { ScrubInterval = TimeSpan.FromHours(1) };
         var scrubber = Sys.ActorOf(
-            Scrubber.Props(new ScrubberPlan(table, new KnownDamage(), settings, _time)));
+            Scrubber.Props(table, new KnownDamage(), settings, _time));
         Settle(scrubber);
         Advance(TimeSpan.FromMinutes(59));
         Settle(scrubber);

@@ -1,0 +1,55 @@
+using System.CommandLine;
+using Akka.Actor;
+using KvNode.Admin.Commands;
+using KvNode.Admin.Commands.Palettes;
+using KvNode.Hints;
+using KvNode.Lifecycle;
+using KvNode.Peers;
+using KvNode.Replica;
+using KvNode.Requests;
+using KvNode.Settings;
+
+namespace KvNode.Admin;
+
+/// <summary>
+/// Starts what operators look into: the reports, and the commands of <c>pbm</c>. Read <see cref="Reporter"/> next, then
+/// <see cref="KvPalette"/>.
+/// </summary>
+internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
+{
+    /// <summary>Started at once, so that it hears of the node's first connections, too.</summary>
+    private readonly IActorRef _connections = node.System.ActorOf(RemoteConnections.Props(), RemoteConnections.Name);
+
+    /// <param name="hints">Null when the node keeps none.</param>
+    public IActorRef StartReporter(Replication shared, LocalReplica store, HintCounters? hints)
+    {
+        var self = new NodeDescription(node.Status, shared, store, hints);
+        return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
+    }
+
+    /// <param name="cluster">The keeper of the node's cluster; null = it is to be in none.</param>
+    /// <param name="backUp">Copies the node's data to a folder; it may block.</param>
+    public async Task StartCommandsAsync(
+        PbmSettings pbm, PeerTable peers, IActorRef journal, IActorRef? cluster, Func<string, Answer> backUp)
+    {
+        if (!pbm.Enabled)
+            return;
+        var store = new KvPalette(new KvSources
+        {
+            Reporter = node.Remoting.Resolve(node.Remoting.Address, Reporter.Name),
+            Flush = end => journal.Ask<FlushDone>(new FlushNow(), end),
+            // As long as it takes: it ends by itself, and with the node.
+            BackUp = folder =>
+                node.System.ActorOf(BackupWorker.Props(backUp)).Ask<Answer>(folder, Timeout.InfiniteTimeSpan),
+            Settings = settings,
+            Time = node.Time,
+        });
+        List<Command> palettes =
+            [store.Create(), new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
+        if (cluster is not null)
+            palettes.Add(new ClusterPalette(cluster, peers).Create());
+        var server = await CommandServer.StartAsync(pbm, palettes, node.Loggers, node.Time);
+        if (server is not null)
+            node.Stop.Add(StopPhase.Drain, "pbm", CommandServer.StopTimeout, server.StopAsync);
+    }
+}

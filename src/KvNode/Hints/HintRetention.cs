@@ -1,0 +1,12 @@
+namespace KvNode.Hints;
+
+/// <summary>Which hints are still worth delivering.</summary>
+/// <param name="window">Older hints are dropped.</param>
+/// <param name="isReplica">Whether a peer still is one of the replicas that a hint was meant for.</param>
+internal sealed class HintRetention(TimeSpan window, TimeProvider time, Func<string, Hint, bool> isReplica)
+{
+    /// <summary>Hints from before this time are too old, in milliseconds since the Unix epoch.</summary>
+    public long Horizon => (time.GetUtcNow() - window).ToUnixTimeMilliseconds();
+
+    public bool IsReplica(string peer, Hint hint) => isReplica(peer, hint);
+}

@@ -1,0 +1,81 @@
+using Akka.Actor;
+using Akka.Event;
+using KvNode.Clock;
+using KvNode.Lifecycle;
+using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Hints;
+
+/// <summary>
+/// Starts hinted handoff, and hands over what it can when the node stops. Read <see cref="HintKeeper"/> next.
+/// </summary>
+internal sealed class HintStartup(NodeContext node, HintSettings settings, Replication shared)
+{
+    /// <summary>A segment is dropped as a whole when it is too old, so there have to be some.</summary>
+    private const long LargestSegment = 16 * 1024 * 1024;
+
+    private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly HintCounters _counters = new();
+    private IActorRef _keeper = ActorRefs.Nobody;
+
+    /// <summary>To be called before the peers hear of this node: they ask for their hints then.</summary>
+    /// <returns>Where coordinators leave hints; null when none are kept.</returns>
+    public HintBuffer? Start(IHintFolder folder, int maxValueSize)
+    {
+        var time = new RingTimeProvider(shared.Clock, node.Time);
+        var buffer = settings.Enabled ? new HintBuffer(settings.MaxWaiting, _counters, time) : null;
+        var limits = new HintLogLimits(
+            settings.MaxSize, Math.Min(LargestSegment, settings.MaxSize / 4), HintCodec.MaxSizeOf(maxValueSize));
+        var retention = new HintRetention(settings.Window, time, (peer, hint) => IsReplica(shared.Ring, peer, hint));
+        var store = buffer is null ? null : HintStore.Props(buffer, folder, limits, retention, settings.SyncInterval);
+        _keeper = node.System.ActorOf(
+            Props.Create(() => new HintKeeper(shared, settings, _counters, store)), HintKeeper.Name);
+        if (settings.Enabled)
+            node.Stop.Add(StopPhase.HandOver, "hints", settings.HandOverTimeout + SyncTimeout, HandOverAsync);
+        return buffer;
+    }
+
+    /// <summary>Done when the reachable peers have delivered their hints for this node, or at the timeout.</summary>
+    public async Task CatchUpAsync()
+    {
+        var timeout = settings.CatchUpTimeout;
+        if (timeout == TimeSpan.Zero || shared.Peers.Others.IsEmpty)
+            return;
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.System.ActorOf(Props.Create(() => new CatchUp(node, shared.Peers, timeout, done)), CatchUp.Name);
+        await done.Task;
+    }
+
+    private static bool IsReplica(HashRing ring, string peer, Hint hint) => ring.Find(peer) is { } member
+        && ring.Replicas(hint.Entry.Key, Math.Min(hint.From, ring.Members.Length)).Contains(member);
+
+    /// <summary>The node stops, and nobody leaves hints any more.</summary>
+    private async Task HandOverAsync()
+    {
+        var timeout = settings.HandOverTimeout;
+        if (timeout > TimeSpan.Zero)
+            await AskAsync<HandedOver>(new HandOver(), timeout);
+        await AskAsync<HintsSynced>(new SyncHints(), SyncTimeout);
+        var log = Akka.Event.Logging.GetLogger(node.System, nameof(HintStartup));
+        foreach (var (peer, backlog) in _counters.Pending)
+            log.Warning(HintEvents.HintsStay, backlog.Count, peer);
+        log.Info(HintEvents.HintsAtStop, _counters);
+    }
+
+    /// <summary>What is not done in time stays on the disk.</summary>
+    private async Task AskAsync<T>(object question, TimeSpan limit)
+    {
+        using var patience = new CancellationTokenSource(limit, node.Time);
+        try
+        {
+            await _keeper.Ask<T>(question, patience.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            // What is left is told below, by peer.
+        }
+    }
+}

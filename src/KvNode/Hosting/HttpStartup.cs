@@ -1,0 +1,107 @@
+using System.Net;
+using Akka.Actor;
+using KvHttp;
+using KvHttp.Front;
+using KvHttp.Settings;
+using KvHttp.Traffic;
+using KvMessages.Client;
+using KvNode.Lifecycle;
+using KvNode.Ranges;
+using KvNode.Requests;
+using KvNode.Settings;
+
+namespace KvNode.Hosting;
+
+/// <summary>Starts what takes clients' requests: the front actor, and the HTTP listener before it.</summary>
+internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Replication replication)
+{
+    /// <summary>It only ends its children.</summary>
+    private static readonly TimeSpan FrontTimeout = TimeSpan.FromSeconds(2);
+
+    public IActorRef StartFront(RangeSource ranges)
+    {
+        var limits = new HttpFrontSettings(settings.Http.MaxInFlight, settings.Range.MaxOpen, settings.Http.RetryAfter)
+        {
+            WhyRefused = node.Status.WhyRefused,
+        };
+        var actors = RequestActors.Of(node.System);
+        var front = node.System.ActorOf(HttpFront.Props(limits, StartCoordinator), "front");
+        node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, () => front.GracefulStop(FrontTimeout));
+        return front;
+
+        IActorRef StartCoordinator(IActorContext context, ClientRequest request, IActorRef replyTo) => request switch
+        {
+            GetEntity get => actors.Start(context, ReadCoordinator.Props(get, replyTo, replication)),
+            RangeEntities range => context.ActorOf(RangeCoordinator.Props(range, replyTo, replication, ranges)),
+            _ => actors.Start(context, WriteCoordinator.Props(request, replyTo, replication)),
+        };
+    }
+
+    /// <returns>Null when the node is to have no listener.</returns>
+    public async Task<KvHttpServer?> ListenAsync(IActorRef front, IActorRef reporter, TrafficRecorder traffic)
+    {
+        if (!settings.Http.Enabled)
+            return null;
+        var parts = new NodeParts
+        {
+            Front = front,
+            Reporter = reporter,
+            Health = new NodeHealth(node.Status),
+            Traffic = traffic,
+            Meter = node.Meter,
+        };
+        var server = await KvHttpServer.StartAsync(ServerSettings(), parts, node.Loggers);
+        node.Stop.Add(StopPhase.Drain, "http", settings.DrainTimeout, () => server.StopAsync(settings.DrainTimeout));
+        return server;
+    }
+
+    /// <summary>Reports that the node is ready, until it begins to stop.</summary>
+    public void Announce(KvHttpServer? server)
+    {
+        node.Status.Serve(server is null ? null : UrlOf(server));
+        node.Stop.Add(StopPhase.Announce, "status", TimeSpan.Zero, () =>
+        {
+            node.Status.Stop();
+            return Task.CompletedTask;
+        });
+    }
+
+    /// <summary>Where other machines' clients find the listener, too, if it listens to them.</summary>
+    private string UrlOf(KvHttpServer server) =>
+        IPAddress.TryParse(new Uri(server.Urls[0]).IdnHost, out var address)
+        && (address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any))
+            ? $"http://{settings.Host}:{server.Port}"
+            : server.Urls[0];
+
+    private HttpSettings ServerSettings()
+    {
+        var http = settings.Http;
+        return new HttpSettings
+        {
+            NodesInRing = () => replication.Ring.Members.Length,
+            TimeProvider = replication.Time,
+            DefaultFrom = settings.Replication.DefaultFrom,
+            DefaultTimeout = settings.Replication.Deadline,
+            Host = http.Host,
+            Port = http.Port,
+            MaxValueSize = http.MaxValueSize,
+            MaxTimeout = http.MaxTimeout,
+            MaxInFlight = http.MaxInFlight,
+            OverloadWait = http.OverloadWait,
+            MaxInFlightPerClient = http.MaxInFlightPerClient,
+            RetryAfter = http.RetryAfter,
+            RangePageTimeout = settings.Range.PageTimeout,
+            RangeIdleTimeout = settings.Range.IdleTimeout,
+            ReportTimeout = settings.Admin.ReportTimeout,
+            MaxConnections = http.MaxConnections,
+            MaxRequestLineSize = http.MaxRequestLineSize,
+            MaxHeadersSize = http.MaxHeadersSize,
+            HeadersTimeout = http.HeadersTimeout,
+            KeepAliveTimeout = http.KeepAliveTimeout,
+            IdleStopTimeout = settings.IdleStopTimeout,
+            MinDataRate = http.MinDataRate,
+            MinDataRateGrace = http.MinDataRateGrace,
+            ServerTiming = http.ServerTiming,
+        };
+    }
+}

@@ -1,0 +1,37 @@
+using System.Text.Json;
+using KvNode.Admin.Commands;
+using KvNode.Backup;
+using KvNode.Lifecycle;
+using KvNode.Settings;
+using KvNode.Storage;
+using KvNode.Storage.Rocks;
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Hosting;
+
+/// <summary><c>pbm kv backup</c>: a backup that the running node takes of itself.</summary>
+internal sealed class LiveBackup(NodeContext node, NodeSettings settings, IEntryTable table)
+{
+    /// <exception cref="CommandFailedException">It has failed; the message says why.</exception>
+    public Answer Take(string target)
+    {
+        var log = node.Loggers.CreateLogger<BackupRun>();
+        try
+        {
+            BackupProvider.Check(settings);
+            BackupLog.Begun(log, settings.DataFolder, target);
+            var progress = new CopyProgress(log, node.Time, () => node.Status.IsStopping);
+            var run = new BackupRun(settings.DataFolder, target, settings.Storage, progress)
+            {
+                Running = table as RocksTable,
+            };
+            var manifest = run.Take(node.Time.GetUtcNow());
+            return new Answer(manifest.Describe(target), JsonSerializer.Serialize(manifest, JsonSerializerOptions.Web));
+        }
+        catch (Exception failure)
+        {
+            BackupLog.Failed(log, failure, failure.Message);
+            throw new CommandFailedException(failure.Message);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+using KvNode.Logging;
+
+[assembly: LogsEvents(typeof(KvNode.Membership.MembershipEvents))]
+
+namespace KvNode.Membership;
+
+/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+internal static class MembershipEvents
+{
+    [LogEvent(2201, "configured", "stored")]
+    public const string RingConfiguredOtherwise =
+        "kv.ring.nodes names {0}, but the ring of this node's data folder has {1}: that one counts. See docs/ring.md";
+
+    [LogEvent(2202, "change")]
+    public const string RingChanged = "ring: {0}";
+
+    [LogEvent(2203, "pause", "reason")]
+    public const string RingNotSaved = "the ring has changed, and cannot be saved; again in {0} ms: {1}";
+
+    [LogEvent(2204, "peer", "reason")]
+    public const string RingUnreadable =
+        "what {0} says of the ring cannot be read, was it sent by a later release? {1}";
+
+    [LogEvent(2205, "peer", "reason")]
+    public const string RingIsOther =
+        "{0} belongs to another ring, and the two are never merged: {1}. If {0} is to be here, stop it, delete the "
+        + "file 'ring' in its data folder, and start it with the same kv.ring.nodes as the others";
+
+    [LogEvent(2206, "reason")]
+    public const string RingApart = "this node is not ready, and refuses all requests: {0}";
+
+    [LogEvent(2207)]
+    public const string RingShared = "this node shares its ring again, and serves";
+
+    [LogEvent(2601, "members")]
+    public const string ClusterGivenUp = "this node's cluster of {0} has met a stronger one: it goes over";
+}

@@ -1,0 +1,92 @@
+using Akka.Actor;
+using Akka.Event;
+using KvNode.Lifecycle;
+using KvNode.Peers;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Storage;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// The ring that a node begins with: the one in its data folder, else that of the configuration. Read
+/// <see cref="RingKeeper"/> next.
+/// </summary>
+/// <param name="state">As the store has it.</param>
+/// <param name="address">This node's.</param>
+internal sealed class RingStartup(IRingStore store, RingState state, string address)
+{
+    public IRingStore Store => store;
+
+    public RingState State { get; } = state;
+
+    public HashRing Ring { get; } = HashRing.Of(state);
+
+    public RingMember Self => Ring.Find(address)!;
+
+    /// <param name="store">Where the ring is kept.</param>
+    /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
+    /// <param name="address">This node's.</param>
+    /// <exception cref="IOException">The node is not in the ring, or the ring cannot be read or saved.</exception>
+    /// <exception cref="InvalidDataException">What is stored is damaged.</exception>
+    public static RingStartup Load(
+        IRingStore store, IReadOnlyList<string> configured, string address, TimeProvider time, ILoggingAdapter log)
+    {
+        var first = RingState.Of(configured.Count > 0 ? configured : [address]);
+        if (Read(store) is not { } stored || IsAlone(stored, first))
+            return Begin(store, first, address, time);
+
+        if (stored.Find(address) is null)
+            throw new IOException(
+                $"{address} is not in the ring {Names(stored)}, which the data folder belongs to. A node that moves to "
+                + "another address is another node: start it with an empty data folder");
+        if (!AddressesOf(stored).ToHashSet().SetEquals(AddressesOf(first)))
+            log.Warning(MembershipEvents.RingConfiguredOtherwise, Names(first), Names(stored));
+        return new RingStartup(store, stored, address);
+    }
+
+    /// <summary>Keeps the ring, and the node's peers in step with it, as long as the system runs.</summary>
+    /// <param name="configured">The first members that the configuration names.</param>
+    /// <param name="askAgainAfter">How long a question waits after it has met another ring.</param>
+    /// <param name="backoff">The pauses between attempts to save the ring.</param>
+    /// <returns>The <see cref="RingKeeper"/>.</returns>
+    public IActorRef Start(
+        NodeContext node, RingSettings settings, IReadOnlyList<string> configured, PeerTable peers,
+        TimeSpan askAgainAfter, Backoff backoff)
+    {
+        var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
+        // Before the keeper runs: a node with a wrong ring must not be ready even for a moment.
+        RingKeeper.SetApart(node.Status, agreement.WhyApart(State));
+        var keeper = Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, askAgainAfter, backoff));
+        return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingKeeper.Name);
+    }
+
+    private static RingState? Read(IRingStore store)
+    {
+        try
+        {
+            return store.Load() is { } text ? RingText.Read(text) : null;
+        }
+        catch (FormatException e)
+        {
+            throw new IOException($"the ring in the data folder was written by a later release: {e.Message}", e);
+        }
+    }
+
+    /// <summary>A new data folder: the node has a new incarnation, whether it knows of others or not.</summary>
+    private static RingStartup Begin(IRingStore store, RingState first, string address, TimeProvider time)
+    {
+        var node = first.Find(address) ?? throw new IOException($"{address} is not in the ring {Names(first)}");
+        var state = first.With(node.Renew(time.GetUtcNow().ToUnixTimeMilliseconds()));
+        store.Save(state.ToString());
+        return new RingStartup(store, state, address);
+    }
+
+    /// <summary>A node that is its whole ring may take any address, as one whose port is free each time.</summary>
+    private static bool IsAlone(RingState stored, RingState first) =>
+        stored.Nodes.Length == 1 && first.Nodes.Length == 1 && stored.Id != first.Id;
+
+    private static IEnumerable<string> AddressesOf(RingState ring) => ring.Members.Select(member => member.Address);
+
+    private static string Names(RingState ring) => string.Join(", ", AddressesOf(ring));
+}

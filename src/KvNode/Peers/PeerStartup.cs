@@ -1,0 +1,67 @@
+using Akka.Actor;
+using KvMessages.Admin;
+using KvMessages.Replica;
+using KvNode.Clock;
+using KvNode.Coordination;
+using KvNode.Lifecycle;
+using KvNode.Peers.Links;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// Connects this node with the others, in three steps: it learns who they are, serves them, and greets them. Read
+/// <see cref="Peer"/> next, then <see cref="PeerLink"/>.
+/// </summary>
+internal sealed class PeerStartup
+{
+    private readonly NodeContext _node;
+    private readonly HybridClock _clock;
+    private readonly PeerLinks _links;
+
+    public PeerStartup(NodeContext node, HealthSettings settings, HashRing ring, RingMember self, HybridClock clock)
+    {
+        (_node, _clock, _links) = (node, clock, new PeerLinks(node, settings.MaxBytesInFlight));
+        var answers = Durations.Histogram(
+            node.Meter, "kv.replica.request.duration", "Time from a question to a replica to its answer, by its node.");
+        Table = new PeerTable(ring, self, member => new Peer(member, settings, node.Time, _links.ReplicasAt)
+        {
+            Answers = answers,
+            Obstacle = member == self ? static () => null : WhyApart,
+        });
+    }
+
+    public PeerTable Table { get; }
+
+    /// <summary>Opens this node's replicas to questions.</summary>
+    /// <param name="ringKeeper">Is told of nodes that work with another ring.</param>
+    /// <param name="partitions">Finds the actor that answers for a partition.</param>
+    /// <param name="pages">Answers for ranges.</param>
+    public void Serve(IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages) =>
+        _links.Serve(new RingGuard(
+            Table, ringKeeper, () => _clock.IsApart,
+            question => question is ScanPage ? pages : partitions(question.Key.Partition)));
+
+    /// <summary>
+    /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.
+    /// </summary>
+    /// <param name="slowAfter">A question that is open for so long counts as slow.</param>
+    public async Task GreetAsync(PeerSettings settings, TimeSpan slowAfter)
+    {
+        var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var releases = _node.System.ActorOf(
+            Props.Create(() => new ReleaseWatch(_node, Table, settings.SilentAfter, looked)), ReleaseWatch.Name);
+        _node.System.ActorOf(
+            Props.Create(() => new PeerMonitor(_node, settings, Table, _clock, slowAfter, greeted)), PeerMonitor.Name);
+        await greeted.Task;
+        releases.Tell(ReleaseWatch.Look.Instance);
+        await looked.Task;
+    }
+
+    /// <summary>Why this node asks no other one, however healthy; null when it does.</summary>
+    private string? WhyApart() => !_clock.IsApart ? null
+        : _clock.Comparison.IsMade ? "what this node has written alone has to get its time first"
+        : Peer.NobodyHeard;
+}

@@ -1,0 +1,25 @@
+using Akka.Actor;
+using KvNode.Lifecycle;
+using KvNode.Replica;
+using KvNode.Settings;
+
+namespace KvNode.Ranges;
+
+/// <summary>Starts what reads ranges of this node's entries. Read <see cref="RangeCoordinator"/> next.</summary>
+internal static class RangeStartup
+{
+    /// <returns>What ranges are read from, and the actor that answers other nodes' ranges.</returns>
+    public static (RangeSource Source, IActorRef Pages) Start(
+        NodeContext node, RangeSettings settings, LocalReplica entries)
+    {
+        var readers = new ReaderPool(entries.State.Table, capacity: 2 * settings.Threads);
+        node.System.RegisterOnTermination(readers.Dispose);
+        var store = new RangeSource
+        {
+            Readers = readers,
+            Late = entries.Late,
+            Settings = settings,
+        };
+        return (store, node.System.ActorOf(PageServer.Props(store), PageServer.Name));
+    }
+}

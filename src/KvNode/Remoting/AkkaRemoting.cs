@@ -1,0 +1,31 @@
+using Akka.Actor;
+using Akka.Remote;
+using KvNode.Lifecycle;
+
+namespace KvNode.Remoting;
+
+/// <summary>Reaches actors through Akka.Remote.</summary>
+/// <param name="host">This node's, as the ring spells it.</param>
+internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
+{
+    private const string Tcp = "akka.remote.dot-netty.tcp.";
+
+    private readonly IActorRefProvider _provider = ((ExtendedActorSystem)system).Provider;
+
+    public string Address => $"{host}:{_provider.DefaultAddress.Port}";
+
+    public uint Run { get; } = (uint)AddressUidExtension.Uid(system);
+
+    public TimeSpan LongestDial { get; } = system.Settings.Config.GetTimeSpan(Tcp + "connection-timeout");
+
+    public int MaxFrame { get; } =
+        (int)(system.Settings.Config.GetByteSize(Tcp + "maximum-frame-size", null) ?? int.MaxValue);
+
+    public IActorRef Resolve(string node, string name) => _provider.ResolveActorRef($"{SystemAt(node)}/user/{name}");
+
+    /// <remarks>A quarantine without the other system's number only closes the connections.</remarks>
+    public void Disconnect(string node) =>
+        ((IRemoteActorRefProvider)_provider).Quarantine(ActorPath.Parse(SystemAt(node)).Address, uid: null);
+
+    private string SystemAt(string node) => $"{_provider.DefaultAddress.Protocol}://{system.Name}@{node}";
+}

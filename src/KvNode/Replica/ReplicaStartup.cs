@@ -1,0 +1,75 @@
+using Akka.Actor;
+using Akka.Event;
+using KvMessages;
+using KvNode.Clock;
+using KvNode.Lifecycle;
+using KvNode.Settings;
+using KvNode.Storage;
+using KvNode.Storage.Buffered;
+using KvNode.Storage.Scrub;
+
+namespace KvNode.Replica;
+
+/// <summary>
+/// Starts what holds this node's entries. Read <see cref="PartitionReplica"/> next, then <see cref="Journal"/>.
+/// </summary>
+internal static class ReplicaStartup
+{
+    /// <summary>Starts the journal. Done when the state has all of its events.</summary>
+    /// <param name="syncJournal">As <see cref="INodeStorage.SyncJournal"/>.</param>
+    /// <exception cref="IOException">The journal is of no use; the message says what to do.</exception>
+    public static async Task<LocalReplica> RecoverAsync(
+        NodeContext node, StorageSettings settings, IEntryTable table, Action syncJournal)
+    {
+        var system = node.System;
+        system.RegisterOnTermination(table.Dispose);
+        var damage = new KnownDamage { Lost = table.LostRanges };
+        if (damage.Lost > 0)
+            system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
+        IEntryState state = table is IDirectTable direct
+            // One half of what may be in memory is filled while the other is flushed.
+            ? new DirectState(direct, settings.MemtableSize / 2, settings.EntryCache)
+            : BufferedStateStartup.Start(system, table, damage, settings, syncJournal);
+        var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var journal = system.ActorOf(Props.Create(() => new Journal(node, state, settings, recovered)), Journal.Name);
+        await recovered.Task;
+        return new LocalReplica
+        {
+            State = state,
+            Table = table,
+            Journal = journal,
+            Damage = damage,
+            Late = new LateRequests(system.Scheduler),
+        };
+    }
+
+    /// <summary>Starts the partitions, and the actors that work on their entries in the background.</summary>
+    /// <param name="flushTimeout">How long the last flush may take when the node stops.</param>
+    /// <returns>Finds the actor that answers for a partition.</returns>
+    public static Func<int, IActorRef> Start(
+        NodeContext node, StorageSettings settings, LocalReplica store, HybridClock clock, LoneWrites lone,
+        TimeSpan flushTimeout)
+    {
+        var (system, table, highest) = (node.System, store.State.Table, store.State.Highest);
+        // The clock must not repeat a stored version, even if the file with its ceiling is lost.
+        if (!clock.TryObserve(highest))
+        {
+            system.Log.Warning(
+                ReplicaEvents.EntriesAhead, DateTimeOffset.FromUnixTimeMilliseconds(highest.Milliseconds));
+        }
+
+        var partitions = new IActorRef?[Key.Partitions];
+        Action<int, IActorRef> publish = (partition, replica) => Volatile.Write(ref partitions[partition], replica);
+        var parent = system.ActorOf(Props.Create(() => new Replicas(clock, store, publish)), Replicas.Name);
+        StartBlocking(Props.Create(() => new Sweeper(table, parent, settings, clock)), Sweeper.Name);
+        StartBlocking(Props.Create(() => new LoneRestamper(table, parent, clock, lone)), LoneRestamper.Name);
+        if (settings.ScrubInterval is not null)
+            system.ActorOf(Scrubber.Props(store.Table, store.Damage, settings, node.Time), Scrubber.Name);
+        FlushOnStop.Register(node, store.Journal, flushTimeout);
+        // The parent forwards requests for a partition that it has not started yet.
+        return partition => Volatile.Read(ref partitions[partition]) ?? parent;
+
+        void StartBlocking(Props props, string name) =>
+            system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), name);
+    }
+}

@@ -1,0 +1,42 @@
+using Akka.Actor;
+using KvNode.Settings;
+using KvNode.Storage.Scrub;
+
+namespace KvNode.Storage.Buffered;
+
+/// <summary>Starts what a <see cref="BufferedState"/> needs; it ends with the actor system.</summary>
+internal static class BufferedStateStartup
+{
+    /// <summary>Rows that are looked up at once.</summary>
+    private const int MaxBatch = 256;
+
+    /// <param name="damage">Where the table is known to be damaged: a row that is not found there may exist.</param>
+    /// <param name="syncJournal">As <see cref="INodeStorage.SyncJournal"/>.</param>
+    public static BufferedState Start(
+        ActorSystem system, IEntryTable table, KnownDamage damage, StorageSettings settings, Action syncJournal)
+    {
+        var (marks, guarded) = (new FlushMarks(table), new GuardedTable(table, damage));
+        return new BufferedState(
+            guarded,
+            settings.MemtableSize,
+            marks,
+            new TableFlush(table, marks, settings, syncJournal),
+            new RowCache(settings.PageCache),
+            StartLoaders(system, guarded, settings));
+    }
+
+    private static RowLoaders StartLoaders(ActorSystem system, IEntryTable table, StorageSettings settings)
+    {
+        var loaders = new (IActorRef, Backlog)[settings.ReadConnections];
+        for (var i = 0; i < loaders.Length; i++)
+        {
+            var backlog = new Backlog();
+            Func<IEntryReader> open = i == 0 ? table.OpenMainReader : table.OpenReader;
+            var props = Props.Create(() => new RowLoader(open, MaxBatch, backlog))
+                .WithDispatcher(i == 0 ? StorageDispatchers.Lookup : StorageDispatchers.Blocking);
+            loaders[i] = (system.ActorOf(props, $"row-loader-{i}"), backlog);
+        }
+
+        return new RowLoaders(loaders, settings.LookupsPerConnection);
+    }
+}

@@ -1,0 +1,30 @@
+using KvNode.Logging;
+
+[assembly: LogsEvents(typeof(KvNode.Storage.StorageEvents))]
+
+namespace KvNode.Storage;
+
+/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+internal static class StorageEvents
+{
+    [LogEvent(2407, "state", "entries")]
+    public const string StateCopied = "{0} is damaged: what can be read is copied to a new one, {1} entries so far";
+
+    [LogEvent(2431, "reason")]
+    public const string LookupFailed = "lookup: {0}";
+
+    [LogEvent(2441, "table", "rows", "bytes", "seconds")]
+    public const string ScrubFoundNothing = "scrub of {0}: no damage in {1} rows, {2} bytes, read in {3:F0} s";
+
+    [LogEvent(2442, "table", "damagedRows", "damagedRanges", "rows", "bytes", "seconds")]
+    public const string ScrubFoundDamage =
+        "scrub of {0}: {1} damaged rows and {2} damaged ranges of keys in {3} rows, {4} bytes, read in {5:F0} s";
+
+    [LogEvent(2443, "table", "range")]
+    public const string RangeDamaged =
+        "{0} is damaged {1}: keys there that are not found are answered with an error. Restore a backup, or give the "
+        + "node an empty data folder and let the replicas refill it";
+
+    [LogEvent(2444, "pause", "reason")]
+    public const string ScrubFailed = "the scrub goes on in {0} ms: {1}";
+}

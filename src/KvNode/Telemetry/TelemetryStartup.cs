@@ -1,0 +1,42 @@
+using System.Diagnostics.Metrics;
+using Akka.Actor;
+using KvNode.Hints;
+using KvNode.Lifecycle;
+using KvNode.Replica;
+using KvNode.Requests;
+using KvNode.Settings;
+
+namespace KvNode.Telemetry;
+
+/// <summary>
+/// Publishes a node's metrics. The parts record times themselves; what they count anyway is read here when somebody
+/// asks. Read <see cref="StorageMetrics"/> next.
+/// </summary>
+internal static class TelemetryStartup
+{
+    public const string MeterName = "Akka.Kv";
+
+    public static Meter CreateMeter(ActorSystem system)
+    {
+        var meter = new Meter(MeterName, Build.Version);
+        system.RegisterOnTermination(meter.Dispose);
+        return meter;
+    }
+
+    /// <param name="hints">Null when the node keeps none.</param>
+    /// <param name="memoryLimit">Bytes that may be in memory and not flushed.</param>
+    public static void Start(
+        NodeContext node, TelemetrySettings settings, Replication shared, LocalReplica store, HintCounters? hints,
+        long memoryLimit)
+    {
+        ProcessMetrics.AddTo(node.Meter);
+        PeerMetrics.AddTo(node.Meter, shared.Peers);
+        RingMetrics.AddTo(node.Meter, shared);
+        StorageMetrics.AddTo(node.Meter, store, memoryLimit);
+        RepairMetrics.AddTo(node.Meter, shared.Extra, store.Late);
+        if (hints is not null)
+            HintMetrics.AddTo(node.Meter, hints, node.Time);
+        if (settings.OtlpEndpoint is { } collector)
+            OtlpExport.Begin(node.System, collector, settings.TraceShare, shared.Peers.Self);
+    }
+}

@@ -1,0 +1,24 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+using KvNode.Lifecycle;
+
+namespace KvNode.Tests;
+
+/// <summary>The remoting of the node <c>a:1</c>, which finds a test's probes.</summary>
+/// <param name="at">Stands for all actors of a node.</param>
+internal sealed class FakeRemoting(Func<string, IActorRef> at) : IRemoting
+{
+    public string Address => "a:1";
+
+    public uint Run { get; init; } = 77;
+
+    public TimeSpan LongestDial { get; init; }
+
+    public int MaxFrame { get; init; }
+
+    public ConcurrentQueue<string> Disconnected { get; init; } = [];
+
+    public IActorRef Resolve(string node, string name) => at(node);
+
+    public void Disconnect(string node) => Disconnected.Enqueue(node);
+}
