@@ -1,23 +1,43 @@
 using System.Runtime.Serialization;
-using System.Text.Unicode;
+using Google.Protobuf;
 
 namespace KvMessages.Wire;
 
-/// <summary>The message <c>Entry</c> of kv.proto, and the messages that are nothing but one of them.</summary>
+/// <summary>
+/// Writes and reads the entries in a message's field 1 by hand. A write copies each value once and a read returns a
+/// slice; generated code makes one more copy in each direction.
+/// </summary>
+/// <remarks>
+/// Measured in turn, as processor time and allocations for all messages and journal events of one PUT on three nodes.
+/// A value of 4 KiB takes 8.7 us and 40 KB this way, 12.3 us and 69 KB with generated code. One of 1 MiB takes 3.1 ms
+/// and 9 MB, against 6.6 ms and 17 MB. With 9 bytes the times are equal. Hand-written code for all other fields and
+/// for parcels would save only about 2 us of a PUT and 1 us of a GET.
+/// </remarks>
 internal static class EntryFormat
 {
-    private const uint KeyTag = (1 << 3) | 2;
-    private const uint StoredTag = (2 << 3) | 2;
-    private const uint ChecksumTag = (3 << 3) | 5;
-    private const uint EntryTag = (1 << 3) | 2;
+    public const byte EntryTag = (1 << 3) | 2;
 
-    /// <summary>An entry by itself, as the journal has it: with its checksum.</summary>
-    public static byte[] Write(Entry entry)
+    private const byte KeyTag = (Proto.Entry.KeyFieldNumber << 3) | 2;
+    private const byte StoredTag = (Proto.Entry.StoredFieldNumber << 3) | 2;
+    private const byte ChecksumTag = (Proto.Entry.ChecksumFieldNumber << 3) | 5;
+
+    /// <summary>Writes a whole message: first its entries, then its other fields.</summary>
+    public static byte[] Write(ReadOnlySpan<Entry> entries, IMessage otherFields)
     {
-        var bytes = GC.AllocateUninitializedArray<byte>(SizeOf(entry) + ProtoWriter.SizeOfFixed32);
-        var writer = new ProtoWriter(bytes);
-        var stored = WriteFields(ref writer, entry);
-        writer.Fixed32(ChecksumTag, RowChecksum.Of(entry.Key.Utf8.Span, stored));
+        var size = otherFields.CalculateSize();
+        foreach (var entry in entries)
+            size = checked(size + SizeOfField(SizeOf(entry)));
+
+        var bytes = GC.AllocateUninitializedArray<byte>(size);
+        var rest = bytes.AsSpan();
+        foreach (var entry in entries)
+        {
+            var fields = Reserve(ref rest, EntryTag, SizeOf(entry));
+            entry.Key.Utf8.Span.CopyTo(Reserve(ref fields, KeyTag, entry.Key.Utf8.Length));
+            EntryCodec.Write(entry, Reserve(ref fields, StoredTag, EntryCodec.SizeOf(entry)));
+        }
+
+        otherFields.WriteTo(rest);
         return bytes;
     }
 
@@ -49,59 +69,25 @@ internal static class EntryFormat
 
         if (checksum is not null && checksum != RowChecksum.Of(key.Span, stored.Span))
             throw new SerializationException("an entry is damaged: its checksum is wrong");
-        return EntryCodec.Read(ReadKey(key.Span), stored);
+        return EntryCodec.Read(Valid.Key(key.Span), stored);
     }
 
-    /// <summary>A message whose field 1 is an entry.</summary>
-    public static byte[] WriteWrapped(Entry entry) => WriteWrapped(entry, more: 0, out _);
+    /// <summary>The size of a length-delimited field (number 1 to 15), with its tag and length.</summary>
+    public static int SizeOfField(int length) => 1 + CodedOutputStream.ComputeLengthSize(length) + length;
 
-    /// <summary>A message whose field 1 is an entry, with room for other fields.</summary>
-    /// <param name="entry">Field 1.</param>
-    /// <param name="more">The bytes of the other fields.</param>
-    /// <param name="rest">Writes them.</param>
-    public static byte[] WriteWrapped(Entry entry, int more, out ProtoWriter rest)
+    private static int SizeOf(Entry entry) =>
+        SizeOfField(entry.Key.Utf8.Length) + SizeOfField(EntryCodec.SizeOf(entry));
+
+    /// <summary>Writes a field's tag and length, moves past the field, and returns the place for its content.</summary>
+    private static Span<byte> Reserve(scoped ref Span<byte> rest, byte tag, int length)
     {
-        var size = SizeOf(entry);
-        var bytes = GC.AllocateUninitializedArray<byte>(ProtoWriter.SizeOfBytes(size) + more);
-        rest = new ProtoWriter(bytes);
-        rest.Begin(EntryTag, size);
-        WriteFields(ref rest, entry);
-        return bytes;
-    }
-
-    /// <summary>The entry in a message's field 1, or null when the field is not there.</summary>
-    public static Entry? ReadWrapped(ReadOnlyMemory<byte> message)
-    {
-        var reader = new ProtoReader(message);
-        Entry? entry = null;
-        while (reader.Next(out var tag))
-        {
-            if (tag == EntryTag)
-                entry = Read(reader.Bytes());
-            else
-                reader.Skip(tag);
-        }
-
-        return entry;
-    }
-
-    /// <exception cref="SerializationException">The bytes are no key.</exception>
-    public static Key ReadKey(ReadOnlySpan<byte> utf8)
-    {
-        if (utf8.Length is 0 or > Key.MaxBytes)
-            throw new SerializationException($"a key has 1 to {Key.MaxBytes} bytes, not {utf8.Length}");
-        return Utf8.IsValid(utf8) ? Key.FromUtf8(utf8) : throw new SerializationException("a key is no valid UTF-8");
-    }
-
-    public static int SizeOf(Entry entry) =>
-        ProtoWriter.SizeOfBytes(entry.Key.Utf8.Length) + ProtoWriter.SizeOfBytes(EntryCodec.SizeOf(entry));
-
-    /// <returns>The stored form.</returns>
-    public static ReadOnlySpan<byte> WriteFields(ref ProtoWriter writer, Entry entry)
-    {
-        writer.Bytes(KeyTag, entry.Key.Utf8.Span);
-        var stored = writer.Reserve(StoredTag, EntryCodec.SizeOf(entry));
-        EntryCodec.Write(entry, stored);
-        return stored;
+        rest[0] = tag;
+        var (position, varint) = (1, length);
+        for (; varint >= 0x80; varint >>= 7)
+            rest[position++] = (byte)(varint | 0x80);
+        rest[position++] = (byte)varint;
+        var content = rest.Slice(position, length);
+        rest = rest[(position + length)..];
+        return content;
     }
 }

@@ -1,67 +1,64 @@
 using System.Runtime.Serialization;
-using System.Text;
 using KvMessages.Peer;
 
 namespace KvMessages.Wire;
 
-/// <summary>Reads the messages of a <see cref="Parcel"/>, one after the other.</summary>
+/// <summary>Reads a <see cref="Parcel"/> item by item, so the messages before a damaged place still arrive.</summary>
 public ref struct ParcelReader
 {
-    private readonly TimeSpan _now;
-    private ProtoReader _items;
-    private ReadOnlyMemory<byte> _manifest;
-    private ReadOnlyMemory<byte> _message;
+    private const uint ItemTag = (Proto.Parcel.ItemsFieldNumber << 3) | 2;
 
-    /// <param name="parcel">What came.</param>
-    /// <param name="now">Of the clock that the deadlines of questions are to belong to.</param>
+    private static readonly Proto.ParcelItem NoItem = new();
+
+    private readonly TimeSpan _now;
+    private ProtoReader _fields;
+    private Proto.ParcelItem _item = NoItem;
+
+    /// <param name="now">The time of the clock that deadlines will refer to.</param>
     /// <exception cref="SerializationException">The bytes are no parcel.</exception>
     public ParcelReader(Parcel parcel, TimeSpan now)
     {
+        var headSize = Math.Min(ParcelWriter.HeadSize, parcel.Bytes.Length);
+        var head = ProtoParser.Parse<Proto.Parcel>(parcel.Bytes[..headSize]);
+        if (head is not { HasRun: true, HasAskedBy: true, HasSent: true, HasTaken: true })
+            throw new SerializationException("no parcel: it does not begin with the fields 1 to 4");
+        (Run, AskedBy, Sent, Taken) = (head.Run, head.AskedBy, head.Sent, head.Taken);
         _now = now;
-        _items = new ProtoReader(parcel.Bytes);
-        Run = Fixed32(ref _items, ParcelWriter.RunTag);
-        AskedBy = Fixed32(ref _items, ParcelWriter.AskedByTag);
-        Sent = Fixed64(ref _items, ParcelWriter.SentTag);
-        Taken = Fixed64(ref _items, ParcelWriter.TakenTag);
+        _fields = new ProtoReader(parcel.Bytes[headSize..]);
     }
 
-    /// <summary>Of the node that has written it.</summary>
+    /// <summary>The sender's run: a number that changes with each start of its node.</summary>
     public uint Run { get; }
 
-    /// <summary>The run of the receiving node whose questions are answered in it.</summary>
+    /// <summary>The receiver's run whose requests this parcel answers.</summary>
     public uint AskedBy { get; }
 
-    /// <summary>Bytes of all parcels that this run has sent to the receiving node, this one included.</summary>
+    /// <summary>The bytes of all parcels that the sender's run has sent to the receiver, this one included.</summary>
     public ulong Sent { get; }
 
-    /// <summary>The same number of the last parcel that it has taken from the run <see cref="AskedBy"/>.</summary>
+    /// <summary><see cref="Sent"/> of the last parcel that the sender got from the run <see cref="AskedBy"/>.</summary>
     public ulong Taken { get; }
 
-    /// <summary>Of the question that this message is, or answers.</summary>
-    public uint Number { get; private set; }
+    /// <summary>The number of the current request, or of the request that the current reply answers.</summary>
+    public readonly uint Number => _item.Number;
 
-    public bool IsQuestion { get; private set; }
+    public readonly bool IsQuestion => _item.HasQuestion;
 
     /// <summary>Goes to the next message; false at the end.</summary>
     /// <exception cref="SerializationException">The rest cannot be read.</exception>
     public bool Next()
     {
-        while (_items.Next(out var tag))
+        while (_fields.Next(out var tag))
         {
-            if (tag != ParcelWriter.ItemTag)
+            if (tag != ItemTag)
             {
-                _items.Skip(tag);
+                _fields.Skip(tag);
                 continue;
             }
 
-            var item = new ProtoReader(_items.Bytes());
-            Number = Fixed32(ref item, ParcelWriter.NumberTag);
-            IsQuestion = item.Next(out tag) && tag == ParcelWriter.QuestionTag;
-            if (!IsQuestion && tag != ParcelWriter.AnswerTag)
-                throw new SerializationException($"message {Number} of a parcel does not say what it is");
-            _manifest = item.Bytes();
-            // Without that field it is a message of no bytes.
-            _message = item.Next(out tag) && tag == ParcelWriter.MessageTag ? item.Bytes() : default;
+            _item = ProtoParser.Parse<Proto.ParcelItem>(_fields.Bytes());
+            if (!_item.HasNumber || !(_item.HasQuestion || _item.HasAnswer))
+                throw new SerializationException($"message {Number} of a parcel lacks its number or its manifest");
             return true;
         }
 
@@ -69,18 +66,10 @@ public ref struct ParcelReader
     }
 
     /// <summary>
-    /// This message. It has bytes of its own: an entry that stays in memory would keep all the others there.
+    /// Reads the current message. Its bytes are a copy, so a cached entry does not keep the whole parcel in memory.
     /// </summary>
-    /// <exception cref="SerializationException">It is damaged, or of a newer release; others may be well.</exception>
-    public readonly object Message() =>
-        MessageFormat.Read(_message.ToArray(), Encoding.ASCII.GetString(_manifest.Span), _now);
-
-    private static uint Fixed32(ref ProtoReader reader, uint tag) =>
-        reader.Next(out var next) && next == tag ? reader.Fixed32() : throw Misplaced(tag);
-
-    private static ulong Fixed64(ref ProtoReader reader, uint tag) =>
-        reader.Next(out var next) && next == tag ? reader.Fixed64() : throw Misplaced(tag);
-
-    private static SerializationException Misplaced(uint tag) =>
-        new($"no parcel: field {tag >> 3} is not where it has to be");
+    /// <exception cref="SerializationException">The message is damaged, or comes from a newer release. The following
+    /// ones may still be readable.</exception>
+    public readonly object Message() => MessageFormat.Read(
+        MessageFormat.WholeArray(_item.Message.Memory), IsQuestion ? _item.Question : _item.Answer, _now);
 }

@@ -4,14 +4,16 @@ using System.Runtime.Serialization;
 namespace KvMessages.Wire;
 
 /// <summary>
-/// Reads protobuf fields from one message's bytes. Byte fields are slices, not copies. Every length is checked against
-/// what is left before anything is made of it, so damaged bytes cost nothing but an exception.
+/// Walks over the fields of a protobuf message and returns byte fields as slices, where <c>CodedInputStream</c> would
+/// copy them. It checks each length against the remaining bytes first, so damaged input only causes an exception.
 /// </summary>
 internal ref struct ProtoReader(ReadOnlyMemory<byte> message)
 {
     private readonly ReadOnlyMemory<byte> _message = message;
     private readonly ReadOnlySpan<byte> _bytes = message.Span;
     private int _position;
+
+    public readonly int Position => _position;
 
     /// <summary>Reads the next field's tag (number x 8 + wire type); false at the end.</summary>
     /// <exception cref="SerializationException">The bytes are no protobuf message.</exception>
@@ -35,14 +37,6 @@ internal ref struct ProtoReader(ReadOnlyMemory<byte> message)
         return value;
     }
 
-    public ulong Fixed64()
-    {
-        Need(sizeof(ulong));
-        var value = BinaryPrimitives.ReadUInt64LittleEndian(_bytes[_position..]);
-        _position += sizeof(ulong);
-        return value;
-    }
-
     public ReadOnlyMemory<byte> Bytes()
     {
         var length = Varint();
@@ -52,7 +46,7 @@ internal ref struct ProtoReader(ReadOnlyMemory<byte> message)
         return bytes;
     }
 
-    /// <summary>Steps over a field that this release does not know.</summary>
+    /// <summary>Steps over the content of the field with this tag.</summary>
     public void Skip(uint tag)
     {
         switch (tag & 7)
@@ -74,7 +68,7 @@ internal ref struct ProtoReader(ReadOnlyMemory<byte> message)
         }
     }
 
-    public ulong Varint()
+    private ulong Varint()
     {
         var value = 0UL;
         for (var shift = 0; shift < 64; shift += 7)

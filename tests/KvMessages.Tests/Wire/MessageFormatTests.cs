@@ -136,6 +136,14 @@ public sealed class MessageFormatTests
     }
 
     [Fact]
+    public void The_limit_on_fields_does_not_count_entries()
+    {
+        var entries = Enumerable.Repeat(Entry.Tombstone(Key.Of("k"), new Version(1)), 5_000).ToList();
+        Samples.AssertSame(new EntryGroup(entries), RoundTrip(new EntryGroup(entries)));
+        Samples.AssertSame(new ScannedPage(entries, null), RoundTrip(new ScannedPage(entries, null)));
+    }
+
+    [Fact]
     public void A_version_of_0_is_not_sent() =>
         Assert.Throws<SerializationException>(() => MessageFormat.Write(new Journaled(Version.None)));
 

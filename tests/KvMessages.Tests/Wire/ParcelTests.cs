@@ -89,6 +89,17 @@ public sealed class ParcelTests
         Assert.True(read > 1_000 && refused > 1_000, $"one-sided: {read} read, {refused} refused");
     }
 
+    [Fact]
+    public void Fields_that_are_0_or_empty_are_written_too()
+    {
+        var writer = new ParcelWriter(run: 0);
+        writer.TryAdd(0, new Held(null), TimeSpan.Zero, limit: 100);
+
+        Assert.Equal(
+            "0D00000000" + "1500000000" + "190000000000000000" + "210000000000000000" + "2A0A0D000000001A01482200",
+            Convert.ToHexString(writer.Take(askedBy: 0).Bytes.Span));
+    }
+
     private static Parcel Full()
     {
         var writer = new ParcelWriter(run: 7);

@@ -1,0 +1,95 @@
+using System.Runtime.Serialization;
+using System.Text.Json;
+using KvMessages.Admin;
+using KvMessages.Peer;
+using KvMessages.Replica;
+
+namespace KvMessages.Wire;
+
+/// <summary>
+/// Maps the classes generated from kv.proto to our messages. A missing or invalid field causes a
+/// <see cref="SerializationException"/>.
+/// </summary>
+internal static class FromProto
+{
+    public static WriteReplica Map(Proto.WriteReplica proto, List<Entry> entries, TimeSpan now) =>
+        new(Valid.Entry(entries, nameof(WriteReplica)), proto.IsWriteBack)
+        {
+            Ring = proto.Ring,
+            Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
+            Trace = proto.HasTrace ? proto.Trace : null,
+        };
+
+    public static ReplaceReplica Map(Proto.ReplaceReplica proto, List<Entry> entries, TimeSpan now) =>
+        new(Valid.Entry(entries, nameof(ReplaceReplica)), Valid.Version(proto.Replaced))
+        {
+            Ring = proto.Ring,
+            Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
+            Trace = proto.HasTrace ? proto.Trace : null,
+        };
+
+    public static ReadReplica Map(Proto.ReadReplica proto, TimeSpan now) => new(Valid.Key(proto.Key.Span))
+    {
+        Ring = proto.Ring,
+        Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
+        Trace = proto.HasTrace ? proto.Trace : null,
+    };
+
+    public static ScanPage Map(Proto.ScanPage proto, TimeSpan now) => new(
+        Valid.Key(proto.Start.Span), proto.AfterStart, proto.End.IsEmpty ? null : Valid.Key(proto.End.Span),
+        proto.HasLiveAt ? proto.LiveAt : null, Valid.Limit(proto.MaxEntries), Valid.Limit(proto.MaxBytes))
+    {
+        Ring = proto.Ring,
+        Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
+    };
+
+    public static ScannedPage Map(Proto.ScannedPage proto, List<Entry> entries) =>
+        new(entries, proto.HasNext ? Valid.Key(proto.Next.Span) : null);
+
+    public static Superseded Map(Proto.Superseded proto) => new(Valid.Version(proto.Version), proto.MayHaveBeenShown);
+
+    public static OtherRing Map(Proto.OtherRing proto) => new(proto.Ring, proto.Id);
+
+    public static FlushedUpTo Map(Proto.FlushedUpTo proto) =>
+        new(proto.Table.Length > 0 ? proto.Table : throw new SerializationException("a FlushedUpTo without table"));
+
+    public static EventRefused Map(Proto.EventRefused proto) => proto.SequenceNr > 0
+        ? new EventRefused(proto.SequenceNr)
+        : throw new SerializationException($"an EventRefused with the number {proto.SequenceNr}");
+
+    public static PeerHello Map(Proto.PeerHello proto) =>
+        new(Valid.Node(proto.Node), proto.Incarnation) { AskedAt = proto.HasAskedAt ? proto.AskedAt : null };
+
+    public static PeerAlive Map(Proto.PeerAlive proto) => new(Valid.Node(proto.Node), proto.Incarnation)
+    {
+        AskedAt = proto.HasAskedAt ? proto.AskedAt : null,
+        Time = proto.Time,
+    };
+
+    public static PeerCluster Map(Proto.PeerCluster proto) => new(
+        Valid.Node(proto.Node), proto.Incarnation, proto.Seat, (int)proto.Members, proto.Leader, proto.KnowsReceiver,
+        proto.WantsAnswer);
+
+    public static RingDigest Map(Proto.RingDigest proto) => new(Valid.Node(proto.Node), proto.Ring);
+
+    public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer);
+
+    public static HintsDelivered Map(Proto.HintsDelivered proto) =>
+        new(Valid.Node(proto.Node), (int)Math.Min(proto.Count, int.MaxValue));
+
+    public static NodeReport Map(Proto.NodeReport proto)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize(proto.Json.Span, AdminJson.Default.NodeReport)
+                ?? throw new SerializationException("a NodeReport that is null");
+        }
+        catch (JsonException cause)
+        {
+            throw new SerializationException($"no valid NodeReport: {cause.Message}", cause);
+        }
+    }
+
+    private static TimeSpan DeadlineOf(bool hasTimeout, uint timeoutMs, TimeSpan now) =>
+        hasTimeout ? now + TimeSpan.FromMilliseconds(timeoutMs) : TimeSpan.MaxValue;
+}

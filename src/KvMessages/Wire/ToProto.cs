@@ -1,0 +1,140 @@
+using System.Text.Json;
+using Google.Protobuf;
+using KvMessages.Admin;
+using KvMessages.Peer;
+using KvMessages.Replica;
+
+namespace KvMessages.Wire;
+
+/// <summary>
+/// Maps our messages to the classes generated from kv.proto. It leaves out the entries that a message carries:
+/// <see cref="EntryFormat"/> writes those.
+/// </summary>
+internal static class ToProto
+{
+    public static IMessage Map(object message, TimeSpan now) => message switch
+    {
+        WriteReplica write => Map(write, now),
+        ReadReplica read => Map(read, now),
+        Journaled journaled => new Proto.Journaled { Version = Valid.Version(journaled.Version.Value).Value },
+        Held => new Proto.Held(),
+        ReplaceReplica replace => Map(replace, now),
+        Superseded superseded => new Proto.Superseded
+        {
+            Version = Valid.Version(superseded.Version.Value).Value,
+            MayHaveBeenShown = superseded.MayHaveBeenShown,
+        },
+        ReplicaFailed failed => new Proto.ReplicaFailed { Reason = failed.Reason },
+        OtherRing other => new Proto.OtherRing { Ring = other.Ring, Id = other.Id },
+        ScanPage scan => Map(scan, now),
+        ScannedPage { Next: { } next } => new Proto.ScannedPage { Next = Wrap(next) },
+        ScannedPage => new Proto.ScannedPage(),
+        Entry entry => Map(entry),
+        FlushedUpTo flushed => new Proto.FlushedUpTo { Table = flushed.TableId },
+        EventRefused refused => new Proto.EventRefused { SequenceNr = refused.SequenceNr },
+        PeerHello hello => Map(hello),
+        PeerAlive alive => Map(alive),
+        PeerCluster cluster => Map(cluster),
+        RingDigest digest => new Proto.RingDigest { Node = digest.Node, Ring = digest.Ring },
+        RingNews news => new Proto.RingNews { Node = news.Node, State = news.State, IsAnswer = news.IsAnswer },
+        HintsPlease please => new Proto.HintsPlease { Node = please.Node },
+        HintsDelivered delivered => new Proto.HintsDelivered { Node = delivered.Node, Count = (uint)delivered.Count },
+        DescribeNode => new Proto.DescribeNode(),
+        NodeReport report => Map(report),
+        _ => throw MessageFormat.Foreign(message),
+    };
+
+    private static Proto.WriteReplica Map(WriteReplica write, TimeSpan now)
+    {
+        var proto = new Proto.WriteReplica { IsWriteBack = write.IsWriteBack, Ring = write.Ring };
+        if (write.Trace is { } trace)
+            proto.Trace = trace;
+        if (TimeoutOf(write, now) is { } timeout)
+            proto.TimeoutMs = timeout;
+        return proto;
+    }
+
+    private static Proto.ReadReplica Map(ReadReplica read, TimeSpan now)
+    {
+        var proto = new Proto.ReadReplica { Key = Wrap(read.Target), Ring = read.Ring };
+        if (read.Trace is { } trace)
+            proto.Trace = trace;
+        if (TimeoutOf(read, now) is { } timeout)
+            proto.TimeoutMs = timeout;
+        return proto;
+    }
+
+    private static Proto.ReplaceReplica Map(ReplaceReplica replace, TimeSpan now)
+    {
+        var replaced = Valid.Version(replace.Replaced.Value);
+        var proto = new Proto.ReplaceReplica { Replaced = replaced.Value, Ring = replace.Ring };
+        if (replace.Trace is { } trace)
+            proto.Trace = trace;
+        if (TimeoutOf(replace, now) is { } timeout)
+            proto.TimeoutMs = timeout;
+        return proto;
+    }
+
+    private static Proto.ScanPage Map(ScanPage scan, TimeSpan now)
+    {
+        var proto = new Proto.ScanPage
+        {
+            Start = Wrap(scan.Start),
+            AfterStart = scan.AfterStart,
+            End = Wrap(scan.End),
+            MaxEntries = (uint)scan.MaxEntries,
+            MaxBytes = (uint)scan.MaxBytes,
+            Ring = scan.Ring,
+        };
+        if (scan.LiveAt is { } liveAt)
+            proto.LiveAt = liveAt;
+        if (TimeoutOf(scan, now) is { } timeout)
+            proto.TimeoutMs = timeout;
+        return proto;
+    }
+
+    private static Proto.Entry Map(Entry entry)
+    {
+        var (key, stored) = (Wrap(entry.Key), Wrap(EntryCodec.ToBytes(entry)));
+        return new Proto.Entry { Key = key, Stored = stored, Checksum = RowChecksum.Of(key.Span, stored.Span) };
+    }
+
+    private static Proto.PeerHello Map(PeerHello hello)
+    {
+        var proto = new Proto.PeerHello { Node = hello.Node, Incarnation = hello.Incarnation };
+        if (hello.AskedAt is { } askedAt)
+            proto.AskedAt = askedAt;
+        return proto;
+    }
+
+    private static Proto.PeerAlive Map(PeerAlive alive)
+    {
+        var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
+        if (alive.AskedAt is { } askedAt)
+            proto.AskedAt = askedAt;
+        return proto;
+    }
+
+    private static Proto.PeerCluster Map(PeerCluster cluster) => new()
+    {
+        Node = cluster.Node,
+        Incarnation = cluster.Incarnation,
+        Seat = cluster.Seat,
+        Members = (uint)cluster.Members,
+        Leader = cluster.Leader,
+        KnowsReceiver = cluster.KnowsReceiver,
+        WantsAnswer = cluster.WantsAnswer,
+    };
+
+    private static Proto.NodeReport Map(NodeReport report) =>
+        new() { Json = Wrap(JsonSerializer.SerializeToUtf8Bytes(report, AdminJson.Default.NodeReport)) };
+
+    /// <summary>Milliseconds until the deadline, rounded down; null = there is no deadline.</summary>
+    private static uint? TimeoutOf(ReplicaRequest request, TimeSpan now) => request.Deadline == TimeSpan.MaxValue
+        ? null
+        : (uint)Math.Clamp((request.Deadline - now).Ticks / TimeSpan.TicksPerMillisecond, 0, uint.MaxValue);
+
+    private static ByteString Wrap(Key? key) => key is null ? ByteString.Empty : Wrap(key.Utf8);
+
+    private static ByteString Wrap(ReadOnlyMemory<byte> bytes) => UnsafeByteOperations.UnsafeWrap(bytes);
+}

@@ -1,0 +1,30 @@
+using System.Runtime.Serialization;
+using System.Text.Unicode;
+
+namespace KvMessages.Wire;
+
+/// <summary>Checks the rules for fields that kv.proto cannot express.</summary>
+internal static class Valid
+{
+    public static Key Key(ReadOnlySpan<byte> utf8)
+    {
+        if (utf8.Length is 0 or > KvMessages.Key.MaxBytes)
+            throw new SerializationException($"a key has 1 to {KvMessages.Key.MaxBytes} bytes, not {utf8.Length}");
+        return Utf8.IsValid(utf8)
+            ? KvMessages.Key.FromUtf8(utf8)
+            : throw new SerializationException("a key is no valid UTF-8");
+    }
+
+    public static Version Version(ulong value) =>
+        value > 0 ? new Version(value) : throw new SerializationException("a reply's version is missing or 0");
+
+    /// <summary>If the field occurs more than once, the last entry counts.</summary>
+    public static Entry Entry(List<Entry> entries, string message) =>
+        entries is [.., var last] ? last : throw new SerializationException($"a {message} without entry");
+
+    public static string Node(string node) =>
+        node.Length > 0 ? node : throw new SerializationException("a peer's message without node");
+
+    public static int Limit(uint limit) =>
+        limit is > 0 and <= int.MaxValue ? (int)limit : throw new SerializationException($"a page's limit is {limit}");
+}
