@@ -1,5 +1,4 @@
-using System.Globalization;
-using System.Text;
+using ConsoleTables;
 
 namespace KvBench;
 
@@ -14,23 +13,21 @@ internal sealed class ResultTable
 
     public string ToMarkdown()
     {
-        var text = new StringBuilder(
-            "| load | target | requests/s | of the ceiling | us of processor time | p50 ms | p99 ms | errors |\n");
-        text.Append("|---|---|---:|---:|---:|---:|---:|---:|\n");
+        var table = new ConsoleTable(
+            "load", "target", "requests/s", "of the ceiling", "us of processor time", "p50 ms", "p99 ms", "errors");
         foreach (var row in _runs.GroupBy(run => (run.Load, run.Target)))
         {
             var median = Median(row.Select(run => run.Result));
             var ceiling = Median(
                 _runs.Where(run => run.Load == row.Key.Load && run.Target == "ceiling").Select(run => run.Result));
             var errors = row.Sum(run => run.Result.StatusErrors + run.Result.SocketErrors);
-            text.Append(CultureInfo.InvariantCulture,
-                $"| {row.Key.Load.ToUpperInvariant()} | {row.Key.Target} | {median.RequestsPerSecond:N0} ");
-            text.Append(CultureInfo.InvariantCulture, $"| {median.RequestsPerSecond / ceiling.RequestsPerSecond:P0} ");
-            text.Append(CultureInfo.InvariantCulture,
-                $"| {median.Microseconds:F0} | {median.P50:F1} | {median.P99:F1} | {errors} |\n");
+            table.AddRow(
+                row.Key.Load.ToUpperInvariant(), row.Key.Target, $"{median.RequestsPerSecond:N0}",
+                $"{median.RequestsPerSecond / ceiling.RequestsPerSecond:P0}", $"{median.Microseconds:F0}",
+                $"{median.P50:F1}", $"{median.P99:F1}", errors);
         }
 
-        return text.ToString();
+        return table.ToMarkDownString();
     }
 
     private static LoadResult Median(IEnumerable<LoadResult> results)

@@ -1,6 +1,7 @@
 using System.ComponentModel;
-using System.Diagnostics;
 using System.Globalization;
+using CliWrap;
+using CliWrap.Buffered;
 
 namespace KvBench;
 
@@ -22,30 +23,17 @@ internal sealed class Wrk(
 
     public async Task<LoadResult> Run(string script, Uri target, TimeSpan duration, string query = "")
     {
-        var start = new ProcessStartInfo("wrk") { RedirectStandardOutput = true, RedirectStandardError = true };
         string[] arguments =
         [
             "-t", Text(threads), "-c", Text(connections), "-d", $"{Text((int)duration.TotalSeconds)}s", "--latency",
             "-s", Path.Combine(scripts, script + ".lua"), target.ToString(),
         ];
-        foreach (var argument in arguments)
-            start.ArgumentList.Add(argument);
-        start.Environment["KV_QUERY"] = query;
-        foreach (var (variable, value) in environment)
-            start.Environment[variable] = value;
-
-        using var process = Start(start);
-        var errors = process.StandardError.ReadToEndAsync();
-        var output = await process.StandardOutput.ReadToEndAsync() + await errors;
-        await process.WaitForExitAsync();
-        return LoadResult.Parse(output);
-    }
-
-    private static Process Start(ProcessStartInfo start)
-    {
+        var wrk = Cli.Wrap("wrk").WithArguments(arguments).WithValidation(CommandResultValidation.None)
+            .WithEnvironmentVariables(variables => variables.Set("KV_QUERY", query).Set(environment!));
         try
         {
-            return Process.Start(start)!;
+            var result = await wrk.ExecuteBufferedAsync();
+            return LoadResult.Parse(result.StandardOutput + result.StandardError);
         }
         catch (Win32Exception missing)
         {

@@ -1,6 +1,5 @@
 using System.Diagnostics;
-using System.Globalization;
-using System.Text;
+using ConsoleTables;
 
 namespace KvBench.OpenLoop;
 
@@ -25,14 +24,13 @@ internal sealed class SickBenchmark(string root, double rate) : IDisposable
     {
         await _cluster.StartNodes(3);
         await Filler.Fill(_cluster.Nodes[0].Url, connections: 64);
-        var text = new StringBuilder(
-            "| the third node | p99 before | noticed for | p99 in the first 2 s | p99 after 2 s | p99 when it is well "
-            + "| in use again after | errors | memory of the others |\n"
-            + "|---|---:|---:|---:|---:|---:|---:|---:|---:|\n");
+        var table = new ConsoleTable(
+            "the third node", "p99 before", "noticed for", "p99 in the first 2 s", "p99 after 2 s",
+            "p99 when it is well", "in use again after", "errors", "memory of the others");
         await WarmUp();
-        text.Append("| is stopped (SIGSTOP) ").Append(await Measure(Stop));
-        text.Append("| runs for 20 ms, stops for 200 ms, and so on ").Append(await Measure(Limp));
-        return text.ToString();
+        table.AddRow(["is stopped (SIGSTOP)", .. await Measure(Stop)]);
+        table.AddRow(["runs for 20 ms, stops for 200 ms, and so on", .. await Measure(Limp)]);
+        return table.ToMarkDownString();
     }
 
     public void Dispose() => _cluster.Dispose();
@@ -63,7 +61,7 @@ internal sealed class SickBenchmark(string root, double rate) : IDisposable
 
     /// <param name="suffer">Makes the third node sick until a task ends.</param>
     /// <returns>The rest of a row.</returns>
-    private async Task<string> Measure(Func<Task, Task> suffer)
+    private async Task<object[]> Measure(Func<Task, Task> suffer)
     {
         using var load = NewLoad();
         var running = load.Run(rate, Healthy + Sick + Healthy);
@@ -79,17 +77,17 @@ internal sealed class SickBenchmark(string root, double rate) : IDisposable
 
     private OpenLoad NewLoad() => new([.. Others.Select(node => node.Url)], new RequestMix(0.5), connections: 500);
 
-    private static string Row(Timeline timeline, TimeSpan fell, TimeSpan rose, TimeSpan used, string memory)
+    private static object[] Row(Timeline timeline, TimeSpan fell, TimeSpan rose, TimeSpan used, string memory)
     {
         var settled = fell + TimeSpan.FromSeconds(2);
         var noticed = timeline.Until(fell, rose, Window, due => Timeline.Percentile(due, 0.99) <= Limit);
         var errors = timeline.Between(TimeSpan.Zero, TimeSpan.MaxValue).Count(exchange => !exchange.IsSuccess);
-        double P99(TimeSpan from, TimeSpan to) => Timeline.Percentile(timeline.Between(from, to), 0.99);
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {P99(TimeSpan.FromSeconds(1), fell):F1} ms | {noticed.TotalMilliseconds:F0} ms "
-            + $"| {P99(fell, settled):F1} ms | {P99(settled, rose):F1} ms | {P99(rose, TimeSpan.MaxValue):F1} ms "
-            + $"| {used.TotalMilliseconds:F0} ms | {errors} | {memory} |\n");
+        string P99(TimeSpan from, TimeSpan to) => $"{Timeline.Percentile(timeline.Between(from, to), 0.99):F1} ms";
+        return
+        [
+            P99(TimeSpan.FromSeconds(1), fell), $"{noticed.TotalMilliseconds:F0} ms", P99(fell, settled),
+            P99(settled, rose), P99(rose, TimeSpan.MaxValue), $"{used.TotalMilliseconds:F0} ms", errors, memory,
+        ];
     }
 
     /// <summary>How long it takes until a write that needs all three nodes succeeds.</summary>

@@ -1,5 +1,4 @@
-using System.Globalization;
-using System.Text;
+using ConsoleTables;
 
 namespace KvBench.OpenLoop;
 
@@ -51,32 +50,31 @@ internal sealed class StepBenchmark(string root, double? rate) : IDisposable
 
     private static string Report(string load, LoadResult closed, Timeline timeline, List<TimeSpan> begins)
     {
-        var text = new StringBuilder(
-            "| load | asked/s | answered/s | refused/s | without an answer/s | p50 ms | p99 ms |\n"
-            + "|---|---:|---:|---:|---:|---:|---:|\n");
+        var table = new ConsoleTable(
+            "load", "asked/s", "answered/s", "refused/s", "without an answer/s", "p50 ms", "p99 ms");
         for (var phase = 0; phase < Phases.Length; phase++)
         {
             var name = $"{load.ToUpperInvariant()} {Phases[phase].Name}";
-            text.Append(Row(name, timeline, begins[phase], begins[phase + 1]));
+            table.AddRow(Row(name, timeline, begins[phase], begins[phase + 1]));
         }
 
         var back = timeline.Until(
             begins[^2], begins[^1], TimeSpan.FromSeconds(1),
             due => due.Count(exchange => exchange.IsSuccess) >= Recovered * due.Count);
-        return text.Append(CultureInfo.InvariantCulture,
-            $"\nClosed loop of 64 connections: {closed.RequestsPerSecond:N0}/s. After the step, {Recovered:P0} of what "
-            + $"is asked succeeds again within {back.TotalSeconds:F0} s.\n").ToString();
+        return $"{table.ToMarkDownString()}\nClosed loop of 64 connections: {closed.RequestsPerSecond:N0}/s. "
+            + $"After the step, {Recovered:P0} of what is asked succeeds again within {back.TotalSeconds:F0} s.\n";
     }
 
-    private static string Row(string name, Timeline timeline, TimeSpan from, TimeSpan to)
+    private static object[] Row(string name, Timeline timeline, TimeSpan from, TimeSpan to)
     {
         var due = timeline.Between(from, to);
-        double PerSecond(Func<Exchange, bool> kind) => due.Count(kind) / (to - from).TotalSeconds;
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {name} | {PerSecond(_ => true):N0} | {PerSecond(exchange => exchange.IsSuccess):N0} "
-            + $"| {PerSecond(exchange => exchange.Status is 503):N0} "
-            + $"| {PerSecond(exchange => !exchange.IsSuccess && exchange.Status is not 503):N0} "
-            + $"| {Timeline.Percentile(due, 0.5):F1} | {Timeline.Percentile(due, 0.99):F1} |\n");
+        string PerSecond(Func<Exchange, bool> kind) => $"{due.Count(kind) / (to - from).TotalSeconds:N0}";
+        return
+        [
+            name, PerSecond(_ => true), PerSecond(exchange => exchange.IsSuccess),
+            PerSecond(exchange => exchange.Status is 503),
+            PerSecond(exchange => !exchange.IsSuccess && exchange.Status is not 503),
+            $"{Timeline.Percentile(due, 0.5):F1}", $"{Timeline.Percentile(due, 0.99):F1}",
+        ];
     }
 }

@@ -1,3 +1,5 @@
+using HdrHistogram;
+
 namespace KvBench.OpenLoop;
 
 /// <summary>What came of the requests of an open loop, by the time at which they were due.</summary>
@@ -8,12 +10,15 @@ internal sealed class Timeline(IEnumerable<Exchange> exchanges)
     public IReadOnlyList<Exchange> Between(TimeSpan from, TimeSpan to) =>
         [.. _byTime.Where(exchange => exchange.Due >= from && exchange.Due < to)];
 
-    /// <summary>In milliseconds, of those that succeeded.</summary>
+    /// <summary>A latency percentile of the successful requests, in milliseconds, to three digits.</summary>
     public static double Percentile(IEnumerable<Exchange> exchanges, double share)
     {
-        var sorted = exchanges.Where(exchange => exchange.IsSuccess)
-            .Select(exchange => exchange.Took.TotalMilliseconds).Order().ToArray();
-        return sorted.Length == 0 ? double.NaN : sorted[(int)(share * (sorted.Length - 1))];
+        var ticks = new LongHistogram(TimeSpan.TicksPerMinute, numberOfSignificantValueDigits: 3);
+        foreach (var exchange in exchanges.Where(exchange => exchange.IsSuccess))
+            ticks.RecordValue(exchange.Took.Ticks);
+        return ticks.TotalCount == 0
+            ? double.NaN
+            : TimeSpan.FromTicks(ticks.GetValueAtPercentile(100 * share)).TotalMilliseconds;
     }
 
     /// <summary>

@@ -1,5 +1,4 @@
-using System.Globalization;
-using System.Text;
+using ConsoleTables;
 
 namespace KvBench.Outage;
 
@@ -12,20 +11,17 @@ internal sealed class OutageTable
 
     public string ToMarkdown()
     {
-        var text = new StringBuilder(
-            "| phase | windows | requests/s | p50 ms | p99 ms | p99 ms, worst window | errors |\n");
-        text.Append("|---|---:|---:|---:|---:|---:|---:|\n");
+        var table = new ConsoleTable(
+            "phase", "windows", "requests/s", "p50 ms", "p99 ms", "p99 ms, worst window", "errors");
         foreach (var phase in _windows.GroupBy(window => window.Phase, window => window.Result))
         {
-            text.Append(CultureInfo.InvariantCulture,
-                $"| {phase.Key} | {phase.Count()} | {Median(phase, result => result.RequestsPerSecond):N0} ");
-            text.Append(CultureInfo.InvariantCulture,
-                $"| {Median(phase, result => result.P50):F1} | {Median(phase, result => result.P99):F1} ");
-            text.Append(CultureInfo.InvariantCulture,
-                $"| {phase.Max(result => result.P99):F1} | {phase.Sum(Errors)} |\n");
+            table.AddRow(
+                phase.Key, phase.Count(), $"{Median(phase, result => result.RequestsPerSecond):N0}",
+                $"{Median(phase, result => result.P50):F1}", $"{Median(phase, result => result.P99):F1}",
+                $"{phase.Max(result => result.P99):F1}", phase.Sum(Errors));
         }
 
-        return text.ToString();
+        return table.ToMarkDownString();
     }
 
     private static long Errors(LoadResult result) => result.StatusErrors + result.SocketErrors;

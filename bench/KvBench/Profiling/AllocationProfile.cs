@@ -1,6 +1,5 @@
 using System.Diagnostics.Tracing;
-using System.Globalization;
-using System.Text;
+using ConsoleTables;
 using Microsoft.Diagnostics.NETCore.Client;
 using Microsoft.Diagnostics.Tracing;
 using Microsoft.Diagnostics.Tracing.Parsers;
@@ -43,18 +42,11 @@ internal sealed class AllocationProfile
     /// <param name="requests">Requests that were answered meanwhile.</param>
     public string ToMarkdown(double requests)
     {
-        var text = new StringBuilder();
-        text.Append(CultureInfo.InvariantCulture, $"{Bytes / requests:N0} bytes a request; ");
-        text.Append(CultureInfo.InvariantCulture,
-            $"{Collections} collections, {PauseMilliseconds:F0} ms of pauses.\n\n");
-        text.Append("| type | bytes a request | share |\n|---|---:|---:|\n");
+        var table = new ConsoleTable("type", "bytes a request", "share");
         foreach (var (type, bytes) in _bytes.OrderByDescending(type => type.Value).Take(Shown))
-        {
-            var share = bytes / (double)Bytes;
-            text.Append(CultureInfo.InvariantCulture, $"| `{type}` | {bytes / requests:N0} | {share:P1} |\n");
-        }
-
-        return text.ToString();
+            table.AddRow($"`{type}`", $"{bytes / requests:N0}", $"{bytes / (double)Bytes:P1}");
+        return $"{Bytes / requests:N0} bytes a request; {Collections} collections, "
+            + $"{PauseMilliseconds:F0} ms of pauses.\n\n{table.ToMarkDownString()}";
     }
 
     private void Listen(ClrTraceEventParser events)

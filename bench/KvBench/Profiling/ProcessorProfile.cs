@@ -1,8 +1,9 @@
 using System.ComponentModel;
-using System.Diagnostics;
 using System.Globalization;
-using System.Text;
 using System.Text.RegularExpressions;
+using CliWrap;
+using CliWrap.Buffered;
+using ConsoleTables;
 
 namespace KvBench.Profiling;
 
@@ -34,13 +35,13 @@ internal sealed partial class ProcessorProfile
 
     public string ToMarkdown()
     {
-        var text = new StringBuilder("| part | of the processor time |\n|---|---:|\n");
+        var parts = new ConsoleTable("part", "of the processor time");
         foreach (var part in _rows.GroupBy(row => row.Area).OrderByDescending(part => part.Sum(row => row.Percent)))
-            text.Append(CultureInfo.InvariantCulture, $"| {part.Key} | {part.Sum(row => row.Percent):F1} % |\n");
-        text.Append("\n| part | function | of the processor time |\n|---|---|---:|\n");
+            parts.AddRow(part.Key, $"{part.Sum(row => row.Percent):F1} %");
+        var functions = new ConsoleTable("part", "function", "of the processor time");
         foreach (var (percent, area, symbol) in _rows.OrderByDescending(row => row.Percent).Take(Shown))
-            text.Append(CultureInfo.InvariantCulture, $"| {area} | `{Short(symbol)}` | {percent:F1} % |\n");
-        return text.ToString();
+            functions.AddRow(area, $"`{Short(symbol)}`", $"{percent:F1} %");
+        return $"{parts.ToMarkDownString()}\n{functions.ToMarkDownString()}";
     }
 
     private static string Short(string symbol)
@@ -53,18 +54,7 @@ internal sealed partial class ProcessorProfile
     {
         try
         {
-            var start = new ProcessStartInfo("perf", arguments)
-            {
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            };
-            using var process = Process.Start(start)!;
-            var errors = process.StandardError.ReadToEndAsync();
-            var output = await process.StandardOutput.ReadToEndAsync();
-            await process.WaitForExitAsync();
-            return process.ExitCode == 0
-                ? output
-                : throw new InvalidOperationException($"perf {arguments[0]} failed: {await errors}");
+            return (await Cli.Wrap("perf").WithArguments(arguments).ExecuteBufferedAsync()).StandardOutput;
         }
         catch (Win32Exception missing)
         {

@@ -1,5 +1,4 @@
-using System.Globalization;
-using System.Text;
+using ConsoleTables;
 
 namespace KvBench.Storage;
 
@@ -12,49 +11,34 @@ internal sealed class StorageTable
 
     public string ToMarkdown()
     {
-        var text = new StringBuilder(
-            """
-            | entries | data MB | load | in memory /s | /s | ratio | in memory us | us | p50 ms | p99 ms | errors |
-            |---:|---:|---|---:|---:|---:|---:|---:|---:|---:|---:|
-
-            """);
+        var loads = new ConsoleTable(
+            "entries", "data MB", "load", "in memory /s", "/s", "ratio", "in memory us", "us", "p50 ms", "p99 ms",
+            "errors");
+        var needs = new ConsoleTable(
+            "entries", "fill /s", "disk MB", "per live byte", "RSS MB", "ready after TERM s", "KILL s");
         foreach (var result in _results)
         {
-            AddLoad(text, result, "put");
-            AddLoad(text, result, "get");
+            AddLoad(loads, result, "put");
+            AddLoad(loads, result, "get");
+            AddNeeds(needs, result);
         }
 
-        text.Append(
-            """
-
-            | entries | fill /s | disk MB | per live byte | RSS MB | ready after TERM s | KILL s |
-            |---:|---:|---:|---:|---:|---:|---:|
-
-            """);
-        foreach (var result in _results)
-            AddNeeds(text, result);
-        return text.ToString();
+        return $"{loads.ToMarkDownString()}\n{needs.ToMarkDownString()}";
     }
 
-    private static void AddLoad(StringBuilder text, SizeResult result, string load)
+    private static void AddLoad(ConsoleTable table, SizeResult result, string load)
     {
         var (reference, subject) = (SizeResult.Median(result.Reference[load]), SizeResult.Median(result.Subject[load]));
         var (before, now) = (reference.Load.RequestsPerSecond, subject.Load.RequestsPerSecond);
         var errors = result.Subject[load].Sum(window => window.Load.StatusErrors + window.Load.SocketErrors);
-        text.Append(CultureInfo.InvariantCulture,
-            $"| {result.Data.Count:N0} | {result.Data.LiveBytes / 1e6:F1} | {load.ToUpperInvariant()} | {before:N0} ");
-        text.Append(CultureInfo.InvariantCulture,
-            $"| {now:N0} | {now / before:F2} | {reference.ProcessorPerRequest:F0} | {subject.ProcessorPerRequest:F0} ");
-        text.Append(CultureInfo.InvariantCulture, $"| {subject.Load.P50:F1} | {subject.Load.P99:F1} | {errors} |\n");
+        table.AddRow(
+            $"{result.Data.Count:N0}", $"{result.Data.LiveBytes / 1e6:F1}", load.ToUpperInvariant(), $"{before:N0}",
+            $"{now:N0}", $"{now / before:F2}", $"{reference.ProcessorPerRequest:F0}",
+            $"{subject.ProcessorPerRequest:F0}", $"{subject.Load.P50:F1}", $"{subject.Load.P99:F1}", errors);
     }
 
-    private static void AddNeeds(StringBuilder text, SizeResult result)
-    {
-        var perByte = (double)result.DiskBytes / result.Data.LiveBytes;
-        text.Append(CultureInfo.InvariantCulture,
-            $"| {result.Data.Count:N0} | {result.FillPerSecond:N0} | {result.DiskBytes / 1e6:F1} | {perByte:F2} ");
-        text.Append(CultureInfo.InvariantCulture, $"| {result.Memory / 1e6:F0} ");
-        text.Append(CultureInfo.InvariantCulture,
-            $"| {result.ReadyAfterStop.TotalSeconds:F2} | {result.ReadyAfterKill.TotalSeconds:F2} |\n");
-    }
+    private static void AddNeeds(ConsoleTable table, SizeResult result) => table.AddRow(
+        $"{result.Data.Count:N0}", $"{result.FillPerSecond:N0}", $"{result.DiskBytes / 1e6:F1}",
+        $"{(double)result.DiskBytes / result.Data.LiveBytes:F2}", $"{result.Memory / 1e6:F0}",
+        $"{result.ReadyAfterStop.TotalSeconds:F2}", $"{result.ReadyAfterKill.TotalSeconds:F2}");
 }
