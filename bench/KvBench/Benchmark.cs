@@ -4,7 +4,7 @@ using Calibration;
 namespace KvBench;
 
 /// <summary>
-/// Ceiling and cluster in one run, in turn, on one machine: only the ratios mean something elsewhere.
+/// Measures the ceiling and the cluster in turn on one machine. Only the ratios carry over to other machines.
 /// </summary>
 internal sealed class Benchmark(BenchOptions options, string root) : IDisposable
 {
@@ -56,8 +56,8 @@ internal sealed class Benchmark(BenchOptions options, string root) : IDisposable
     }
 
     /// <param name="load">The script.</param>
-    /// <param name="servers">The first one is asked, and all of them work for that.</param>
-    /// <param name="query">Of each request.</param>
+    /// <param name="servers">The first server gets the requests; the processor time of all is counted.</param>
+    /// <param name="query">Appended to each request's query string.</param>
     private async Task<LoadResult> Measure(string load, IReadOnlyList<Server> servers, string query = "")
     {
         var before = servers.Sum(server => server.Processor.TotalMicroseconds);

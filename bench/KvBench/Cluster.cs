@@ -5,7 +5,7 @@ using System.Net.Sockets;
 namespace KvBench;
 
 /// <summary>
-/// The nodes and, when asked for, the bare Kestrel: each a process; with a temporary folder for their data.
+/// Runs the nodes and, on request, the bare Kestrel as processes, with their data in a temporary folder.
 /// </summary>
 internal sealed class Cluster : IDisposable
 {
@@ -20,7 +20,7 @@ internal sealed class Cluster : IDisposable
     public IReadOnlyList<Server> Nodes => _nodes;
 
     /// <summary>Starts the nodes; when it is done, all are ready.</summary>
-    /// <param name="environment">Added to that of each node.</param>
+    /// <param name="environment">Extra environment variables for each node.</param>
     public async Task StartNodes(int count, params (string Name, string Value)[] environment)
     {
         var remotePorts = Enumerable.Range(0, count).Select(_ => FreePort()).ToArray();
@@ -68,8 +68,8 @@ internal sealed class Cluster : IDisposable
     /// <summary>What <c>dotnet</c> is to run for a member of a ring on this machine.</summary>
     /// <param name="root">The repository.</param>
     /// <param name="http">Its port.</param>
-    /// <param name="remotePorts">Of all members.</param>
-    /// <param name="index">Which of them it is.</param>
+    /// <param name="remotePorts">The remoting ports of all members.</param>
+    /// <param name="index">This member's index among them.</param>
     /// <param name="data">Its folder.</param>
     public static string[] NodeArguments(
         string root, int http, IReadOnlyList<int> remotePorts, int index, string data) =>

@@ -5,7 +5,7 @@ using System.Text;
 
 namespace KvBench;
 
-/// <summary>Three nodes of etcd on this machine, as somebody else's measure of the same work.</summary>
+/// <summary>Three etcd nodes on this machine, which run the same load for comparison.</summary>
 internal sealed class EtcdRing
 {
     private const int Members = 3;

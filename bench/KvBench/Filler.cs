@@ -8,7 +8,7 @@ internal static class Filler
     /// <summary>The keys of <c>bench/lua/keys.lua</c>: key1 to key100000.</summary>
     private const int Keys = 100_000;
 
-    /// <summary>Of a node of this store.</summary>
+    /// <summary>Writes the keys through a node of this store.</summary>
     public static Task Fill(Uri node, int connections) => Fill(
         node, connections,
         (key, value) => new HttpRequestMessage(HttpMethod.Put, $"/v0/entity?id={key}")
@@ -16,8 +16,8 @@ internal static class Filler
             Content = new StringContent(value),
         });
 
-    /// <param name="node">Where to.</param>
-    /// <param name="connections">At most.</param>
+    /// <param name="node">The server that gets the writes.</param>
+    /// <param name="connections">The most connections to open.</param>
     /// <param name="put">Makes the request for a key and a value.</param>
     /// <exception cref="HttpRequestException">A write was not acknowledged.</exception>
     public static async Task Fill(Uri node, int connections, Func<string, string, HttpRequestMessage> put)

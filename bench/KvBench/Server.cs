@@ -105,8 +105,7 @@ internal sealed class Server : IDisposable
         Run("kill", ["-s", signal, ProcessId.ToString(CultureInfo.InvariantCulture)]);
 
     /// <summary>
-    /// From now on it gets the processors only when this process does not want them, as if its clients had machines of
-    /// their own.
+    /// Lowers the server's priority, so the load generator runs first, as if it had a machine of its own.
     /// </summary>
     public void GiveWay() => Run(
         "renice", ["-n", "15", "-p", .. Directory.GetDirectories($"/proc/{ProcessId}/task").Select(Path.GetFileName)!]);

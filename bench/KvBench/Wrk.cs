@@ -13,12 +13,12 @@ internal sealed class Wrk(
 
     /// <param name="root">The repository.</param>
     /// <param name="connections">Open connections.</param>
-    /// <param name="environment">Added to that of wrk; the scripts say what they read.</param>
+    /// <param name="environment">Extra environment variables for wrk; each script names those that it reads.</param>
     public static Wrk With(
         string root, int connections, IReadOnlyDictionary<string, string>? environment = null) =>
         new(Path.Combine(root, "bench", "lua"), Threads, connections, environment ?? new Dictionary<string, string>());
 
-    /// <summary>Of one thread, for scripts that count.</summary>
+    /// <summary>Returns a runner with one thread, for scripts that keep a counter.</summary>
     public Wrk Single() => new(scripts, 1, connections, environment);
 
     public async Task<LoadResult> Run(string script, Uri target, TimeSpan duration, string query = "")

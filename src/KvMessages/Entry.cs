@@ -23,12 +23,14 @@ public sealed record Entry
     /// <summary>True for the mark of a deletion; its value is empty.</summary>
     public bool IsTombstone { get; }
 
-    /// <summary>Milliseconds since the Unix epoch from which on the value is gone; null = never.</summary>
+    /// <summary>When the value expires, in milliseconds since the Unix epoch; null = never.</summary>
     public long? ExpiresAt { get; }
 
     public ReadOnlyMemory<byte> Value { get; }
 
-    /// <summary>An expiry of <see cref="long.MaxValue"/> is none: one state has one form.</summary>
+    /// <summary>
+    /// An expiry of <see cref="long.MaxValue"/> is stored as no expiry, so equal states have equal bytes.
+    /// </summary>
     public static Entry Put(Key key, Version version, ReadOnlyMemory<byte> value, long? expiresAt = null) =>
         new(key, version, isTombstone: false, expiresAt == long.MaxValue ? null : expiresAt, value);
 

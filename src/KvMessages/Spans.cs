@@ -2,13 +2,10 @@ using System.Diagnostics;
 
 namespace KvMessages;
 
-/// <summary>
-/// The spans of requests that are traced. When nobody listens there is none, and what would have one under it looks for
-/// null.
-/// </summary>
+/// <summary>Starts the spans of traced requests. Without a listener no span is made, and callers get null.</summary>
 public static class Spans
 {
-    /// <summary>Of the source, as listeners ask for it.</summary>
+    /// <summary>The name under which listeners subscribe to the source.</summary>
     public const string SourceName = "Akka.Kv";
 
     private static readonly ActivitySource Source = new(SourceName);
@@ -16,11 +13,11 @@ public static class Spans
     /// <summary>Whether anybody listens.</summary>
     public static bool AreWanted => Source.HasListeners();
 
-    /// <param name="parent">The default = none: a trace begins here.</param>
-    /// <returns>Null when the span is not recorded. Who gets it disposes it.</returns>
+    /// <param name="parent">The default value starts a new trace.</param>
+    /// <returns>Null if the span is not recorded. The caller disposes the span.</returns>
     public static Activity? Begin(string name, ActivityKind kind, ActivityContext parent)
     {
-        // Actors share threads: what is current on this one has nothing to do with the request, neither now nor later.
+        // Actors share threads, so the span must neither inherit the thread's current activity nor become it.
         Activity.Current = null;
         var span = Source.StartActivity(name, kind, parent);
         Activity.Current = null;
@@ -30,11 +27,11 @@ public static class Spans
         return null;
     }
 
-    /// <summary>A span within another one; null when that is null.</summary>
+    /// <summary>Starts a child span; returns null if the parent is null.</summary>
     public static Activity? BeginUnder(Activity? parent, string name, ActivityKind kind) =>
         parent is null ? null : Begin(name, kind, parent.Context);
 
-    /// <summary>Within one of another node.</summary>
+    /// <summary>Starts a child of a span on another node.</summary>
     /// <param name="trace">As in the header <c>traceparent</c> (W3C Trace Context); null = the request is not traced.
     /// </param>
     public static Activity? BeginUnder(string? trace, string name, ActivityKind kind) =>

@@ -30,7 +30,9 @@ internal sealed class HttpWire : IDisposable
         for (var (length, expected) = (0, int.MaxValue); ;)
         {
             var read = await _socket.ReceiveAsync(_buffer.AsMemory(length), cancellation);
-            length += read > 0 ? read : throw new IOException("the node has closed the connection");
+            if (read == 0)
+                throw new IOException("the node has closed the connection");
+            length += read;
             if (expected == int.MaxValue)
                 expected = LengthOf(_buffer.AsSpan(0, length));
             if (length >= expected)
@@ -40,7 +42,7 @@ internal sealed class HttpWire : IDisposable
 
     public void Dispose() => _socket.Dispose();
 
-    /// <summary>Of the whole answer; the greatest number as long as its headers are not complete.</summary>
+    /// <summary>The length of the whole response; <see cref="int.MaxValue"/> until its headers are complete.</summary>
     private static int LengthOf(ReadOnlySpan<byte> answer)
     {
         var headers = answer.IndexOf(EndOfHeaders);

@@ -5,19 +5,18 @@ using System.Net.Sockets;
 namespace KvBench.OpenLoop;
 
 /// <summary>
-/// Sends requests at a rate that does not depend on the answers, as many clients do that do not know of each other. A
-/// request counts from the moment at which it was due (as in wrk2), so a node that is slow cannot hide it by being
-/// asked less.
+/// Sends requests at a fixed rate, whatever the answers, as many independent clients do. Latency counts from the moment
+/// a request was due (as in wrk2), which avoids coordinated omission.
 /// </summary>
 /// <param name="targets">Asked in turn.</param>
 /// <param name="mix">What to ask.</param>
-/// <param name="connections">At most so many are open at each target. A request that finds none free fails at once: one
-/// that waited here would reach the node when its client has nearly given up.</param>
+/// <param name="connections">The most connections to each target. A request fails at once if none is free: after
+/// waiting, it would reach the node just before its client gives up.</param>
 internal sealed class OpenLoad(IReadOnlyList<Uri> targets, RequestMix mix, int connections) : IDisposable
 {
     /// <summary>
-    /// An answer that comes later is none. The connection is kept: with thousands of clients that leave in a second,
-    /// this process would need more of the processors than the nodes.
+    /// A later answer counts as a failure. Its connection stays open, because thousands of reconnects a second would
+    /// take more processor time than the nodes do.
     /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
@@ -67,7 +66,8 @@ internal sealed class OpenLoad(IReadOnlyList<Uri> targets, RequestMix mix, int c
     {
         Interlocked.Increment(ref _open);
         var status = 0;
-        if (_places[target].Wait(0))
+        var acquired = _places[target].Wait(0);
+        if (acquired)
         {
             status = await AskNow(target, request);
             _places[target].Release();

@@ -42,7 +42,7 @@ internal sealed class SickBenchmark(string root, double rate) : IDisposable
         _cluster.Nodes[2].Signal("CONT");
     }
 
-    /// <summary>Stopped for most of the time, it still answers everything, probes too.</summary>
+    /// <summary>Stops the third node for most of the time. It still answers every request and probe.</summary>
     private async Task Limp(Task end)
     {
         while (!end.IsCompleted)

@@ -3,8 +3,8 @@ using ConsoleTables;
 namespace KvBench.OpenLoop;
 
 /// <summary>
-/// A load that the nodes can carry, three times as much for a while, then less than before: whatever queued up or was
-/// tried in vain must not keep them from their work afterwards.
+/// Runs a load that the nodes can carry, triples it for a while, then drops below the first rate. Queues and failed
+/// attempts from the overload must not keep the nodes from recovering.
 /// </summary>
 /// <param name="root">The repository.</param>
 /// <param name="rate">Requests a second at first; null = half of what a closed loop reaches.</param>
@@ -17,7 +17,7 @@ internal sealed class StepBenchmark(string root, double? rate) : IDisposable
         ("x 0.8", 0.8, TimeSpan.FromSeconds(20)),
     ];
 
-    /// <summary>So much of what is asked has to succeed before a node counts as recovered.</summary>
+    /// <summary>The share of requests that must succeed before a node counts as recovered.</summary>
     private const double Recovered = 0.95;
 
     private readonly Cluster _cluster = new(root);

@@ -2,7 +2,7 @@ using HdrHistogram;
 
 namespace KvBench.OpenLoop;
 
-/// <summary>What came of the requests of an open loop, by the time at which they were due.</summary>
+/// <summary>The results of an open loop's requests, ordered by the time at which they were due.</summary>
 internal sealed class Timeline(IEnumerable<Exchange> exchanges)
 {
     private readonly Exchange[] _byTime = [.. exchanges.OrderBy(exchange => exchange.Due)];
@@ -22,8 +22,8 @@ internal sealed class Timeline(IEnumerable<Exchange> exchanges)
     }
 
     /// <summary>
-    /// How long after <paramref name="from"/> the last window ends for which the condition does not hold; zero when it
-    /// always does.
+    /// The time from <paramref name="from"/> to the end of the last window that fails the condition; zero if none
+    /// fails.
     /// </summary>
     public TimeSpan Until(
         TimeSpan from, TimeSpan to, TimeSpan window, Func<IReadOnlyList<Exchange>, bool> condition)

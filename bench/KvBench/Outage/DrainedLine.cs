@@ -7,7 +7,7 @@ namespace KvBench.Outage;
 /// <param name="Counters">As the node writes them.</param>
 internal sealed partial record DrainedLine(DateTime At, string Counters)
 {
-    /// <summary>The last one after that time; null = there is none yet.</summary>
+    /// <summary>Finds the last such line after the given time; null = there is none yet.</summary>
     public static DrainedLine? In(string log, DateTime after)
     {
         using var file = new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);

@@ -15,7 +15,7 @@ internal sealed class OutageBenchmark(BenchOptions options, TimeSpan length, int
     private const int Nodes = 3;
     private const int WindowsBefore = 3;
 
-    /// <summary>For the delivery, in outages.</summary>
+    /// <summary>The delivery of hints may take this many times the length of the outage.</summary>
     private const int Patience = 4;
 
     private static readonly TimeSpan LeastPatience = TimeSpan.FromMinutes(2);

@@ -12,7 +12,7 @@ internal static class OutageCommand
         new("--keys") { Description = "how many keys are written", DefaultValueFactory = _ => 100_000 };
 
     /// <param name="shared">Options that other commands have, too.</param>
-    /// <param name="windows">What they say.</param>
+    /// <param name="windows">Reads the values of the shared options.</param>
     /// <param name="root">The repository.</param>
     /// <param name="report">Takes the result.</param>
     public static Command Create(

@@ -14,7 +14,7 @@ internal sealed record DataSet(long Count, int ValueSize)
     /// <summary>All keys and values, in bytes.</summary>
     public long LiveBytes => KeyBytes + (long)(Count * (ValueSize > 0 ? ValueSize : ShortValue));
 
-    /// <summary>For the scripts.</summary>
+    /// <summary>The environment variables that the Lua scripts read.</summary>
     public IReadOnlyDictionary<string, string> Environment => new Dictionary<string, string>
     {
         ["KV_KEYS"] = Count.ToString(CultureInfo.InvariantCulture),

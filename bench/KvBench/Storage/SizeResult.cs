@@ -1,18 +1,18 @@
 namespace KvBench.Storage;
 
-/// <summary>All that was measured of one number of entries; windows by turns, memory first.</summary>
+/// <summary>The results for one data set. Windows alternate, starting with the in-memory reference.</summary>
 internal sealed class SizeResult(DataSet data)
 {
     public DataSet Data => data;
 
     public double FillPerSecond { get; set; }
 
-    /// <summary>What is held in memory only.</summary>
+    /// <summary>The windows of the reference store, which holds everything in memory.</summary>
     public Dictionary<string, List<Window>> Reference { get; } = new() { ["put"] = [], ["get"] = [] };
 
     public Dictionary<string, List<Window>> Subject { get; } = new() { ["put"] = [], ["get"] = [] };
 
-    /// <summary>Of all files, after a stop: all that was in memory is in them.</summary>
+    /// <summary>The size of all files after a stop, which flushes the memory to them.</summary>
     public long DiskBytes { get; set; }
 
     public long Memory { get; set; }

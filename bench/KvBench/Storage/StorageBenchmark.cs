@@ -4,8 +4,8 @@ using Calibration;
 namespace KvBench.Storage;
 
 /// <summary>
-/// The store with more and more data, by turns with one that holds all in memory and never flushes: only the ratios
-/// mean something elsewhere.
+/// Measures the store with growing data sets, in turn with a store that holds everything in memory and never flushes.
+/// Only the ratios carry over to other machines.
 /// </summary>
 internal sealed class StorageBenchmark(StorageOptions options, string root)
 {
@@ -13,7 +13,7 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
     private const int WarmUpSeconds = 3;
     private const int KillAfterSeconds = 5;
 
-    /// <summary>No bound is reached.</summary>
+    /// <summary>These settings put the limits out of the load's reach.</summary>
     private static readonly string[] InMemory =
     [
         "kv.storage.memtable-size=2047MiB", "kv.storage.flush-after-events=2147483647", "kv.storage.flush-interval=1h",

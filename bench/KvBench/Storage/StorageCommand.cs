@@ -23,7 +23,7 @@ internal static class StorageCommand
         new("--ten-times") { Description = "memtables and page cache together a tenth of the data" };
 
     /// <param name="shared">Options that other commands have, too.</param>
-    /// <param name="windows">What they say.</param>
+    /// <param name="windows">Reads the values of the shared options.</param>
     /// <param name="root">The repository.</param>
     /// <param name="report">Takes the result.</param>
     public static Command Create(

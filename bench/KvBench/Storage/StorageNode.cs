@@ -13,7 +13,7 @@ internal sealed class StorageNode : IDisposable
     /// <param name="root">The repository.</param>
     /// <param name="folder">For data and log.</param>
     /// <param name="number">In its ring, from 1.</param>
-    /// <param name="remotePorts">Of all members.</param>
+    /// <param name="remotePorts">The remoting ports of all members.</param>
     /// <param name="settings">Each as <c>key=value</c>.</param>
     public StorageNode(
         string root, string folder, int number, IReadOnlyList<int> remotePorts, IReadOnlyList<string> settings)

@@ -1,8 +1,8 @@
 namespace KvMessages.Admin;
 
 /// <summary>The whole cluster, as one node sees it.</summary>
-/// <param name="Node">Who tells it.</param>
-/// <param name="Time">By its clock, in milliseconds since the Unix epoch.</param>
+/// <param name="Node">The node that made the report.</param>
+/// <param name="Time">That node's wall clock, in milliseconds since the Unix epoch.</param>
 public sealed record ClusterReport(string Node, long Time, RingReport Ring, IReadOnlyList<MemberReport> Members);
 
 /// <summary>Where the keys are.</summary>
@@ -15,7 +15,7 @@ public sealed record RingReport(string Id, string Version, IReadOnlyList<IReadOn
 /// <summary>A node of the ring.</summary>
 /// <param name="Address">Its name in the ring.</param>
 /// <param name="IsReachable">Whether it has answered.</param>
-/// <param name="Reason">Why not; null = it has.</param>
+/// <param name="Reason">Why the node did not answer; null if it did.</param>
 /// <param name="ClockSkewMs">How far its clock is ahead, give or take half the time that it took to answer.</param>
 /// <param name="Report">What it tells of itself; null when it has not answered.</param>
 public sealed record MemberReport(

@@ -1,10 +1,10 @@
 namespace KvMessages.Admin;
 
-/// <summary>What a node keeps, or has kept, for replicas that missed it.</summary>
+/// <summary>Counts a node's hints: the writes that it keeps for replicas that missed them.</summary>
 /// <param name="Stored">Since the start.</param>
-/// <param name="Delivered">To the other node, which has it or something newer.</param>
-/// <param name="Dropped">What nobody got: reads and repairs have to mend it.</param>
-/// <param name="Pending">Only peers that something is kept for.</param>
+/// <param name="Delivered">Hints whose target now has the entry or a newer one.</param>
+/// <param name="Dropped">Hints that were never delivered; reads and repairs must make up for them.</param>
+/// <param name="Pending">One item for each peer that has hints waiting.</param>
 public sealed record HintReport(long Stored, long Delivered, long Dropped, IReadOnlyList<PendingHints> Pending);
 
 /// <param name="Peer">Its name in the ring.</param>

@@ -8,7 +8,7 @@ public sealed record KeyReport(string Key, int Partition, IReadOnlyList<ReplicaR
 /// <param name="Node">Its name in the ring.</param>
 /// <param name="State"><c>value</c>, <c>tombstone</c>, <c>expired</c>, <c>none</c>; <c>unknown</c> = no answer.
 /// </param>
-/// <param name="Reason">Why it has not answered; null = it has.</param>
+/// <param name="Reason">Why the replica did not answer; null if it did.</param>
 /// <param name="Version">In 16 hex digits, as in <c>ETag</c>; null without an entry.</param>
 /// <param name="WrittenAt">From the version, in milliseconds since the Unix epoch.</param>
 /// <param name="ExpiresAt">Likewise; null = never.</param>

@@ -3,7 +3,7 @@ namespace KvMessages.Admin;
 /// <summary>
 /// What a node tells of itself. Counters are totals since its start; times are milliseconds since the Unix epoch.
 /// </summary>
-/// <remarks>Neighbouring releases send it to each other: what is added must not be required.</remarks>
+/// <remarks>Nodes of neighbouring releases exchange this report, so new members must be optional.</remarks>
 public sealed record NodeReport
 {
     /// <summary>Its name in the ring: <c>host:port</c> of its remoting.</summary>
@@ -15,10 +15,10 @@ public sealed record NodeReport
     /// <summary><c>starting</c>, <c>ready</c>, <c>not-ready</c> or <c>stopping</c>.</summary>
     public required string State { get; init; }
 
-    /// <summary>Why it does not serve although it runs; null = it does.</summary>
+    /// <summary>Why the running node does not serve; null if it serves.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Of the program.</summary>
+    /// <summary>The program's version.</summary>
     public required string Version { get; init; }
 
     public required long StartedAt { get; init; }
@@ -26,7 +26,7 @@ public sealed record NodeReport
     /// <summary>The node's wall clock when it wrote this.</summary>
     public required long Time { get; init; }
 
-    /// <summary>Of the ring that it works with, in 16 hex digits.</summary>
+    /// <summary>The version of the node's ring, in 16 hex digits.</summary>
     public required string RingVersion { get; init; }
 
     public required StorageReport Storage { get; init; }

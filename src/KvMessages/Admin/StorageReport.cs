@@ -3,9 +3,9 @@ namespace KvMessages.Admin;
 /// <summary>What a node holds.</summary>
 /// <param name="Entries">Keys with a value or a tombstone, in table and memory; what is in both may count
 /// twice.</param>
-/// <param name="TableBytes">Of the entry table on the disk.</param>
-/// <param name="MemtableBytes">Of what is in memory, and in the journal.</param>
-/// <param name="MemoryBytes">Of the whole process (its working set).</param>
+/// <param name="TableBytes">The size of the entry table on disk.</param>
+/// <param name="MemtableBytes">The size of the entries that are in memory and in the journal.</param>
+/// <param name="MemoryBytes">The working set of the process.</param>
 /// <param name="DamagedRows">Rows and ranges of keys that the last scrub has found damaged.</param>
 public sealed record StorageReport(
     long Entries, long TableBytes, long MemtableBytes, long MemoryBytes, long DamagedRows);

@@ -2,7 +2,7 @@ namespace KvMessages.Admin;
 
 /// <summary>Client requests of one node.</summary>
 /// <param name="Operations">By operation and outcome.</param>
-/// <param name="InFlight">At work now.</param>
+/// <param name="InFlight">Requests in progress.</param>
 /// <param name="Recent">The last minutes, oldest first.</param>
 public sealed record TrafficReport(
     IReadOnlyList<OperationCount> Operations, int InFlight, IReadOnlyList<TrafficSample> Recent);
@@ -13,10 +13,10 @@ public sealed record TrafficReport(
 /// <param name="Count">Since the start.</param>
 public sealed record OperationCount(string Operation, string Outcome, long Count);
 
-/// <summary>The requests that were answered in some seconds.</summary>
-/// <param name="At">When they began, in milliseconds since the Unix epoch.</param>
-/// <param name="Seconds">How many.</param>
-/// <param name="Errors">Of the requests: those that were refused or failed.</param>
+/// <summary>The requests that were answered in one interval.</summary>
+/// <param name="At">The interval's start, in milliseconds since the Unix epoch.</param>
+/// <param name="Seconds">The interval's length.</param>
+/// <param name="Errors">Requests that were refused or failed.</param>
 /// <param name="P50Ms">Median latency of those that were not refused; null without one.</param>
 /// <param name="P99Ms">99th percentile, likewise.</param>
 public sealed record TrafficSample(

@@ -7,15 +7,15 @@ namespace KvMessages.Client;
 /// What the HTTP front asks of a coordinator. Checked before it is made: the quorum fits the ring. The answer is one
 /// <see cref="ClientReply"/> to the sender.
 /// </summary>
-/// <param name="Key">The entity's, or the first one of a range.</param>
+/// <param name="Key">The entity's key, or the first key of a range.</param>
 /// <param name="Timeout">How long the coordinator tries before it gives up.</param>
 public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) : INoSerializationVerificationNeeded
 {
-    /// <summary>Of the HTTP request; null = it is not traced.</summary>
+    /// <summary>The span of the HTTP request; null = it is not traced.</summary>
     public Activity? Span { get; init; }
 }
 
-/// <param name="ExpiresAt">Milliseconds since the Unix epoch from which on the value is gone; null = never.</param>
+/// <param name="ExpiresAt">When the value expires, in milliseconds since the Unix epoch; null = never.</param>
 public sealed record PutEntity(Key Key, Quorum Quorum, TimeSpan Timeout, ReadOnlyMemory<byte> Value, long? ExpiresAt)
     : ClientRequest(Key, Quorum, Timeout);
 

@@ -6,15 +6,15 @@ namespace KvMessages.Client;
 public abstract record RangeDemand : INoSerializationVerificationNeeded;
 
 /// <summary>
-/// The chunk before is out: ask for the next one. The answer is a <see cref="RangeChunk"/>, or says why the range
-/// cannot be completed.
+/// Asks for the next chunk once the previous one is sent. The answer is a <see cref="RangeChunk"/>, or says why the
+/// range cannot be completed.
 /// </summary>
 public sealed record NextChunk : RangeDemand
 {
     public static NextChunk Instance { get; } = new();
 }
 
-/// <summary>Nobody reads any more.</summary>
+/// <summary>Tells the stream that its reader has stopped.</summary>
 public sealed record EndRange : RangeDemand
 {
     public static EndRange Instance { get; } = new();

@@ -9,8 +9,7 @@ namespace KvMessages.Client;
 /// <param name="Limit">At most so many entries, 1 or more.</param>
 /// <param name="IsCluster">True: the newest version of each key over the whole ring; false: what this node
 /// holds.</param>
-/// <param name="Quorum">Of a cluster's range: how many of each key's replicas must have been asked
-/// successfully.</param>
+/// <param name="Quorum">How many replicas of each key must answer, if the range covers the cluster.</param>
 /// <param name="Timeout">How long the first chunk may take.</param>
 public sealed record RangeEntities(Key Start, Key? End, long Limit, bool IsCluster, Quorum Quorum, TimeSpan Timeout)
     : ClientRequest(Start, Quorum, Timeout);

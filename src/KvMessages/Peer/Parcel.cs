@@ -1,8 +1,8 @@
 namespace KvMessages.Peer;
 
 /// <summary>
-/// What two nodes ask and answer each other about replicas, many messages in one: a remote message costs the same
-/// whatever is in it. Written by <c>ParcelWriter</c>, read by <c>ParcelReader</c>.
+/// A batch of replica requests and replies between two nodes; batching shares the fixed cost of a remote message.
+/// <c>ParcelWriter</c> writes it, <c>ParcelReader</c> reads it.
 /// </summary>
 /// <param name="Bytes">In the format of kv.proto. Nobody may change them.</param>
 public sealed record Parcel(ReadOnlyMemory<byte> Bytes);

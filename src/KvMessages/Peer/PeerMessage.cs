@@ -9,18 +9,18 @@ public abstract record PeerMessage(string Node, ulong Incarnation);
 public sealed record PeerHello(string Node, ulong Incarnation) : PeerMessage(Node, Incarnation)
 {
     /// <summary>
-    /// When it was sent, in milliseconds by a clock of the sender that never jumps. The answer says the same, and what
-    /// the receiver's clock shows. Null: a release that does not compare clocks.
+    /// The time of sending, in milliseconds of the sender's monotonic clock. The answer echoes it and adds the
+    /// receiver's wall clock. Null = the sender's release does not compare clocks.
     /// </summary>
     public long? AskedAt { get; init; }
 }
 
-/// <summary>The sender's place in a cluster, for whom the receiver is not in the same.</summary>
+/// <summary>Describes the sender's cluster membership to a node that it does not see in the same cluster.</summary>
 /// <param name="Seat">Address of the actor system that is the member.</param>
 /// <param name="Members">Members that it reaches, itself included; 0: it is in no cluster.</param>
 /// <param name="Leader">Address of the cluster's leader; empty: none.</param>
 /// <param name="KnowsReceiver">Whether the receiver is a member of that cluster.</param>
-/// <param name="WantsAnswer">Whether the receiver is to say the same of itself.</param>
+/// <param name="WantsAnswer">Whether the receiver should answer with its own membership.</param>
 public sealed record PeerCluster(
     string Node, ulong Incarnation, string Seat, int Members, string Leader, bool KnowsReceiver, bool WantsAnswer)
     : PeerMessage(Node, Incarnation);
@@ -28,10 +28,11 @@ public sealed record PeerCluster(
 /// <summary>The sender runs and serves.</summary>
 public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Node, Incarnation)
 {
-    /// <summary>That of the <see cref="PeerHello"/> which it answers; null: there was none.</summary>
+    /// <summary>Echoes the time in the <see cref="PeerHello"/> that this answers; null = there was none.</summary>
     public long? AskedAt { get; init; }
 
-    /// <summary>The sender's wall clock, in milliseconds since the Unix epoch. Of no meaning without the former.
+    /// <summary>
+    /// The sender's wall clock, in milliseconds since the Unix epoch. It is valid only if <see cref="AskedAt"/> is set.
     /// </summary>
     public long Time { get; init; }
 }

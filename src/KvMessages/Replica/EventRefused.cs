@@ -1,8 +1,8 @@
 namespace KvMessages.Replica;
 
 /// <summary>
-/// An event of a partition: its journal has none of that number, because it refused to take one. Any other number that
-/// is missing was lost.
+/// A partition's event which records that the journal refused the event with this sequence number. Any other gap in the
+/// numbers means that an event was lost.
 /// </summary>
 /// <param name="SequenceNr">From 1.</param>
 public sealed record EventRefused(long SequenceNr);

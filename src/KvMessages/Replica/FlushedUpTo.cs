@@ -1,8 +1,8 @@
 namespace KvMessages.Replica;
 
 /// <summary>
-/// A partition's snapshot: the node's entry table has all events up to the snapshot's sequence number. Recovery goes on
-/// behind that.
+/// A partition's snapshot: the node's entry table has all events up to the snapshot's sequence number. Recovery replays
+/// the later ones.
 /// </summary>
-/// <param name="TableId">Which table it is.</param>
+/// <param name="TableId">The entry table's id.</param>
 public sealed record FlushedUpTo(string TableId);

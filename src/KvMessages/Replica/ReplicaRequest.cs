@@ -8,15 +8,15 @@ public abstract record ReplicaRequest
     public abstract Key Key { get; }
 
     /// <summary>
-    /// The version of the ring by which this replica was chosen: one that works with another ring answers
-    /// <see cref="OtherRing"/>. 0 = whatever it works with, as for the node's own upkeep.
+    /// The ring version that the sender used to choose this replica. A replica with another version answers
+    /// <see cref="OtherRing"/>. 0 accepts any ring; the node's own maintenance uses that.
     /// </summary>
     public ulong Ring { get; init; }
 
     /// <summary>
-    /// From then on nobody waits for the answer, and nothing is to be journaled any more: a time of the monotonic clock
-    /// of the actor system that has the request. On the wire it is the time that is left, so machines' clocks need not
-    /// agree. The greatest value = there is none.
+    /// When the sender stops waiting, by the monotonic clock of the actor system that holds the request. The replica
+    /// must not journal the request after that. The wire carries the remaining time, so machines' clocks need not
+    /// agree. <see cref="TimeSpan.MaxValue"/> = no deadline.
     /// </summary>
     public TimeSpan Deadline { get; init; } = TimeSpan.MaxValue;
 
@@ -36,18 +36,18 @@ public sealed record WriteReplica(Entry Entry, bool IsWriteBack = false) : Repli
 }
 
 /// <summary>
-/// Journal and merge this entry, if what is held is the same one under its former version, and was shown to no read.
-/// <see cref="Journaled"/>: nobody will ever read the former version from this replica. <see cref="Superseded"/>:
-/// nothing was written.
+/// Asks a replica to give an entry a new version. The replica journals and merges it only if it holds the former
+/// version and has returned that to no read. After <see cref="Journaled"/>, this replica never returns the former
+/// version. After <see cref="Superseded"/>, nothing was written.
 /// </summary>
-/// <param name="Entry">Under its new version.</param>
+/// <param name="Entry">The entry with its new version.</param>
 /// <param name="Replaced">Its former version.</param>
 public sealed record ReplaceReplica(Entry Entry, Version Replaced) : ReplicaRequest
 {
     public override Key Key => Entry.Key;
 }
 
-/// <summary>What do you hold of this key?</summary>
+/// <summary>Asks a replica for its entry of a key.</summary>
 public sealed record ReadReplica(Key Target) : ReplicaRequest
 {
     public override Key Key => Target;

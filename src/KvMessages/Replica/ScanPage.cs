@@ -1,11 +1,11 @@
 namespace KvMessages.Replica;
 
 /// <summary>
-/// Asks a node for a part of a range of all that it holds, in the order of the keys. The answer is a
-/// <see cref="ScannedPage"/> or a <see cref="ReplicaFailed"/>.
+/// Asks a node for one page of its own entries in a key range, in key order. The answer is a <see cref="ScannedPage"/>
+/// or a <see cref="ReplicaFailed"/>.
 /// </summary>
 /// <param name="Start">Where the page begins.</param>
-/// <param name="AfterStart">True: behind that key; false: with it.</param>
+/// <param name="AfterStart">True excludes the start key, false includes it.</param>
 /// <param name="End">Where the range ends, excluded; null = behind the last key.</param>
 /// <param name="LiveAt">Only values that are live then (milliseconds since the Unix epoch); null = all entries,
 /// tombstones and expired ones too.</param>

@@ -3,15 +3,15 @@ using KvMessages.Wire;
 namespace KvMessages.Replica;
 
 /// <summary>A part of a range.</summary>
-/// <param name="Entries">In the order of their keys, one a key. None when much had to be skipped.</param>
-/// <param name="Next">The page behind this one begins after this key; null = the range ends here.</param>
+/// <param name="Entries">One entry for each key, in key order. It may be empty if the scan skipped many.</param>
+/// <param name="Next">The next page begins after this key; null = the range ends here.</param>
 public sealed record ScannedPage(IReadOnlyList<Entry> Entries, Key? Next) : ReplicaReply
 {
-    /// <summary>At least the bytes that an entry takes in a page, in memory or on the wire.</summary>
+    /// <summary>An upper bound of the bytes that an entry takes in a page, in memory or on the wire.</summary>
     public static int SizeOf(Entry entry) => entry.Key.Utf8.Length + EntryCodec.SizeOf(entry) + Overhead;
 
     /// <summary>
-    /// Tags and lengths; the rest is for the objects, so that many tiny entries do not come for free.
+    /// Bytes counted for each entry's tags, lengths and objects, so that tiny entries fill a page too.
     /// </summary>
     public const int Overhead = 64;
 }

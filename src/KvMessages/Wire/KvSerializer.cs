@@ -21,7 +21,7 @@ public sealed class KvSerializer(ExtendedActorSystem system) : SerializerWithStr
     public override object FromBinary(byte[] bytes, string manifest) =>
         MessageFormat.Read(bytes, manifest, system.Scheduler.MonotonicClock);
 
-    /// <summary>For whoever reads a journal without an actor system.</summary>
+    /// <summary>Reads a journal's event without an actor system.</summary>
     /// <exception cref="System.Runtime.Serialization.SerializationException">The manifest is unknown, or the bytes are
     /// no such message.</exception>
     public static object Read(byte[] bytes, string manifest) => MessageFormat.Read(bytes, manifest);

@@ -4,8 +4,7 @@ using KvMessages.Wire;
 namespace KvMessages.Tests.Wire;
 
 /// <summary>
-/// Whatever bytes arrive: a message, or a <see cref="SerializationException"/>, and no memory beyond a few times their
-/// length.
+/// Any input yields a message or a <see cref="SerializationException"/>, and allocates at most a few times its length.
 /// </summary>
 public sealed class MessageFuzzTests
 {
