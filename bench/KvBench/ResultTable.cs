@@ -1,5 +1,3 @@
-using ConsoleTables;
-
 namespace KvBench;
 
 /// <summary>
@@ -13,7 +11,7 @@ internal sealed class ResultTable
 
     public string ToMarkdown()
     {
-        var table = new ConsoleTable(
+        var table = Markdown.Table(
             "load", "target", "requests/s", "of the ceiling", "us of processor time", "p50 ms", "p99 ms", "errors");
         foreach (var row in _runs.GroupBy(run => (run.Load, run.Target)))
         {

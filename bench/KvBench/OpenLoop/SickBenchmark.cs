@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using ConsoleTables;
 
 namespace KvBench.OpenLoop;
 
@@ -24,7 +23,7 @@ internal sealed class SickBenchmark(string root, double rate) : IDisposable
     {
         await _cluster.StartNodes(3);
         await Filler.Fill(_cluster.Nodes[0].Url, connections: 64);
-        var table = new ConsoleTable(
+        var table = Markdown.Table(
             "the third node", "p99 before", "noticed for", "p99 in the first 2 s", "p99 after 2 s",
             "p99 when it is well", "in use again after", "errors", "memory of the others");
         await WarmUp();

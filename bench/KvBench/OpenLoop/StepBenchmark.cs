@@ -1,5 +1,3 @@
-using ConsoleTables;
-
 namespace KvBench.OpenLoop;
 
 /// <summary>
@@ -50,7 +48,7 @@ internal sealed class StepBenchmark(string root, double? rate) : IDisposable
 
     private static string Report(string load, LoadResult closed, Timeline timeline, List<TimeSpan> begins)
     {
-        var table = new ConsoleTable(
+        var table = Markdown.Table(
             "load", "asked/s", "answered/s", "refused/s", "without an answer/s", "p50 ms", "p99 ms");
         for (var phase = 0; phase < Phases.Length; phase++)
         {

@@ -1,5 +1,3 @@
-using ConsoleTables;
-
 namespace KvBench.Outage;
 
 /// <summary>The windows of each phase of an outage, as a row: medians, and the worst of all.</summary>
@@ -11,7 +9,7 @@ internal sealed class OutageTable
 
     public string ToMarkdown()
     {
-        var table = new ConsoleTable(
+        var table = Markdown.Table(
             "phase", "windows", "requests/s", "p50 ms", "p99 ms", "p99 ms, worst window", "errors");
         foreach (var phase in _windows.GroupBy(window => window.Phase, window => window.Result))
         {

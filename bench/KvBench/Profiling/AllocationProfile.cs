@@ -1,5 +1,4 @@
 using System.Diagnostics.Tracing;
-using ConsoleTables;
 using Microsoft.Diagnostics.NETCore.Client;
 using Microsoft.Diagnostics.Tracing;
 using Microsoft.Diagnostics.Tracing.Parsers;
@@ -42,7 +41,7 @@ internal sealed class AllocationProfile
     /// <param name="requests">Requests that were answered meanwhile.</param>
     public string ToMarkdown(double requests)
     {
-        var table = new ConsoleTable("type", "bytes a request", "share");
+        var table = Markdown.Table("type", "bytes a request", "share");
         foreach (var (type, bytes) in _bytes.OrderByDescending(type => type.Value).Take(Shown))
             table.AddRow($"`{type}`", $"{bytes / requests:N0}", $"{bytes / (double)Bytes:P1}");
         return $"{Bytes / requests:N0} bytes a request; {Collections} collections, "

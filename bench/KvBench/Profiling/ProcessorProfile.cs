@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using CliWrap;
 using CliWrap.Buffered;
-using ConsoleTables;
 
 namespace KvBench.Profiling;
 
@@ -35,10 +34,10 @@ internal sealed partial class ProcessorProfile
 
     public string ToMarkdown()
     {
-        var parts = new ConsoleTable("part", "of the processor time");
+        var parts = Markdown.Table("part", "of the processor time");
         foreach (var part in _rows.GroupBy(row => row.Area).OrderByDescending(part => part.Sum(row => row.Percent)))
             parts.AddRow(part.Key, $"{part.Sum(row => row.Percent):F1} %");
-        var functions = new ConsoleTable("part", "function", "of the processor time");
+        var functions = Markdown.Table("part", "function", "of the processor time");
         foreach (var (percent, area, symbol) in _rows.OrderByDescending(row => row.Percent).Take(Shown))
             functions.AddRow(area, $"`{Short(symbol)}`", $"{percent:F1} %");
         return $"{parts.ToMarkDownString()}\n{functions.ToMarkDownString()}";

@@ -11,10 +11,10 @@ internal sealed class StorageTable
 
     public string ToMarkdown()
     {
-        var loads = new ConsoleTable(
+        var loads = Markdown.Table(
             "entries", "data MB", "load", "in memory /s", "/s", "ratio", "in memory us", "us", "p50 ms", "p99 ms",
             "errors");
-        var needs = new ConsoleTable(
+        var needs = Markdown.Table(
             "entries", "fill /s", "disk MB", "per live byte", "RSS MB", "ready after TERM s", "KILL s");
         foreach (var result in _results)
         {
