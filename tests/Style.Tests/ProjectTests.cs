@@ -1,4 +1,6 @@
-using Style.Tests.Rules;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 using static Style.Tests.Finding;
 
 namespace Style.Tests;
@@ -6,32 +8,39 @@ namespace Style.Tests;
 /// <summary>The projects, and what the documents say about building them.</summary>
 public sealed class ProjectTests
 {
-    private static readonly string[] Folders = ["src", "tests", "bench"];
-
-    [Fact]
-    public void Dependencies_point_one_way() =>
-        AssertNone(SourceTree.Projects(Folders).SelectMany(DependencyRules.References));
-
     [Fact]
     public void The_solution_has_every_project()
     {
         var solution = SourceTree.File("Akka.Kv.sln").Text.Replace('\\', '/');
-        AssertNone(SourceTree.Projects(Folders)
+        AssertNone(SourceTree.Projects("src", "tests", "bench")
             .Where(project => !solution.Contains($"\"{project.Path}\"", StringComparison.Ordinal))
             .Select(project => project.At(0, "the project is not in Akka.Kv.sln")));
     }
 
+    // A test run passes a project without a test in silence.
     [Fact]
-    public void Every_test_project_has_a_test() =>
-        AssertNone(TestRules.EmptyProjects(SourceTree.Projects("tests"), SourceTree.All));
+    public void Every_test_project_has_a_test() => AssertNone(
+        from project in SourceTree.Projects("tests")
+        where !XDocument.Parse(project.Text).Descendants("IsTestProject").Any(property => property.Value == "false")
+        where !SourceTree.CSharp(project.Path[..project.Path.LastIndexOf('/')])
+            .SelectMany(file => file.Nodes<AttributeSyntax>())
+            .Any(attribute => attribute.Name.ToString() is "Fact" or "Theory")
+        select project.At(0, "the project has no [Fact] or [Theory]"));
 
     [Fact]
     public void Documents_name_targets_that_the_build_script_has()
     {
-        var targets = CommandRules.TargetsOf(SourceTree.File("build.sh"));
+        var targets = Regex.Matches(SourceTree.File("build.sh").Text, @"(?m)^  ([a-z][a-z |]*)\)$")
+            .SelectMany(label => label.Groups[1].Value.Split('|', StringSplitOptions.TrimEntries))
+            .ToList();
+
         Assert.Equal(["bench", "build", "pack", "run", "test"], targets.Order());
-        AssertNone(SourceTree.All
-            .Where(file => file.Path.EndsWith(".md", StringComparison.Ordinal))
-            .SelectMany(document => CommandRules.BuildTargets(document, targets)));
+        AssertNone(
+            from document in SourceTree.All
+            where document.Path.EndsWith(".md", StringComparison.Ordinal)
+            from line in document.Lines.Index()
+            from command in Regex.Matches(line.Item, @"\./build\.sh +([a-z][\w-]*)")
+            where !targets.Contains(command.Groups[1].Value)
+            select document.At(line.Index, $"{command}: build.sh has only {string.Join(", ", targets)}"));
     }
 }

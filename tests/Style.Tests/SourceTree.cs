@@ -1,20 +1,17 @@
 namespace Style.Tests;
 
-/// <summary>The repository's text files, as they lie on disk, without what is built or measured.</summary>
+/// <summary>The repository's code, projects and documents, without what is built or measured.</summary>
 internal static class SourceTree
 {
     private static readonly string[] Skipped =
         ["bin", "obj", "artifacts", "data", "TestResults", ".git", ".vs", ".idea"];
 
-    private static readonly string[] TextFiles =
-        [".cs", ".cake", ".conf", ".csproj", ".css", ".html", ".js", ".json", ".lua", ".md", ".props", ".proto", ".sh",
-         ".sln", ".targets", ".txt", ".yml", ".editorconfig", ".gitattributes", ".gitignore", ""];
+    private static readonly string[] TextFiles = [".cs", ".csproj", ".editorconfig", ".md", ".sh", ".sln"];
 
     private static readonly Lazy<List<SourceFile>> Everything = new(Load);
 
     public static string Root { get; } = FindRoot(AppContext.BaseDirectory);
 
-    /// <summary>All text files.</summary>
     public static IReadOnlyList<SourceFile> All => Everything.Value;
 
     /// <summary>The C# files under any of these folders.</summary>
@@ -29,7 +26,7 @@ internal static class SourceTree
         ?? throw new FileNotFoundException($"no {path} in the repository");
 
     private static List<SourceFile> Load() => [.. Walk(new DirectoryInfo(Root))
-        .Where(file => TextFiles.Contains(file.Extension) || TextFiles.Contains(file.Name))
+        .Where(file => TextFiles.Contains(file.Extension))
         .Select(file => new SourceFile(
             Path.GetRelativePath(Root, file.FullName).Replace('\\', '/'),
             System.IO.File.ReadAllText(file.FullName)))

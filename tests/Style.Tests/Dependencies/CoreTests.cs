@@ -1,0 +1,32 @@
+using ArchUnitNET.xUnit;
+using static ArchUnitNET.Fluent.ArchRuleDefinition;
+
+namespace Style.Tests.Dependencies;
+
+/// <summary>Cores are values that a table can test. Each is named by its file; a name without a file fails.</summary>
+public sealed class CoreTests
+{
+    private const string Impure =
+        @"^(Akka|Npgsql|RocksDbSharp|Microsoft\.(Data|Extensions)|"
+        + @"System\.(IO(?!\.Hashing)|Net|Threading|TimeProvider))\b";
+
+    public static TheoryData<string> Cores =>
+    [
+        "BoundedPlacement", "Entry", "HashRing", "Key", "LatencyEstimate", "PreferenceList", "Quorum", "ReadQuorum",
+        "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
+    ];
+
+    [Theory]
+    [MemberData(nameof(Cores))]
+    public void A_core_uses_no_actors_storage_network_threads_or_time(string file) => AssertFreeOf(file, Impure);
+
+    [Theory]
+    [InlineData("CeilingFile")]
+    [InlineData("HybridClock")]
+    public void The_clock_uses_no_actors(string file) => AssertFreeOf(file, @"^Akka\.");
+
+    private static void AssertFreeOf(string file, string pattern) =>
+        Types().That().Are(Product.TypesInFile(file))
+            .Should().NotDependOnAnyTypesThat().HaveFullNameMatching(pattern)
+            .Check(Product.Architecture);
+}

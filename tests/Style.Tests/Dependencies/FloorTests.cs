@@ -1,0 +1,66 @@
+using ArchUnitNET.xUnit;
+using static ArchUnitNET.Fluent.ArchRuleDefinition;
+
+namespace Style.Tests.Dependencies;
+
+/// <summary>A folder of the node uses the floors below it, and on its own floor only what its row names.</summary>
+public sealed class FloorTests
+{
+    private const int Basement = -1;
+
+    private static readonly (int Floor, string Folder, string[] Beside)[] Floors =
+    [
+        (5, Product.Root, ["Commands"]),
+        (5, "Commands", ["Hosting"]),
+        (5, "Hosting", []),
+
+        (4, "Admin", ["Telemetry", "Backup"]),
+        (4, "Telemetry", []),
+        (4, "Backup", []),
+
+        (3, "Ranges", ["Requests"]),
+        (3, "Hints", ["Requests"]),
+        (3, "Requests", []),
+        (3, "Membership", []),
+
+        (2, "Peers", ["Remoting"]),
+        (2, "Remoting", []),
+
+        (1, "Takeover", ["Replica", "Storage"]),
+        (1, "Replica", ["Storage"]),
+        (1, "Storage", []),
+
+        (0, "Ring", ["Files"]),
+        (0, "Clock", ["Files"]),
+        (0, "Files", []),
+
+        (Basement, "Lifecycle", ["Logging"]),
+        (Basement, "Logging", ["Settings"]),
+        (Basement, "Settings", []),
+    ];
+
+    public static TheoryData<string> Folders => [.. Floors.Select(row => row.Folder)];
+
+    [Fact]
+    public void Every_folder_has_a_floor() => Assert.Empty(SourceTree.CSharp("src/KvNode")
+        .Select(file => Product.FolderOf(file.Path))
+        .Except(Floors.Select(row => row.Folder)));
+
+    [Theory]
+    [MemberData(nameof(Folders))]
+    public void A_folder_uses_only_what_its_floor_allows(string folder)
+    {
+        var (floor, _, beside) = Floors.Single(row => row.Folder == folder);
+        var closed = Floors.Where(row => row.Floor >= floor).Select(row => row.Folder).Except([folder, .. beside]);
+
+        Types().That().Are(Product.TypesIn("KvNode", folder))
+            .Should().NotDependOnAny(Product.TypesIn("KvNode", [.. closed]))
+            .Check(Product.Architecture);
+    }
+
+    [Fact]
+    public void Only_hosting_knows_the_http_front() =>
+        Types().That().Are(Product.TypesOf("KvNode")).And().AreNot(Product.TypesIn("KvNode", "Hosting"))
+            .Should().NotDependOnAny(Product.TypesOf("KvHttp"))
+            .Check(Product.Architecture);
+}

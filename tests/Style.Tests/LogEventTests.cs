@@ -1,0 +1,38 @@
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using static Style.Tests.Finding;
+
+namespace Style.Tests;
+
+/// <summary>Nodes log events with ids, and docs/events.md describes each.</summary>
+public sealed class LogEventTests
+{
+    [Fact]
+    public void Actors_log_only_texts_that_have_an_id() => AssertNone(
+        from file in SourceTree.CSharp("src")
+        from call in file.Nodes<InvocationExpressionSyntax>()
+        where call.Expression is MemberAccessExpressionSyntax member
+            && member.Name.Identifier.Text is "Debug" or "Info" or "Warning" or "Error"
+            && member.Expression.ToString() is "log" or "_log" or "Log"
+        from argument in call.ArgumentList.Arguments.Take(2)
+        where argument.DescendantNodes(node => node is not InvocationExpressionSyntax)
+            .Any(node => node is LiteralExpressionSyntax or InterpolatedStringExpressionSyntax)
+        select file.At(argument, "a text without an id: make it a [LogEvent] constant among the folder's events"));
+
+    [Theory]
+    [InlineData("LogEvent")]
+    [InlineData("LoggerMessage")]
+    public void Every_event_is_described(string attribute)
+    {
+        var description = SourceTree.File("docs/events.md").Text;
+        var events = (
+            from file in SourceTree.CSharp("src")
+            from mark in file.Nodes<AttributeSyntax>()
+            where mark.Name.ToString() == attribute
+            select (File: file, Id: mark.ArgumentList!.Arguments[0].Expression)).ToList();
+
+        Assert.NotEmpty(events);
+        AssertNone(events
+            .Where(logged => !description.Contains($"\n| {logged.Id} |", StringComparison.Ordinal))
+            .Select(logged => logged.File.At(logged.Id, $"event {logged.Id} is not in docs/events.md")));
+    }
+}

@@ -1,0 +1,88 @@
+using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+using static Style.Tests.Finding;
+
+namespace Style.Tests;
+
+/// <summary>The style rules of CONTRIBUTING.md that the analyzers of the build cannot check.</summary>
+public sealed class SourceTests
+{
+    private static readonly string[] Generators =
+        ["LoggerMessage", "GeneratedRegex", "JsonSerializable", "LibraryImport"];
+
+    private static IEnumerable<SourceFile> Code => SourceTree.CSharp("src", "tests", "bench");
+
+    [Fact]
+    public void A_file_has_at_most_300_lines() => AssertNone(
+        from file in Code
+        where file.Lines.Count > 300
+        select file.At(300, $"the file has {file.Lines.Count} lines"));
+
+    [Fact]
+    public void A_line_has_at_most_120_columns() => AssertNone(
+        from file in Code
+        from line in file.Lines.Index()
+        where line.Item.Length > 120
+        select file.At(line.Index, $"the line has {line.Item.Length} columns"));
+
+    [Fact]
+    public void Only_a_small_closed_family_shares_a_file() => AssertNone(
+        from file in Code
+        let types = file.Nodes<BaseTypeDeclarationSyntax>().Where(t => t.Parent is not TypeDeclarationSyntax).ToList()
+        from type in types
+        where type.Identifier.Text != file.Name && !IsMessage(type)
+            && !types.Any(other => Derives(type, other) || Derives(other, type))
+        select file.At(type, $"{type.Identifier} needs its own file: it is no message and no relative"));
+
+    [Fact]
+    public void There_are_no_regions() => AssertNone(
+        from file in Code
+        let region = file.Syntax.GetFirstDirective(directive => directive is RegionDirectiveTriviaSyntax)
+        where region is not null
+        select file.At(region, "make the region a class"));
+
+    [Fact]
+    public void A_type_is_partial_only_for_a_generator() => AssertNone(
+        from file in Code
+        from type in file.Nodes<TypeDeclarationSyntax>()
+        where type.Modifiers.Any(SyntaxKind.PartialKeyword)
+            && !type.DescendantNodes().OfType<AttributeSyntax>().Any(mark => Generators.Contains(NameOf(mark.Name)))
+        select file.At(type, $"{type.Identifier} is partial"));
+
+    [Fact]
+    public void An_empty_catch_says_why() => AssertNone(
+        from file in Code
+        from clause in file.Nodes<CatchClauseSyntax>()
+        where string.IsNullOrWhiteSpace(clause.Block.ToString()[1..^1])
+        select file.At(clause, "the exception is swallowed"));
+
+    [Fact]
+    public void No_file_allows_itself_a_banned_call() => AssertNone(
+        from file in Code
+        where !file.IsUnder("tests/Style.Tests")
+        from line in file.Lines.Index()
+        where Regex.IsMatch(line.Item, @"RS0030|#pragma warning disable\s*(//|$)")
+        select file.At(line.Index, "an exception belongs into .editorconfig, with its reason"));
+
+    [Fact]
+    public void A_file_that_may_sleep_does_so() => AssertNone(
+        from section in Regex.Matches(SourceTree.File(".editorconfig").Text, @"\[(tests/[\w./]+)\][^[]*RS0030")
+        let file = SourceTree.File(section.Groups[1].Value)
+        where !Regex.IsMatch(file.Text, @"Task\.Delay|Thread\.Sleep")
+        select file.At(0, "its exception in .editorconfig is not needed any more"));
+
+    private static bool IsMessage(BaseTypeDeclarationSyntax type) =>
+        type is EnumDeclarationSyntax || type is RecordDeclarationSyntax record && record.Members.All(IsSmall);
+
+    private static bool IsSmall(MemberDeclarationSyntax member) =>
+        member is PropertyDeclarationSyntax or FieldDeclarationSyntax
+            or MethodDeclarationSyntax { ExpressionBody: not null };
+
+    private static bool Derives(BaseTypeDeclarationSyntax type, BaseTypeDeclarationSyntax parent) =>
+        type.BaseList?.Types.Any(named => NameOf(named.Type) == parent.Identifier.Text) ?? false;
+
+    private static string NameOf(TypeSyntax type) =>
+        (type is QualifiedNameSyntax qualified ? qualified.Right : type).GetFirstToken().Text;
+}
