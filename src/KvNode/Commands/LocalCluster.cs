@@ -44,7 +44,7 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
                 $"{nodes} ports from {string.Join(", ", ports)} on go beyond {ushort.MaxValue}");
 
         var peers = string.Join(',', Enumerable.Range(0, nodes).Select(i => $"{first.Host}:{first.RemotePort + i}"));
-        return new LocalCluster([.. Enumerable.Range(0, nodes).Select(i => NodeAt(i, first, peers, files, assignments))]);
+        return new([.. Enumerable.Range(0, nodes).Select(i => NodeAt(i, first, peers, files, assignments))]);
     }
 
     private static Node NodeAt(

@@ -1,3 +1,4 @@
+using KvNode.Hosting;
 using KvNode.Settings;
 
 namespace KvNode.Commands;

@@ -1,16 +1,22 @@
-using KvNode.Backup;
+using Akka.Configuration;
 using KvNode.Hosting;
 using KvNode.Logging;
-using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using static Microsoft.Extensions.DependencyInjection.ActivatorUtilities;
 
 namespace KvNode.Commands;
 
-/// <summary><c>akka-kv run</c>: one node, until a signal or a failure ends it.</summary>
+/// <summary>
+/// <c>akka-kv run</c>: one node in a .NET generic host, until a signal or a failure ends it. Read
+/// <see cref="NodeService"/> next.
+/// </summary>
 internal static class RunCommand
 {
+    /// <param name="restore">The folder of a backup to start from, if any.</param>
     public static async Task<int> RunAsync(
         IEnumerable<string> files, IEnumerable<string> assignments, string? restore, bool endWithStdin)
     {
@@ -29,19 +35,50 @@ internal static class RunCommand
             return ExitCode.BadUsage;
         }
 
-        using var loggers = HostLoggers.Create(settings.Log);
-        var log = loggers.CreateLogger(typeof(RunCommand));
+        HaveTwoPoolThreads();
+        using var signal = new StopSignal();
+        if (endWithStdin)
+            _ = signal.TakeEndOfInputAsync();
+        using var host = BuildHost(settings, restore, signal);
+        return await RunHostAsync(host, settings, signal);
+    }
+
+    private static IHost BuildHost(NodeSettings settings, string? restore, StopSignal signal)
+    {
+        // The other builders read appsettings.json and environment variables; a node is configured in HOCON.
+        var builder = Host.CreateEmptyApplicationBuilder(settings: null);
+        builder.Logging.AddNodeConsole(settings.Log);
+        // A failed start is logged below, once, with its cause.
+        builder.Logging.AddFilter("Microsoft.Extensions.Hosting", LogLevel.None);
+        builder.Services
+            // Each step of the node's stop has its own limit.
+            .Configure<HostOptions>(options => options.ShutdownTimeout = Timeout.InfiniteTimeSpan)
+            .AddSingleton(settings)
+            .AddSingleton(signal)
+            .AddSingleton(TimeProvider.System)
+            .AddSingleton(services => services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(RunCommand)))
+            .AddSingleton<IHostLifetime, SignalLifetime>()
+            .AddSingleton<NodeService>();
+        if (restore is not null)
+            builder.Services.AddHostedService(services => CreateInstance<RestoreService>(services, restore));
+        builder.Services.AddHostedService(services => services.GetRequiredService<NodeService>());
+        return builder.Build();
+    }
+
+    private static async Task<int> RunHostAsync(IHost host, NodeSettings settings, StopSignal signal)
+    {
+        var log = host.Services.GetRequiredService<ILogger>();
         try
         {
-            NodeLog.Configuration(log, EffectiveConfig.Describe(settings.Config));
-            if (RetiredKeys.In(settings.Config) is { Count: > 0 } retired)
-                NodeLog.Retired(log, string.Join('\n', retired));
-            if (UnknownKeys.Unused(settings.Config, ConfigLayers.Reference) is { Count: > 0 } unused)
-                NodeLog.Unused(log, string.Join('\n', unused));
-            using var signal = new StopSignal();
-            if (restore is not null && !Restore(Path.GetFullPath(restore), settings, signal, log))
-                return ExitCode.CleanStop;
-            return await ServeAsync(settings, endWithStdin, signal, loggers, log);
+            LogConfiguration(settings.Config, log);
+            await host.StartAsync();
+            await host.WaitForShutdownAsync();
+            return host.Services.GetRequiredService<NodeService>().HasFailed ? ExitCode.Failure : ExitCode.CleanStop;
+        }
+        catch (OperationCanceledException) when (signal.WasGiven)
+        {
+            // The signal came during the start: nothing was served yet.
+            return ExitCode.CleanStop;
         }
         catch (Exception e) when (StartFault.In(settings.Config, e) is { } fault)
         {
@@ -55,51 +92,13 @@ internal static class RunCommand
         }
     }
 
-    /// <returns>False when a signal came first.</returns>
-    private static bool Restore(string backup, NodeSettings settings, StopSignal signal, ILogger log)
+    private static void LogConfiguration(Config config, ILogger log)
     {
-        var time = TimeProvider.System;
-        var run = new RestoreRun(
-            backup, settings.DataFolder, settings.Storage, settings.Clock,
-            new CopyProgress(log, time, () => signal.WasGiven));
-        try
-        {
-            var manifest = run.Restore(time.GetUtcNow());
-            BackupLog.Restored(log, backup, manifest.Node, manifest.Time, manifest.Entries);
-            if (NodeAddress.Canonical(manifest.Node) != settings.Address && settings.RemotePort != 0)
-                BackupLog.OtherNode(log, manifest.Node, settings.Address);
-            return true;
-        }
-        catch (OperationCanceledException)
-        {
-            return false;
-        }
-    }
-
-    private static async Task<int> ServeAsync(
-        NodeSettings settings, bool endWithStdin, StopSignal signal, ILoggerFactory loggers, ILogger log)
-    {
-        if (endWithStdin)
-            _ = signal.TakeEndOfInputAsync();
-        HaveTwoPoolThreads();
-
-        var starting = NodeHost.StartAsync(settings, loggers, TimeProvider.System);
-        // A signal during the start ends the process at once: nothing was served yet.
-        if (await Task.WhenAny(starting, signal.Given) != starting)
-            return ExitCode.CleanStop;
-        await using var node = await starting;
-        NodeLog.Ready(log, string.Join(", ", node.Urls));
-
-        if (await Task.WhenAny(signal.Given, node.WhenEnded) != signal.Given)
-        {
-            NodeLog.EndedByItself(log);
-            return ExitCode.Failure;
-        }
-
-        NodeLog.Stopping(log, await signal.Given);
-        await node.StopAsync();
-        NodeLog.Stopped(log);
-        return ExitCode.CleanStop;
+        NodeLog.Configuration(log, EffectiveConfig.Describe(config));
+        if (RetiredKeys.In(config) is { Count: > 0 } retired)
+            NodeLog.Retired(log, string.Join('\n', retired));
+        if (UnknownKeys.Unused(config, ConfigLayers.Reference) is { Count: > 0 } unused)
+            NodeLog.Unused(log, string.Join('\n', unused));
     }
 
     /// <summary>

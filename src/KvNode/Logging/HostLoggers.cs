@@ -8,7 +8,10 @@ namespace KvNode.Logging;
 /// <summary>Makes the process's loggers: to stderr, as text or JSON.</summary>
 internal static class HostLoggers
 {
-    public static ILoggerFactory Create(LogSettings settings) => LoggerFactory.Create(builder =>
+    public static ILoggerFactory Create(LogSettings settings) =>
+        LoggerFactory.Create(builder => builder.AddNodeConsole(settings));
+
+    public static void AddNodeConsole(this ILoggingBuilder builder, LogSettings settings)
     {
         builder.SetMinimumLevel(settings.Level);
         // Kestrel tells of every client that misbehaves: that is its clients' business.
@@ -25,5 +28,5 @@ internal static class HostLoggers
             builder.Services.Configure<ConsoleLoggerOptions>(
                 options => options.FormatterName = TextFormatter.FormatterName);
         }
-    });
+    }
 }

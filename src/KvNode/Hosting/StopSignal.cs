@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace KvNode.Commands;
+namespace KvNode.Hosting;
 
 /// <summary>Turns the signals that ask a process to stop into a task, instead of the end of the process.</summary>
 internal sealed class StopSignal : IDisposable

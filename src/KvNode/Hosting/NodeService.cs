@@ -1,0 +1,42 @@
+using KvNode.Lifecycle;
+using KvNode.Settings;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Hosting;
+
+/// <summary>Runs a <see cref="NodeHost"/> as long as the application runs, and ends the application with it.</summary>
+/// <remarks>
+/// The node's parts are not hosted services of their own. They do not stop in the reverse order of their start
+/// (<see cref="StopPhase"/>), and a host goes on on the thread pool, where the simulation cannot follow.
+/// </remarks>
+internal sealed class NodeService(
+    NodeSettings settings, StopSignal signal, IHostApplicationLifetime application, TimeProvider time,
+    ILoggerFactory loggers, ILogger log) : IHostedService
+{
+    private NodeHost? _node;
+
+    /// <summary>The node has ended without a signal.</summary>
+    public bool HasFailed { get; private set; }
+
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        _node = await NodeHost.StartAsync(settings, loggers, time).WaitAsync(cancellationToken);
+        NodeLog.Ready(log, string.Join(", ", _node.Urls));
+        _ = _node.WhenEnded.ContinueWith(_ => application.StopApplication(), TaskScheduler.Default);
+    }
+
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        if (_node is null)
+            return;
+        HasFailed = !signal.WasGiven;
+        if (HasFailed)
+            NodeLog.EndedByItself(log);
+        else
+            NodeLog.Stopping(log, await signal.Given);
+        await _node.StopAsync();
+        if (!HasFailed)
+            NodeLog.Stopped(log);
+    }
+}

@@ -1,0 +1,28 @@
+using KvNode.Backup;
+using KvNode.Ring;
+using KvNode.Settings;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Hosting;
+
+/// <summary>Fills the data folder from a backup before the node starts.</summary>
+/// <param name="backup">Its folder.</param>
+internal sealed class RestoreService(string backup, NodeSettings settings, TimeProvider time, ILogger log)
+    : IHostedService
+{
+    /// <exception cref="OperationCanceledException">The application is to stop.</exception>
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        var source = Path.GetFullPath(backup);
+        var progress = new CopyProgress(log, time, () => cancellationToken.IsCancellationRequested);
+        var manifest = new RestoreRun(source, settings.DataFolder, settings.Storage, settings.Clock, progress)
+            .Restore(time.GetUtcNow());
+        BackupLog.Restored(log, source, manifest.Node, manifest.Time, manifest.Entries);
+        if (NodeAddress.Canonical(manifest.Node) != settings.Address && settings.RemotePort != 0)
+            BackupLog.OtherNode(log, manifest.Node, settings.Address);
+        return Task.CompletedTask;
+    }
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+}
