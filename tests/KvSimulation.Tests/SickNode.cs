@@ -3,25 +3,6 @@ using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 
-/// <summary>In which way a node is sick, as <see cref="SickReplicaTests"/> make it.</summary>
-public enum Sickness
-{
-    /// <summary>As after SIGSTOP.</summary>
-    Stopped,
-
-    /// <summary>Every write takes 200 ms there, reads are as fast as ever.</summary>
-    SlowDisk,
-
-    /// <summary>All that it hears and says comes 100 ms late.</summary>
-    SlowBothWays,
-
-    /// <summary>What it hears comes 200 ms late.</summary>
-    SlowToHear,
-
-    /// <summary>What it says comes 200 ms late.</summary>
-    SlowToSpeak,
-}
-
 /// <summary>Makes a machine sick, and well again.</summary>
 internal sealed class SickNode(SimulationWorld world, Machine machine, IReadOnlyList<Machine> others)
 {

@@ -90,7 +90,8 @@ internal sealed class ClockWatch
         if (comparison.Verdict == ClockVerdict.Differs && _verdict != ClockVerdict.Differs)
         {
             _log.Warning(
-                PeerEvents.ClocksDiffer, string.Join(" and ", comparison.Nodes), Math.Abs(comparison.Difference) / 1000);
+                PeerEvents.ClocksDiffer, string.Join(" and ", comparison.Nodes),
+                Math.Abs(comparison.Difference) / 1000);
         }
 
         _verdict = comparison.Verdict;

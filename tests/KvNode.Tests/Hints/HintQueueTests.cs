@@ -21,7 +21,8 @@ public sealed class HintQueueTests : IDisposable
         _queue.Append([.. Enumerable.Range(1, 30).Select(version => HintOf($"k{version % 3}", version))]);
 
         Assert.Equal([28, 29, 30], Deliver());
-        Assert.Equal((30, 3, 27), (_counters.Stored, _counters[HintOutcome.Delivered], _counters[HintOutcome.Overwritten]));
+        Assert.Equal(
+            (30, 3, 27), (_counters.Stored, _counters[HintOutcome.Delivered], _counters[HintOutcome.Overwritten]));
         Assert.Equal((0L, HintBacklog.None), (_counters.Dropped, _counters.PendingFor("b:1")));
     }
 
