@@ -36,7 +36,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} turns away {{ $value | humanize }} requests a second"
-          description: "It has more to do than it can in time. See docs/overload.md."
+          description: "The node is overloaded. See docs/overload.md."
 
       - alert: KvHintsDropped
         expr: sum by (instance, reason) (increase(kv_hints_dropped_total{reason!="moved"}[15m])) > 0
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has dropped hints: {{ $labels.reason }}"
-          description: "A replica lacks writes that nobody will bring to it. Reading the keys mends them."
+          description: "A replica has missed writes. Reading the keys repairs it."
 
       - alert: KvHintsOld
         expr: kv_hints_oldest_age_seconds > 3600
@@ -88,7 +88,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is about to refuse writes"
-          description: "What is in memory does not get to the entry table. The log of the flusher says why."
+          description: "Flushes fail or do not keep up. The log says why."
 
       - alert: KvRingsDiffer
         expr: count(count by (version) (kv_ring_info)) > 1
