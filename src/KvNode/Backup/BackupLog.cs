@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Backup;
 
-/// <summary>What is logged of backups and of restoring them.</summary>
+/// <summary>Log events of backup and restore.</summary>
 internal static partial class BackupLog
 {
     [LoggerMessage(20, LogLevel.Information, "Backing up {Folder} to {Target}")]

@@ -6,31 +6,31 @@ using KvNode.Files;
 namespace KvNode.Backup;
 
 /// <summary>
-/// What a backup consists of. It is written when everything else is on disk, so a folder without it is no backup.
+/// Lists the files of a backup. It is written once all else is on disk, so a folder without it is not a backup.
 /// </summary>
-/// <param name="Format">Of the manifest.</param>
-/// <param name="Time">When the backup began: it has every write that was acknowledged before.</param>
-/// <param name="Node">The address of the node whose data it is.</param>
-/// <param name="Entries">How many there are, tombstones included.</param>
-/// <param name="Files">All of them but this one, in the order in which they are put in place.</param>
+/// <param name="Format">The version of the manifest's format.</param>
+/// <param name="Time">When the backup began. It contains every write acknowledged before then.</param>
+/// <param name="Node">The address of the node that was backed up.</param>
+/// <param name="Entries">The number of entries, including tombstones.</param>
+/// <param name="Files">All files except the manifest, in the order in which they are restored.</param>
 internal sealed record BackupManifest(
     int Format, DateTimeOffset Time, string Node, long Entries, IReadOnlyList<BackupFile> Files)
 {
     public const string FileName = "backup.json";
     public const int KnownFormat = 2;
 
-    /// <summary>Of backups of data folders of the format 2: they have an entry table in place of a state.</summary>
+    /// <summary>Used by backups of format 2 data folders, which hold an entry table instead of a state.</summary>
     private const int FormerFormat = 1;
 
     private const string StatePrefix = $"{FolderFiles.StateName}/";
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
-    /// <summary>Bytes of all files.</summary>
+    /// <summary>The total size of the files, in bytes.</summary>
     [JsonIgnore]
     public long Size => Files.Sum(file => file.Size);
 
-    /// <exception cref="IOException">There is none, or it is none.</exception>
+    /// <exception cref="IOException">The manifest is missing, damaged or in an unknown format.</exception>
     public static BackupManifest Read(string folder)
     {
         var path = Path.Combine(folder, FileName);
@@ -55,8 +55,8 @@ internal sealed record BackupManifest(
         return manifest ?? throw new IOException($"{path} is damaged: it holds nothing");
     }
 
-    /// <summary>For a person.</summary>
-    /// <param name="folder">Where it is.</param>
+    /// <summary>A one-line description for the operator.</summary>
+    /// <param name="folder">The backup folder.</param>
     public string Describe(string folder) => string.Create(
         CultureInfo.InvariantCulture,
         $"{folder}: the node {Node} at {Time:O}, {Entries} entries, {Size} bytes in {Files.Count} files");
@@ -81,7 +81,7 @@ internal sealed record BackupManifest(
             throw new IOException($"{path} is damaged: it does not name the files of a backup");
     }
 
-    /// <summary>Whoever has changed the manifest must not get files to other places.</summary>
+    /// <summary>Keeps a tampered manifest from placing files outside the state folder.</summary>
     private static bool IsOfState(string? name) =>
         name is not null && name.StartsWith(StatePrefix, StringComparison.Ordinal)
         && name[StatePrefix.Length..] is { Length: > 0 } file && file == Path.GetFileName(file)

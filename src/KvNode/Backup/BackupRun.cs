@@ -6,30 +6,31 @@ using KvNode.Storage.Rocks;
 namespace KvNode.Backup;
 
 /// <summary>
-/// Copies a node's data while the node runs, or when it does not. The order is what makes it whole:
+/// Backs up a running or stopped node. Read <see cref="StateCopy"/> next, then <see cref="RestoreRun"/>. The backup is
+/// consistent because it is written in this order:
 /// <list type="number">
-/// <item>The state, with all that was acknowledged before.</item>
-/// <item>The clock's ceiling behind it. It is saved before any version below it is handed out: so it is above every
-/// version of this node that was copied.</item>
-/// <item>The manifest, when all else is on disk: without it the folder is no backup.</item>
+/// <item>The state, with every write acknowledged so far.</item>
+/// <item>The clock's ceiling. The node saves it before issuing any version below it, so it is above every copied
+/// version that this node issued.</item>
+/// <item>The manifest, once everything else is on disk. It marks the backup as complete.</item>
 /// </list>
 /// </summary>
 internal sealed class BackupRun(string dataFolder, string target, StorageSettings settings, CopyProgress progress)
 {
-    /// <summary>What RocksDB writes for people, and its lock.</summary>
+    /// <summary>RocksDB's diagnostic logs and its lock file.</summary>
     private static readonly string[] NotCopied = ["LOG*", "LOCK"];
 
     private readonly FolderFiles _source = new(dataFolder);
     private readonly FolderFiles _target = new(target);
 
-    /// <summary>The state of the node, when that runs in this process; else its files are read.</summary>
+    /// <summary>The open state, if the node runs in this process. When null, the node's files are read.</summary>
     public RocksTable? Running { get; init; }
 
-    /// <summary>Either makes a whole backup or leaves nothing of it.</summary>
+    /// <summary>Makes a complete backup, or removes what it has written.</summary>
     /// <exception cref="IOException">There is nothing to back up, it is damaged, or the target cannot be written or
     /// is not empty.</exception>
-    /// <exception cref="InvalidDataException">The file of the clock is damaged.</exception>
-    /// <exception cref="OperationCanceledException">The copy is to end.</exception>
+    /// <exception cref="InvalidDataException">The clock file is damaged.</exception>
+    /// <exception cref="OperationCanceledException">The backup was cancelled.</exception>
     public BackupManifest Take(DateTimeOffset now)
     {
         DataFolder.CheckFormat(dataFolder);
@@ -68,7 +69,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             new StateCopy(_source, _target.State, settings, progress).Make();
     }
 
-    /// <summary>Reads what was written, with all checksums.</summary>
+    /// <summary>Counts the entries by reading the copy back, which verifies its checksums.</summary>
     private long Count()
     {
         var entries = 0L;
@@ -92,7 +93,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
 
     private string NodeAddress() => File.Exists(_source.Address) ? File.ReadAllText(_source.Address) : "unknown";
 
-    /// <returns>Whether the folder did not exist.</returns>
+    /// <returns>True if this call created the folder.</returns>
     private bool MakeTarget()
     {
         var exists = Directory.Exists(target);

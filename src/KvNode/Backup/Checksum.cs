@@ -3,22 +3,22 @@ using KvNode.Files;
 
 namespace KvNode.Backup;
 
-/// <summary>Reads files once, from the first byte to the last, for their checksums.</summary>
+/// <summary>Computes the SHA-256 of a file in one sequential pass.</summary>
 internal static class Checksum
 {
     private const int BufferSize = 1 << 20;
 
     /// <exception cref="IOException">The file cannot be read.</exception>
-    /// <exception cref="OperationCanceledException">The copy is to end.</exception>
+    /// <exception cref="OperationCanceledException">The operation was cancelled.</exception>
     public static BackupFile Of(string folder, string name, CopyProgress progress)
     {
         using var file = Open(Path.Combine(folder, name));
         return Read(file, Stream.Null, name, progress);
     }
 
-    /// <summary>Copies a file; when it returns, the copy is on disk.</summary>
-    /// <exception cref="IOException">The file cannot be read, or the copy not be written.</exception>
-    /// <exception cref="OperationCanceledException">The copy is to end.</exception>
+    /// <summary>Copies a file, syncs the copy and returns the checksum of the bytes read.</summary>
+    /// <exception cref="IOException">The file cannot be read, or the copy cannot be written.</exception>
+    /// <exception cref="OperationCanceledException">The operation was cancelled.</exception>
     public static BackupFile OfCopied(string from, string to, string name, CopyProgress progress)
     {
         using var file = Open(Path.Combine(from, name));

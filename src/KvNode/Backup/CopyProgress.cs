@@ -2,20 +2,18 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Backup;
 
-/// <summary>Tells how far a copy has come, now and then, and ends it when it is asked to.</summary>
-/// <param name="log">Where it is told.</param>
-/// <param name="time">Measures how long ago that was.</param>
-/// <param name="isStopped">Asked after each piece of work.</param>
+/// <summary>Logs the progress of a copy at intervals, and cancels the copy on request.</summary>
+/// <param name="isStopped">Polled after each piece of work.</param>
 internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> isStopped)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private long _toldAt = time.GetTimestamp();
 
-    /// <param name="file">At work.</param>
-    /// <param name="done">Of it.</param>
+    /// <param name="file">The file being processed.</param>
+    /// <param name="done">How much of the file is done.</param>
     /// <param name="unit">What <paramref name="done"/> counts.</param>
-    /// <exception cref="OperationCanceledException">The copy is to end.</exception>
+    /// <exception cref="OperationCanceledException">The copy was cancelled.</exception>
     public void Report(string file, long done, string unit)
     {
         if (isStopped())

@@ -1,9 +1,9 @@
 namespace KvNode.Backup;
 
-/// <summary>What a copy that was given up leaves behind.</summary>
+/// <summary>Cleans up after a failed backup or restore.</summary>
 internal static class FolderContent
 {
-    /// <summary>Leaves an empty folder, but for files of these names.</summary>
+    /// <summary>Deletes everything in the folder except the given names.</summary>
     public static void Remove(string folder, params IReadOnlyCollection<string> except)
     {
         var paths = Directory.GetFileSystemEntries(folder);

@@ -8,9 +8,9 @@ using KvNode.Storage.Sqlite;
 namespace KvNode.Backup;
 
 /// <summary>
-/// The events of a node's journal as they were when this was made, whether the node runs or not. There are as many as
-/// its state has in memory, and those that are just being trimmed: so the read transaction is short, and the journal's
-/// write-ahead log does not grow by much meanwhile.
+/// Reads a snapshot of a node's journal, taken at construction, whether or not the node runs. The journal holds only
+/// unflushed events and those being trimmed, so the read transaction is short and the write-ahead log grows little
+/// meanwhile.
 /// </summary>
 internal sealed class JournalReader : IDisposable
 {
@@ -25,7 +25,7 @@ internal sealed class JournalReader : IDisposable
         try
         {
             _file.Execute("BEGIN");
-            // The snapshot is that of the first statement that reads.
+            // The first read of the transaction fixes the snapshot.
             IsEmpty = _file.Text("SELECT count(*) FROM sqlite_master WHERE name = 'journal'") == "0";
         }
         catch
@@ -35,12 +35,12 @@ internal sealed class JournalReader : IDisposable
         }
     }
 
-    /// <summary>Whether no node has ever written to it.</summary>
+    /// <summary>True if no node has ever written to the journal.</summary>
     private bool IsEmpty { get; }
 
-    /// <summary>The events that a state may not have, in their order, each with its number.</summary>
-    /// <param name="state">How far a state had the journal's events after this was made.</param>
-    /// <param name="place">Where that state is.</param>
+    /// <summary>Returns the events that the state may lack, in order, with their sequence numbers.</summary>
+    /// <param name="state">The state's mark, read after this reader was created.</param>
+    /// <param name="place">The state's location, for error messages.</param>
     /// <exception cref="EntryTableException">An event is damaged, or was lost.</exception>
     public IEnumerable<(long SequenceNr, EntryGroup Group)> Read(JournalMark state, string place)
     {

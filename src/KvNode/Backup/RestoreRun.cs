@@ -6,16 +6,16 @@ using KvNode.Storage.Rocks;
 namespace KvNode.Backup;
 
 /// <summary>
-/// Makes a data folder of a backup. The folder's format comes last: without it no node starts on the folder, so a
-/// restore that was interrupted is never taken for a whole one.
+/// Restores a backup into a data folder. The format file is written last and no node starts without it, so an
+/// interrupted restore is never mistaken for a complete one.
 /// </summary>
 internal sealed class RestoreRun(
     string backup, string dataFolder, StorageSettings settings, ClockSettings clock, CopyProgress progress)
 {
-    /// <summary>Either restores everything or leaves nothing of it.</summary>
-    /// <exception cref="IOException">The backup is not complete or damaged, or the data folder cannot be written or
-    /// holds data.</exception>
-    /// <exception cref="OperationCanceledException">The copy is to end.</exception>
+    /// <summary>Restores everything, or removes what it has written.</summary>
+    /// <exception cref="IOException">The backup is incomplete or damaged, or the data folder cannot be written or
+    /// already holds data.</exception>
+    /// <exception cref="OperationCanceledException">The restore was cancelled.</exception>
     public BackupManifest Restore(DateTimeOffset now)
     {
         var manifest = BackupManifest.Read(backup);
@@ -34,13 +34,13 @@ internal sealed class RestoreRun(
         }
         catch
         {
-            // The format comes last: what is left by a crash in here is not taken for a data folder.
+            // The format file comes last, so the remains of a crash here do not pass for a data folder.
             FolderContent.Remove(dataFolder, DataFolder.NoData);
             throw;
         }
     }
 
-    /// <summary>Before anything is copied: an unfinished transfer is the likeliest damage.</summary>
+    /// <summary>Runs before anything is copied, because an unfinished transfer is the likeliest damage.</summary>
     private void CheckSizes(BackupManifest manifest)
     {
         foreach (var file in manifest.Files)
@@ -61,7 +61,7 @@ internal sealed class RestoreRun(
         Compare(file, Checksum.OfCopied(backup, dataFolder, file.Name, progress));
     }
 
-    /// <summary>With a file that is there as a whole, or not at all.</summary>
+    /// <summary>Verifies the format file and writes it atomically.</summary>
     private void Finish(BackupFile format)
     {
         Compare(format, Checksum.Of(backup, format.Name, progress));
@@ -78,7 +78,7 @@ internal sealed class RestoreRun(
         }
     }
 
-    /// <summary>The state's journal stayed where it was. A backup of an older release has no state yet.</summary>
+    /// <summary>Starts a new journal, as backups have none. Backups of older releases have no state either.</summary>
     private void BeginJournal(string state)
     {
         if (!Directory.Exists(state))
@@ -90,9 +90,9 @@ internal sealed class RestoreRun(
     }
 
     /// <summary>
-    /// The node may have served after the backup began, and none of the versions that it handed out then may be handed
-    /// out again. The copied ceiling does not know them. But no replica took any that was further ahead of its clock
-    /// than the drift; so if no clock is set back between the node's end and this, all are below now and the drift.
+    /// Keeps the node from reissuing versions that it issued after the backup began, which the copied ceiling does not
+    /// cover. No replica accepted a version more than the maximum drift ahead of its clock. So all of them are below
+    /// now plus the drift, provided that no clock was set back between the node's stop and the restore.
     /// </summary>
     private void RaiseCeiling(string path, DateTimeOffset now)
     {

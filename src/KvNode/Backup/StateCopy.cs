@@ -7,13 +7,13 @@ using KvNode.Storage.Sqlite;
 namespace KvNode.Backup;
 
 /// <summary>
-/// Makes a state of its own of a node's files, whether the node runs or not. The journal is looked at before the
-/// state: a node acknowledges what is in its journal, and trims it only up to what its state has on the disk. So the
-/// journal as it was then, and the state at any later time, hold all that was acknowledged before.
+/// Builds a standalone state from the files of a running or stopped node. It opens the journal before the state. A node
+/// acknowledges only journaled writes and trims only what its state has on disk, so the journal's snapshot and any
+/// later state together hold every write acknowledged before the snapshot.
 /// </summary>
 internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings settings, CopyProgress progress)
 {
-    /// <summary>A node may remove a file that it has just replaced while this one opens the state.</summary>
+    /// <summary>Opening the state can fail when a running node deletes a file that it has just replaced.</summary>
     private const int Attempts = 10;
 
     /// <exception cref="IOException">A file is damaged, or the copy cannot be written.</exception>
@@ -30,14 +30,14 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
             progress.Report(FolderFiles.JournalName, sequenceNr, "events read");
         }
 
-        // The log of a running node grows as long as somebody reads it.
+        // A running node's write-ahead log grows for as long as a reader is open.
         journal.Dispose();
         CopyRows(state, made);
     }
 
     /// <summary>
-    /// Whoever opens the journal of a killed node cuts off what is behind damage in its log. A node that runs has
-    /// looked for that when it started.
+    /// Checks the write-ahead log of a killed node, because opening its journal would discard everything after any
+    /// damage. A running node made this check when it started.
     /// </summary>
     private void CheckLog()
     {
@@ -72,7 +72,7 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
             }
             catch (EntryTableException) when (attempt < Attempts)
             {
-                // The next one sees the files that are there instead.
+                // The next attempt sees the replacement files.
             }
         }
     }

@@ -4,8 +4,8 @@ using KvMessages;
 
 namespace KvNode.Files;
 
-/// <summary>A small text in a file of its own, with a line that has its checksum.</summary>
-/// <param name="whenDamaged">What it says, and what to do without.</param>
+/// <summary>A small text file whose last line is a checksum.</summary>
+/// <param name="whenDamaged">For the error message: what the file records, and how to do without it.</param>
 internal abstract class CheckedFile(string path, string whenDamaged)
 {
     private const string Checksum = "checksum ";
@@ -14,7 +14,7 @@ internal abstract class CheckedFile(string path, string whenDamaged)
     {
         if (!File.Exists(path))
             return null;
-        // Whoever copied it as text may have changed the ends of its lines.
+        // Copying the file as text may have changed its line endings.
         var content = File.ReadAllText(path).Replace("\r\n", "\n", StringComparison.Ordinal);
         var end = content.LastIndexOf(Checksum, StringComparison.Ordinal);
         return end >= 0 && content[end..] == LineFor(content[..end])

@@ -3,18 +3,18 @@ using System.Text;
 namespace KvNode.Files;
 
 /// <summary>
-/// The folder that holds everything a node stores. It belongs to one process at a time, and names the version of its
-/// format, so that a node never misreads what another version wrote.
+/// The folder that holds everything a node stores. One process locks it at a time. It records its format version, so a
+/// node never misreads another release's data. Read <see cref="FolderFiles"/> next, then <see cref="DiskSync"/>.
 /// </summary>
 public sealed class DataFolder : IDisposable
 {
-    /// <summary>Raised when what is in the folder changes its meaning.</summary>
+    /// <summary>Incremented whenever the folder's contents change their meaning.</summary>
     private const string Format = "3";
 
-    /// <summary>Of the release before, whose folders <c>Takeover</c> takes over.</summary>
+    /// <summary>The previous release's format, which <c>Takeover</c> migrates.</summary>
     private const string FormerFormat = "2";
 
-    /// <summary>Names of what an empty folder may have.</summary>
+    /// <summary>Names that may exist in a folder that still counts as empty.</summary>
     internal static readonly string[] NoData = [FolderFiles.LockName, "lost+found"];
 
     private readonly FileStream _lock;
@@ -32,12 +32,12 @@ public sealed class DataFolder : IDisposable
 
     internal FolderFiles Files { get; }
 
-    /// <summary>Whether the release before has written it.</summary>
+    /// <summary>Whether the folder is in the previous release's format.</summary>
     internal bool IsFormer { get; private set; }
 
-    /// <summary>Takes the folder; makes it when it does not exist.</summary>
-    /// <exception cref="IOException">It cannot be made, another node uses it, its format is unknown, or its data has
-    /// none; the message says which.</exception>
+    /// <summary>Locks the folder, creating it if necessary.</summary>
+    /// <exception cref="IOException">The folder cannot be created, another node uses it, its format is unknown, or it
+    /// has data but no format file; the message says which.</exception>
     public static DataFolder Open(string path)
     {
         var folder = Take(path);
@@ -55,7 +55,7 @@ public sealed class DataFolder : IDisposable
         }
     }
 
-    /// <summary>Takes the folder to fill it with a copy of another one, whose format file comes last.</summary>
+    /// <summary>Locks an empty folder for a restore, which writes the format file last.</summary>
     /// <exception cref="IOException">It cannot be made, another node uses it, or it holds data.</exception>
     internal static DataFolder OpenEmpty(string path)
     {
@@ -67,7 +67,7 @@ public sealed class DataFolder : IDisposable
             $"the data folder {path} already holds data ({name}): a backup is restored into an empty one");
     }
 
-    /// <returns>The folder, whatever is in it; null when a node uses it, or it cannot be written.</returns>
+    /// <returns>The locked folder, its contents unchecked; null if a node uses it or it is not writable.</returns>
     internal static DataFolder? TryTake(string path)
     {
         try
@@ -80,16 +80,16 @@ public sealed class DataFolder : IDisposable
         }
     }
 
-    /// <summary>From now on the folder is one of this release.</summary>
-    /// <exception cref="IOException">It still may be one of the release before.</exception>
+    /// <summary>Marks the folder as having this release's format.</summary>
+    /// <exception cref="IOException">The folder may still be marked with the previous format.</exception>
     internal void Renew()
     {
         WriteFormat();
         IsFormer = false;
     }
 
-    /// <summary>Looks at a folder that another process may use.</summary>
-    /// <exception cref="IOException">It is no data folder of this release.</exception>
+    /// <summary>Checks the format without taking the lock, which another process may hold.</summary>
+    /// <exception cref="IOException">The path is not a data folder of this release.</exception>
     internal static void CheckFormat(string path)
     {
         if (FormatOf(path) == FormerFormat)
@@ -100,8 +100,8 @@ public sealed class DataFolder : IDisposable
         }
     }
 
-    /// <summary>Looks at a folder that another process may use.</summary>
-    /// <exception cref="IOException">It is no data folder, or of an unknown format.</exception>
+    /// <summary>Reads the format without taking the lock, which another process may hold.</summary>
+    /// <exception cref="IOException">The path is not a data folder, or its format is unknown.</exception>
     internal static string FormatOf(string path)
     {
         var file = new FolderFiles(path).Format;
@@ -119,11 +119,11 @@ public sealed class DataFolder : IDisposable
                 + $"{Format}");
     }
 
-    /// <summary>Writes down whose data this is, for whoever meets a copy of it.</summary>
+    /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     internal void Remember(string address)
     {
-        // On a full disk there is nothing to write, unless the node has got another address.
+        // Write only if the address has changed, so that a node can start on a full disk.
         if (!File.Exists(Files.Address) || File.ReadAllText(Files.Address) != address)
             DiskSync.Replace(Files.Address, Encoding.UTF8.GetBytes(address));
     }
@@ -147,7 +147,7 @@ public sealed class DataFolder : IDisposable
         return new DataFolder(files, TakeLock(files));
     }
 
-    /// <summary>The lock is the open file, not its existence: it ends with the process, however that ends.</summary>
+    /// <summary>The lock is the open handle, not the file's existence, so any process exit releases it.</summary>
     private static FileStream TakeLock(FolderFiles files)
     {
         try
@@ -165,9 +165,7 @@ public sealed class DataFolder : IDisposable
         }
     }
 
-    /// <summary>
-    /// Any file counts: a write-ahead log that was left behind would be played into the database beside it.
-    /// </summary>
+    /// <summary>Any file counts: a leftover write-ahead log would be replayed into the database next to it.</summary>
     private string? AnyContent() => Directory.EnumerateFileSystemEntries(Path).Select(System.IO.Path.GetFileName)
         .FirstOrDefault(name => !NoData.Contains(name));
 }

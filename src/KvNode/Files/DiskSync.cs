@@ -4,22 +4,22 @@ using Microsoft.Win32.SafeHandles;
 namespace KvNode.Files;
 
 /// <summary>
-/// Brings to the disk what was written to a file. <see cref="RandomAccess.FlushToDisk"/> does so, too, but on Unix it
-/// says nothing when that fails (as of .NET 10).
+/// Syncs files to disk. <see cref="RandomAccess.FlushToDisk"/> does the same, but on Unix it does not report failures
+/// (as of .NET 10).
 /// </summary>
 internal static class DiskSync
 {
     private const int Interrupted = 4;
     private const int ReadOnly = 0;
 
-    /// <summary>As below, with what the stream holds back.</summary>
+    /// <summary>Flushes the stream's buffer, then syncs the file.</summary>
     public static void Sync(FileStream file)
     {
         file.Flush();
         Sync(file.SafeFileHandle, file.Name);
     }
 
-    /// <exception cref="IOException">Nobody knows what of it is on the disk.</exception>
+    /// <exception cref="IOException">The sync failed; it is unknown which writes reached the disk.</exception>
     public static void Sync(SafeFileHandle file, string path)
     {
         if (OperatingSystem.IsWindows())
@@ -36,8 +36,8 @@ internal static class DiskSync
         }
     }
 
-    /// <summary>Writes a small file, so that a crash leaves either the former one or all of the new one.</summary>
-    /// <exception cref="IOException">It may still be the former one.</exception>
+    /// <summary>Writes a small file atomically: a crash leaves either the old content or all of the new.</summary>
+    /// <exception cref="IOException">The file may still have its old content.</exception>
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {
         var made = path + ".new";
@@ -51,11 +51,11 @@ internal static class DiskSync
         SyncFolder(Path.GetDirectoryName(path)!);
     }
 
-    /// <summary>A file that was made or renamed in there has its name for good.</summary>
-    /// <exception cref="IOException">Nobody knows whether it has.</exception>
+    /// <summary>Makes the creation and renaming of files in the folder durable.</summary>
+    /// <exception cref="IOException">The sync failed; the changes may not be durable.</exception>
     public static void SyncFolder(string path)
     {
-        // Windows has no such call, and does it by itself.
+        // Windows has no such call and does not need one.
         if (OperatingSystem.IsWindows())
             return;
         var descriptor = Open(path, ReadOnly);

@@ -1,6 +1,6 @@
 namespace KvNode.Files;
 
-/// <summary>What lies where in a data folder, and in a backup of one.</summary>
+/// <summary>The paths inside a data folder or a backup.</summary>
 internal sealed record FolderFiles(string Folder)
 {
     public const string JournalName = "journal.db";
@@ -16,25 +16,25 @@ internal sealed record FolderFiles(string Folder)
     public const string HintsName = "hints";
     public const string TakeoverName = "takeover";
 
-    /// <summary>Where one of these is, somebody's data is.</summary>
+    /// <summary>Whether a node has stored data in the folder.</summary>
     public bool HasData => new[] { Journal, Entries, State, Clock }.Any(Path.Exists);
 
     /// <summary>Events that are not in <see cref="State"/> yet.</summary>
     public string Journal => At(JournalName);
 
-    /// <summary>The entry table of the release before, until it is taken over.</summary>
+    /// <summary>The previous release's entry table, until it is taken over.</summary>
     public string Entries => At(EntriesName);
 
-    /// <summary>Folder of the newest entry of each key, as far as it was flushed.</summary>
+    /// <summary>The folder that holds the newest flushed entry of each key.</summary>
     public string State => At(StateName);
 
     /// <summary>Where the clock keeps its ceiling.</summary>
     public string Clock => At(ClockName);
 
-    /// <summary>What the clock has stamped before the node had heard another one.</summary>
+    /// <summary>Records the versions that the clock issued before the node had heard from another node.</summary>
     public string Lone => At(LoneName);
 
-    /// <summary>Who is in the ring.</summary>
+    /// <summary>The members of the ring.</summary>
     public string Ring => At(RingName);
 
     /// <summary>The version of the folder's format.</summary>
@@ -43,16 +43,16 @@ internal sealed record FolderFiles(string Folder)
     /// <summary>Open as long as a process uses the folder.</summary>
     public string Lock => At(LockName);
 
-    /// <summary>Of the node that ran here the last time.</summary>
+    /// <summary>The address of the node that last ran here.</summary>
     public string Address => At(AddressName);
 
-    /// <summary>Space for the next start.</summary>
+    /// <summary>Disk space reserved for the next start.</summary>
     public string Reserve => At(ReserveName);
 
-    /// <summary>Folder of what other nodes have missed.</summary>
+    /// <summary>The folder of writes that other nodes have missed.</summary>
     public string Hints => At(HintsName);
 
-    /// <summary>How far the data of the release before is in <see cref="State"/>.</summary>
+    /// <summary>Records how much of the previous release's data has been copied to <see cref="State"/>.</summary>
     public string Takeover => At(TakeoverName);
 
     public string At(string name) => Path.Combine(Folder, name);

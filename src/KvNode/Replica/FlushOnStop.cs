@@ -5,12 +5,12 @@ using KvNode.Lifecycle;
 namespace KvNode.Replica;
 
 /// <summary>
-/// A node that stops flushes its state and trims its journal, so that it has nothing to replay when it starts. What it
-/// does not get done in time stays in the journal: nothing depends on it.
+/// Flushes the state and trims the journal when the node stops, so the next start has nothing to replay. Correctness
+/// does not depend on this: whatever is not flushed in time stays in the journal.
 /// </summary>
 internal static class FlushOnStop
 {
-    /// <param name="limit">Zero = leave it all to the next start.</param>
+    /// <param name="limit">The time allowed for the flush; zero skips it.</param>
     public static void Register(NodeContext node, IActorRef journal, TimeSpan limit)
     {
         if (limit == TimeSpan.Zero)

@@ -7,11 +7,11 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Commits the entries of all partitions, applies them to the state, and only then tells the replicas. When its
-/// <see cref="JournalLog"/> fails, writes are refused until that has been opened anew; then the state has what the log
-/// has, whatever the replicas were told.
+/// Commits the entries of all partitions, applies them to the state, and only then answers the replicas. If the
+/// <see cref="JournalLog"/> fails, writes are refused until it is reopened. The state then holds everything in the log,
+/// including writes that were reported as refused.
 /// </summary>
-/// <param name="recovered">Done when writes are taken; fails when the first recovery does.</param>
+/// <param name="recovered">Completes when writes are accepted; fails if the first recovery fails.</param>
 internal sealed class Journal(
     NodeContext node, IEntryState state, StorageSettings settings, TaskCompletionSource recovered)
     : UntypedActor, IWithTimers
@@ -23,22 +23,22 @@ internal sealed class Journal(
     private readonly Backoff _backoff = settings.NewBackoff();
     private readonly WriteGroups _groups = new(settings.GroupSize, settings.MemtableSize);
 
-    /// <summary>Replacements that the log may have: nobody may read their keys before it is known.</summary>
+    /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
     private readonly List<JournalRefusal> _unsure = [];
 
     private IActorRef _flusher = ActorRefs.Nobody;
     private IActorRef _events = ActorRefs.Nobody;
 
-    /// <summary>Why nothing can be written now; null when it can.</summary>
+    /// <summary>Why writes are refused; null while they are accepted.</summary>
     private string? _fault = "the journal is being opened";
 
-    /// <summary>And has written nothing since.</summary>
+    /// <summary>True from a failure of the log until its next successful write.</summary>
     private bool _hasFailed;
 
     private long _committingSince;
     private long _unflushed;
 
-    /// <summary>The actor system's own timers are too coarse.</summary>
+    /// <summary>Ends the group delay. The actor system's own timers are too coarse for that.</summary>
     private ITimer? _groupDue;
 
     private bool _isGathering;
@@ -55,14 +55,14 @@ internal sealed class Journal(
         OpenLog();
     }
 
-    /// <summary>Nobody shall wait for an answer that cannot come.</summary>
+    /// <summary>Refuses pending writes, so that their senders do not wait in vain.</summary>
     protected override void PostStop()
     {
         _groupDue?.Dispose();
         Refuse("the journal has stopped");
     }
 
-    /// <summary>A log that throws has failed.</summary>
+    /// <summary>Treats a child's exception as <see cref="LogFailed"/>, and stops the child.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(cause =>
     {
         Self.Tell(new LogFailed(cause), Sender);
@@ -95,7 +95,7 @@ internal sealed class Journal(
                 OnNews(news);
                 break;
             case JournalMessage:
-                // Of a log that was given up.
+                // A late message from an abandoned log.
                 break;
             default:
                 Unhandled(message);
@@ -177,13 +177,13 @@ internal sealed class Journal(
         }
         catch (EntryTableException e)
         {
-            // The log has the group, and brings it to the state when it is opened anew.
+            // The group is in the log, which replays it into the state when it is reopened.
             Refuse(writes, e.Message);
             OnFailed(e);
             return;
         }
 
-        // Not when it was read: a full disk lets it be read and takes nothing.
+        // Reset after a commit, not after recovery: a full disk can be read but not written.
         _backoff.Reset();
         _metrics.Committed.Add(writes.Count);
         foreach (var write in writes)
@@ -200,12 +200,12 @@ internal sealed class Journal(
         _flusher.Tell(FlushDue.Instance, Self);
     }
 
-    /// <param name="replayed">Entries that the next start would replay again.</param>
+    /// <param name="replayed">The number of entries that the next start would have to replay again.</param>
     private void OnRecovered(long replayed)
     {
         recovered.TrySetResult();
         _fault = null;
-        // The state has them now, or nobody ever will.
+        // By now each of these replacements is either in the state or lost for good.
         _unsure.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
         _unsure.Clear();
         FlushIfDue(replayed);
@@ -215,7 +215,7 @@ internal sealed class Journal(
     {
         Context.Stop(_events);
         _events = ActorRefs.Nobody;
-        // What it was deleting is deleted after the next flush.
+        // An interrupted trim is repeated after the next flush.
         _flusher.Tell(LogTrimmed.Instance, Self);
         _fault = $"the journal has failed: {cause.Message}";
         Refuse(_fault);

@@ -7,15 +7,15 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>
-/// The events of a node's <see cref="Journal"/>, through Akka.Persistence: an event a group of entries. One persistent
-/// actor a node, since each event is a commit. It brings what the state has not to the state when it starts, and ends
-/// with the first failure; its parent makes it anew.
+/// Stores the events of the <see cref="Journal"/> through Akka.Persistence, one event per group of entries. Each event
+/// is a commit, so a node has only one persistent actor. On start it replays the events that the state lacks. It stops
+/// at the first failure, and its parent creates a new one.
 /// </summary>
 internal sealed class JournalLog : UntypedPersistentActor
 {
     /// <summary>
-    /// While events are deleted nothing can be written: a little at a time, and in turn with the groups. SQLite, asked
-    /// to do both at once, lets the group wait for a multiple of the time.
+    /// Deleting blocks writes, so events are deleted in small batches that alternate with the groups. If SQLite gets
+    /// both at once, the group waits several times as long.
     /// </summary>
     private const long EventsToDelete = 250;
 
@@ -24,24 +24,24 @@ internal sealed class JournalLog : UntypedPersistentActor
     private readonly RecoveryCheck _check;
     private readonly Action<EntryGroup> _onCommitted;
 
-    /// <summary>Events up to this one are deleted; -1 = it is not known yet.</summary>
+    /// <summary>The sequence number of the last deleted event; -1 = not known yet.</summary>
     private long _deleted = -1;
 
     private long _toDelete;
 
-    /// <summary>Entries that the state did not have.</summary>
+    /// <summary>The number of entries that recovery has applied to the state.</summary>
     private long _replayed;
 
     private bool _isWriting;
     private bool _isDeleting;
 
-    /// <summary>Waits for the deletion.</summary>
+    /// <summary>The group to write once the current deletion ends.</summary>
     private EntryGroup? _waiting;
 
-    /// <summary>Who waits for the deletion.</summary>
+    /// <summary>The actor to notify when the trim is done.</summary>
     private IActorRef _asker = ActorRefs.Nobody;
 
-    /// <param name="mayLoseItsEnd">Whether a crash of the machine may have taken events that the state has.</param>
+    /// <param name="mayLoseItsEnd">Whether a machine crash may have lost events that the state already holds.</param>
     public JournalLog(IEntryState state, bool mayLoseItsEnd)
     {
         _state = state;
@@ -53,7 +53,7 @@ internal sealed class JournalLog : UntypedPersistentActor
 
     public override string PersistenceId { get; }
 
-    /// <summary>The state stands for them.</summary>
+    /// <summary>Loads no snapshot, because the state serves as one.</summary>
     public override Recovery Recovery => new(SnapshotSelectionCriteria.None);
 
     protected override void OnRecover(object message)
@@ -99,11 +99,11 @@ internal sealed class JournalLog : UntypedPersistentActor
         }
     }
 
-    /// <summary>The runtime stops this actor afterwards.</summary>
+    /// <summary>Akka.Persistence stops this actor afterwards.</summary>
     protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) =>
         Context.Parent.Tell(new LogFailed(cause), Self);
 
-    /// <summary>Its number is used up: only a new recovery can tell which one is next.</summary>
+    /// <summary>A rejected event uses up its sequence number; only a new recovery finds the next one.</summary>
     protected override void OnPersistRejected(Exception cause, object @event, long sequenceNr)
     {
         Context.Parent.Tell(new LogFailed(cause), Self);
@@ -131,7 +131,7 @@ internal sealed class JournalLog : UntypedPersistentActor
             if (_check.IsWhole(LastSequenceNr))
             {
                 Context.Parent.Tell(new LogRecovered(_replayed), Self);
-                // The first write of a process takes long, since it compiles what it needs: no client waits for it.
+                // JIT compilation slows the first write of a process, so do it now, while no client is waiting.
                 PersistAsync(new EntryGroup([]), _ =>
                 {
                     _state.Apply([], LastSequenceNr);
@@ -142,7 +142,7 @@ internal sealed class JournalLog : UntypedPersistentActor
 
             if (!_mayLoseItsEnd)
                 throw _check.TooOld(LastSequenceNr);
-            // Its numbers must not be used twice: the state would take new events for those that it has.
+            // Sequence numbers must not be reused: the state would skip new events as already applied.
             Log.Warning(ReplicaEvents.JournalCutShort, LastSequenceNr, _state.Mark.SequenceNr);
             _state.BeginJournal(LastSequenceNr);
             Context.Parent.Tell(new LogReplaced(), Self);

@@ -3,42 +3,42 @@ using Akka.Actor;
 namespace KvNode.Replica;
 
 /// <summary>
-/// What <see cref="Journal"/>, <see cref="JournalLog"/> and <see cref="StateFlusher"/> tell each other, in one process.
+/// Local messages between <see cref="Journal"/>, <see cref="JournalLog"/> and <see cref="StateFlusher"/>.
 /// </summary>
 internal abstract record JournalMessage : INoSerializationVerificationNeeded;
 
-/// <summary>The log has read its events, and the state has them.</summary>
+/// <summary>The log has replayed its events into the state.</summary>
 internal sealed record LogRecovered(long Entries) : JournalMessage;
 
-/// <summary>A first event was written since.</summary>
+/// <summary>The log has written its first event since recovery.</summary>
 internal sealed record LogWritten : JournalMessage;
 
-/// <summary>The log ends, and is to be made anew at once: the state belongs to another one now.</summary>
+/// <summary>The state has switched to a new journal. The log stops, and must be recreated at once.</summary>
 internal sealed record LogReplaced : JournalMessage;
 
-/// <summary>The log ends; why.</summary>
+/// <summary>The log has failed and stops.</summary>
 internal sealed record LogFailed(Exception Cause) : JournalMessage;
 
-/// <summary>The group that was sent last is committed, as the event of this number.</summary>
+/// <summary>The group sent last is committed under this sequence number.</summary>
 internal sealed record GroupCommitted(long SequenceNr) : JournalMessage;
 
-/// <summary>Much was committed since the last flush.</summary>
+/// <summary>Enough was committed, or enough time has passed, to flush the state.</summary>
 internal sealed record FlushDue : JournalMessage
 {
     public static FlushDue Instance { get; } = new();
 }
 
-/// <summary>Flush whatever there is. The answer is <see cref="FlushDone"/>, when all that was committed before is in
-/// the state, durably, and the journal has forgotten it.</summary>
+/// <summary>Requests a flush and a trim of all earlier commits. Answer: <see cref="FlushDone"/>.</summary>
 internal sealed record FlushNow : JournalMessage;
 
 internal sealed record FlushDone : JournalMessage;
 
-/// <summary>The state has all events up to this one, durably: forget them. The answer is <see cref="LogTrimmed"/>.
+/// <summary>
+/// Deletes the events up to this one, which the state holds durably. Answer: <see cref="LogTrimmed"/>.
 /// </summary>
 internal sealed record TrimLog(long SequenceNr) : JournalMessage;
 
-/// <summary>Done, or given up until the next flush.</summary>
+/// <summary>The trim is done, or postponed until the next flush.</summary>
 internal sealed record LogTrimmed : JournalMessage
 {
     public static LogTrimmed Instance { get; } = new();

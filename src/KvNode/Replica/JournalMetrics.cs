@@ -3,7 +3,7 @@ using KvMessages.Admin;
 
 namespace KvNode.Replica;
 
-/// <summary>What the journal and its flusher measure. Times are in seconds.</summary>
+/// <summary>Metrics of the journal and its flusher. Times are in seconds.</summary>
 internal sealed class JournalMetrics(Meter meter)
 {
     public Histogram<double> Flushes { get; } = Durations.Histogram(

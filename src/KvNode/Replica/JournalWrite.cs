@@ -4,14 +4,14 @@ using KvMessages;
 namespace KvNode.Replica;
 
 /// <summary>
-/// What a <see cref="PartitionReplica"/> gives the <see cref="Journal"/>. It comes back when the entry is committed and
-/// in the state; otherwise a <see cref="JournalRefusal"/> comes.
+/// A write from a <see cref="PartitionReplica"/> to the <see cref="Journal"/>. The journal sends it back once the entry
+/// is committed and applied to the state, or else answers with a <see cref="JournalRefusal"/>.
 /// </summary>
-/// <param name="Entry">Supersedes what is held, and what is on its way to the journal.</param>
-/// <param name="Replica">Who gave it.</param>
-/// <param name="Asker">Who waits for the replica's answer.</param>
-/// <param name="IsShown">Whether a read has seen it elsewhere and writes it back.</param>
-/// <param name="IsReplacement">Whether nobody may read its key until the journal has it, or certainly has not.</param>
+/// <param name="Entry">Supersedes both the stored entry and any entry being journaled for its key.</param>
+/// <param name="Replica">The replica that sent the write.</param>
+/// <param name="Asker">The actor that waits for the replica's answer.</param>
+/// <param name="IsShown">Whether the entry counts as seen by a read, as in a write-back.</param>
+/// <param name="IsReplacement">Whether reads of the key must wait until the write's outcome is certain.</param>
 internal sealed record JournalWrite(
     Entry Entry, IActorRef Replica, IActorRef Asker, bool IsShown = false, bool IsReplacement = false)
     : INoSerializationVerificationNeeded;

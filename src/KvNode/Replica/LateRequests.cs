@@ -4,10 +4,10 @@ using KvMessages.Replica;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Requests that a node's replicas have dropped, without an answer, because their deadline had passed: nobody waits any
-/// more, and work for nobody is what keeps an overloaded node overloaded. Counted from every partition's thread.
+/// Detects and counts requests whose deadline has passed. Replicas drop them without an answer: the sender no longer
+/// waits, and wasted work keeps an overloaded node overloaded. Thread-safe.
 /// </summary>
-/// <param name="clock">The one that deadlines belong to: of the actor system.</param>
+/// <param name="clock">The actor system's clock, to which deadlines refer.</param>
 internal sealed class LateRequests(ITimeProvider clock)
 {
     private long _dropped;

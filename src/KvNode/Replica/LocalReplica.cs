@@ -9,13 +9,12 @@ internal sealed record LocalReplica
 {
     public required IEntryState State { get; init; }
 
-    /// <summary>What the state is in; without what is in memory. For the scrub.</summary>
+    /// <summary>The table under the state, without the state's buffers or cache. The scrubber reads it.</summary>
     public required IEntryTable Table { get; init; }
 
     /// <summary>The <see cref="Replica.Journal"/>.</summary>
     public required IActorRef Journal { get; init; }
 
-    /// <summary>Where the table is damaged, as far as that is known.</summary>
     public required KnownDamage Damage { get; init; }
 
     public required LateRequests Late { get; init; }

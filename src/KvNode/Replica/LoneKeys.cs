@@ -4,7 +4,7 @@ using KvNode.Storage;
 
 namespace KvNode.Replica;
 
-/// <summary>Keys whose entries may have to get their time: those that are remembered, or all that need it.</summary>
+/// <summary>The keys whose entries may need restamping, from a remembered list or from a table scan.</summary>
 internal sealed class LoneKeys : IDisposable
 {
     private static readonly Key First = Key.FromUtf8([0]);
@@ -21,7 +21,7 @@ internal sealed class LoneKeys : IDisposable
         _keys = Find(_reader, time).GetEnumerator();
     }
 
-    /// <summary>Fewer only at the end.</summary>
+    /// <summary>Returns the next keys; fewer than requested only at the end.</summary>
     /// <exception cref="EntryTableException">The table cannot be read.</exception>
     public IReadOnlyList<Key> Next(int count)
     {
@@ -47,7 +47,7 @@ internal sealed class LoneKeys : IDisposable
         }
     }
 
-    /// <param name="entry">Null when its row is damaged: the scrub tells of that.</param>
+    /// <param name="entry">Null if the row is damaged; the scrubber reports that.</param>
     private static bool TryNext(IEntryCursor rows, out Entry? entry)
     {
         entry = null;
@@ -62,7 +62,7 @@ internal sealed class LoneKeys : IDisposable
         }
         catch (TableDamagedException)
         {
-            // No scan gets behind it.
+            // A scan cannot continue past this damage.
             return false;
         }
     }

@@ -7,8 +7,8 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Once the time is known, gives it to what this node has written before: batch after batch, through the partitions'
-/// own way of writing. Then it ends. It waits for the disk, so it has a thread of its own.
+/// Restamps the entries that this node wrote alone, once it knows the time, and then stops. It sends them in batches
+/// through the partitions' normal write path. It blocks on the disk, so it has its own thread.
 /// </summary>
 /// <param name="partitions">Passes requests on to the partitions.</param>
 internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, HybridClock clock, LoneWrites writes)
@@ -55,7 +55,7 @@ internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, Hyb
                 GiveUp("a partition does not answer");
                 break;
             case ReplicaReply:
-                // Of an attempt that was given up.
+                // A late reply to an abandoned attempt.
                 break;
             default:
                 Unhandled(message);
@@ -114,7 +114,7 @@ internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, Hyb
         }
     }
 
-    /// <summary>All is tried again a little later.</summary>
+    /// <summary>Abandons this attempt and starts over after a pause.</summary>
     private void GiveUp(string reason)
     {
         if (!_isFailing)

@@ -8,9 +8,9 @@ using KvNode.Storage.Buffered;
 namespace KvNode.Replica;
 
 /// <summary>
-/// One partition's replica on this node: gives the <see cref="Journal"/> what is newer than what is held, and
-/// acknowledges it when it is committed. Many entries are on their way to the journal at the same time; reads see what
-/// is committed.
+/// This node's replica of one partition. It sends the <see cref="Journal"/> each entry that is newer than the stored
+/// one, and acknowledges the entry once it is committed. Many entries can be in flight at once; reads see only
+/// committed ones.
 /// </summary>
 internal sealed class PartitionReplica : UntypedActor
 {
@@ -19,7 +19,7 @@ internal sealed class PartitionReplica : UntypedActor
     private readonly LocalReplica _store;
     private readonly WaitingRequests _waiting = new();
 
-    /// <param name="state">Outlives the actor, which is made anew after an unexpected failure.</param>
+    /// <param name="state">Outlives the actor, which restarts after an unexpected failure.</param>
     public PartitionReplica(HybridClock clock, LocalReplica store, ReplicaState state) =>
         (_clock, _store, _state) = (clock, store, state);
 
@@ -37,7 +37,7 @@ internal sealed class PartitionReplica : UntypedActor
                 Serve(request, Sender);
                 break;
             case RowRequest loaded:
-                // Its row stays known for so long.
+                // The row stays cached until the request is disposed.
                 using (loaded)
                     Serve(loaded.Request, loaded.Asker);
                 break;
@@ -54,7 +54,7 @@ internal sealed class PartitionReplica : UntypedActor
         }
     }
 
-    /// <summary>Also before a restart.</summary>
+    /// <summary>Fails the waiting requests. Also runs before a restart.</summary>
     protected override void PostStop()
     {
         foreach (var (_, asker) in _waiting.TakeAll())
@@ -174,7 +174,7 @@ internal sealed class PartitionReplica : UntypedActor
         }
     }
 
-    /// <summary>What is on its way to the journal may be what has to get it.</summary>
+    /// <summary>Waits for writes of the key that are in flight, since they may need restamping too.</summary>
     private void Restamp(RestampReplica time, IActorRef asker)
     {
         if (!TryFind(time, Version.None, asker, out var held))
@@ -200,7 +200,7 @@ internal sealed class PartitionReplica : UntypedActor
         return new Superseded(held.Version, mayHaveBeenShown);
     }
 
-    /// <returns>False when the request comes again, as soon as its key can be looked up.</returns>
+    /// <returns>False if the row must be loaded first; the request is then delivered again.</returns>
     private bool TryFind(ReplicaRequest request, Version above, IActorRef asker, out Entry? held)
     {
         if (_store.State.TryFind(request.Key, above, out held))
@@ -217,7 +217,7 @@ internal sealed class PartitionReplica : UntypedActor
         End(written.Entry);
     }
 
-    /// <summary>Whoever has waited for this entry is served now.</summary>
+    /// <summary>Ends the entry's write and serves the requests that were waiting for its key.</summary>
     private void End(Entry entry)
     {
         _state.End(entry);

@@ -3,27 +3,27 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Whether a journal is whole, and goes with the state. Each of them holds what the other does not: without the other,
-/// or with a part of it, it would be less than the data, and nobody would notice.
+/// Checks that a journal has no gaps and matches the state. Each holds data that the other lacks, so if either were
+/// missing or incomplete, the node would silently serve only part of its data.
 /// </summary>
-/// <param name="mark">How far the state has the journal's events when the recovery begins.</param>
-/// <param name="place">Where the state is.</param>
+/// <param name="mark">The state's position in the journal when recovery begins.</param>
+/// <param name="place">The state's location, for error messages.</param>
 internal sealed class RecoveryCheck(JournalMark mark, string place)
 {
     private const string Cure =
         "Put back the file that was there, or restore a backup of the whole data folder, or delete the folder: the "
         + "node then gets its entries from the other replicas";
 
-    /// <summary>What the state had before the first event that was found.</summary>
+    /// <summary>The last event that the state held before the replay.</summary>
     private long _before = mark.SequenceNr;
 
     private long _last = mark.SequenceNr;
 
-    /// <summary>Whether the state has still to get the event of this number.</summary>
-    /// <exception cref="EntryTableException">One before it was lost.</exception>
+    /// <summary>Advances to this event; returns false if the state already has it.</summary>
+    /// <exception cref="EntryTableException">An earlier event is missing.</exception>
     public bool IsNew(long sequenceNr)
     {
-        // A state that does not know its number has what stood before the first event.
+        // A state that does not track its position holds everything before the journal's first event.
         if (_last == JournalMark.Unknown)
             _before = _last = sequenceNr - 1;
         if (sequenceNr <= _last)
@@ -34,14 +34,14 @@ internal sealed class RecoveryCheck(JournalMark mark, string place)
         return true;
     }
 
-    /// <summary>All events are read.</summary>
-    /// <param name="sequenceNr">The last number that the journal knows, of deleted events too.</param>
+    /// <summary>Checks the end of the journal, after all events are read.</summary>
+    /// <param name="sequenceNr">The journal's highest sequence number, counting deleted events.</param>
     /// <returns>False when the state has more events than the journal ever had.</returns>
-    /// <exception cref="EntryTableException">Events were lost that the state has not.</exception>
+    /// <exception cref="EntryTableException">The journal has lost events that the state lacks.</exception>
     public bool IsWhole(long sequenceNr) =>
         _last == JournalMark.Unknown || (sequenceNr <= _last ? sequenceNr == _last : throw Lost(sequenceNr));
 
-    /// <summary>Why a journal that is not whole is of no use.</summary>
+    /// <summary>The error for a journal that ends before the state does.</summary>
     public EntryTableException TooOld(long sequenceNr) => new(
         $"the journal was lost or is an older copy: it ends with event {sequenceNr}, {place} has its events up to "
         + $"{_last}. {Cure}");

@@ -11,13 +11,13 @@ using KvNode.Storage.Scrub;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Starts what holds this node's entries. Read <see cref="PartitionReplica"/> next, then <see cref="Journal"/>.
+/// Starts the actors that hold the entries. Read <see cref="PartitionReplica"/> next, then <see cref="Journal"/>.
 /// </summary>
 internal static class ReplicaStartup
 {
-    /// <summary>Starts the journal. Done when the state has all of its events.</summary>
-    /// <param name="syncJournal">As <see cref="INodeStorage.SyncJournal"/>.</param>
-    /// <exception cref="IOException">The journal is of no use; the message says what to do.</exception>
+    /// <summary>Starts the journal, and completes when its events have been replayed into the state.</summary>
+    /// <param name="syncJournal">See <see cref="INodeStorage.SyncJournal"/>.</param>
+    /// <exception cref="IOException">The journal is unusable; the message says what to do.</exception>
     public static async Task<LocalReplica> RecoverAsync(
         NodeContext node, StorageSettings settings, IEntryTable table, Action syncJournal)
     {
@@ -27,7 +27,7 @@ internal static class ReplicaStartup
         if (damage.Lost > 0)
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
         IEntryState state = table is IDirectTable direct
-            // One half of what may be in memory is filled while the other is flushed.
+            // Half of the memory budget fills while the other half is flushed.
             ? new DirectState(direct, settings.MemtableSize / 2, settings.EntryCache)
             : BufferedStateStartup.Start(system, table, damage, settings, syncJournal);
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -45,7 +45,7 @@ internal static class ReplicaStartup
 
     /// <summary>Starts the partitions, and the actors that work on their entries in the background.</summary>
     /// <param name="flushTimeout">How long the last flush may take when the node stops.</param>
-    /// <returns>Finds the actor that answers for a partition.</returns>
+    /// <returns>A function that returns the actor for a partition.</returns>
     public static Func<int, IActorRef> Start(
         NodeContext node, StorageSettings settings, LocalReplica store, HybridClock clock, LoneWrites lone,
         TimeSpan flushTimeout)

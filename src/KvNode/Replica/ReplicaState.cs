@@ -3,37 +3,33 @@ using KvMessages;
 namespace KvNode.Replica;
 
 /// <summary>
-/// What a partition's replica has to remember beside the entries that are held: which are on their way to the journal
-/// (only later writes are measured against these), and which versions a read may have got from here. A coordinator may
-/// stamp an entry anew only when enough replicas know that no read has seen it
-/// (<c>WriteQuorum</c>). It decides, nothing else: the actor around it looks up and writes.
+/// Decides what a partition's replica does with a write; the actor does the lookups and the writing. It tracks the
+/// entries being journaled, which only later writes are compared with, and the versions that reads may have seen here.
+/// A coordinator may restamp an entry only if enough replicas know that no read has seen it (<c>WriteQuorum</c>).
 /// </summary>
-/// <param name="highest">No entry of the partition is newer. Nobody knows what was shown before.</param>
+/// <param name="highest">An upper bound on the partition's versions. Any version up to it may have been read.</param>
 internal sealed class ReplicaState(Version highest)
 {
     /// <summary>The newest entry of each key that is being journaled.</summary>
     private readonly Dictionary<Key, Entry> _journaling = [];
 
-    /// <summary>
-    /// Keys whose entry is being replaced by itself under a newer version: nobody may read them.
-    /// </summary>
+    /// <summary>Keys whose entry is being rewritten under a newer version. Reads of them must wait.</summary>
     private readonly HashSet<Key> _replacing = [];
 
     private readonly ShownVersions _shown = new(highest);
 
-    /// <summary>Of all that is held or on its way.</summary>
+    /// <summary>An upper bound on the versions that are stored or being journaled.</summary>
     private Version _highest = highest;
 
-    /// <summary>Whether a request has to wait until what is on its way to the journal has arrived there.</summary>
+    /// <summary>Whether requests for the key must wait until its replacement is journaled.</summary>
     public bool IsBeingReplaced(Key key) => _replacing.Count > 0 && _replacing.Contains(key);
 
-    /// <summary>Whether an entry of this key is on its way to the journal.</summary>
     public bool IsJournaling(Key key) => _journaling.ContainsKey(key);
 
-    /// <summary>Whether an entry is newer than everything: then nobody needs to look up what it replaces.</summary>
+    /// <summary>Whether the entry is the partition's newest, so the stored one need not be looked up.</summary>
     public bool IsNewest(Entry incoming) => incoming.Version > _highest;
 
-    /// <param name="incoming">What somebody wants to write.</param>
+    /// <param name="incoming">The entry to write.</param>
     /// <param name="held">The committed entry of its key.</param>
     public WriteDecision Decide(Entry incoming, Entry? held)
     {
@@ -44,9 +40,7 @@ internal sealed class ReplicaState(Version highest)
             : WriteDecision.Journal;
     }
 
-    /// <summary>
-    /// Whether an entry may take the place of the same one under its former version: nobody may have seen that.
-    /// </summary>
+    /// <summary>Decides whether an entry may replace its own former version, which no read may have seen.</summary>
     /// <param name="incoming">The entry under its new version.</param>
     /// <param name="replaced">Its former version.</param>
     /// <param name="held">The committed entry of its key.</param>
@@ -63,15 +57,15 @@ internal sealed class ReplicaState(Version highest)
             : WriteDecision.Superseded;
     }
 
-    /// <summary>A read gets this entry.</summary>
+    /// <summary>Records that a read has seen the entry.</summary>
     public void Show(Entry entry) => _shown.Add(entry.Version);
 
-    /// <summary>False when no read has seen this version here, nor will: something newer is held.</summary>
-    /// <param name="version">What was sent.</param>
-    /// <param name="held">What stands against it.</param>
+    /// <summary>False if no read has seen this version here and none will, as a newer one is stored.</summary>
+    /// <param name="version">The version of the refused write.</param>
+    /// <param name="held">The stored entry that supersedes it.</param>
     public bool MayHaveShown(Version version, Entry held) => held.Version == version || _shown.MayHave(version);
 
-    /// <summary>The entry is on its way to the journal.</summary>
+    /// <summary>Records that the entry is being journaled.</summary>
     public void Begin(Entry entry)
     {
         _journaling[entry.Key] = entry;
@@ -79,24 +73,24 @@ internal sealed class ReplicaState(Version highest)
             _highest = entry.Version;
     }
 
-    /// <summary>As above; until it has arrived, nobody may read what it replaces.</summary>
+    /// <summary>Like <see cref="Begin"/>, and also blocks reads of the key until the write ends.</summary>
     public void BeginReplace(Entry entry)
     {
         Begin(entry);
         _replacing.Add(entry.Key);
     }
 
-    /// <summary>The entry is committed, or refused.</summary>
+    /// <summary>Records that the entry was committed or refused.</summary>
     public void End(Entry entry)
     {
         if (_journaling.TryGetValue(entry.Key, out var newest) && ReferenceEquals(newest, entry))
             _journaling.Remove(entry.Key);
-        // Nothing of its key was on its way when the replacement began: it is the first to arrive.
+        // No write of this key was in flight when the replacement began, so the replacement ends first.
         _replacing.Remove(entry.Key);
     }
 
     /// <summary>
-    /// It was held, and shown, until something newer took its place: that is as good as an acknowledgement.
+    /// Whether the entry was stored and read before a newer one replaced it. That counts as an acknowledgement.
     /// </summary>
     private bool WasHeld(Entry entry) => _shown.Has(entry.Version);
 }

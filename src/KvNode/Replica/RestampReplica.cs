@@ -4,8 +4,8 @@ using KvMessages.Replica;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Journal what is held of this key under the time at which it was written, if this node did not know that then. Asked
-/// by this node alone.
+/// Asks a replica to journal the key's entry again under the time of its write, if the node did not know the time then.
+/// Never sent between nodes.
 /// </summary>
 internal sealed record RestampReplica(Key Target) : ReplicaRequest
 {

@@ -1,30 +1,30 @@
 namespace KvNode.Replica;
 
 /// <summary>
-/// Which versions of a partition a read may have got from this replica: the last ones, one by one, and whatever is not
-/// newer than a bound. A version is unique in the cluster, so none of this needs a key.
+/// Tracks the versions of a partition that reads may have seen on this replica: the most recent ones exactly, the
+/// others by an upper bound. Versions are unique in the cluster, so no keys are needed.
 /// </summary>
-/// <param name="bound">What is not newer may have been shown.</param>
+/// <param name="bound">Any version up to this one may have been seen.</param>
 public sealed class ShownVersions(Version bound)
 {
     /// <summary>
-    /// For the writes that may still be under way, which are the only ones that ask. What is forgotten only makes the
-    /// answers more careful.
+    /// Sized for the writes that may still be in flight, since only they ask. Forgetting a version only makes the
+    /// answers more conservative.
     /// </summary>
     public const int Capacity = 256;
 
-    /// <summary>Around in a circle; made for the first one.</summary>
+    /// <summary>A ring buffer, allocated on first use.</summary>
     private Version[]? _shown;
 
     private int _next;
 
-    /// <summary>Whether it was held here and shown, as far as that is remembered.</summary>
+    /// <summary>Whether the version is among those remembered as stored and read here.</summary>
     public bool Has(Version version) => _shown is not null && Array.IndexOf(_shown, version) >= 0;
 
-    /// <summary>False when no read has seen it here.</summary>
+    /// <summary>False if no read has seen the version here.</summary>
     public bool MayHave(Version version) => version <= bound || Has(version);
 
-    /// <summary>A read gets it.</summary>
+    /// <summary>Records that a read has seen the version.</summary>
     public void Add(Version version)
     {
         if (MayHave(version))

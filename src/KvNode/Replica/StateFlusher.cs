@@ -7,8 +7,8 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Flushes the state when much was committed, or some time ago, and then has the journal trimmed: so a start has little
-/// to replay. It waits for the disk, so it has a thread of its own.
+/// Flushes the state after enough commits or enough time, then has the journal trimmed, so that a start has little to
+/// replay. It blocks on the disk, so it has its own thread.
 /// </summary>
 internal sealed class StateFlusher(
     NodeContext node, IEntryState state, StorageSettings settings, JournalMetrics metrics, IActorRef journal)
@@ -22,7 +22,7 @@ internal sealed class StateFlusher(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly List<IActorRef> _askers = [];
 
-    /// <summary>Those whose flush is done, but for the trimming.</summary>
+    /// <summary>Askers whose flush is done and who now wait for the trim.</summary>
     private readonly List<IActorRef> _served = [];
 
     private bool _isTrimming;
@@ -42,7 +42,7 @@ internal sealed class StateFlusher(
                 _isDue = true;
                 break;
             case FlushDue when Timers.IsTimerActive(Retry):
-                // It has failed just now.
+                // The last flush failed; wait for the retry timer.
                 return;
             case FlushDue:
                 _isDue = true;
@@ -82,7 +82,7 @@ internal sealed class StateFlusher(
         }
         catch (EntryTableException e)
         {
-            // The journal has everything.
+            // Nothing is lost: the journal still has every entry.
             var pause = _backoff.Next();
             _log.Error(ReplicaEvents.FlushFailed, pause.TotalMilliseconds, e.Message);
             _isDue = false;

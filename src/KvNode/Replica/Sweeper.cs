@@ -9,8 +9,8 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Turns values that have expired into tombstones of the same version, which win over them: page by page, through the
-/// partitions' own way of writing. It waits for the disk, so it has a thread of its own.
+/// Replaces expired values with tombstones of the same version, which supersede them. It works page by page through the
+/// partitions' normal write path. It blocks on the disk, so it has its own thread.
 /// </summary>
 /// <param name="partitions">Passes writes on to the partitions.</param>
 internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSettings settings, HybridClock clock)
@@ -37,7 +37,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     {
         switch (message)
         {
-            // A value that a wrong clock has buried is gone on all replicas.
+            // Wait for the clock comparison: a value swept by a wrong clock is lost on all replicas.
             case IntervalPassed when !_isSweeping && clock.Comparison.IsMade:
                 Begin();
                 break;
@@ -50,7 +50,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
                 End("a partition does not answer");
                 break;
             case ReplicaReply:
-                // Of a sweep that was given up.
+                // A late reply to an abandoned sweep.
                 break;
             default:
                 Unhandled(message);

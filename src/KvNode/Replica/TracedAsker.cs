@@ -6,8 +6,8 @@ using KvMessages.Replica;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Stands for who asks a replica, when the request is traced: the span of the replica's work ends with its answer. A
-/// request that is dropped, since nobody waits for it any more, leaves none.
+/// Wraps the sender of a traced request, and ends the replica's span when the answer is sent. A request that is dropped
+/// as late leaves no span.
 /// </summary>
 internal sealed class TracedAsker : MinimalActorRef
 {

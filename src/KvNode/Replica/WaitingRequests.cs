@@ -4,7 +4,7 @@ using KvMessages.Replica;
 
 namespace KvNode.Replica;
 
-/// <summary>Requests that wait until something of their key has arrived in the journal.</summary>
+/// <summary>Requests that wait for a journal write of their key to end.</summary>
 internal sealed class WaitingRequests
 {
     private readonly Dictionary<Key, List<(ReplicaRequest Request, IActorRef Asker)>> _byKey = [];
@@ -16,7 +16,7 @@ internal sealed class WaitingRequests
         waiting.Add((request, asker));
     }
 
-    /// <summary>In the order in which they came.</summary>
+    /// <summary>Removes and returns the key's requests, in order of arrival.</summary>
     public IReadOnlyList<(ReplicaRequest Request, IActorRef Asker)> Take(Key key) =>
         _byKey.Count > 0 && _byKey.Remove(key, out var waiting) ? waiting : [];
 

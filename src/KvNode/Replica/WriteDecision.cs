@@ -3,18 +3,18 @@ namespace KvNode.Replica;
 /// <summary>What a replica does with an incoming entry.</summary>
 public enum WriteDecision
 {
-    /// <summary>It is newer than all that is held or on its way to the journal: journal it.</summary>
+    /// <summary>The entry is newer than any that is stored or being journaled: journal it.</summary>
     Journal,
 
-    /// <summary>It is held, or was held and shown until something newer took its place: acknowledge it.</summary>
+    /// <summary>The entry is stored, or was stored and read before a newer one replaced it: acknowledge it.</summary>
     AlreadyHeld,
 
     /// <summary>
-    /// The same or something newer is on its way to the journal: decide when that has arrived. Until then reads see
-    /// what it will replace, so nobody can say yet what no read will ever see.
+    /// The same or a newer entry is being journaled: decide when that write ends. Until then reads see the old entry,
+    /// so the replica cannot yet promise that a version will never be read.
     /// </summary>
     Wait,
 
-    /// <summary>Something newer is held.</summary>
+    /// <summary>A newer entry is stored.</summary>
     Superseded,
 }

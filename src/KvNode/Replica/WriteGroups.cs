@@ -5,14 +5,14 @@ using KvMessages.Wire;
 namespace KvNode.Replica;
 
 /// <summary>
-/// What waits to be committed, in groups: one is under way, the next one gathers. Under load a group is large, and the
-/// price of its commit is shared by many; a lone write waits for nobody.
+/// Batches writes for group commit: one group is committed while the next one gathers. Under load, groups are large and
+/// many writes share the cost of a commit; a single write does not wait.
 /// </summary>
-/// <param name="maxGroup">Bytes of a group; a single entry may have more.</param>
-/// <param name="maxWaiting">Bytes that may wait.</param>
+/// <param name="maxGroup">The size limit of a group, in bytes; a single entry may exceed it.</param>
+/// <param name="maxWaiting">The size limit of the queue, in bytes.</param>
 internal sealed class WriteGroups(long maxGroup, long maxWaiting)
 {
-    /// <summary>Fewer writers do not keep a processor busy: they would only wait for each other.</summary>
+    /// <summary>Smaller groups get no delay: so few writers would idle the CPU waiting for each other.</summary>
     private const int Many = 8;
 
     private readonly Queue<JournalWrite> _waiting = [];
@@ -20,15 +20,15 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     private EntryGroup? _event;
     private long _bytes;
 
-    /// <summary>Writes of the group before; 0 when nothing came after it.</summary>
+    /// <summary>The number of writes in the group just committed; <see cref="Next"/> resets it to 0.</summary>
     private int _former;
 
-    /// <summary>Why no more can be added; null when it can.</summary>
+    /// <summary>Why no write can be added; null while there is room.</summary>
     public string? Refusal => _bytes < maxWaiting ? null : $"{_bytes} bytes wait for the journal already";
 
     /// <summary>
-    /// Whether the next group is worth a moment's wait: the writers of the one before, who have just been answered, are
-    /// about to write again.
+    /// Whether to delay the next group briefly, because the writers of the previous group have just been answered and
+    /// are about to write again.
     /// </summary>
     public bool MayGrow => _event is null && _former >= Many && _waiting.Count < _former;
 
@@ -38,7 +38,7 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
         _bytes += SizeOf(write.Entry);
     }
 
-    /// <summary>The event to commit now; null when one is under way, or nothing waits.</summary>
+    /// <summary>Starts the next group; null if a commit is in progress or no write is waiting.</summary>
     public EntryGroup? Next()
     {
         if (_event is not null)
@@ -57,8 +57,7 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
         return _event = new EntryGroup([.. _committing.Select(write => write.Entry)]);
     }
 
-    /// <summary>The event is committed.</summary>
-    /// <returns>Its writes, and the event.</returns>
+    /// <summary>Ends the current commit, and returns its writes and its event.</summary>
     public (List<JournalWrite> Writes, EntryGroup Event) Committed()
     {
         var done = (_committing, _event!);
@@ -67,7 +66,7 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
         return done;
     }
 
-    /// <summary>Gives up what is under way and what waits.</summary>
+    /// <summary>Removes and returns all writes, both those being committed and those waiting.</summary>
     public List<JournalWrite> GiveUp()
     {
         List<JournalWrite> all = [.. _committing, .. _waiting];

@@ -1,6 +1,6 @@
 namespace KvNode.Storage;
 
-/// <summary>The pause before something that failed is tried again: it doubles with each failure in a row.</summary>
+/// <summary>The pause before a retry, which doubles with each consecutive failure.</summary>
 internal sealed class Backoff(TimeSpan least, TimeSpan most)
 {
     private const int MaxDoublings = 30;
@@ -13,6 +13,6 @@ internal sealed class Backoff(TimeSpan least, TimeSpan most)
         return pause < most ? pause : most;
     }
 
-    /// <summary>It has not failed.</summary>
+    /// <summary>Call after a success.</summary>
     public void Reset() => _failures = 0;
 }

@@ -4,10 +4,10 @@ using KvMessages.Replica;
 
 namespace KvNode.Storage;
 
-/// <summary>The state in a table that needs nothing before it.</summary>
-/// <param name="flushBytes">Bytes after which a flush is due: what the table holds in memory, the journal has to
-/// keep.</param>
-/// <param name="cacheBytes">What may be kept beside the table; 0 = nothing.</param>
+/// <summary>The state for a table that is fast enough to need no write buffer.</summary>
+/// <param name="flushBytes">A flush is due after this many bytes, because the journal must keep whatever the table
+/// holds only in memory.</param>
+/// <param name="cacheBytes">The size of the entry cache; 0 disables it.</param>
 internal sealed class DirectState(IDirectTable table, long flushBytes, long cacheBytes) : IEntryState
 {
     private readonly EntryCache? _cache = cacheBytes > 0 ? new EntryCache(cacheBytes) : null;
@@ -23,7 +23,7 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, long cach
 
     public bool IsFlushDue => _applied >= flushBytes;
 
-    /// <summary>The table sees to its memory itself.</summary>
+    /// <summary>Never true: the table limits its own memory.</summary>
     public bool IsFull => false;
 
     public bool TryFind(Key key, Version above, out Entry? entry)

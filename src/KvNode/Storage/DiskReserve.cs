@@ -1,8 +1,8 @@
 namespace KvNode.Storage;
 
 /// <summary>
-/// Space on the disk that is kept for the next start, so that a node can serve reads when all the rest is full: SQLite
-/// opens a database only when it can make its file of shared memory, and RocksDB writes down anew which files it has.
+/// Reserves disk space for the next start, so that a node can serve reads on a full disk. To open a database, SQLite
+/// must create its shared-memory file, and RocksDB must write a new manifest.
 /// </summary>
 internal static class DiskReserve
 {
@@ -20,7 +20,7 @@ internal static class DiskReserve
         }
         catch (IOException)
         {
-            // The disk is full: the file has what there was.
+            // The disk is full, so the file keeps whatever space it got.
         }
     }
 

@@ -3,13 +3,13 @@ using KvNode.Settings;
 
 namespace KvNode.Storage;
 
-/// <summary>Gives a table entries in transactions of the size that flushes have.</summary>
+/// <summary>Writes entries to a table in transactions of the configured flush batch size.</summary>
 internal sealed class EntryBatches(IEntryWriter writer, StorageSettings settings)
 {
     private readonly List<Entry> _batch = [];
     private long _bytes;
 
-    /// <param name="entry">Of a key that was not given since the last <see cref="End"/>.</param>
+    /// <param name="entry">Its key must not have been added since the last <see cref="End"/>.</param>
     public void Add(Entry entry)
     {
         _batch.Add(entry);
@@ -18,7 +18,7 @@ internal sealed class EntryBatches(IEntryWriter writer, StorageSettings settings
             End();
     }
 
-    /// <summary>The table has all that was given.</summary>
+    /// <summary>Writes the remaining entries.</summary>
     public void End()
     {
         if (_batch.Count > 0)

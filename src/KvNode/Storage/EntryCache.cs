@@ -5,32 +5,30 @@ using KvNode.Storage.Buffered;
 namespace KvNode.Storage;
 
 /// <summary>
-/// Small entries that were just written or looked up, each in the one place that its key's hash gives it: finding one
-/// is an index and a comparison. What comes to a place drives out what is there. Any thread may use it, none waits.
+/// A direct-mapped cache of small entries that were recently written or read. The key's hash selects one slot, so a
+/// lookup is one index and one comparison, and a new entry evicts the old one. Thread-safe and lock-free.
 /// </summary>
-/// <param name="limit">Bytes that the entries may take.</param>
+/// <param name="limit">The size limit of the entries, in bytes.</param>
 internal sealed class EntryCache(long limit)
 {
     /// <summary>Larger entries cost more to send than to look up.</summary>
     internal const int Largest = 4096;
 
-    /// <summary>
-    /// An entry takes twice as much at least. With more places than entries, fewer entries drive each other out.
-    /// </summary>
+    /// <summary>An entry takes at least twice this much, so slots outnumber entries and collisions are rarer.</summary>
     private const int BytesPerPlace = 128;
 
     /// <summary>
-    /// Each has null, an <see cref="Entry"/>, or an object that says that something was there. No object comes to a
-    /// place twice: so one that is still there proves that nothing was written since it was seen.
+    /// Each slot holds null, an <see cref="Entry"/>, or a marker left by an eviction. No object is stored twice, so
+    /// finding the same object again proves that the slot was not written in between.
     /// </summary>
     private readonly object?[] _places = new object?[limit / BytesPerPlace + 1];
 
     private long _bytes;
 
-    /// <summary>What the entries take in memory, roughly.</summary>
+    /// <summary>The approximate memory use of the entries.</summary>
     public long Bytes => Volatile.Read(ref _bytes);
 
-    /// <param name="seen">For <see cref="Keep"/>, if the entry has to be read elsewhere.</param>
+    /// <param name="seen">The slot's content, to pass to <see cref="Keep"/> after a miss.</param>
     public Entry? Find(Key key, out object? seen)
     {
         seen = Volatile.Read(ref PlaceOf(key));
@@ -38,8 +36,8 @@ internal sealed class EntryCache(long limit)
     }
 
     /// <summary>
-    /// Takes an entry that was read after <see cref="Find"/>, unless something was written to its place meanwhile: that
-    /// may be a newer one.
+    /// Caches an entry that was read after a miss in <see cref="Find"/>, unless its slot has been written since: that
+    /// write may have been a newer entry.
     /// </summary>
     public void Keep(Entry read, object? seen)
     {
@@ -48,7 +46,7 @@ internal sealed class EntryCache(long limit)
             Count(next, seen);
     }
 
-    /// <summary>The entry is the newest one of its key from now on.</summary>
+    /// <summary>Caches an entry that has just become the newest of its key.</summary>
     public void Put(Entry written)
     {
         ref var place = ref PlaceOf(written.Key);
@@ -58,7 +56,7 @@ internal sealed class EntryCache(long limit)
 
     private ref object? PlaceOf(Key key) => ref _places[key.Hash % (ulong)_places.Length];
 
-    /// <summary>When there is no room for the entry its place becomes empty: that makes room for another one.</summary>
+    /// <summary>Returns the entry if it fits, or else a marker that empties the slot and frees its memory.</summary>
     private object Next(Entry entry, object? before) =>
         SizeOf(entry) is var size && size <= Largest && Bytes + size - SizeOf(before) <= limit
             ? Detached(entry)
@@ -72,7 +70,7 @@ internal sealed class EntryCache(long limit)
 
     private static long SizeOf(object? place) => place is Entry entry ? EntryBuffer.SizeOf(entry) : 0;
 
-    /// <summary>A value may be a slice of the message that has brought it, which had many.</summary>
+    /// <summary>Copies a value that is a slice of a larger message, so the message can be collected.</summary>
     private static Entry Detached(Entry entry) =>
         MemoryMarshal.TryGetArray(entry.Value, out var slice) && slice.Array!.Length > slice.Count
             ? Entry.Put(entry.Key, entry.Version, entry.Value.ToArray(), entry.ExpiresAt)

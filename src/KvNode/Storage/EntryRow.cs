@@ -4,7 +4,7 @@ using KvMessages.Wire;
 
 namespace KvNode.Storage;
 
-/// <summary>Makes entries of what a table's row holds, and trusts nothing in it.</summary>
+/// <summary>Decodes and validates table rows.</summary>
 internal static class EntryRow
 {
     /// <exception cref="EntryDamagedException">The row is not what was written.</exception>
@@ -25,7 +25,7 @@ internal static class EntryRow
         }
     }
 
-    /// <exception cref="EntryDamagedException">The bytes are no key.</exception>
+    /// <exception cref="EntryDamagedException">The bytes are not a valid key.</exception>
     public static Key ReadKey(string place, ReadOnlySpan<byte> utf8) => utf8.Length is > 0 and <= Key.MaxBytes
         ? Key.FromUtf8(utf8)
         : throw new EntryDamagedException(null, $"{place} has a damaged row: its key has {utf8.Length} bytes");

@@ -1,4 +1,4 @@
 namespace KvNode.Storage;
 
-/// <summary>An <see cref="IEntryTable"/> cannot do it; the message says which one, why, and what to do.</summary>
+/// <summary>An <see cref="IEntryTable"/> operation failed. The message names the table, cause and remedy.</summary>
 public class EntryTableException(string message, Exception? cause = null) : IOException(message, cause);

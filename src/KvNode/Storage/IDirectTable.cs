@@ -3,45 +3,45 @@ using KvMessages;
 namespace KvNode.Storage;
 
 /// <summary>
-/// An entry table that is about as quick as memory. It takes every group of entries as soon as the journal has it, and
-/// knows how far that is; it is read and written from any thread. A table that is only an <see cref="IEntryTable"/>
-/// gets a buffer before it.
+/// An entry table that is about as fast as memory. It receives each group of entries as soon as the journal commits it,
+/// and tracks its position in the journal. Any thread may read or write it. A plain <see cref="IEntryTable"/> gets a
+/// write buffer in front of it instead.
 /// </summary>
 public interface IDirectTable : IEntryTable
 {
-    /// <summary>Which journal's events it has.</summary>
+    /// <summary>The table's journal, and the last event applied from it.</summary>
     JournalMark Mark { get; }
 
-    /// <summary>No entry is newer, nor ever was.</summary>
+    /// <summary>An upper bound on the versions of all entries ever stored.</summary>
     Version Highest { get; }
 
-    /// <summary>Bytes in memory that are not durable yet. Asked from any thread.</summary>
+    /// <summary>Bytes in memory that are not durable yet. Read from any thread.</summary>
     long Unflushed => 0;
 
     /// <summary>
-    /// The newest entry of a key, a tombstone or an expired value too; null when there never was one.
+    /// Returns the key's newest entry, which may be a tombstone or expired; null if the key was never written.
     /// </summary>
-    /// <exception cref="EntryTableException">It cannot be read: nobody knows whether there is one.</exception>
+    /// <exception cref="EntryTableException">The read failed; the key may or may not exist.</exception>
     Entry? Find(Key key);
 
     /// <summary>
-    /// Takes a committed event, all of it or nothing, as far as <see cref="Find"/> and a crash can tell. Called by one
-    /// thread at a time, in the order of the events.
+    /// Applies a committed event, atomically with respect to <see cref="Find"/> and to crashes. Called by one thread at
+    /// a time, in event order.
     /// </summary>
-    /// <param name="entries">Each supersedes what is held of its key.</param>
+    /// <param name="entries">Each supersedes the stored entry of its key.</param>
     /// <param name="sequenceNr">The event's number.</param>
-    /// <exception cref="EntryTableException">It was not taken.</exception>
+    /// <exception cref="EntryTableException">The event was not applied.</exception>
     void Apply(IReadOnlyList<Entry> entries, long sequenceNr);
 
-    /// <summary>Returns when all that was applied before is durable.</summary>
-    /// <returns>The last event of which that is known.</returns>
-    /// <exception cref="EntryTableException">Nothing more than before is known to be durable.</exception>
+    /// <summary>Makes everything applied so far durable.</summary>
+    /// <returns>The sequence number of the last event known to be durable.</returns>
+    /// <exception cref="EntryTableException">Only earlier flushes are known to be durable.</exception>
     long Flush();
 
     /// <summary>
-    /// From now on it belongs to a new journal, which begins with event 1 and is named after nobody else's. Durable
-    /// when it returns.
+    /// Switches the table to a new journal, which has a unique name and starts at event 1. The switch is durable on
+    /// return.
     /// </summary>
-    /// <exception cref="EntryTableException">It still belongs to the former one.</exception>
+    /// <exception cref="EntryTableException">The table still belongs to the old journal.</exception>
     void BeginJournal();
 }

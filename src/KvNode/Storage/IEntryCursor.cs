@@ -2,10 +2,10 @@ using KvMessages;
 
 namespace KvNode.Storage;
 
-/// <summary>A scan in progress; its reader is used for nothing else until it is disposed.</summary>
+/// <summary>A scan in progress. Its reader must not be used for anything else until the scan is disposed.</summary>
 public interface IEntryCursor : IDisposable
 {
     /// <summary>The next entry; null at the end.</summary>
-    /// <exception cref="EntryDamagedException">The next row is damaged; the scan may go on behind it.</exception>
+    /// <exception cref="EntryDamagedException">The next row is damaged; the scan can continue after it.</exception>
     Entry? Next();
 }

@@ -3,7 +3,7 @@ using KvMessages;
 namespace KvNode.Storage;
 
 /// <summary>
-/// Reads an <see cref="IEntryTable"/>, tombstones and expired values included; sees what is committed.
+/// Reads the committed rows of an <see cref="IEntryTable"/>, including tombstones and expired values.
 /// </summary>
 public interface IEntryReader : IDisposable
 {
@@ -19,11 +19,9 @@ public interface IEntryReader : IDisposable
     /// <param name="to">Excluded; null = to the end.</param>
     IEntryCursor Scan(Key from, Key? to);
 
-    /// <summary>
-    /// Values whose expiry has passed, by expiry and then by key: pages of a sweep, each beginning behind the former.
-    /// </summary>
-    /// <param name="after">The last entry of the page before; null for the first page.</param>
-    /// <param name="now">Milliseconds since the Unix epoch: expired is what expires then or before.</param>
-    /// <param name="limit">At most so many.</param>
+    /// <summary>Returns one page of expired values for a sweep, ordered by expiry time and then by key.</summary>
+    /// <param name="after">The last entry of the previous page; null for the first page.</param>
+    /// <param name="now">Milliseconds since the Unix epoch. Values that expire at or before it are returned.</param>
+    /// <param name="limit">The maximum number of entries.</param>
     IReadOnlyList<Entry> Expired(Entry? after, long now, int limit);
 }

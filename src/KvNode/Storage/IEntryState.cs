@@ -5,39 +5,39 @@ using KvMessages.Replica;
 namespace KvNode.Storage;
 
 /// <summary>
-/// The newest committed entry of each key: what the journal writes and everybody reads, from any thread. Whatever table
-/// lies below, this is as quick as memory.
+/// Holds the newest committed entry of each key. The journal writes it, and any thread may read it. It is as fast as
+/// memory, whatever the underlying table.
 /// </summary>
 internal interface IEntryState
 {
-    /// <summary>For scans: shows all that was applied.</summary>
+    /// <summary>A view for scans that includes every applied entry.</summary>
     IEntryTable Table { get; }
 
-    /// <summary>Which journal's events it has.</summary>
+    /// <summary>The state's journal, and the last event applied from it.</summary>
     JournalMark Mark { get; }
 
-    /// <summary>No entry is newer, nor ever was.</summary>
+    /// <summary>An upper bound on the versions of all entries ever stored.</summary>
     Version Highest { get; }
 
-    /// <summary>Bytes in memory that <see cref="Flush"/> would bring to the disk, or to the server.</summary>
+    /// <summary>Bytes in memory that <see cref="Flush"/> would write to the disk or the database server.</summary>
     long Unflushed { get; }
 
-    /// <summary>Whether so much is in memory that it had better be flushed.</summary>
+    /// <summary>Whether enough has gathered in memory to warrant a flush.</summary>
     bool IsFlushDue { get; }
 
-    /// <summary>Whether it can take no more until it has been flushed.</summary>
+    /// <summary>Whether writes must be refused until the next flush.</summary>
     bool IsFull { get; }
 
     /// <summary>Looks up a key.</summary>
-    /// <param name="above">An entry that is not newer than this need not be found.</param>
-    /// <param name="entry">The newest one, a tombstone or an expired value too; null when there is none.</param>
-    /// <returns>False when it takes longer to tell: <see cref="Load"/> it.</returns>
-    /// <exception cref="EntryTableException">It cannot be read: nobody knows whether there is one.</exception>
+    /// <param name="above">The lookup may skip an entry whose version is not above this one.</param>
+    /// <param name="entry">The newest entry, which may be a tombstone or expired; null if there is none.</param>
+    /// <returns>False if the answer needs a slow read: call <see cref="Load"/>.</returns>
+    /// <exception cref="EntryTableException">The read failed; the key may or may not exist.</exception>
     bool TryFind(Key key, Version above, out Entry? entry);
 
     /// <summary>
-    /// Gives the request to the replica once more, as a <see cref="Buffered.RowRequest"/>, when its key can be looked
-    /// up at once. If that fails the asker is told.
+    /// Loads the key's row in the background, then sends the request back to the replica as a
+    /// <see cref="Buffered.RowRequest"/>. If the load fails, the asker gets the failure.
     /// </summary>
     void Load(ReplicaRequest request, IActorRef asker, IActorRef replica);
 
@@ -47,8 +47,7 @@ internal interface IEntryState
     /// <inheritdoc cref="IDirectTable.Flush"/>
     long Flush();
 
-    /// <summary>The journal has lost its last events, which the state has: no number may be taken for one of them.
-    /// </summary>
+    /// <summary>Keeps new events from being mistaken for applied ones after the journal has lost its tail.</summary>
     /// <param name="end">The last event that the journal still has.</param>
     /// <exception cref="EntryTableException">Nothing has changed.</exception>
     void BeginJournal(long end);

@@ -1,42 +1,41 @@
 namespace KvNode.Storage;
 
 /// <summary>
-/// A node's entries, one row a key. What is committed gathers in memory, and is flushed to it now and then; reads that
-/// miss the memory look here. Many readers and one writer at the same time; each of them is used by one thread at a
-/// time, and blocks it.
+/// Stores a node's entries, one row per key. Committed entries gather in memory and are flushed here periodically;
+/// reads look in memory first, then here. Many readers and one writer may work concurrently. Their calls block, and
+/// each is used by one thread at a time.
 /// </summary>
 /// <remarks>
-/// Whatever fails is an <see cref="EntryTableException"/>. After one (save for an <see cref="EntryDamagedException"/>)
-/// the reader or writer is disposed and another one opened.
+/// Every failure is an <see cref="EntryTableException"/>. Unless it is an <see cref="EntryDamagedException"/>, the
+/// caller then disposes the reader or writer and opens a new one.
 /// </remarks>
 public interface IEntryTable : IDisposable
 {
     /// <summary>
-    /// Made by chance with the table. The journal names it, so that a table that was lost or exchanged is noticed.
+    /// A random id created with the table. The journal records it, so a lost or swapped table is detected.
     /// </summary>
     string Id { get; }
 
-    /// <summary>Where it is, for a person: a file, or a server and database.</summary>
+    /// <summary>The table's location, for messages: a file, or a server and database.</summary>
     string Place { get; }
 
-    /// <summary>The marks of the table when it was opened, at most one a partition.</summary>
+    /// <summary>The marks that the table had when it was opened, at most one per partition.</summary>
     IReadOnlyList<FlushMark> Marks { get; }
 
-    /// <summary>After the last flush. Asked from any thread.</summary>
+    /// <summary>The size after the last flush. Read from any thread.</summary>
     TableSize Size => TableSize.Unknown;
 
     /// <summary>
-    /// Ranges of keys whose rows were damaged, and are missing. Who looks there for a key that is not found gets an
-    /// error.
+    /// The number of key ranges that have lost rows to damage. A lookup that finds nothing in such a range fails.
     /// </summary>
     int LostRanges => 0;
 
     IEntryReader OpenReader();
 
-    /// <summary>The reader through which most lookups go: it keeps the most in memory. One at a time.</summary>
+    /// <summary>Opens the reader that serves most lookups and has the largest cache. One is open at a time.</summary>
     IEntryReader OpenMainReader() => OpenReader();
 
-    /// <summary>A reader for scans alone, which read each row once: a cache would be of no use to it.</summary>
+    /// <summary>Opens a reader for scans only. Scans read each row once, so it needs no cache.</summary>
     IEntryReader OpenScanner() => OpenReader();
 
     IEntryWriter OpenWriter();

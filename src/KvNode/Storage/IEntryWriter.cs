@@ -2,20 +2,20 @@ using KvMessages;
 
 namespace KvNode.Storage;
 
-/// <summary>Writes to an <see cref="IEntryTable"/>. One flush: marks, merges, marks, a sync.</summary>
+/// <summary>Writes to an <see cref="IEntryTable"/>. A flush calls Mark, Merge per batch, Mark, then Sync.</summary>
 public interface IEntryWriter : IDisposable
 {
     /// <summary>
-    /// Sets partitions' marks, in one transaction: the ceilings before any of the flush's entries is merged, so that no
-    /// row is ever newer than its partition's mark; the sequence numbers when all of them are.
+    /// Sets partitions' marks in one transaction. A flush sets the ceilings before merging any entry, so that no row is
+    /// ever newer than its partition's mark, and the sequence numbers after merging all entries.
     /// </summary>
     void Mark(IReadOnlyList<FlushMark> marks);
 
-    /// <summary>Merges entries, in one transaction. A row that supersedes its entry stays.</summary>
-    /// <param name="entries">In the order of their keys, one a key.</param>
+    /// <summary>Merges entries in one transaction. A row that supersedes the given entry is kept.</summary>
+    /// <param name="entries">Sorted by key, one per key.</param>
     void Merge(IReadOnlyList<Entry> entries);
 
-    /// <summary>Returns when all that was marked and merged is durable.</summary>
-    /// <exception cref="SyncFailedException">Nobody knows what of it is; so after a merge that syncs.</exception>
+    /// <summary>Makes all earlier marks and merges durable.</summary>
+    /// <exception cref="SyncFailedException">Durability is unknown. A merge that syncs can throw this too.</exception>
     void Sync();
 }

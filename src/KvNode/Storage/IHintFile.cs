@@ -6,10 +6,10 @@ public interface IHintFile : IDisposable
     /// <summary>In bytes.</summary>
     long Length { get; }
 
-    /// <summary>Reads up to as many bytes as there is room for; fewer only at the end.</summary>
+    /// <summary>Fills the destination; reads fewer bytes only at the end of the file.</summary>
     int Read(long position, Span<byte> destination);
 
-    /// <summary>Hands over to the operating system.</summary>
+    /// <summary>Hands the bytes to the operating system without syncing them.</summary>
     void Write(long position, ReadOnlySpan<byte> bytes);
 
     /// <summary>Returns when what was written would survive a loss of power.</summary>

@@ -5,46 +5,46 @@ using KvNode.Ring;
 namespace KvNode.Storage;
 
 /// <summary>
-/// Where a node keeps what is not in its journal: its entry table, the ceiling of its clock, and its ring. It belongs
-/// to one node at a time, from its opening to its disposal.
+/// Stores what a node keeps outside its journal: the entry table, the clock's ceiling and the ring. One node owns it
+/// from opening to disposal. Read <see cref="IEntryTable"/> next, then <see cref="Rocks.RocksTable"/>.
 /// </summary>
 /// <remarks>
-/// <c>kv.storage.provider</c> may name a class of this type, which has a public constructor that takes the
-/// <see cref="Settings.NodeSettings"/>; simulations have one whose disk loses what was not synced.
+/// <c>kv.storage.provider</c> may name an implementation with a public constructor that takes
+/// <see cref="Settings.NodeSettings"/>. Simulations use one whose disk loses unsynced writes.
 /// </remarks>
 public interface INodeStorage : IDisposable
 {
-    /// <summary>To be called once; disposed with the storage.</summary>
+    /// <summary>Called once. The storage disposes the result.</summary>
     /// <exception cref="IOException">It cannot be opened.</exception>
     ICeilingStore OpenCeiling();
 
     /// <summary>
-    /// To be called once. A storage that keeps nothing there costs order, and no entry: see docs/operations.md, 'Wrong
-    /// clocks'.
+    /// Called once. If the store keeps nothing, writes may be ordered wrongly, but no entry is lost: see
+    /// docs/operations.md, 'Wrong clocks'.
     /// </summary>
     ILoneStore OpenLone() => new NoLoneStore();
 
-    /// <summary>To be called once.</summary>
+    /// <summary>Called once.</summary>
     IRingStore OpenRing();
 
-    /// <summary>To be called once; the caller disposes it.</summary>
-    /// <exception cref="EntryTableException">It is of no use, or is another node's.</exception>
+    /// <summary>Called once. The caller disposes the table.</summary>
+    /// <exception cref="EntryTableException">The table is unusable, or belongs to another node.</exception>
     IEntryTable OpenTable();
 
     /// <summary>
-    /// Returns when all that the journal has committed is durable. The entry table gets none of it before that: a table
-    /// that has more than the journal would be taken for another node's.
+    /// Makes all journal commits durable. Called before they are flushed to the entry table, because a table that is
+    /// ahead of its journal would be mistaken for another node's.
     /// </summary>
-    /// <exception cref="SyncFailedException">Nobody knows what of it is.</exception>
+    /// <exception cref="SyncFailedException">It is unknown which commits are durable.</exception>
     void SyncJournal()
     {
-        // Most journals have nothing that is not durable.
+        // Most journals make each commit durable at once.
     }
 
-    /// <summary>To be called once. What is kept there may be lost.</summary>
+    /// <summary>Called once. The folder is allowed to lose hints.</summary>
     IHintFolder OpenHints();
 
-    /// <summary>Writes down whose data this is, for whoever meets a copy of it.</summary>
+    /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     void Remember(string address);
 }

@@ -3,15 +3,15 @@ using Microsoft.Data.Sqlite;
 
 namespace KvNode.Storage;
 
-/// <summary>The journal's SQLite file, before the journal's plugin has it.</summary>
+/// <summary>Prepares the journal's SQLite file before the persistence plugin opens it.</summary>
 internal static class JournalFile
 {
-    /// <summary>Of the connection that checks it.</summary>
+    /// <summary>The page cache for the integrity check, in bytes.</summary>
     private const long Cache = 8 << 20;
 
     /// <summary>
-    /// The plugin's table, with the columns that it expects and the one index that a journal of one actor needs. With
-    /// those that the plugin would add, a commit writes twice as many pages.
+    /// The plugin's table, with the columns that it expects and the only index that a single actor needs. The plugin's
+    /// own indexes would double the pages written per commit.
     /// </summary>
     private static readonly string[] Table =
     [
@@ -24,15 +24,15 @@ internal static class JournalFile
         "CREATE UNIQUE INDEX IF NOT EXISTS journal_uq ON journal (persistence_id, sequence_number)",
     ];
 
-    /// <summary>For the plugin. A path may hold what ends a value there.</summary>
+    /// <summary>Builds the plugin's connection string, escaping any delimiters in the path.</summary>
     public static string ConnectionTo(string path) =>
         new SqliteConnectionStringBuilder { DataSource = path }.ConnectionString;
 
     /// <summary>
-    /// Makes the file when it does not exist, and sees to its mode: it stays in the file, and the plugin has no key for
-    /// it. With a write-ahead log a commit is one sync, and readers do not stop writers.
+    /// Creates the file if necessary, checks it and sets WAL mode, which persists in the file and has no plugin
+    /// setting. In WAL mode a commit takes one sync, and readers do not block writers.
     /// </summary>
-    /// <param name="isSynced">Whether every commit was synced: only then a hole in its log proves damage.</param>
+    /// <param name="isSynced">Whether every commit was synced. Only then does a hole in the log prove damage.</param>
     /// <exception cref="EntryTableException">It cannot be used, or is damaged.</exception>
     public static void Prepare(string path, bool isSynced)
     {
@@ -41,7 +41,7 @@ internal static class JournalFile
         using var file = new SqliteFile(path, Cache);
         if (file.Text("PRAGMA journal_mode=WAL") is var mode and not "wal")
             throw new EntryTableException($"cannot use {path}: its journal mode stays '{mode}'");
-        // Its index against its rows: an event that a search does not find would be missed in silence.
+        // Check the index against the rows: recovery would silently skip an event that the index lacks.
         if (file.Text("PRAGMA integrity_check(1)") is var found and not "ok")
         {
             throw new TableDamagedException(

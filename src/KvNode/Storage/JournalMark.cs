@@ -1,9 +1,9 @@
 namespace KvNode.Storage;
 
-/// <summary>How far an <see cref="IDirectTable"/> has a journal's events.</summary>
-/// <param name="Journal">Its persistence id.</param>
-/// <param name="SequenceNr">It has all events up to this one; 0 = none, <see cref="Unknown"/> = it has those that the
-/// journal has no more.</param>
+/// <summary>The position of an <see cref="IDirectTable"/> in its journal.</summary>
+/// <param name="Journal">The journal's persistence id.</param>
+/// <param name="SequenceNr">The table holds all events up to this one; 0 = none, <see cref="Unknown"/> = all events
+/// that were trimmed from the journal.</param>
 public sealed record JournalMark(string Journal, long SequenceNr)
 {
     public const long Unknown = -1;

@@ -3,20 +3,20 @@ using System.Globalization;
 namespace KvNode.Storage;
 
 /// <summary>
-/// The persistence ids of a state's journals: its id, and a number that counts them. So whoever meets events can tell
-/// whose they are, and whether the state is older than they.
+/// Builds a journal's persistence id from the state's id and a counter. The id shows which state the events belong to,
+/// and whether that state is older than the events.
 /// </summary>
 internal static class JournalName
 {
     public const string Prefix = "journal-";
 
-    /// <summary>Of the journal that follows another one.</summary>
-    /// <param name="former">Empty before the first.</param>
+    /// <summary>Returns the name of the state's next journal.</summary>
+    /// <param name="former">The current journal's name; empty if there is none yet.</param>
     /// <param name="state">The state's id.</param>
     public static string After(string former, string state) =>
         string.Create(CultureInfo.InvariantCulture, $"{Prefix}{state}-{NumberOf(former, state) + 1}");
 
-    /// <returns>0 = another state's.</returns>
+    /// <returns>The counter in the name; 0 if the journal belongs to another state.</returns>
     public static long NumberOf(string journal, string state)
     {
         var prefix = $"{Prefix}{state}-";

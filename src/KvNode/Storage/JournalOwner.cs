@@ -3,8 +3,8 @@ using KvNode.Storage.Sqlite;
 namespace KvNode.Storage;
 
 /// <summary>
-/// Whether <c>journal.db</c> and the state beside it belong together. Each of them holds what the other does not: with
-/// another one's, the node would serve less than its data, and nobody would notice.
+/// Checks that <c>journal.db</c> and the state next to it belong together. Each holds data that the other lacks, so
+/// with a mismatched pair the node would silently serve only part of its data.
 /// </summary>
 internal static class JournalOwner
 {
@@ -12,10 +12,10 @@ internal static class JournalOwner
         "Put back the one that was there, or restore a backup of the whole data folder, or delete the folder and "
         + "refill it from the replicas";
 
-    /// <summary>Of the connection that looks.</summary>
+    /// <summary>The connection's page cache, in bytes.</summary>
     private const long Cache = 1 << 20;
 
-    /// <returns>The persistence ids of states' journals that have events there.</returns>
+    /// <returns>The persistence ids with <see cref="JournalName.Prefix"/> that have events in the file.</returns>
     /// <exception cref="EntryTableException">It cannot be read.</exception>
     public static IReadOnlyList<string> Names(string path)
     {
@@ -23,11 +23,10 @@ internal static class JournalOwner
         return Names(file);
     }
 
-    /// <summary>Events of a former journal of the same state go: it has them.</summary>
-    /// <param name="path">Of the journal.</param>
-    /// <param name="state">Open.</param>
-    /// <param name="isNew">Whether the file was made just now.</param>
-    /// <exception cref="EntryTableException">They do not belong together.</exception>
+    /// <summary>Also deletes the events of the state's earlier journals, which the state already holds.</summary>
+    /// <param name="path">The journal file.</param>
+    /// <param name="isNew">Whether the file has just been created.</param>
+    /// <exception cref="EntryTableException">The journal and the state do not belong together.</exception>
     public static void Check(string path, IDirectTable state, bool isNew)
     {
         var mark = state.Mark;

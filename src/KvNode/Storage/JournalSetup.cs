@@ -6,17 +6,17 @@ using Npgsql;
 
 namespace KvNode.Storage;
 
-/// <summary>How the journal's plugin connects, as far as its configuration has no keys for it.</summary>
+/// <summary>Sets the connection options for which the journal plugin has no configuration keys.</summary>
 internal static class JournalSetup
 {
-    /// <summary>Of the journal's writer, and of recoveries and deletions beside it.</summary>
+    /// <summary>The pool size: enough for the journal's writer, plus concurrent recoveries and deletions.</summary>
     private const int MostConnections = 8;
 
-    /// <summary>The plugin has about ten statements, and every event is one of them.</summary>
+    /// <summary>The plugin has about ten statements, and runs one of them for every event.</summary>
     private const int PreparedStatements = 20;
 
-    /// <param name="akka">The whole configuration of the system that has the journal.</param>
-    /// <returns>Null when the plugin's own way will do.</returns>
+    /// <param name="akka">The full configuration of the journal's actor system.</param>
+    /// <returns>Null if the plugin's defaults are sufficient.</returns>
     public static DataOptionsSetup? Of(Config akka, bool isSynced)
     {
         var plugin = akka.GetConfig("akka.persistence.journal.sql");
@@ -30,7 +30,7 @@ internal static class JournalSetup
 
     private static DataOptions OfSqlite(string provider, string connection, bool isSynced)
     {
-        // Without a timeout of its own a commit fails as soon as a deletion holds the lock.
+        // Without a busy timeout, a commit fails at once while a deletion holds the lock.
         var pragmas = $"PRAGMA busy_timeout=5000; PRAGMA synchronous={(isSynced ? "FULL" : "NORMAL")}";
         return new DataOptions().UseConnectionString(provider, connection).UseAfterConnectionOpened(
             opened => Run(opened, pragmas),
@@ -48,17 +48,17 @@ internal static class JournalSetup
         command.ExecuteNonQuery();
     }
 
-    /// <summary>What the user's connection string says stays.</summary>
+    /// <summary>Tunes a connection string, keeping any pool size or auto-prepare limit that the user changed.</summary>
     internal static string Tuned(string connection)
     {
         var parts = new NpgsqlConnectionStringBuilder(connection);
         var unset = new NpgsqlConnectionStringBuilder();
-        // A server has a hundred connections or so for all its nodes.
+        // All nodes share the server's limit of about a hundred connections.
         if (parts.MaxPoolSize == unset.MaxPoolSize)
             parts.MaxPoolSize = MostConnections;
         if (parts.MaxAutoPrepare == unset.MaxAutoPrepare)
             parts.MaxAutoPrepare = PreparedStatements;
-        // The plugin leaves nothing behind in a session, so that there is nothing to reset before each event.
+        // The plugin leaves no session state, so a reset before each event is unnecessary.
         parts.NoResetOnClose = true;
         return parts.ConnectionString;
     }

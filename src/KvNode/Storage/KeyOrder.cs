@@ -3,8 +3,7 @@ using KvMessages;
 namespace KvNode.Storage;
 
 /// <summary>
-/// Keys in their order, kept by inserting what has come since they were last asked for: writes between two questions
-/// cost nothing but a note.
+/// Keeps keys sorted lazily. Adding a key only appends it to a list, which the next range query merges in.
 /// </summary>
 internal sealed class KeyOrder
 {
@@ -19,12 +18,12 @@ internal sealed class KeyOrder
         Array.Sort(_sorted);
     }
 
-    /// <summary>Notes a key that is not there yet.</summary>
+    /// <summary>Adds a key that is not present yet.</summary>
     public void Add(Key key) => _added.Add(key);
 
-    /// <summary>All keys of a range; good until the next one is added.</summary>
+    /// <summary>Returns the keys of a range. The span is valid until another key is added.</summary>
     /// <param name="start">The first key.</param>
-    /// <param name="afterStart">True: what is behind it; false: with it.</param>
+    /// <param name="afterStart">True to exclude the start key.</param>
     /// <param name="end">Excluded; null = to the end.</param>
     public ReadOnlySpan<Key> Range(Key start, bool afterStart, Key? end)
     {
@@ -42,7 +41,7 @@ internal sealed class KeyOrder
         _added.Sort();
         if (_sorted.Length < _count + _added.Count)
             Array.Resize(ref _sorted, Math.Max(2 * _sorted.Length, _count + _added.Count));
-        // From the end: what lies between two places moves once, as a block.
+        // Merge from the end, so the keys between two insertion points move once, as a block.
         var unmoved = _count;
         for (var left = _added.Count; left > 0; left--)
         {
@@ -56,7 +55,7 @@ internal sealed class KeyOrder
         _added.Clear();
     }
 
-    /// <summary>Where the key is or would be among the first keys; or, if it is there, behind it.</summary>
+    /// <summary>The key's index or insertion point among the first keys; optionally the index after a match.</summary>
     private int PlaceOf(Key key, int count, bool behind)
     {
         var place = Array.BinarySearch(_sorted, 0, count, key);

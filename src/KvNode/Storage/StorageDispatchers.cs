@@ -6,6 +6,6 @@ internal static class StorageDispatchers
     /// <summary>For actors that wait for a disk or a server: each gets a thread.</summary>
     public const string Blocking = "akka.actor.storage-dispatcher";
 
-    /// <summary>For the first of the actors that look up rows.</summary>
+    /// <summary>For the first row loader.</summary>
     public const string Lookup = "akka.actor.lookup-dispatcher";
 }

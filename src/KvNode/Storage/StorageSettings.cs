@@ -4,67 +4,67 @@ namespace KvNode.Settings;
 
 public sealed record StorageSettings
 {
-    /// <summary>An acknowledgement means on disk; else: handed to the operating system.</summary>
+    /// <summary>Whether writes are synced before they are acknowledged, or only handed to the OS.</summary>
     public required bool Fsync { get; init; }
 
-    /// <summary>Bytes of the entries that are committed together; a single one may have more.</summary>
+    /// <summary>The size limit of a group commit, in bytes; a single entry may exceed it.</summary>
     public int GroupSize { get; init; } = 512 * 1024;
 
-    /// <summary>How long a group may wait until it is as large as the one before.</summary>
+    /// <summary>How long a group may wait to grow as large as the previous one.</summary>
     public TimeSpan GroupDelay { get; init; }
 
-    /// <summary>What may be in memory that is not flushed, in bytes.</summary>
+    /// <summary>The limit on unflushed data in memory, in bytes.</summary>
     public required int MemtableSize { get; init; }
 
-    /// <summary>Entries after which a flush is due.</summary>
+    /// <summary>A flush is due after this many entries.</summary>
     public required int FlushAfterEvents { get; init; }
 
-    /// <summary>Time after which what there is is flushed.</summary>
+    /// <summary>The time between periodic flushes.</summary>
     public required TimeSpan FlushInterval { get; init; }
 
-    /// <summary>Entries of one transaction of a flush.</summary>
+    /// <summary>The most entries in one transaction of a flush.</summary>
     public required int FlushBatch { get; init; }
 
-    /// <summary>Bytes of one transaction of a flush; it has one entry at least.</summary>
+    /// <summary>The size of one transaction of a flush, in bytes; it holds at least one entry.</summary>
     public required int FlushBatchSize { get; init; }
 
-    /// <summary>Without effect: a key of a former release.</summary>
+    /// <summary>Has no effect; kept for compatibility with an earlier release.</summary>
     public double FlushShare { get; init; } = 0.5;
 
-    /// <summary>Without effect: a key of a former release.</summary>
+    /// <summary>Has no effect; kept for compatibility with an earlier release.</summary>
     public int TrimConcurrency { get; init; } = KvMessages.Key.Partitions;
 
     /// <summary>Connections that look up entries.</summary>
     public required int ReadConnections { get; init; }
 
-    /// <summary>Lookups that wait at a connection before another one is used as well.</summary>
+    /// <summary>How many lookups queue on a connection before another one is used.</summary>
     public required int LookupsPerConnection { get; init; }
 
-    /// <summary>What all connections together keep of the entry table in memory, in bytes.</summary>
+    /// <summary>The size of the entry table's cache across all connections, in bytes.</summary>
     public required int PageCache { get; init; }
 
-    /// <summary>Entries that were just written or read may take so many bytes beside the entry table.</summary>
+    /// <summary>The size of the cache of recently written or read entries, in bytes.</summary>
     public int EntryCache { get; init; }
 
-    /// <summary>An entry table of at most so many bytes is checked as a whole at the start.</summary>
+    /// <summary>An entry table up to this size, in bytes, is verified in full at startup.</summary>
     public required int CheckBelow { get; init; }
 
-    /// <summary>Bytes of the entry table that a scrub reads in a second.</summary>
+    /// <summary>The scrub's read rate, in bytes per second.</summary>
     public required int ScrubRate { get; init; }
 
-    /// <summary>Time between the end of a scrub and the next one; null = none at all.</summary>
+    /// <summary>Time from the end of one scrub to the start of the next; null disables scrubbing.</summary>
     public required TimeSpan? ScrubInterval { get; init; }
 
     /// <summary>Time between two sweeps of expired values.</summary>
     public required TimeSpan SweepInterval { get; init; }
 
-    /// <summary>Expired values that are turned into tombstones at once.</summary>
+    /// <summary>How many expired values are turned into tombstones per batch.</summary>
     public required int SweepBatch { get; init; }
 
     /// <summary>Pause after the first failure of a journal or of the entry table.</summary>
     public required TimeSpan RestartBackoffMin { get; init; }
 
-    /// <summary>The longest such pause.</summary>
+    /// <summary>The longest pause after repeated failures.</summary>
     public required TimeSpan RestartBackoffMax { get; init; }
 
     /// <summary>The pauses between attempts to use a disk that has failed.</summary>

@@ -1,7 +1,7 @@
 namespace KvNode.Storage;
 
 /// <summary>
-/// The operating system could not bring to the disk what it had taken. It may have dropped it, and say nothing of it
-/// when it is asked again: whoever goes on would take for durable what is lost.
+/// The operating system failed to write buffered data to disk. It may have dropped the data and still report success on
+/// the next sync, so continuing would treat lost data as durable.
 /// </summary>
 public sealed class SyncFailedException(string message) : TableStoppedException(message);

@@ -4,14 +4,14 @@ using KvNode.Files;
 namespace KvNode.Storage;
 
 /// <summary>
-/// A data folder whose node stores in a database names that database's table: else a changed configuration would start
-/// the node without its entries, and nobody would notice.
+/// Records in the data folder which database table holds the node's entries. Without this record, a changed
+/// configuration would silently start the node without its entries.
 /// </summary>
 internal static class TableOrigin
 {
     private const string FileName = "postgres";
 
-    /// <exception cref="EntryTableException">The folder's node stores in a database.</exception>
+    /// <exception cref="EntryTableException">The folder's node keeps its entries in a database.</exception>
     public static void OfFiles(string folder)
     {
         if (Read(folder) is [.., var place])
@@ -22,8 +22,8 @@ internal static class TableOrigin
         }
     }
 
-    /// <summary>Checks the folder's table, or writes down which one it is.</summary>
-    /// <exception cref="EntryTableException">The folder's node stores in files, or in another table.</exception>
+    /// <summary>Checks the table against the folder's record, or records it on first use.</summary>
+    /// <exception cref="EntryTableException">The folder's node keeps its entries in files or another table.</exception>
     public static void OfPostgres(string folder, IEntryTable table)
     {
         if (Directory.EnumerateFiles(folder, "*.db").FirstOrDefault() is { } other)
@@ -44,7 +44,7 @@ internal static class TableOrigin
         }
     }
 
-    /// <summary>No lines when there is no such file, or a crash has left an empty one.</summary>
+    /// <summary>Returns no lines if the file is missing, or a crash has left it empty.</summary>
     private static string[] Read(string folder) =>
         Path.Combine(folder, FileName) is var file && File.Exists(file) ? File.ReadAllLines(file) : [];
 }

@@ -1,6 +1,4 @@
 namespace KvNode.Storage;
 
-/// <summary>
-/// A table takes nothing more until the node is started anew. Whatever it lacks by then is in the journal.
-/// </summary>
+/// <summary>The table refuses all writes until the node restarts. The journal holds whatever the table lacks.</summary>
 public class TableStoppedException(string message, Exception? cause = null) : EntryTableException(message, cause);

@@ -1,21 +1,21 @@
 namespace KvNode.Takeover;
 
 /// <summary>
-/// The numbers of a partition's events: they count from 1 without a gap, save for those that the journal has refused.
-/// So whatever else is missing behind the snapshot was lost.
+/// Finds lost events in a partition's journal. Sequence numbers count up from 1 and skip only events that the journal
+/// refused, so any other number missing after the snapshot is a lost event.
 /// </summary>
 internal sealed class EventNumbers
 {
     private readonly List<(long First, long Last)> _gaps = [];
     private readonly HashSet<long> _refused = [];
 
-    /// <summary>The last one that is known; 0 before the first.</summary>
+    /// <summary>The last sequence number seen; initially 0.</summary>
     public long Last { get; private set; }
 
-    /// <summary>The entry table has all events up to this one.</summary>
+    /// <summary>Starts after this event, the last one that the entry table holds.</summary>
     public void Begin(long sequenceNr) => Last = sequenceNr;
 
-    /// <summary>The next event that there is.</summary>
+    /// <summary>Records the next event found in the journal.</summary>
     public void Add(long sequenceNr)
     {
         if (sequenceNr > Last + 1)
@@ -23,10 +23,10 @@ internal sealed class EventNumbers
         Last = sequenceNr;
     }
 
-    /// <summary>There is no event of this number, and never was.</summary>
+    /// <summary>Records a number whose event was refused, and so never existed.</summary>
     public void Refuse(long sequenceNr) => _refused.Add(sequenceNr);
 
-    /// <param name="end">The last number that the journal knows.</param>
+    /// <param name="end">The journal's highest sequence number.</param>
     /// <returns>The first number whose event was lost; null when there is none.</returns>
     public long? FirstLost(long end)
     {

@@ -7,9 +7,9 @@ using KvNode.Storage;
 namespace KvNode.Takeover;
 
 /// <summary>
-/// Brings a data folder of format 2 to this release: all rows of its entry table, then the events that only its
-/// journals have, into the state. Its files stay as they are until all of it is durable there; then the folder gets
-/// its new format, and they go.
+/// Migrates a format 2 data folder. It copies all rows of the entry table into the state, then the events that only the
+/// journals hold. The old files stay untouched until everything is durable in the state; then the folder gets the new
+/// format and they are deleted.
 /// </summary>
 internal sealed class FileTakeover(
     DataFolder folder, StorageSettings settings, TimeProvider time, ILoggingAdapter log)
@@ -21,8 +21,8 @@ internal sealed class FileTakeover(
 
     /// <param name="open">Opens the state.</param>
     /// <param name="node">The configuration of the node's actor system.</param>
-    /// <returns>The state, with everything.</returns>
-    /// <exception cref="IOException">The old data is damaged, or the disk has no room; it is as it was.</exception>
+    /// <returns>The state, holding all of the old data.</returns>
+    /// <exception cref="IOException">The old data is damaged, or the disk is full; the data is unchanged.</exception>
     public async Task<IEntryTable> RunAsync(Func<IEntryTable> open, Config node)
     {
         log.Info(TakeoverEvents.TakeoverBegins, folder.Path, FormerFiles.SizeOf(_files));

@@ -3,8 +3,7 @@ using KvNode.Storage;
 namespace KvNode.Takeover;
 
 /// <summary>
-/// Whether the journal of one partition is whole, and belongs to the entry table: it has all events that the table has
-/// not.
+/// Checks that a partition's journal belongs to the entry table and holds every event that the table lacks.
 /// </summary>
 internal sealed class FormerCheck
 {
@@ -13,9 +12,9 @@ internal sealed class FormerCheck
     private readonly string _table;
     private readonly string _place;
 
-    /// <param name="mark">How far the table has them.</param>
+    /// <param name="mark">The table's position in the partition's journal.</param>
     /// <param name="table">The table's id.</param>
-    /// <param name="place">Where the table is.</param>
+    /// <param name="place">The table's location, for error messages.</param>
     public FormerCheck(FlushMark mark, string table, string place)
     {
         (_mark, _table, _place) = (mark, table, place);
@@ -24,9 +23,9 @@ internal sealed class FormerCheck
 
     private int Partition => _mark.Partition;
 
-    /// <summary>The journal was trimmed.</summary>
-    /// <param name="trimmedFor">The table that has the events.</param>
-    /// <param name="sequenceNr">The last one of them.</param>
+    /// <summary>Checks a snapshot, which records that the journal was trimmed.</summary>
+    /// <param name="trimmedFor">The id of the table that received the trimmed events.</param>
+    /// <param name="sequenceNr">The last trimmed event.</param>
     /// <exception cref="EntryTableException">The node has another table, or an older copy.</exception>
     public void Snapshot(string trimmedFor, long sequenceNr)
     {
@@ -45,23 +44,22 @@ internal sealed class FormerCheck
         }
     }
 
-    /// <summary>The next event.</summary>
+    /// <summary>Records the next event.</summary>
     public void Event(long sequenceNr)
     {
         if (sequenceNr > _mark.SequenceNr)
             _events.Add(sequenceNr);
     }
 
-    /// <summary>The next event, which says that there is none of another number.</summary>
+    /// <summary>Records the next event, which states that the journal refused another one.</summary>
     public void Refusal(long sequenceNr, long refused)
     {
         Event(sequenceNr);
         _events.Refuse(refused);
     }
 
-    /// <param name="sequenceNr">The last one that the journal knows, deleted events included.</param>
-    /// <exception cref="EntryTableException">An event was lost, or the journal ends before what the table has.
-    /// </exception>
+    /// <param name="sequenceNr">The journal's highest sequence number, counting deleted events.</param>
+    /// <exception cref="EntryTableException">An event was lost, or the table is ahead of the journal.</exception>
     public void End(long sequenceNr)
     {
         if (_events.FirstLost(sequenceNr) is { } lost)

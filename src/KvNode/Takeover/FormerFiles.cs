@@ -3,17 +3,17 @@ using KvNode.Storage.Sqlite;
 
 namespace KvNode.Takeover;
 
-/// <summary>The files that only a folder of format 2 has, or that are others there.</summary>
+/// <summary>The files that exist only in a format 2 folder, or have different contents there.</summary>
 internal static class FormerFiles
 {
     private const long Cache = 8 << 20;
 
-    /// <summary>Bytes of what is taken over.</summary>
+    /// <summary>The size of the data to take over, in bytes.</summary>
     public static long SizeOf(FolderFiles files) => Databases(files).SelectMany(PartsOf).Sum(LengthOf);
 
     /// <summary>
-    /// Removes them from a folder that has its new format, where that was interrupted too. The journal's new file gets
-    /// its name only after that: the entry table goes last, and tells that there is something left to remove.
+    /// Deletes the old files once the folder has its new format, or finishes an interrupted deletion. The entry table
+    /// goes last, so its presence shows that work is left. Only afterwards may the new journal reuse the file name.
     /// </summary>
     public static void Remove(FolderFiles files)
     {
@@ -28,14 +28,13 @@ internal static class FormerFiles
         DiskSync.SyncFolder(files.Folder);
     }
 
-    /// <summary>Of the last event that the journals had; null when there never was one.</summary>
+    /// <summary>The <c>ordering</c> of the last event of all journals; null if there never was one.</summary>
     public static string? LastEvent(SqliteFile journal) =>
         journal.Text("SELECT count(*) FROM sqlite_master WHERE name = 'journal'") == "0"
             ? null
             : journal.Text("SELECT ifnull(max(ordering), 0) FROM journal");
 
-    /// <summary>Open as long as the journals are read: else each connection would be the first one and the last.
-    /// </summary>
+    /// <summary>Keep this open while the journals are read, or each connection would be the first and last.</summary>
     public static SqliteFile OpenJournal(FolderFiles files) => new(files.Journal, Cache);
 
     private static string[] Databases(FolderFiles files) => [files.Entries, files.Journal];

@@ -7,8 +7,8 @@ using KvNode.Storage;
 namespace KvNode.Takeover;
 
 /// <summary>
-/// A partition's journal of the release before, which had one persistent actor a partition and one event an entry. A
-/// snapshot says up to which event the entry table has them.
+/// Reads a partition's journal from the previous release, which had one persistent actor per partition and one event
+/// per entry. A snapshot marks the last event that was flushed to the entry table.
 /// </summary>
 internal sealed class FormerJournal : UntypedPersistentActor
 {
@@ -18,10 +18,10 @@ internal sealed class FormerJournal : UntypedPersistentActor
     private readonly SortedDictionary<Key, Entry> _newest = [];
     private TaskCompletionSource? _trimmed;
 
-    /// <param name="mark">How far the table has the partition's events.</param>
-    /// <param name="table">Its id.</param>
-    /// <param name="place">Where it is.</param>
-    /// <param name="read">Gets the events, or why they cannot be read.</param>
+    /// <param name="mark">The table's position in the partition's journal.</param>
+    /// <param name="table">The table's id.</param>
+    /// <param name="place">The table's location, for error messages.</param>
+    /// <param name="read">Completes with the events, or fails if they cannot be read.</param>
     public FormerJournal(FlushMark mark, string table, string place, TaskCompletionSource<FormerEvents> read)
     {
         (_table, _read) = (table, read);
@@ -47,7 +47,7 @@ internal sealed class FormerJournal : UntypedPersistentActor
     {
         switch (message)
         {
-            // What the release before does after a flush: it still could open this.
+            // Trim as the previous release does after a flush, so that it can still open this journal.
             case Trim trim:
                 _trimmed = trim.Done;
                 SaveSnapshot(new FlushedUpTo(_table));
@@ -108,6 +108,6 @@ internal sealed class FormerJournal : UntypedPersistentActor
         $"the journal (journal.db, or the database) has failed at {PersistenceId}: {cause.Message}. If that does not "
         + $"pass it is damaged. {FormerTable.Cure}", cause);
 
-    /// <summary>The table has all of its events.</summary>
+    /// <summary>Deletes the journal's events, once the table holds them all.</summary>
     internal sealed record Trim(TaskCompletionSource Done) : INoSerializationVerificationNeeded;
 }

@@ -5,19 +5,19 @@ using KvNode.Storage;
 
 namespace KvNode.Takeover;
 
-/// <summary>Brings to a table what only the journals of the release before have.</summary>
+/// <summary>Copies into a table the entries that only the previous release's journals hold.</summary>
 /// <param name="system">Has the plugins for these journals and their snapshots.</param>
 /// <param name="table">The id of the table that the journals belong to.</param>
-/// <param name="place">Where that is.</param>
+/// <param name="place">That table's location, for error messages.</param>
 internal sealed class FormerJournals(ActorSystem system, string table, string place, IReadOnlyList<FlushMark> marks)
 {
     /// <summary>How many entries were moved.</summary>
     public long Entries { get; private set; }
 
     /// <param name="target">Gets the entries.</param>
-    /// <param name="trims">Whether that is the table that the journals belong to: then it gets marks, and the journals
-    /// forget what it has.</param>
-    /// <returns>The table's marks when it has all.</returns>
+    /// <param name="trims">Whether the target is the journals' own table. If so, its marks advance and the journals are
+    /// trimmed.</param>
+    /// <returns>The marks to set once the table holds all entries.</returns>
     /// <exception cref="EntryTableException">A journal is damaged or belongs to another table, or the target has
     /// failed.</exception>
     public async Task<IReadOnlyList<FlushMark>> MoveAsync(IEntryWriter target, StorageSettings settings, bool trims)
@@ -45,12 +45,12 @@ internal sealed class FormerJournals(ActorSystem system, string table, string pl
         return moved;
     }
 
-    /// <returns>The partition's mark from now on.</returns>
+    /// <returns>The partition's new mark.</returns>
     private static FlushMark Write(
         FormerEvents events, FlushMark mark, IEntryWriter target, StorageSettings settings)
     {
         var ceiling = new Version(Math.Max(mark.Ceiling.Value, events.Newest.Max(entry => entry.Version.Value)));
-        // First, so that no row is ever newer than its partition's mark.
+        // Raise the ceiling first, so that no row is ever newer than its partition's mark.
         target.Mark([mark with { Ceiling = ceiling }]);
         var batches = new EntryBatches(target, settings);
         foreach (var entry in events.Newest)

@@ -6,8 +6,8 @@ using Microsoft.Data.Sqlite;
 namespace KvNode.Takeover;
 
 /// <summary>
-/// An actor system for the journals of the release before, where they are in a database that this release knows. It has
-/// a snapshot store, and leaves no connection behind.
+/// A temporary actor system that reads the previous release's journals from SQLite or PostgreSQL. It has a snapshot
+/// store, and leaves no connection behind.
 /// </summary>
 internal static class FormerSystem
 {

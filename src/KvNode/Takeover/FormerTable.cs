@@ -6,8 +6,8 @@ using KvNode.Storage.Sqlite;
 namespace KvNode.Takeover;
 
 /// <summary>
-/// Reads the entry table of a folder of format 2, <c>entries.db</c>: one row a key, numbered one by one and never
-/// removed.
+/// Reads <c>entries.db</c>, the entry table of a format 2 folder. It has one row per key; rows are numbered
+/// consecutively and never deleted.
 /// </summary>
 internal sealed class FormerTable : IDisposable
 {
@@ -20,14 +20,14 @@ internal sealed class FormerTable : IDisposable
 
     private readonly SqliteFile _file;
 
-    /// <summary>A column that counts the rows; tables of the oldest nodes have none.</summary>
+    /// <summary>The SQL expression for a row's number; 0 for the oldest tables, which have no rowid.</summary>
     private readonly string _number = "0";
 
     private readonly string _order = "key";
 
-    /// <param name="path">Of the file. One that does not exist, or is empty, has no rows.</param>
-    /// <param name="checkBelow">Up to this size, in bytes, its structure is checked, too.</param>
-    /// <exception cref="EntryTableException">It is damaged, or no such table.</exception>
+    /// <param name="path">A missing or empty file counts as a table without rows.</param>
+    /// <param name="checkBelow">A file up to this size, in bytes, also gets an integrity check.</param>
+    /// <exception cref="EntryTableException">The file is damaged, or is not an entry table.</exception>
     public FormerTable(string path, long checkBelow)
     {
         _file = new SqliteFile(path, Cache);
@@ -64,15 +64,15 @@ internal sealed class FormerTable : IDisposable
     /// <summary>A number that grows with every flush.</summary>
     public string Flushes { get; } = "";
 
-    /// <summary>How far it has the events of the journals.</summary>
+    /// <summary>The table's position in each partition's journal.</summary>
     public IReadOnlyList<FlushMark> Marks { get; } = [];
 
-    /// <summary>How many there are; 0 when nobody has counted them.</summary>
+    /// <summary>The number of rows; 0 if the table does not number them.</summary>
     public long Rows { get; }
 
     private bool IsEmpty { get; }
 
-    /// <summary>All rows from one number on, in the order of their numbers.</summary>
+    /// <summary>Reads the rows in order, starting at the given row number.</summary>
     /// <exception cref="EntryTableException">A row is damaged, or was lost.</exception>
     public IEnumerable<(long Number, Entry Entry)> Read(long from)
     {

@@ -2,7 +2,7 @@ using KvNode.Storage;
 
 namespace KvNode.Takeover;
 
-/// <summary>A table that has got other marks since it was opened.</summary>
+/// <summary>Wraps a table to report the marks that were written after it was opened.</summary>
 internal sealed class MarkedTable(IEntryTable table, IReadOnlyList<FlushMark> marks) : IEntryTable
 {
     public string Id => table.Id;

@@ -7,15 +7,15 @@ using KvNode.Storage;
 namespace KvNode.Takeover;
 
 /// <summary>
-/// Where the entry table stays what it was, in PostgreSQL or a class of the user's own, only the journals have
-/// changed. The table gets what only the old ones have, as from a last flush of the release before: until all of it is
-/// there, that one can still go on.
+/// Migrates a node whose entry table keeps its format (PostgreSQL or a custom provider), so only the journals change.
+/// It writes the old journals' entries to the table as a last flush of the previous release would. That release can
+/// still use the data until the takeover is complete.
 /// </summary>
 internal sealed class TableTakeover(ActorSystem system, IEntryTable table, StorageSettings settings)
 {
-    /// <param name="folder">The node's data folder; null when a class of the user's own stores.</param>
-    /// <returns>The table, with everything.</returns>
-    /// <exception cref="IOException">A journal is damaged, or the table takes nothing.</exception>
+    /// <param name="folder">The node's data folder; null with a custom storage provider.</param>
+    /// <returns>The table, holding all of the old data.</returns>
+    /// <exception cref="IOException">A journal is damaged, or the table cannot be written.</exception>
     public async Task<IEntryTable> RunAsync(DataFolder? folder)
     {
         var isOld = folder is null || folder.IsFormer || table.Marks.Count > 0;
@@ -27,8 +27,8 @@ internal sealed class TableTakeover(ActorSystem system, IEntryTable table, Stora
         return taken;
     }
 
-    /// <param name="isForeign">Whether the journals are where the configuration says: they are not opened
-    /// twice.</param>
+    /// <param name="isForeign">True with a custom provider. The node's own system then reads the configured journals,
+    /// so that they are not opened twice.</param>
     private async Task<IEntryTable> MoveAsync(bool isForeign)
     {
         var journals = isForeign ? system : FormerSystem.Start(system.Settings.Config);

@@ -4,15 +4,14 @@ using KvNode.Files;
 
 namespace KvNode.Takeover;
 
-/// <summary>How far a takeover has come, so that one that was interrupted goes on.</summary>
-/// <param name="files">Of the data folder.</param>
-/// <param name="source">Of what is taken over: when it has changed, all begins anew.</param>
+/// <summary>Records the progress of a takeover, so that it can resume after an interruption.</summary>
+/// <param name="source">A fingerprint of the old data. If it changes, the takeover starts over.</param>
 internal sealed class TakeoverPosition(FolderFiles files, string source)
 {
-    /// <summary>Rows up to this number are in the state, durably.</summary>
+    /// <summary>The number of the last row that is durable in the state.</summary>
     public long Row { get; private set; }
 
-    /// <summary>Goes on where it was interrupted, or removes what there is of another source.</summary>
+    /// <summary>Loads the saved position. If there is none for this source, deletes any partial state.</summary>
     public static TakeoverPosition Find(FolderFiles files, string source)
     {
         var position = new TakeoverPosition(files, source);
@@ -23,7 +22,7 @@ internal sealed class TakeoverPosition(FolderFiles files, string source)
             return position;
         }
 
-        // Nothing is written: the disk may be full.
+        // Write nothing here, because the disk may be full.
         File.Delete(files.Takeover);
         if (Directory.Exists(files.State))
             Directory.Delete(files.State, recursive: true);

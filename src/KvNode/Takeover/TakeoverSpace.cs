@@ -3,10 +3,10 @@ using KvNode.Files;
 
 namespace KvNode.Takeover;
 
-/// <summary>Whether the disk has room for the state beside what it is made of.</summary>
+/// <summary>Checks that the disk has room for the new state next to the old files.</summary>
 internal sealed class TakeoverSpace(FolderFiles files)
 {
-    /// <exception cref="IOException">It has not.</exception>
+    /// <exception cref="IOException">There is not enough free space.</exception>
     public void Check()
     {
         var made = Directory.Exists(files.State)

@@ -6,15 +6,14 @@ using KvNode.Storage;
 namespace KvNode.Takeover;
 
 /// <summary>
-/// Opens a node's entry table, with all that the release before has stored (commit 14a8683, format 2): that had 256
-/// journals and a table of another kind. Read <see cref="FileTakeover"/> next.
+/// Opens a node's entry table, first migrating any data of the previous release (commit 14a8683, format 2), which had
+/// 256 journals and a different kind of table. Read <see cref="FileTakeover"/> next.
 /// </summary>
 internal static class TakeoverStartup
 {
-    /// <param name="folder">The node's data folder; null when a class of the user's own stores.</param>
+    /// <param name="folder">The node's data folder; null with a custom storage provider.</param>
     /// <param name="hasFormerFiles">Whether the entries are in that folder, in format 2.</param>
-    /// <exception cref="IOException">The old data is damaged, or there is no room for the new; it is as it was.
-    /// </exception>
+    /// <exception cref="IOException">The old data is damaged, or the disk is full; the data is unchanged.</exception>
     public static async Task<IEntryTable> OpenTableAsync(
         NodeContext node, StorageSettings settings, INodeStorage storage, DataFolder? folder, bool hasFormerFiles)
     {

@@ -1,6 +1,6 @@
 namespace KvNode.Storage.Buffered;
 
-/// <summary>How many requests a <see cref="RowLoader"/> has still to return. Counted from every thread.</summary>
+/// <summary>Counts the pending requests of a <see cref="RowLoader"/>. Thread-safe.</summary>
 internal sealed class Backlog
 {
     private int _waiting;

@@ -2,9 +2,9 @@ using KvMessages;
 
 namespace KvNode.Storage.Buffered;
 
-/// <summary>Rows merged with entries of a buffer; of two entries of a key it shows the newer one.</summary>
-/// <param name="buffered">In the order of their keys.</param>
-/// <param name="rows">Disposed with this one.</param>
+/// <summary>Merges table rows with buffered entries. If both have a key, the newer entry wins.</summary>
+/// <param name="buffered">Sorted by key.</param>
+/// <param name="rows">Disposed with this cursor.</param>
 internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows) : IEntryCursor
 {
     private int _next;
@@ -13,7 +13,7 @@ internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows) : IEnt
 
     public Entry? Next()
     {
-        // If this throws, the next call goes on behind the damaged row.
+        // If this throws, the next call continues after the damaged row.
         var row = PeekRow();
         var entry = _next < buffered.Length ? buffered[_next] : null;
         var order = (entry, row) switch
@@ -47,7 +47,7 @@ internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows) : IEnt
             }
             catch (EntryDamagedException e) when (e.Key is { } key && IsBuffered(key))
             {
-                // The next flush mends it.
+                // The buffered entry hides the damaged row, and the next flush overwrites it.
             }
         }
 

@@ -3,18 +3,17 @@ using KvMessages;
 namespace KvNode.Storage.Buffered;
 
 /// <summary>
-/// Reads a table and the buffers before it, and always these first: what a flush moves meanwhile is seen twice, and
-/// never missed.
+/// Reads the buffers first, then the table. An entry that a flush moves in between is seen twice, but never missed.
 /// </summary>
-/// <param name="buffers">Those of now.</param>
-/// <param name="reader">Of the table; disposed with this one.</param>
+/// <param name="buffers">Returns the current buffers.</param>
+/// <param name="reader">The table's reader; disposed with this one.</param>
 internal sealed class BufferedReader(Func<Buffers> buffers, IEntryReader reader) : IEntryReader
 {
     public void Find(IReadOnlyList<Key> keys, Entry?[] found)
     {
         var now = buffers();
         var buffered = keys.Select(now.Find).ToArray();
-        // Those alone, since a row that is damaged does no harm when its key was written anew.
+        // Read only unbuffered keys: a damaged row does no harm once its key has been rewritten.
         var missing = Enumerable.Range(0, keys.Count).Where(i => buffered[i] is null).ToArray();
         var rows = new Entry?[missing.Length];
         if (missing.Length > 0)
@@ -45,7 +44,7 @@ internal sealed class BufferedReader(Func<Buffers> buffers, IEntryReader reader)
                 .Take(limit)
                 .ToList();
             var newest = found.FindAll(entry => held.Find(entry.Key) is not { } other || other.Equals(entry));
-            // An empty page would be the end.
+            // The caller would mistake an empty page for the end.
             if (newest.Count > 0 || found.Count == 0)
                 return newest;
             after = found[^1];

@@ -5,20 +5,20 @@ using KvMessages.Replica;
 namespace KvNode.Storage.Buffered;
 
 /// <summary>
-/// The state in a table that is slower than memory, with a bounded buffer of committed entries before it. The table
-/// does not know which events of the journal it has: so at a start all that the journal still has are applied again.
+/// The state for a table that is slower than memory, with a bounded buffer of committed entries in front of it. The
+/// table does not track its position in the journal, so a start replays every event that the journal still has.
 /// </summary>
-/// <param name="table">For readers of rows.</param>
-/// <param name="limit">Bytes of the buffer.</param>
+/// <param name="table">Used only for reading.</param>
+/// <param name="limit">The size limit of the buffers, in bytes.</param>
 internal sealed class BufferedState(
     IEntryTable table, long limit, FlushMarks marks, TableFlush flush, RowCache rows, RowLoaders loaders) : IEntryState
 {
     private readonly string _journal = $"journal-{table.Id}";
 
-    /// <summary>Held by whoever puts into the buffer, or exchanges it.</summary>
+    /// <summary>Guards adding to the buffer and swapping it.</summary>
     private readonly Lock _filling = new();
 
-    /// <summary>Held by whoever flushes.</summary>
+    /// <summary>Allows one flush at a time.</summary>
     private readonly Lock _flushing = new();
 
     private Buffers _buffers = new(new EntryBuffer(), null);
@@ -26,7 +26,7 @@ internal sealed class BufferedState(
     private ulong _highest = marks.Highest.Value;
 
     /// <summary>
-    /// Bytes committed since the last flush began: the journal has them all, the buffer only the newest.
+    /// Bytes committed since the last flush began. The journal keeps every entry, the buffer only each key's newest.
     /// </summary>
     private long _gathered;
 
@@ -39,8 +39,8 @@ internal sealed class BufferedState(
     public long Unflushed => Buffers.Bytes;
 
     /// <summary>
-    /// One half is filled while the other is flushed. Also due while a flush is under way: a buffer that is full by
-    /// then takes no write that could say so later.
+    /// True at half the limit, so one half fills while the other is flushed. It can be true during a flush too: if the
+    /// buffer is full when that flush ends, it accepts no write that could trigger the next one.
     /// </summary>
     public bool IsFlushDue => Volatile.Read(ref _gathered) >= limit / 2;
 
@@ -53,7 +53,7 @@ internal sealed class BufferedState(
         entry = Buffers.Find(key);
         if (entry is not null)
             return true;
-        // Asked after the buffers: a flush raises it before what it has flushed leaves them.
+        // Read the ceiling after the buffers: a flush raises it before the flushed entries leave them.
         var ceiling = marks.CeilingOf(key.Partition);
         return above > ceiling || ceiling == Version.None || rows.TryFind(key, out entry);
     }
@@ -81,7 +81,7 @@ internal sealed class BufferedState(
         lock (_flushing)
         {
             Volatile.Write(ref _gathered, 0);
-            // What a failed flush has left is older.
+            // First write the older buffer that a failed flush may have left.
             WriteBuffer();
             var sequenceNr = ExchangeBuffer();
             WriteBuffer();
@@ -89,10 +89,10 @@ internal sealed class BufferedState(
         }
     }
 
-    /// <summary>Its numbers go on: the table knows none of them, and so mistakes none.</summary>
+    /// <summary>Continues the journal's numbering. The table stores no event numbers, so reuse is safe.</summary>
     public void BeginJournal(long end) => Volatile.Write(ref _sequenceNr, end);
 
-    /// <returns>The last event whose entries are in no buffer that is being filled.</returns>
+    /// <returns>The sequence number of the last event applied before the swap.</returns>
     private long ExchangeBuffer()
     {
         lock (_filling)
@@ -114,7 +114,7 @@ internal sealed class BufferedState(
         }
         catch (Exception e) when (e is not EntryTableException)
         {
-            // Of a class that is not ours. The buffer has everything, so it is tried again.
+            // A custom table may throw anything. The buffer keeps its entries, so the flush can be retried.
             throw new EntryTableException($"{table.Place}: {e.Message}", e);
         }
 

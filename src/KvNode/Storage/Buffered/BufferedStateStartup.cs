@@ -4,14 +4,14 @@ using KvNode.Storage.Scrub;
 
 namespace KvNode.Storage.Buffered;
 
-/// <summary>Starts what a <see cref="BufferedState"/> needs; it ends with the actor system.</summary>
+/// <summary>Builds a <see cref="BufferedState"/> and its loaders, which stop with the actor system.</summary>
 internal static class BufferedStateStartup
 {
-    /// <summary>Rows that are looked up at once.</summary>
+    /// <summary>The most rows in one lookup.</summary>
     private const int MaxBatch = 256;
 
     /// <param name="damage">Where the table is known to be damaged: a row that is not found there may exist.</param>
-    /// <param name="syncJournal">As <see cref="INodeStorage.SyncJournal"/>.</param>
+    /// <param name="syncJournal">See <see cref="INodeStorage.SyncJournal"/>.</param>
     public static BufferedState Start(
         ActorSystem system, IEntryTable table, KnownDamage damage, StorageSettings settings, Action syncJournal)
     {

@@ -1,7 +1,7 @@
 namespace KvNode.Storage.Buffered;
 
-/// <summary>A table as it will be when what is in the buffers has been flushed to it. For readers.</summary>
-/// <param name="buffers">Those of now.</param>
+/// <summary>A read-only view of a table that includes the buffered entries.</summary>
+/// <param name="buffers">Returns the current buffers.</param>
 internal sealed class BufferedTable(IEntryTable table, Func<Buffers> buffers) : IEntryTable
 {
     public string Id => table.Id;

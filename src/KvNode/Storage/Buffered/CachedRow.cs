@@ -2,10 +2,10 @@ using KvMessages;
 
 namespace KvNode.Storage.Buffered;
 
-/// <summary>The place of a key's row in a <see cref="RowCache"/>, which alone changes it.</summary>
+/// <summary>A key's slot in a <see cref="RowCache"/>. Only the cache modifies it.</summary>
 internal sealed class CachedRow(Key key)
 {
-    /// <summary>What a row takes beside its entry.</summary>
+    /// <summary>The bytes that a row takes in addition to its entry.</summary>
     private const int Overhead = 200;
 
     private volatile Found? _found;
@@ -15,24 +15,24 @@ internal sealed class CachedRow(Key key)
     /// <summary>Null = not known yet.</summary>
     public Found? Known => _found;
 
-    /// <summary>Requests that need it; until they are served it stays.</summary>
+    /// <summary>The number of requests that pin the row in the cache.</summary>
     public int Users { get; set; }
 
-    /// <summary>Bytes for which it counts in the cache; 0 = it is none of those that may be dropped.</summary>
+    /// <summary>The bytes charged to the cache for this row; 0 if it is not in the eviction queue.</summary>
     public long Size { get; set; }
 
-    /// <summary>Whether it was looked up since somebody last thought of dropping it.</summary>
+    /// <summary>Whether the row was looked up since it was last considered for eviction.</summary>
     public bool WasUsed { get; set; }
 
     public long Bytes => Overhead + (_found?.Entry is { } entry ? EntryBuffer.SizeOf(entry) : 0);
 
-    /// <summary>Takes what is newer than what is known; nothing at all is the oldest.</summary>
+    /// <summary>Keeps the newer of the given and the known entry. Null is older than any entry.</summary>
     public void Learn(Entry? entry)
     {
         if (_found is not { } known || (entry is not null && entry.Supersedes(known.Entry)))
             _found = new Found(entry);
     }
 
-    /// <param name="Entry">Null = the table has none.</param>
+    /// <param name="Entry">Null if the table has no row for the key.</param>
     internal sealed record Found(Entry? Entry);
 }

@@ -5,41 +5,41 @@ using KvMessages;
 namespace KvNode.Storage.Buffered;
 
 /// <summary>
-/// The newest entries since the last flush. One thread puts, any may look. The order of keys is made when a range asks
-/// for it, which no PUT or GET does.
+/// The newest entry of each key written since the last flush. One thread writes; any thread may read. Keys are sorted
+/// only on demand, so a PUT or GET never pays for sorting.
 /// </summary>
 internal sealed class EntryBuffer
 {
     /// <summary>
-    /// What an entry takes beside its key's and value's bytes: the objects of entry and key, two arrays' heads, and the
-    /// dictionary's node.
+    /// The bytes that an entry takes beyond its key and value: the entry and key objects, two array headers and the
+    /// dictionary node.
     /// </summary>
     private const int Overhead = 216;
 
     private readonly ConcurrentDictionary<Key, Entry> _entries = new(concurrencyLevel: 1, capacity: 1_000);
 
-    /// <summary>Held by whoever puts or needs an order.</summary>
+    /// <summary>Guards writes and the two sorted views.</summary>
     private readonly Lock _gate = new();
 
     private readonly SortedSet<Entry> _expiring = new(ExpiryOrder.Instance);
 
-    /// <summary>Made for the first range, and kept from then on.</summary>
+    /// <summary>Created by the first range query, and maintained from then on.</summary>
     private KeyOrder? _order;
 
     private long _bytes;
     private int _count;
 
-    /// <summary>Memory taken, in bytes, roughly.</summary>
+    /// <summary>Approximate memory use.</summary>
     public long Bytes => Volatile.Read(ref _bytes);
 
     public int Count => Volatile.Read(ref _count);
 
-    /// <summary>What an entry takes in memory, in bytes, roughly.</summary>
+    /// <summary>The approximate memory use of an entry, in bytes.</summary>
     public static long SizeOf(Entry entry) => Overhead + 2 * entry.Key.Utf8.Length + entry.Value.Length;
 
     public Entry? Find(Key key) => _entries.GetValueOrDefault(key);
 
-    /// <summary>Puts each entry, unless what is there supersedes it.</summary>
+    /// <summary>Stores each entry that supersedes the buffered entry of its key.</summary>
     public void Put(IReadOnlyList<Entry> entries)
     {
         lock (_gate)
@@ -49,7 +49,7 @@ internal sealed class EntryBuffer
         }
     }
 
-    /// <summary>All entries, in the order of their keys. Nothing is put any more.</summary>
+    /// <summary>All entries in key order. Call it only after the last put.</summary>
     public Entry[] Sorted()
     {
         var sorted = _entries.Values.ToArray();
@@ -104,8 +104,7 @@ internal sealed class EntryBuffer
     }
 
     /// <summary>
-    /// A value is a slice of the message that has brought it, which may have had many: the last one that is held would
-    /// keep all of it in memory.
+    /// Copies a value that is a slice of a much larger message, which it would otherwise keep in memory.
     /// </summary>
     private static Entry Detached(Entry entry) =>
         MemoryMarshal.TryGetArray(entry.Value, out var slice) && slice.Array!.Length > 2 * slice.Count + Overhead

@@ -2,7 +2,7 @@ using KvMessages;
 
 namespace KvNode.Storage.Buffered;
 
-/// <summary>Entries that expire, by expiry and then by key.</summary>
+/// <summary>Orders expiring entries by expiry time, then by key.</summary>
 internal sealed class ExpiryOrder : IComparer<Entry>
 {
     public static ExpiryOrder Instance { get; } = new();

@@ -2,8 +2,7 @@ using KvMessages;
 
 namespace KvNode.Storage.Buffered;
 
-/// <summary>The marks that stand in the table. A flush raises their ceilings; lookups ask for them from any thread.
-/// </summary>
+/// <summary>Caches the table's marks. A flush raises their ceilings; lookups read them from any thread.</summary>
 internal sealed class FlushMarks
 {
     private readonly FlushMark[] _marks = new FlushMark[Key.Partitions];
@@ -23,8 +22,8 @@ internal sealed class FlushMarks
     public Version CeilingOf(int partition) => Volatile.Read(ref _marks[partition]).Ceiling;
 
     /// <summary>
-    /// The marks of the entries' partitions when the table has the entries. The sequence numbers stay: they belong to
-    /// the journals that each partition once had.
+    /// Returns the marks of the entries' partitions, with ceilings raised to cover the entries. Sequence numbers are
+    /// unchanged, since they refer to the former per-partition journals.
     /// </summary>
     public IReadOnlyList<FlushMark> Raised(IReadOnlyList<Entry> entries)
     {
@@ -39,7 +38,7 @@ internal sealed class FlushMarks
         return [.. raised.Values];
     }
 
-    /// <summary>They stand in the table now.</summary>
+    /// <summary>Publishes marks that have been written to the table.</summary>
     public void Set(IReadOnlyList<FlushMark> marks)
     {
         foreach (var mark in marks)

@@ -3,29 +3,26 @@ using KvMessages;
 
 namespace KvNode.Storage.Buffered;
 
-/// <summary>
-/// Rows of the table that were looked up: each as long as a request needs it, and then as long as there is room.
-/// </summary>
+/// <summary>Caches table rows. A row is pinned while a request needs it, and then kept while there is room.</summary>
 /// <remarks>
-/// A row that was read before a newer entry of its key was flushed must not be seen once that entry has left the
-/// buffers. It never is: whoever reads a row calls <see cref="Reserve"/> before he reads, and the flush calls
-/// <see cref="Overtake"/> after all its entries are committed to the table and before they leave the buffers. Both hold
-/// the gate, so one is first. If it was Reserve, Overtake finds the place and leaves the newer entry there, which
-/// <see cref="Fill"/> does not replace by an older row. If it was Overtake, the row is read after the entry was
-/// committed: it is that entry, or a newer one.
+/// A row read before a newer entry of its key was flushed must not be served once that entry has left the buffers. To
+/// ensure this, a reader calls <see cref="Reserve"/> before reading, and a flush calls <see cref="Overtake"/> after
+/// committing its entries to the table and before they leave the buffers. Both take the same lock. If Reserve runs
+/// first, Overtake finds the slot and stores the newer entry, which <see cref="Fill"/> never replaces with an older
+/// row. If Overtake runs first, the read follows the commit and returns that entry or a newer one.
 /// </remarks>
-/// <param name="limit">Bytes of the rows that no request needs.</param>
+/// <param name="limit">The size limit of unpinned rows, in bytes.</param>
 internal sealed class RowCache(long limit)
 {
     private readonly ConcurrentDictionary<Key, CachedRow> _rows = new();
     private readonly Lock _gate = new();
 
-    /// <summary>Those without users, the oldest first.</summary>
+    /// <summary>The eviction queue: released rows, oldest first.</summary>
     private readonly Queue<CachedRow> _idle = [];
 
     private long _bytes;
 
-    /// <summary>Rows, needed or not.</summary>
+    /// <summary>The number of rows, pinned or not.</summary>
     public int Count => _rows.Count;
 
     /// <returns>False when the row has to be read.</returns>
@@ -39,7 +36,7 @@ internal sealed class RowCache(long limit)
         return true;
     }
 
-    /// <summary>A request needs the row: it stays until it is released.</summary>
+    /// <summary>Pins the key's row until <see cref="Release"/> is called.</summary>
     public CachedRow Reserve(Key key)
     {
         lock (_gate)
@@ -50,14 +47,14 @@ internal sealed class RowCache(long limit)
         }
     }
 
-    /// <summary>The table has this row, or none.</summary>
+    /// <summary>Stores the result of a table lookup; null means that there is no row.</summary>
     public void Fill(CachedRow row, Entry? entry)
     {
         lock (_gate)
             row.Learn(entry);
     }
 
-    /// <summary>The request has been served, or told that the row cannot be read.</summary>
+    /// <summary>Unpins the row after its request has been served or has failed.</summary>
     public void Release(CachedRow row)
     {
         lock (_gate)
@@ -81,7 +78,7 @@ internal sealed class RowCache(long limit)
         }
     }
 
-    /// <summary>The table has these entries, and they are about to leave the buffers.</summary>
+    /// <summary>Updates cached rows with flushed entries, before those leave the buffers.</summary>
     public void Overtake(EntryBuffer flushed)
     {
         lock (_gate)
@@ -105,7 +102,7 @@ internal sealed class RowCache(long limit)
         row.Size = row.Bytes;
     }
 
-    /// <summary>One that was used since it was last the oldest gets a second chance.</summary>
+    /// <summary>Evicts rows down to the limit. A row used since it was queued gets a second chance.</summary>
     private void DropOldest()
     {
         while (_bytes > limit && _idle.TryDequeue(out var row))
@@ -119,7 +116,7 @@ internal sealed class RowCache(long limit)
 
             _bytes -= row.Size;
             row.Size = 0;
-            // Whoever needs it puts it back into the queue.
+            // A pinned row stays, and Release queues it again.
             if (row.Users == 0)
                 _rows.TryRemove(row.Key, out _);
         }

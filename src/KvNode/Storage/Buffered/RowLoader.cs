@@ -6,12 +6,12 @@ using KvMessages;
 namespace KvNode.Storage.Buffered;
 
 /// <summary>
-/// Reads rows for requests, for all that wait in its mailbox as one batch. It blocks its thread, so it has one of its
-/// own, unless it is the first of a node's <see cref="RowLoaders"/>.
+/// Reads the rows for all requests in its mailbox as one batch. It blocks, so it has its own thread, unless it is the
+/// first of the node's <see cref="RowLoaders"/>.
 /// </summary>
 internal sealed class RowLoader : UntypedActor
 {
-    /// <summary>Damaged rows that are logged, each once: where there are more, the log tells no more.</summary>
+    /// <summary>The most damaged rows to log. Each is logged once.</summary>
     private const int MaxReports = 100;
 
     private readonly Func<IEntryReader> _open;
@@ -23,9 +23,9 @@ internal sealed class RowLoader : UntypedActor
     private readonly HashSet<Key> _damaged = [];
     private IEntryReader? _reader;
 
-    /// <param name="open">Opens what it reads with; again after a failure.</param>
-    /// <param name="maxBatch">Rows that are looked up at once.</param>
-    /// <param name="backlog">Whoever asks adds to it, what is returned is taken off.</param>
+    /// <param name="open">Opens the reader; called again after a failure.</param>
+    /// <param name="maxBatch">The most rows in one lookup.</param>
+    /// <param name="backlog">Incremented by senders, and decremented here for each finished request.</param>
     public RowLoader(Func<IEntryReader> open, int maxBatch, Backlog backlog)
     {
         (_open, _backlog) = (open, backlog);
@@ -52,7 +52,7 @@ internal sealed class RowLoader : UntypedActor
         }
     }
 
-    /// <summary>Nobody shall wait for an answer that cannot come.</summary>
+    /// <summary>Fails pending requests, so that their senders do not wait in vain.</summary>
     protected override void PostStop()
     {
         _batch.ForEach(request => request.Fail("the node stops"));
@@ -63,7 +63,7 @@ internal sealed class RowLoader : UntypedActor
     {
         _batch.Add(request);
         _keys.Add(request.Key);
-        // Go stands behind the requests that are in the mailbox now.
+        // Go queues up behind the requests already in the mailbox, so they join this batch.
         if (_batch.Count == 1)
             Self.Tell(Go.Instance, Self);
         else if (_batch.Count == _rows.Length)
@@ -81,7 +81,7 @@ internal sealed class RowLoader : UntypedActor
         }
         else if (fault is EntryDamagedException)
         {
-            // A row is damaged: its key alone has to suffer.
+            // Retry one by one, so that only the damaged row's requests fail.
             _batch.ForEach(LoadAlone);
         }
         else
@@ -108,7 +108,7 @@ internal sealed class RowLoader : UntypedActor
         request.Fail(fault.Message);
     }
 
-    /// <summary>Finds the rows of the keys, or says what is wrong.</summary>
+    /// <summary>Reads the keys' rows into <c>_rows</c>, or returns the failure.</summary>
     private bool TryFind(IReadOnlyList<Key> keys, [NotNullWhen(false)] out Exception? fault)
     {
         try
@@ -128,7 +128,7 @@ internal sealed class RowLoader : UntypedActor
         }
         catch (Exception e)
         {
-            // Of a class that is not ours: whoever waits is told, and so is the log.
+            // A custom table may throw anything: log it, and fail the waiting requests.
             _log.Error(e, StorageEvents.LookupFailed, e.Message);
             fault = e;
             Close();

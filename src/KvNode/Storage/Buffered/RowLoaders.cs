@@ -3,12 +3,12 @@ using Akka.Actor;
 namespace KvNode.Storage.Buffered;
 
 /// <summary>
-/// A node's readers of rows. A request goes to the first one that has few to do: while the pages that are asked for are
-/// in memory, one keeps up with all, its batches are large and no other thread has to be woken; where each lookup waits
-/// for a disk the others take their share.
+/// Routes each request to the first row loader with a short backlog. While the requested pages are in memory, one
+/// loader keeps up with large batches, and no other thread has to wake. When lookups wait for the disk, the other
+/// loaders share the load.
 /// </summary>
-/// <param name="loaders">Each with what it has to do; one at least.</param>
-/// <param name="few">A loader with so many requests gets more only when no other has fewer.</param>
+/// <param name="loaders">At least one loader, each with its backlog.</param>
+/// <param name="few">A loader with this many requests gets more only if no other has fewer.</param>
 internal sealed class RowLoaders(IReadOnlyList<(IActorRef Loader, Backlog Backlog)> loaders, int few)
 {
     public void Load(RowRequest request)

@@ -5,8 +5,8 @@ using KvMessages.Replica;
 namespace KvNode.Storage.Buffered;
 
 /// <summary>
-/// A replica's request that needs a row of the table. It comes back to the replica when the row is known, and that
-/// stays so until the request is disposed.
+/// A replica's request that needs a table row. It returns to the replica once the row is cached, and pins the row until
+/// it is disposed.
 /// </summary>
 internal sealed class RowRequest(RowCache rows, ReplicaRequest request, IActorRef asker, IActorRef replica)
     : INoSerializationVerificationNeeded, IDisposable
@@ -17,16 +17,16 @@ internal sealed class RowRequest(RowCache rows, ReplicaRequest request, IActorRe
 
     public ReplicaRequest Request => request;
 
-    /// <summary>Who waits for the replica's answer.</summary>
+    /// <summary>The actor that waits for the replica's answer.</summary>
     public IActorRef Asker => asker;
 
-    /// <summary>Another request may have needed the same row.</summary>
+    /// <summary>Whether the row is already cached, for example by another request.</summary>
     public bool IsKnown => _row.Known is not null;
 
-    /// <summary>Gives it back to the replica.</summary>
+    /// <summary>Sends the request back to the replica.</summary>
     public void Return() => replica.Tell(this, asker);
 
-    /// <summary>As above, with the row, or null when there is none.</summary>
+    /// <summary>Caches the row (null if there is none), then sends the request back.</summary>
     public void Return(Entry? row)
     {
         rows.Fill(_row, row);

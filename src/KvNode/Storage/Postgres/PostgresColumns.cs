@@ -5,7 +5,7 @@ using NpgsqlTypes;
 
 namespace KvNode.Storage.Postgres;
 
-/// <summary>Entries as columns of rows. A parameter is for one statement, so each is made when asked for.</summary>
+/// <summary>Entries as column arrays. A parameter serves one statement, so each getter creates a new one.</summary>
 internal sealed class PostgresColumns
 {
     private readonly byte[][] _keys;
@@ -23,7 +23,7 @@ internal sealed class PostgresColumns
         {
             var entry = entries[i];
             _keys[i] = entry.Key.Utf8.ToArray();
-            // Versions stay below 2^63, where the column's signed numbers end, until the year 2248.
+            // Versions fit the signed column (below 2^63) until the year 2248.
             _versions[i] = (long)entry.Version.Value;
             _expiries[i] = entry.ExpiresAt;
             _stored[i] = EntryCodec.ToBytes(entry);

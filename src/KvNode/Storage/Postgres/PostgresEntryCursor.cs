@@ -6,12 +6,12 @@ using static KvNode.Storage.Postgres.PostgresSession;
 namespace KvNode.Storage.Postgres;
 
 /// <summary>
-/// A scan: pages of rows, each beginning behind the former, in one transaction that sees one snapshot. Within a page
-/// rows are taken from the connection one by one, so that large values do not pile up in memory.
+/// Scans rows with keyset pagination, in one transaction that sees one snapshot. Each page is streamed row by row, so
+/// large values do not pile up in memory.
 /// </summary>
 internal sealed class PostgresEntryCursor : IEntryCursor
 {
-    /// <summary>Rows; the end of a scan that is given up has to read the rest of its page.</summary>
+    /// <summary>Rows per page. Kept small, because an abandoned scan must read the rest of its page.</summary>
     private const int Page = 64;
 
     private readonly PostgresSession _session;
@@ -43,7 +43,7 @@ internal sealed class PostgresEntryCursor : IEntryCursor
         }
         catch (NpgsqlException)
         {
-            // The connection is lost, and with it the transaction; whoever uses the reader next is told.
+            // The transaction ended with the lost connection. The reader's next call reports the failure.
         }
     }
 
@@ -55,7 +55,7 @@ internal sealed class PostgresEntryCursor : IEntryCursor
             if (rows.Read())
             {
                 _read++;
-                // Before anything is made of the row: a damaged one must not be met again.
+                // Advance before decoding, so that a damaged row is not read again.
                 _from = rows.GetFieldValue<byte[]>(0);
                 _isBehind = true;
                 return PostgresEntryReader.EntryOf(rows, _session.Place);

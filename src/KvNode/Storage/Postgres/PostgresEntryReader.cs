@@ -58,7 +58,7 @@ internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEnt
             }
             catch (EntryDamagedException)
             {
-                // Whoever reads a damaged row is told; a sweep leaves it alone.
+                // A sweep skips a damaged row; reads of that row report the damage.
             }
         }
 
@@ -67,8 +67,8 @@ internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEnt
 
     public void Dispose() => _session.Dispose();
 
-    /// <param name="rows">At a row whose columns are key, version, stored form, checksum.</param>
-    /// <param name="place">For the message.</param>
+    /// <param name="rows">Positioned on a row with the <see cref="Columns"/>.</param>
+    /// <param name="place">The table's location, for error messages.</param>
     /// <exception cref="EntryDamagedException">The row is not what was written.</exception>
     internal static Entry EntryOf(NpgsqlDataReader rows, string place) => EntryRow.Read(
         place,

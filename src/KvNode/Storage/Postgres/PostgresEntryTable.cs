@@ -1,6 +1,6 @@
 namespace KvNode.Storage.Postgres;
 
-/// <summary>The entry table in a schema of a PostgreSQL database, where the node's journal is, too.</summary>
+/// <summary>The entry table in a PostgreSQL schema, which also holds the node's journal.</summary>
 public sealed class PostgresEntryTable : IEntryTable
 {
     private readonly PostgresTableSettings _settings;
@@ -21,7 +21,7 @@ public sealed class PostgresEntryTable : IEntryTable
 
     public IReadOnlyList<FlushMark> Marks { get; }
 
-    /// <summary>Opens the table; makes what is missing of it, but not the database.</summary>
+    /// <summary>Opens the table, creating the schema and tables if necessary. The database must exist.</summary>
     /// <exception cref="EntryTableException">The database cannot be reached or used, or has another
     /// format.</exception>
     public static PostgresEntryTable Open(PostgresTableSettings settings)
@@ -40,7 +40,7 @@ public sealed class PostgresEntryTable : IEntryTable
 
     public IEntryWriter OpenWriter() => new PostgresEntryWriter(_settings, size => _size = size);
 
-    /// <summary>Nothing of its own: readers and writers have their own connections.</summary>
+    /// <summary>Does nothing: readers and writers own their connections.</summary>
     public void Dispose()
     {
     }

@@ -6,8 +6,8 @@ using static KvNode.Storage.Postgres.PostgresSession;
 namespace KvNode.Storage.Postgres;
 
 /// <summary>
-/// Commits are not synced one by one: a crash of the server then loses the last ones, and never more than what came
-/// after the last <see cref="Sync"/>, which the journal still has.
+/// Writes with asynchronous commits. A server crash loses at most the commits since the last <see cref="Sync"/>, whose
+/// entries the journal still has.
 /// </summary>
 internal sealed class PostgresEntryWriter : IEntryWriter
 {
@@ -21,7 +21,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
 
     private const string InsertNewer = Insert + " WHERE excluded.version > standing.version";
 
-    /// <summary>Rows that were not replaced by what differs from them.</summary>
+    /// <summary>Selects the rows that were kept although they differ from the given entries.</summary>
     private const string Standing =
         $"""
         SELECT {PostgresEntryReader.Columns}, i
@@ -32,7 +32,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
     private readonly PostgresSession _session;
     private readonly Action<TableSize> _publish;
 
-    /// <summary>What the server, or its operator, takes for durable; it may include standbys.</summary>
+    /// <summary>The server's <c>synchronous_commit</c> level for durable commits; it may include standbys.</summary>
     private readonly string _durable;
 
     /// <param name="publish">Gets the table's size after each sync.</param>
@@ -79,7 +79,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         return true;
     });
 
-    /// <summary>The log is one: with a commit that is synced, so are those before it.</summary>
+    /// <summary>Makes one synchronous commit. The server has one log, so this syncs all earlier commits too.</summary>
     public void Sync() => PostgresFailure.Told(_session.Place, () =>
     {
         using var transaction = _session.Begin();
@@ -99,7 +99,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
     }
 
     /// <summary>
-    /// The entries that win although their versions do not: against one of the same version, or a damaged row.
+    /// Finds the entries that win without a higher version: by the tie-break, or because the stored row is damaged.
     /// </summary>
     private List<Entry> Undecided(IReadOnlyList<Entry> entries, PostgresColumns given)
     {

@@ -3,17 +3,17 @@ using Npgsql;
 
 namespace KvNode.Storage.Postgres;
 
-/// <summary>Runs what goes to the server, and tells its failures with the database's name and what to do.</summary>
+/// <summary>Runs a database call, and rethrows its failures with the database's name and a remedy.</summary>
 internal static class PostgresFailure
 {
-    /// <exception cref="EntryTableException">The server refuses it, or cannot be reached.</exception>
+    /// <exception cref="EntryTableException">The server refuses the call, or cannot be reached.</exception>
     public static T Told<T>(string place, Func<T> run)
     {
         try
         {
             return run();
         }
-        // An InvalidOperationException is Npgsql's word for a connection that is broken.
+        // Npgsql reports a broken connection as an InvalidOperationException.
         catch (Exception e) when (e is NpgsqlException or SocketException or TimeoutException
             or InvalidOperationException || (e is IOException && e is not EntryTableException))
         {

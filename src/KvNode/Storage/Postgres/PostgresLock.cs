@@ -3,19 +3,19 @@ using Npgsql;
 namespace KvNode.Storage.Postgres;
 
 /// <summary>
-/// A node's claim to its schema, for as long as it runs: of two nodes on one schema each would trim what only the other
-/// has read. The server lets go of it when the connection ends, however the node does.
+/// An advisory lock that a node holds on its schema while it runs. Two nodes on one schema would each trim events that
+/// only the other has read. The server releases the lock when the connection ends, even after a crash.
 /// </summary>
 internal sealed class PostgresLock : IDisposable
 {
-    /// <summary>Seconds that <see cref="NpgsqlCommand"/> waits longer than the server does.</summary>
+    /// <summary>Seconds by which the <see cref="NpgsqlCommand"/> timeout exceeds the server's lock timeout.</summary>
     private const int Spare = 5;
 
     private readonly PostgresSession _session;
 
-    /// <param name="id">Of the schema's table.</param>
-    /// <param name="patience">The server may take so long to notice that a machine is gone.</param>
-    /// <exception cref="EntryTableException">Another node has it.</exception>
+    /// <param name="id">The id of the schema's entry table.</param>
+    /// <param name="patience">How long to wait for the lock: the server needs time to notice a dead holder.</param>
+    /// <exception cref="EntryTableException">Another node holds the lock.</exception>
     public PostgresLock(PostgresTableSettings settings, string id, TimeSpan patience)
     {
         _session = new PostgresSession(settings);

@@ -1,9 +1,9 @@
 namespace KvNode.Storage.Postgres;
 
 /// <summary>
-/// The tables beside the journal's: the same columns as in <c>entries.db</c>. <c>stored</c> is the entry's stored form;
-/// <c>version</c> repeats its first 8 bytes, since merging compares nothing else in nearly every case; <c>expires</c>
-/// is NULL for what does not expire. PostgreSQL orders bytes as keys are ordered.
+/// The tables next to the journal's, with the same columns as <c>entries.db</c>. <c>stored</c> is the encoded entry.
+/// <c>version</c> repeats its first 8 bytes, which decide nearly every merge. <c>expires</c> is NULL for entries that
+/// never expire. PostgreSQL's byte order matches the key order.
 /// </summary>
 internal static class PostgresSchema
 {
@@ -25,8 +25,7 @@ internal static class PostgresSchema
         """,
     ];
 
-    /// <exception cref="EntryTableException">The database is of no use, or the tables are of an unknown
-    /// format.</exception>
+    /// <exception cref="EntryTableException">The database is unusable, or the tables' format is unknown.</exception>
     public static void CreateOrCheck(PostgresSession session, string schema)
     {
         if (session.Text("SHOW server_encoding") is var encoding and not ("UTF8" or "SQL_ASCII"))
@@ -65,7 +64,7 @@ internal static class PostgresSchema
         return marks;
     }
 
-    /// <summary>The rows as the server estimates them, which it does now and then.</summary>
+    /// <summary>Returns the table's size. The row count is an estimate that the server updates periodically.</summary>
     public static TableSize Measure(PostgresSession session)
     {
         using var command = session.Command(
@@ -80,7 +79,7 @@ internal static class PostgresSchema
     private static void Create(PostgresSession session, string schema)
     {
         using var transaction = session.Begin();
-        // Asked first: creating a schema needs a right that nobody needs for one that is there.
+        // Check first: CREATE SCHEMA needs a privilege that using an existing schema does not.
         if (session.Text("SELECT current_schema()") is null or "")
             session.Execute($"CREATE SCHEMA IF NOT EXISTS {PostgresSession.Quoted(schema)}");
         foreach (var statement in Statements)

@@ -3,7 +3,7 @@ using NpgsqlTypes;
 
 namespace KvNode.Storage.Postgres;
 
-/// <summary>A connection to the node's schema, for one thread at a time; what recurs is prepared.</summary>
+/// <summary>A connection to the node's schema, for one thread at a time. Repeated statements are prepared.</summary>
 internal sealed class PostgresSession : IDisposable
 {
     private const int PreparedStatements = 16;
@@ -46,7 +46,7 @@ internal sealed class PostgresSession : IDisposable
         }
     }
 
-    /// <summary>For messages: where it is, without user and password.</summary>
+    /// <summary>The database's location, for messages; it omits the user and password.</summary>
     public string Place { get; }
 
     public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"")}\"";
@@ -54,8 +54,8 @@ internal sealed class PostgresSession : IDisposable
     public NpgsqlTransaction Begin(System.Data.IsolationLevel level = System.Data.IsolationLevel.ReadCommitted) =>
         _connection.BeginTransaction(level);
 
-    /// <param name="sql">One statement: of several, Npgsql sends all but the first on a thread of the pool, and waits
-    /// for it.</param>
+    /// <param name="sql">A single statement. Given several, Npgsql sends all but the first on a thread-pool thread, and
+    /// blocks on it.</param>
     public void Execute(string sql)
     {
         using var command = new NpgsqlCommand(sql, _connection);
@@ -81,7 +81,7 @@ internal sealed class PostgresSession : IDisposable
     public static NpgsqlParameter Value(ReadOnlyMemory<byte> value) =>
         new NpgsqlParameter<ReadOnlyMemory<byte>> { TypedValue = value, NpgsqlDbType = NpgsqlDbType.Bytea };
 
-    /// <summary>A column of rows, as <c>unnest</c> takes it.</summary>
+    /// <summary>An array parameter that holds one column for <c>unnest</c>.</summary>
     public static NpgsqlParameter Column<T>(T[] values, NpgsqlDbType type) =>
         new NpgsqlParameter<T[]> { TypedValue = values, NpgsqlDbType = NpgsqlDbType.Array | type };
 

@@ -1,5 +1,5 @@
 namespace KvNode.Storage.Postgres;
 
-/// <param name="ConnectionString">As Npgsql takes it.</param>
-/// <param name="Schema">Of the node's tables; made when it is missing.</param>
+/// <param name="ConnectionString">In Npgsql's syntax.</param>
+/// <param name="Schema">The schema of the node's tables; created if it is missing.</param>
 public sealed record PostgresTableSettings(string ConnectionString, string Schema);

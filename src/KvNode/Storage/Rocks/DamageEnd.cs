@@ -4,18 +4,18 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// Finds where a scan can go on behind a damaged block. RocksDB does not tell where that ends, but a search for a key
-/// in it fails, and one for a key behind it does not: so it is looked for in ever larger steps, then by halves. Keys
-/// are taken for numbers.
+/// Finds where a scan can resume after a damaged block. RocksDB does not report where the block ends, but a seek into
+/// it fails and a seek past it succeeds. So this class treats keys as numbers, and finds the end by exponential and
+/// then binary search.
 /// </summary>
 internal static class DamageEnd
 {
-    /// <summary>Keys of the damaged block may be longer than the last good one by so much.</summary>
+    /// <summary>How much longer than the last good key the damaged block's keys may be.</summary>
     private const int MoreBytes = 8;
 
-    /// <param name="open">Makes an iterator: one that has met damage may end without a word at the next search.</param>
-    /// <param name="last">A key that is not behind the damage.</param>
-    /// <returns>At the first row behind the damage, or at the end; null when the damage reaches to the end.</returns>
+    /// <param name="open">Creates an iterator. One that has hit damage may end silently at its next seek.</param>
+    /// <param name="last">A key before or inside the damage.</param>
+    /// <returns>An iterator just past the damage, possibly at the end; null if no seek gets past the damage.</returns>
     public static Iterator? Pass(Func<Iterator> open, ReadOnlySpan<byte> last)
     {
         var width = last.Length + MoreBytes;

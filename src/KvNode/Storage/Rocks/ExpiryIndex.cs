@@ -5,9 +5,9 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// Which values expire when: a row for each that was ever written, whose key is the expiry (8 bytes, big-endian,
-/// milliseconds since the Unix epoch) and the entry's key. One whose entry has been replaced is removed when its time
-/// comes: until then nobody needs to know.
+/// Indexes values by expiry time. Each write of an expiring value adds a row whose key is the expiry (8 bytes,
+/// big-endian, milliseconds since the Unix epoch) followed by the entry's key. The row of an overwritten entry does no
+/// harm, and is removed only when it expires.
 /// </summary>
 internal static class ExpiryIndex
 {
@@ -19,7 +19,7 @@ internal static class ExpiryIndex
             batch.Put(RowOf(entry.Key, expiresAt), Nothing, family);
     }
 
-    /// <summary>The row's key; without an entry's key, the first one of that time.</summary>
+    /// <summary>Builds an index key. A null key gives the lowest index key for that time.</summary>
     public static byte[] RowOf(Key? key, long expiresAt)
     {
         var row = new byte[sizeof(long) + (key?.Utf8.Length ?? 0)];

@@ -3,7 +3,7 @@ using KvNode.Storage.Scrub;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>How a state writes down where it has lost rows: a line a range, its ends as hexadecimal digits.</summary>
+/// <summary>Encodes the key ranges in which a state has lost rows: one line per range, with bounds in hex.</summary>
 internal static class LostRanges
 {
     private const string Open = "-";

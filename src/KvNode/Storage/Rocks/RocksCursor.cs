@@ -5,13 +5,13 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// Rows in the order of their keys, as they were when it began; those behind damage, as they are when it gets there.
-/// The database waits for it when it closes.
+/// Scans rows in key order, as of the start of the scan. Rows after a damaged block are read as of the moment when the
+/// scan passes the damage. Closing the database waits for open cursors.
 /// </summary>
 /// <remarks>
-/// An iterator sees one state of the rows by itself. There is no snapshot beside it: when one is released, RocksDB
-/// rewrites files to drop what only snapshots need, and if one of them is damaged it takes no more writes. So a scan of
-/// a damaged state would end the node.
+/// An iterator is consistent on its own, so the cursor takes no snapshot. Releasing a snapshot makes RocksDB compact
+/// files to drop what only snapshots need, and if one of those files is damaged, RocksDB refuses further writes.
+/// Scanning a damaged state would then stop the node.
 /// </remarks>
 internal sealed class RocksCursor : IEntryCursor
 {
@@ -19,12 +19,12 @@ internal sealed class RocksCursor : IEntryCursor
     private readonly RocksDb _db;
     private readonly Key? _end;
 
-    /// <summary>Ranges that have lost rows and have not been told of, in their order.</summary>
+    /// <summary>The lost ranges that have not been reported yet, in key order.</summary>
     private readonly Queue<DamagedRange> _lost;
 
     private Iterator _rows;
 
-    /// <summary>The last one that was read; at first, where the scan begins.</summary>
+    /// <summary>The last key read; initially the start of the scan.</summary>
     private Key _last;
 
     private Position _position = Position.AtRow;
@@ -101,7 +101,7 @@ internal sealed class RocksCursor : IEntryCursor
         return true;
     }
 
-    /// <summary>A scan reads each block once: it is not to push out what lookups need.</summary>
+    /// <summary>Does not fill the block cache: a scan reads each block once and would evict hot blocks.</summary>
     private Iterator Open() =>
         _db.NewIterator(_database.Entries, new ReadOptions().SetFillCache(false));
 
@@ -112,14 +112,14 @@ internal sealed class RocksCursor : IEntryCursor
         return null;
     }
 
-    /// <summary>Before the first row behind the beginning of such a range, or at the end.</summary>
+    /// <summary>Reports a lost range before the first row past its start, or at the end of the scan.</summary>
     private void TellOfLost(Key? next)
     {
         if (_lost.TryPeek(out var range) && (next is null || range.From is null || range.From.CompareTo(next) < 0))
             throw new EntryDamagedException(null, $"{_database.Place} has lost rows {_lost.Dequeue()}");
     }
 
-    /// <summary>An iterator that meets damage just ends.</summary>
+    /// <summary>An iterator that hits damage simply ends; only its status shows the error.</summary>
     private void ThrowIfDamaged()
     {
         try

@@ -3,8 +3,8 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// The open database of a node's state. RocksDB ends the process when something outlives its database, so everybody
-/// enters before he uses it, and it closes when the last one has left.
+/// The open RocksDB database of a node's state. RocksDB crashes the process if a handle outlives its database, so every
+/// use lies between <see cref="Enter"/> and <see cref="Leave"/>, and closing waits for the last user.
 /// </summary>
 internal sealed class RocksDatabase : IDisposable
 {
@@ -14,7 +14,7 @@ internal sealed class RocksDatabase : IDisposable
     private readonly WriteOptions _withoutLog = new WriteOptions().DisableWal(1);
     private readonly FlushOptions _flush = new FlushOptions().SetWaitForFlush(true);
 
-    /// <summary>One for the database itself, and one for each who is at work.</summary>
+    /// <summary>Counts the active users, plus one until the database is disposed.</summary>
     private readonly CountdownEvent _users = new(1);
 
     /// <exception cref="EntryTableException">It cannot be opened.</exception>
@@ -47,7 +47,7 @@ internal sealed class RocksDatabase : IDisposable
         Meta = _db.GetColumnFamily(RocksOptions.MetaName);
     }
 
-    /// <summary>Its folder.</summary>
+    /// <summary>The database's folder.</summary>
     public string Place { get; }
 
     /// <summary>Key -> the entry's stored form.</summary>
@@ -59,7 +59,7 @@ internal sealed class RocksDatabase : IDisposable
     /// <summary>See <see cref="RocksMeta"/>.</summary>
     public ColumnFamilyHandle Meta { get; }
 
-    /// <summary>Who has entered leaves again, soon: the database waits for him when it closes.</summary>
+    /// <summary>Registers a user, which must call <see cref="Leave"/> soon because closing waits for it.</summary>
     /// <exception cref="EntryTableException">It is closed.</exception>
     public RocksDb Enter() =>
         _users.TryAddCount() ? _db : throw new EntryTableException($"{Place} is closed");
@@ -85,25 +85,25 @@ internal sealed class RocksDatabase : IDisposable
     }
 
     /// <summary>
-    /// Writes all of a batch or nothing. It is durable after the next <see cref="Flush"/>: the journal is the log.
+    /// Writes a batch atomically. It is durable after the next <see cref="Flush"/>; the journal replaces RocksDB's WAL.
     /// </summary>
     /// <exception cref="EntryTableException">Nothing was written.</exception>
     public void Write(WriteBatch batch) => Work(db => db.Write(batch, _withoutLog), Refusal);
 
-    /// <summary>Returns when all that was written before is on the disk.</summary>
-    /// <exception cref="EntryTableException">It may not be.</exception>
+    /// <summary>Makes all earlier writes durable.</summary>
+    /// <exception cref="EntryTableException">The writes may not be on disk.</exception>
     public void Flush() => Work(
         db =>
         {
-            // RocksDb.Flush writes the default column family alone.
+            // RocksDb.Flush would flush only the default column family.
             IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle];
             Native.Instance.rocksdb_flush_cfs(db.Handle, _flush.Handle, families, families.Length);
         },
         Refusal);
 
-    /// <summary>Reads every block of every file.</summary>
-    /// <returns>False when one is damaged.</returns>
-    /// <exception cref="EntryTableException">They cannot be read.</exception>
+    /// <summary>Verifies the checksum of every block in every file.</summary>
+    /// <returns>False if a block is damaged.</returns>
+    /// <exception cref="EntryTableException">The files cannot be read.</exception>
     public bool IsWhole()
     {
         try
@@ -117,9 +117,9 @@ internal sealed class RocksDatabase : IDisposable
         }
     }
 
-    /// <summary>Makes a database of its own of all that was written before: of the same files where it can.</summary>
-    /// <param name="folder">Must not exist; its parent does.</param>
-    /// <exception cref="EntryTableException">The folder holds nothing, or a part.</exception>
+    /// <summary>Creates a checkpoint with all earlier writes, hard-linking files where possible.</summary>
+    /// <param name="folder">Must not exist, but its parent must.</param>
+    /// <exception cref="EntryTableException">The checkpoint is missing or incomplete.</exception>
     public void Save(string folder)
     {
         Flush();
@@ -132,7 +132,7 @@ internal sealed class RocksDatabase : IDisposable
             e => RocksFailure.Of(Place, e));
     }
 
-    /// <summary>A number that RocksDB knows of itself; 0 when it is closed.</summary>
+    /// <summary>Reads a numeric RocksDB property; 0 if the database is closed.</summary>
     public long Number(string property)
     {
         if (!_users.TryAddCount())
@@ -147,13 +147,13 @@ internal sealed class RocksDatabase : IDisposable
         }
     }
 
-    /// <summary>What was not flushed is the journal's to bring back.</summary>
+    /// <summary>Closes the database. The next start replays unflushed writes from the journal.</summary>
     public void Dispose()
     {
         if (_users.IsSet)
             return;
         _users.Signal();
-        // Who is still at work then works until the process ends: closing it under his hands would be a crash.
+        // After a timeout the database stays open until the process exits: closing it while in use would crash.
         if (_users.Wait(Patience))
             _db.Dispose();
     }

@@ -2,22 +2,22 @@ using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>Makes the store's exceptions of RocksDB's, whose messages begin with the kind of the status.</summary>
+/// <summary>Translates RocksDB's exceptions, whose messages begin with the status code, into the store's.</summary>
 internal static class RocksFailure
 {
     /// <summary>What to do about a state that cannot be opened, or has lost something.</summary>
     public const string Cure =
         "Restore a backup of the data folder, or delete the folder and refill it from the replicas";
 
-    /// <summary>It could not be opened or read.</summary>
+    /// <summary>Translates a failure to open or read.</summary>
     public static EntryTableException Of(string place, RocksDbException failure) =>
         IsDamage(failure) || Is(failure, "No such file")
             ? new TableDamagedException($"{place} is damaged: {failure.Message}. {Cure}", failure)
             : new EntryTableException(Describe(place, failure), failure);
 
     /// <summary>
-    /// It could not be written. RocksDB goes on by itself when a full disk has space again; after any other failure
-    /// nobody knows what is on the disk, and after damage it refuses all writes.
+    /// Translates a failure to write. RocksDB resumes by itself once a full disk has space again. After any other I/O
+    /// error the disk's contents are unknown, and after corruption RocksDB refuses all writes.
     /// </summary>
     public static EntryTableException OfWrite(string place, RocksDbException failure)
     {

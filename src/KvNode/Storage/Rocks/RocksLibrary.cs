@@ -3,12 +3,12 @@ using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>The native library, with its binding.</summary>
+/// <summary>Loads the native RocksDB library and its binding.</summary>
 internal static class RocksLibrary
 {
     /// <summary>
-    /// The binding looks up some five hundred functions when it is first used, which is a fifth of a node's start. So
-    /// that begins here, beside the rest of the start; whoever uses the library before it is done waits.
+    /// Loads the binding in the background. It resolves about five hundred functions on first use, which takes a fifth
+    /// of a node's startup time. A thread that needs the library earlier blocks until it is loaded.
     /// </summary>
     public static void BeginLoading() => new Thread(Load) { IsBackground = true, Name = "rocksdb-load" }.Start();
 
@@ -20,7 +20,7 @@ internal static class RocksLibrary
         }
         catch (TypeInitializationException)
         {
-            // The runtime throws the same one again at whoever opens a database.
+            // The runtime rethrows this exception when a database is opened.
         }
     }
 }

@@ -6,7 +6,7 @@ using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>What a state knows of itself: whose it is, which journal's events it has, and how far.</summary>
+/// <summary>A state's metadata: its id, its journal and its position in that journal.</summary>
 internal sealed class RocksMeta
 {
     private const int NameBytes = 8;
@@ -23,7 +23,7 @@ internal sealed class RocksMeta
     private long _sequenceNr;
     private ulong _highest;
 
-    /// <exception cref="EntryTableException">It cannot be read or, when it is new, written.</exception>
+    /// <exception cref="EntryTableException">The metadata cannot be read or, for a new state, written.</exception>
     public RocksMeta(RocksDatabase database)
     {
         _database = database;
@@ -48,14 +48,14 @@ internal sealed class RocksMeta
 
     public string Id { get; }
 
-    /// <summary>Where rows are missing that were damaged, in the order of their keys.</summary>
+    /// <summary>The ranges that have lost rows to damage, in key order.</summary>
     public IReadOnlyList<DamagedRange> Lost { get; } = [];
 
     public JournalMark Mark => new(Volatile.Read(ref _journal), Volatile.Read(ref _sequenceNr));
 
     public Version Highest => new(Volatile.Read(ref _highest));
 
-    /// <summary>Adds to a batch that it has an event; once that is written, <see cref="Applied"/> says so.</summary>
+    /// <summary>Adds an event's mark to a batch. Call <see cref="Applied"/> once the batch is written.</summary>
     public void Add(WriteBatch batch, long sequenceNr, Version highest) =>
         Add(batch, sequenceNr, highest, _database.Meta);
 
@@ -72,16 +72,16 @@ internal sealed class RocksMeta
         Volatile.Write(ref _sequenceNr, sequenceNr);
     }
 
-    /// <summary>No event of the new journal is there yet.</summary>
-    /// <exception cref="EntryTableException">It still belongs to the former one.</exception>
+    /// <summary>Switches durably to a new journal, at sequence number 0.</summary>
+    /// <exception cref="EntryTableException">The state still belongs to the old journal.</exception>
     public void BeginJournal()
     {
         using var batch = new WriteBatch();
         BeginJournal(batch);
     }
 
-    /// <summary>Makes another state the heir of this one, which has lost rows.</summary>
-    /// <param name="family">The other one's.</param>
+    /// <summary>Copies the metadata, with the given lost ranges, to the state that replaces this one.</summary>
+    /// <param name="family">The new state's metadata column family.</param>
     public void CopyTo(WriteBatch batch, ColumnFamilyHandle family, IEnumerable<DamagedRange> lost)
     {
         Add(batch, Mark.SequenceNr, Highest, family);
@@ -105,7 +105,7 @@ internal sealed class RocksMeta
         _database.Get(_database.Meta, key) is { } bytes ? Encoding.ASCII.GetString(bytes) : null;
 
     /// <summary>
-    /// Nobody else's, ever: a copy of a state must not be taken for the one that a journal belongs to.
+    /// A unique id, so that a rebuilt copy of a state is not mistaken for the one that owns a journal.
     /// </summary>
     private static string NewName() => Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(NameBytes));
 }

@@ -10,17 +10,17 @@ internal static class RocksOptions
 
     private const int BloomBitsPerKey = 10;
 
-    /// <summary>Of a column family that has few bytes.</summary>
+    /// <summary>The write buffer of the small column families, in bytes.</summary>
     private const long SmallBuffer = 4 << 20;
 
-    /// <summary>Not 4 MiB: a node has to start on a full disk.</summary>
+    /// <summary>Less than the default of 4 MiB, because a node must be able to start on a full disk.</summary>
     private const ulong ManifestPreallocation = 64 << 10;
 
-    /// <summary>RocksDB writes one of its own a start.</summary>
+    /// <summary>How many diagnostic logs to keep. RocksDB begins a new one at every start.</summary>
     private const ulong LogFiles = 3;
 
     /// <summary>
-    /// Two parts, each with a lock. RocksDB's own choice is 64, of half a megabyte each: a few large blocks empty one.
+    /// Two shards, each with a lock. RocksDB would choose 64 of half a megabyte, which a few large blocks would empty.
     /// </summary>
     private const int CacheShardBits = 1;
 
@@ -37,9 +37,9 @@ internal static class RocksOptions
             .SetStatsDumpPeriodSec(0)
             .SetManifestPreallocationSize(ManifestPreallocation)
             .SetDbWriteBufferSize((ulong)settings.WriteBuffer);
-        // Else the journal could be trimmed though a column family beside the flushed one was in memory only.
+        // Without atomic flush, the journal could be trimmed while one column family is still only in memory.
         Native.Instance.rocksdb_options_set_atomic_flush(options.Handle, 1);
-        // Without it a full disk is an error for ever, with it until there is space again.
+        // With a file manager, RocksDB recovers from a full disk once there is space; without one it never does.
         Native.Instance.rocksdb_options_set_sst_file_manager(
             options.Handle,
             Native.Instance.rocksdb_sst_file_manager_create(Native.Instance.rocksdb_create_default_env()));
@@ -53,7 +53,7 @@ internal static class RocksOptions
             .SetCacheIndexAndFilterBlocks(true)
             .SetPinL0FilterAndIndexBlocksInCache(true);
         SetCache(table, settings.BlockCache);
-        // Of data many times the cache, a lookup reads a small part of a file's index and filter, not all of both.
+        // Partition indexes and filters: when the data far exceeds the cache, a lookup reads only a small part of them.
         Native.Instance.rocksdb_block_based_options_set_index_type(table.Handle, TwoLevelIndex);
         Native.Instance.rocksdb_block_based_options_set_partition_filters(table.Handle, 1);
         Native.Instance.rocksdb_block_based_options_set_pin_top_level_index_and_filter(table.Handle, 1);
@@ -73,7 +73,7 @@ internal static class RocksOptions
         var cache = Native.Instance.rocksdb_cache_create_lru_opts(options);
         Native.Instance.rocksdb_lru_cache_options_destroy(options);
         Native.Instance.rocksdb_block_based_options_set_block_cache(table.Handle, cache);
-        // The table's options hold it from now on.
+        // The table options now hold their own reference to the cache.
         Native.Instance.rocksdb_cache_destroy(cache);
     }
 

@@ -40,12 +40,12 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IE
                 }
                 catch (Exception e) when (e is EntryDamagedException or TableDamagedException)
                 {
-                    // Whoever reads a damaged row is told; a sweep leaves it alone.
+                    // A sweep skips a damaged row; reads of that row report the damage.
                 }
 
                 if (former.Count < limit)
                     continue;
-                // In portions, since all writes wait meanwhile.
+                // Delete in batches, because deleting blocks all writes.
                 table.Forget(former);
                 former.Clear();
             }
@@ -67,6 +67,6 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IE
 
     public void Dispose()
     {
-        // It holds nothing of its own.
+        // The reader owns no resources.
     }
 }

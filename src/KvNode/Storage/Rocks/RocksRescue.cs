@@ -9,20 +9,20 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// Makes a new state of all that can be read of a damaged one, which stays beside it under another name. The new one
-/// knows where rows may be missing.
+/// Copies everything readable from a damaged state into a new one, which records where rows may be missing. The damaged
+/// state is kept under another name.
 /// </summary>
 internal static class RocksRescue
 {
-    /// <summary>In the folder of a state that takes no more writes.</summary>
+    /// <summary>The marker file that requests a rescue, in the folder of a state that refuses writes.</summary>
     private const string NoteName = "damaged";
 
     private const int BatchSize = 1 << 20;
 
-    /// <summary>Entries.</summary>
+    /// <summary>The number of entries between progress messages.</summary>
     private const int ReportEvery = 1_000_000;
 
-    /// <summary>The next start is to do it.</summary>
+    /// <summary>Requests a rescue at the next start.</summary>
     public static void Request(string folder, string reason)
     {
         try
@@ -31,12 +31,12 @@ internal static class RocksRescue
         }
         catch (IOException)
         {
-            // A full disk: then the next node finds the damage itself, and ends once more.
+            // The disk is full. After its restart, the node runs into the damage again and stops once more.
         }
     }
 
-    /// <summary>Does what was requested, or not finished.</summary>
-    /// <exception cref="IOException">It cannot be done; all is as it was.</exception>
+    /// <summary>Runs a requested rescue, or finishes an interrupted one.</summary>
+    /// <exception cref="IOException">The rescue failed; the data is unchanged.</exception>
     public static void RunIfDue(RocksSettings settings)
     {
         var made = settings.Folder + ".new";
@@ -46,7 +46,7 @@ internal static class RocksRescue
             Run(settings);
     }
 
-    /// <exception cref="IOException">It cannot be done; all is as it was.</exception>
+    /// <exception cref="IOException">The rescue failed; the data is unchanged.</exception>
     public static void Run(RocksSettings settings)
     {
         var made = settings.Folder + ".new";
@@ -59,7 +59,7 @@ internal static class RocksRescue
         }
         catch
         {
-            // It may have filled the disk.
+            // The partial copy may have filled the disk.
             Remove(made);
             throw;
         }
@@ -104,8 +104,8 @@ internal static class RocksRescue
         target.Flush();
     }
 
-    /// <param name="rows">All of them.</param>
-    /// <param name="lost">Gets the ranges between good rows that cannot be read.</param>
+    /// <param name="rows">A scan of the whole state.</param>
+    /// <param name="lost">Receives the unreadable ranges, each bounded by good rows.</param>
     private static IEnumerable<Entry> Readable(IEntryCursor rows, List<DamagedRange> lost)
     {
         Key? last = null;

@@ -4,10 +4,10 @@ using KvMessages.Wire;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>Makes entries of what the state holds. RocksDB has checked the bytes' checksum.</summary>
+/// <summary>Decodes the state's rows. RocksDB has already verified their checksums.</summary>
 internal static class RocksRow
 {
-    /// <exception cref="EntryDamagedException">The bytes are no entry.</exception>
+    /// <exception cref="EntryDamagedException">The bytes are not a valid entry.</exception>
     public static Entry Read(string place, Key key, byte[] stored)
     {
         try

@@ -3,18 +3,18 @@ using Akka.Event;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>How a <see cref="RocksTable"/> is opened.</summary>
-/// <param name="Folder">Made when it does not exist.</param>
-/// <param name="WriteBuffer">What may wait in memory to be written, in bytes.</param>
-/// <param name="BlockCache">What is kept in memory of the files, in bytes; the operating system keeps more.</param>
-/// <param name="CheckBelow">Up to this size, in bytes, all of it is checked when it is opened.</param>
+/// <param name="Folder">Created if it does not exist.</param>
+/// <param name="WriteBuffer">The size limit of the memtables, in bytes.</param>
+/// <param name="BlockCache">The size of the block cache, in bytes; the operating system caches more.</param>
+/// <param name="CheckBelow">A state up to this size, in bytes, is verified in full when it is opened.</param>
 internal sealed record RocksSettings(string Folder, long WriteBuffer, long BlockCache, long CheckBelow)
 {
-    /// <summary>Whether a journal has events of this state: then it cannot be a new one.</summary>
+    /// <summary>Whether the state must already exist, because the journal has events for it.</summary>
     public bool IsExpected { get; init; }
 
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 
-    /// <summary>Told of a rescue, which may take long.</summary>
+    /// <summary>Receives the progress of a rescue, which can be slow.</summary>
     public ILoggingAdapter Log { get; init; } = NoLogger.Instance;
 }

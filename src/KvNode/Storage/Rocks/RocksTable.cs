@@ -5,18 +5,16 @@ using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>
-/// A node's state in RocksDB: the newest entry of each key. What it has not flushed, the journal has.
-/// </summary>
+/// <summary>A node's state in RocksDB: the newest entry of each key. The journal covers unflushed writes.</summary>
 internal sealed class RocksTable : IDirectTable
 {
-    /// <summary>No key comes before it.</summary>
+    /// <summary>The lowest possible key.</summary>
     public static readonly Key FirstKey = Key.FromUtf8([0]);
 
     private readonly RocksDatabase _database;
     private readonly RocksMeta _meta;
 
-    /// <summary>Held by whoever writes.</summary>
+    /// <summary>Allows one writer at a time.</summary>
     private readonly Lock _writing = new();
 
     private RocksTable(RocksDatabase database)
@@ -52,9 +50,9 @@ internal sealed class RocksTable : IDirectTable
         return OpenAsItIs(settings);
     }
 
-    /// <summary>Looks at what is on the disk, which another process may be writing.</summary>
-    /// <exception cref="EntryTableException">It cannot be opened; maybe the other one has just replaced a file.
-    /// </exception>
+    /// <summary>Opens the files read-only. Another process may be writing them.</summary>
+    /// <exception cref="EntryTableException">The state cannot be opened, perhaps because the other process has just
+    /// replaced a file.</exception>
     public static RocksTable OpenToRead(RocksSettings settings) => OpenAsItIs(settings with { IsReadOnly = true });
 
     public Entry? Find(Key key)
@@ -94,12 +92,12 @@ internal sealed class RocksTable : IDirectTable
 
     public void Dispose() => _database.Dispose();
 
-    /// <summary>As <see cref="Find"/>, whatever may have been lost.</summary>
+    /// <summary>Like <see cref="Find"/>, but ignores lost ranges.</summary>
     internal Entry? FindRow(Key key) => _database.Get(_database.Entries, key.Utf8.Span) is { } stored
         ? RocksRow.Read(Place, key, stored)
         : null;
 
-    /// <summary>Writes what supersedes its row; of one key only one entry may be given.</summary>
+    /// <summary>Writes the entries that supersede their rows. Each key may occur only once.</summary>
     internal void Merge(IEnumerable<Entry> entries)
     {
         lock (_writing)
@@ -116,7 +114,7 @@ internal sealed class RocksTable : IDirectTable
             using var batch = new WriteBatch();
             foreach (var row in rows)
             {
-                // Somebody may have written such an entry anew meanwhile.
+                // The key may have been rewritten with the same expiry in the meantime.
                 var (key, expiresAt) = ExpiryIndex.Read(row);
                 if (FindRow(key)?.ExpiresAt != expiresAt)
                     batch.Delete(row, _database.Expiry);

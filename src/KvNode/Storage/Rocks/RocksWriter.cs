@@ -3,11 +3,11 @@ using KvMessages;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// Brings entries to a <see cref="RocksTable"/> that no journal has, as those of another data folder.
+/// Writes entries that bypass the journal, such as those of another data folder, to a <see cref="RocksTable"/>.
 /// </summary>
 internal sealed class RocksWriter(RocksTable table) : IEntryWriter
 {
-    /// <summary>Of tables of another kind: this one knows its journal.</summary>
+    /// <summary>Does nothing: this table tracks its journal position, and needs no flush marks.</summary>
     public void Mark(IReadOnlyList<FlushMark> marks)
     {
     }
@@ -18,6 +18,6 @@ internal sealed class RocksWriter(RocksTable table) : IEntryWriter
 
     public void Dispose()
     {
-        // It holds nothing of its own.
+        // The writer owns no resources.
     }
 }

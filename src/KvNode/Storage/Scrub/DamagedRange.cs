@@ -3,7 +3,7 @@ using KvMessages;
 namespace KvNode.Storage.Scrub;
 
 /// <summary>
-/// Keys that a lookup may miss although they have a row. What is found in it is right: each row has a checksum.
+/// A key range in which a lookup may miss existing rows. Rows that are found are correct, since each has a checksum.
 /// </summary>
 /// <param name="From">Included; null = from the first key on.</param>
 /// <param name="To">Included; null = to the last key.</param>

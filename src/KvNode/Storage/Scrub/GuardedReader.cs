@@ -21,7 +21,7 @@ internal sealed class GuardedReader(IEntryReader reader, KnownDamage damage, str
         ? throw new EntryDamagedException(null, $"{Damaged(range)}: a scan may miss rows")
         : reader.Scan(from, to);
 
-    /// <summary>What a sweep misses is invisible all the same.</summary>
+    /// <summary>Needs no guard: an expired value that a sweep misses is invisible to clients anyway.</summary>
     public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) => reader.Expired(after, now, limit);
 
     public void Dispose() => reader.Dispose();

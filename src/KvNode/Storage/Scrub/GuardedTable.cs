@@ -1,8 +1,7 @@
 namespace KvNode.Storage.Scrub;
 
 /// <summary>
-/// An entry table of which it is known where it is damaged: a row that is not found there is an error, since nobody can
-/// tell whether it exists.
+/// Wraps an entry table so that a lookup that finds nothing in a known damaged range fails, because the row may exist.
 /// </summary>
 internal sealed class GuardedTable(IEntryTable table, KnownDamage damage) : IEntryTable
 {

@@ -3,12 +3,10 @@ using KvMessages;
 
 namespace KvNode.Storage.Scrub;
 
-/// <summary>
-/// Where a node's entry table is damaged, as far as the <see cref="Scrubber"/> has found out, and its readers have met.
-/// </summary>
+/// <summary>The damage that the <see cref="Scrubber"/> and lookups have found in a node's entry table.</summary>
 internal sealed class KnownDamage
 {
-    /// <summary>Rows met by lookups that are counted.</summary>
+    /// <summary>The most damaged rows to remember from lookups.</summary>
     private const int MaxMet = 10_000;
 
     private ImmutableList<DamagedRange> _ranges = [];
@@ -17,13 +15,13 @@ internal sealed class KnownDamage
 
     public IReadOnlyList<DamagedRange> Ranges => Volatile.Read(ref _ranges);
 
-    /// <summary>Damaged rows that the scrub has found, and those that lookups have met elsewhere since.</summary>
+    /// <summary>Damaged rows that the scrub found, plus those that lookups have since found elsewhere.</summary>
     public long Rows => Volatile.Read(ref _rows) + Volatile.Read(ref _met).Count;
 
-    /// <summary>Ranges of keys that had lost rows before the node has started.</summary>
+    /// <summary>The number of key ranges that had lost rows before the node started.</summary>
     public int Lost { get; init; }
 
-    /// <summary>For who only counts: a range whose rows nobody can tell any more is damaged, too.</summary>
+    /// <summary>A single figure for reports. A range counts as damage even if its rows cannot be counted.</summary>
     public long Count => Math.Max(Lost, Math.Max(Rows, Ranges.Count));
 
     public void Set(IEnumerable<DamagedRange> ranges, long rows)
@@ -33,16 +31,16 @@ internal sealed class KnownDamage
         Volatile.Write(ref _met, []);
     }
 
-    /// <summary>A lookup has met the damaged row of this key.</summary>
+    /// <summary>Records that a lookup found this key's row damaged.</summary>
     public void Meet(Key key)
     {
         if (Around(key) is null)
             ImmutableInterlocked.Update(ref _met, met => met.Count < MaxMet ? met.Add(key) : met);
     }
 
-    /// <summary>Where a key may have a row that a lookup misses; null when none can.</summary>
+    /// <summary>Returns a damaged range that covers the key, or null.</summary>
     public DamagedRange? Around(Key key) => Volatile.Read(ref _ranges).Find(range => range.Covers(key));
 
-    /// <summary>Where a scan of this range may miss rows; null when it cannot.</summary>
+    /// <summary>Returns a damaged range that overlaps the given range, or null.</summary>
     public DamagedRange? Within(Key from, Key? to) => Volatile.Read(ref _ranges).Find(range => range.Meets(from, to));
 }

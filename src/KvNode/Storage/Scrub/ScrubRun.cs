@@ -4,13 +4,13 @@ using KvMessages.Wire;
 namespace KvNode.Storage.Scrub;
 
 /// <summary>
-/// One pass over all rows of an entry table, a page at a time, each in a transaction of its own. What cannot be read
-/// lies between two good rows: that is the damaged range.
+/// One pass over all rows of an entry table, with one transaction per page. The good rows on either side of unreadable
+/// data bound a damaged range.
 /// </summary>
-/// <param name="maxBytes">Of a page; a single row may be larger.</param>
+/// <param name="maxBytes">The page size; a single row may exceed it.</param>
 internal sealed class ScrubRun(long maxBytes)
 {
-    /// <summary>What damage counts for, whose size nobody knows.</summary>
+    /// <summary>The bytes counted for a damaged spot, whose real size is unknown.</summary>
     private const int DamageSize = 4096;
 
     private static readonly Key First = Key.FromUtf8([0]);
@@ -20,15 +20,15 @@ internal sealed class ScrubRun(long maxBytes)
     /// <summary>The last good row.</summary>
     private Key? _last;
 
-    /// <summary>Whether there was damage behind it.</summary>
+    /// <summary>Whether damage was found after the last good row.</summary>
     private bool _isBehindDamage;
 
-    /// <summary>Good ones, and places that cannot be read.</summary>
+    /// <summary>The number of good rows plus <see cref="DamagedRows"/>.</summary>
     public long Rows { get; private set; }
 
     public long Bytes { get; private set; }
 
-    /// <summary>Places that cannot be read: a row, or a block of them.</summary>
+    /// <summary>The number of unreadable spots, each a row or a block of rows.</summary>
     public long DamagedRows { get; private set; }
 
     public IReadOnlyList<DamagedRange> Ranges => _ranges;
@@ -68,7 +68,7 @@ internal sealed class ScrubRun(long maxBytes)
         }
         catch (TableDamagedException)
         {
-            // No scan gets behind it.
+            // A scan cannot continue past this damage.
             TakeDamage();
             _ranges.Add(new DamagedRange(_last, null));
             IsDone = true;

@@ -5,12 +5,12 @@ using KvNode.Settings;
 namespace KvNode.Storage.Scrub;
 
 /// <summary>
-/// Reads all of the entry table when the node has started, and again and again, at a bounded rate, to find damage
-/// before anybody is told that a key does not exist whose row is hidden by it. What it finds is an error in the log,
-/// and in the answers that it touches. It blocks its thread while it reads, so it has one of its own.
+/// Reads the whole entry table at a limited rate, at startup and then periodically. The aim is to find damage before it
+/// makes an existing key look absent. Damage is logged as an error, and the reads that it affects fail. The actor
+/// blocks while reading, so it has its own thread.
 /// </summary>
-/// <param name="table">Not the guarded one.</param>
-/// <param name="damage">Gets what was found.</param>
+/// <param name="table">The underlying table, not the <see cref="GuardedTable"/>.</param>
+/// <param name="damage">Receives the findings.</param>
 internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time)
     : UntypedActor
 {
@@ -19,10 +19,10 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
     /// <summary>Bytes that are read at once, in one transaction.</summary>
     private const int Page = 256 * 1024;
 
-    /// <summary>What the scheduler's wheel can tell.</summary>
+    /// <summary>The resolution of the scheduler's timer wheel.</summary>
     private static readonly TimeSpan ShortestRest = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>Ranges of a scrub that are logged one by one.</summary>
+    /// <summary>The most damaged ranges that one scrub logs individually.</summary>
     private const int MaxReports = 100;
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -97,7 +97,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
         }
     }
 
-    /// <summary>What an earlier scrub has found counts until this one has been everywhere.</summary>
+    /// <summary>Publishes new damage. The previous scrub's findings stay until this scrub is complete.</summary>
     private void Report()
     {
         if (_reported == _run.Ranges.Count)

@@ -2,11 +2,11 @@ using System.Buffers.Binary;
 
 namespace KvNode.Storage.Sqlite;
 
-/// <summary>The running sum of a write-ahead log of SQLite: over its header, then on over each frame.</summary>
+/// <summary>The running checksum of a SQLite write-ahead log, over the header and then each frame.</summary>
 internal readonly record struct LogChecksum(uint First, uint Second)
 {
-    /// <param name="bytes">A multiple of 8.</param>
-    /// <param name="isBigEndian">How the words are read.</param>
+    /// <param name="bytes">The length must be a multiple of 8.</param>
+    /// <param name="isBigEndian">The byte order of the 32-bit words.</param>
     public LogChecksum Add(ReadOnlySpan<byte> bytes, bool isBigEndian)
     {
         var (first, second) = (First, Second);

@@ -3,8 +3,8 @@ using SQLitePCL;
 namespace KvNode.Storage.Sqlite;
 
 /// <summary>
-/// One connection to a database file, for one thread at a time. Statements go to SQLite's own interface: through
-/// ADO.NET a lookup costs several times as much.
+/// One connection to a database file, for one thread at a time. It calls SQLite's C API directly, because a lookup
+/// through ADO.NET costs several times as much.
 /// </summary>
 internal sealed class SqliteFile : IDisposable
 {
@@ -12,9 +12,9 @@ internal sealed class SqliteFile : IDisposable
 
     static SqliteFile() => Batteries_V2.Init();
 
-    /// <param name="path">Of the file; made when it does not exist.</param>
-    /// <param name="cacheBytes">What this connection keeps of the file in memory.</param>
-    /// <exception cref="EntryTableException">The file cannot be opened, or is none of SQLite's.</exception>
+    /// <param name="path">The file is created if it does not exist.</param>
+    /// <param name="cacheBytes">The size of this connection's page cache.</param>
+    /// <exception cref="EntryTableException">The file cannot be opened, or is not a SQLite database.</exception>
     public SqliteFile(string path, long cacheBytes)
     {
         Path = path;
@@ -37,7 +37,7 @@ internal sealed class SqliteFile : IDisposable
 
     public string Path { get; }
 
-    /// <exception cref="EntryTableException">SQLite refuses it, or cannot do it.</exception>
+    /// <exception cref="EntryTableException">SQLite cannot prepare the statement.</exception>
     public SqliteQuery Prepare(string sql)
     {
         var code = raw.sqlite3_prepare_v2(_handle, sql, out var statement);
@@ -57,7 +57,7 @@ internal sealed class SqliteFile : IDisposable
         return query.Step() ? query.Text(0) : null;
     }
 
-    /// <summary>The error that this connection has just met.</summary>
+    /// <summary>Builds the exception for this connection's most recent error.</summary>
     internal EntryTableException Failure(int code)
     {
         var extended = raw.sqlite3_extended_errcode(_handle);
@@ -74,7 +74,7 @@ internal sealed class SqliteFile : IDisposable
 
     private static string Advice(int code) => code switch
     {
-        // The statements are always the same: one that makes no sense any more meets a file that is not what it was.
+        // The statements never change, so an SQL error means that the file has changed.
         raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB or raw.SQLITE_ERROR =>
             "The file is damaged or no SQLite database: restore a backup of the data folder, or delete the folder and "
             + "refill it from the replicas",

@@ -2,16 +2,15 @@ using SQLitePCL;
 
 namespace KvNode.Storage.Sqlite;
 
-/// <summary>A prepared statement; parameters keep their values until they are bound anew.</summary>
+/// <summary>A prepared statement. Parameters keep their values until they are bound again.</summary>
 internal sealed class SqliteQuery(SqliteFile file, sqlite3_stmt handle) : IDisposable
 {
     public void Bind(int parameter, long value) => Check(raw.sqlite3_bind_int64(handle, parameter, value));
 
     public void Bind(int parameter, string value) => Check(raw.sqlite3_bind_text(handle, parameter, value));
 
-    /// <summary>Goes to the next row; false at the end, where the statement is ready to be run again.</summary>
-    /// <exception cref="EntryTableException">SQLite reports an error; the statement is ready to be run
-    /// again.</exception>
+    /// <summary>Advances to the next row. At the end it resets the statement and returns false.</summary>
+    /// <exception cref="EntryTableException">SQLite reports an error; the statement has been reset.</exception>
     public bool Step()
     {
         var code = raw.sqlite3_step(handle);
@@ -22,12 +21,12 @@ internal sealed class SqliteQuery(SqliteFile file, sqlite3_stmt handle) : IDispo
         return failure is null ? false : throw failure;
     }
 
-    /// <summary>Runs a statement whose rows, if any, are of no interest.</summary>
+    /// <summary>Runs the statement and discards any rows.</summary>
     public void Run()
     {
         while (Step())
         {
-            // Only some PRAGMAs answer.
+            // Only some PRAGMAs return rows here.
         }
     }
 
@@ -39,7 +38,7 @@ internal sealed class SqliteQuery(SqliteFile file, sqlite3_stmt handle) : IDispo
     /// <summary>Empty for NULL.</summary>
     public string Text(int column) => raw.sqlite3_column_text(handle, column).utf8_to_string() ?? "";
 
-    /// <summary>Good until the next step; empty for NULL.</summary>
+    /// <summary>Valid until the next step; empty for NULL.</summary>
     public ReadOnlySpan<byte> Blob(int column) => raw.sqlite3_column_blob(handle, column);
 
     /// <summary>False for numbers, text and NULL, which all sort before any blob.</summary>

@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace KvNode.Storage.Sqlite;
 
 /// <summary>
-/// The bytes of a write-ahead log: a header, then frames, each with a page and a checksum over all that stands before
-/// it. SQLite's "Database File Format", section 4, describes it. One frame is in memory at a time.
+/// Reads a write-ahead log one frame at a time. The log is a header followed by frames, each with a page and a
+/// cumulative checksum. See SQLite's "Database File Format", section 4.
 /// </summary>
 internal sealed class WriteAheadLog
 {
@@ -16,7 +16,7 @@ internal sealed class WriteAheadLog
     private const int MinPageSize = 512;
     private const int MaxPageSize = 65536;
 
-    /// <summary>With its last bit set when the words of the checksums are big-endian.</summary>
+    /// <summary>A log sets the lowest bit if its checksums use big-endian words.</summary>
     private const uint Magic = 0x377F_0682;
 
     private readonly Stream _log;
@@ -24,10 +24,10 @@ internal sealed class WriteAheadLog
     private readonly bool _isBigEndian;
     private readonly byte[] _frame = [];
 
-    /// <summary>The one in memory.</summary>
+    /// <summary>The number of the frame in memory.</summary>
     private int _number = -1;
 
-    /// <param name="log">At its beginning; at least a header long.</param>
+    /// <param name="log">Positioned at its start, and at least as long as a header.</param>
     public WriteAheadLog(Stream log)
     {
         _log = log;
@@ -48,25 +48,25 @@ internal sealed class WriteAheadLog
 
     public LogChecksum HeaderChecksum { get; }
 
-    /// <summary>Whole frames, be they right or wrong.</summary>
+    /// <summary>The number of complete frames, valid or not.</summary>
     public int Frames { get; }
 
     public long OffsetOf(int frame) => HeaderSize + (long)frame * _frame.Length;
 
-    /// <summary>What the frame says of itself.</summary>
+    /// <summary>The checksum in the frame's header.</summary>
     public LogChecksum StoredChecksum(int frame) =>
         LogChecksum.Read(Frame(frame)[(FrameHeaderSize - ChecksumSize)..]);
 
-    /// <summary>What it should say, behind a frame with that checksum.</summary>
+    /// <summary>Computes the frame's checksum, continuing from that of the previous frame.</summary>
     public LogChecksum ChecksumOf(int frame, LogChecksum before) => before
         .Add(Frame(frame)[..ChecksummedOfFrameHeader], _isBigEndian)
         .Add(Frame(frame)[FrameHeaderSize..], _isBigEndian);
 
-    /// <summary>Whether it belongs to this log, and not to an earlier one in the same file, and is undamaged.</summary>
+    /// <summary>Whether the frame is intact and belongs to this log, not to an earlier one in the same file.</summary>
     public bool IsNext(int frame, LogChecksum before) =>
         Frame(frame)[8..16].SequenceEqual(_header.AsSpan(16, 8)) && StoredChecksum(frame) == ChecksumOf(frame, before);
 
-    /// <summary>Whether a transaction ends with it.</summary>
+    /// <summary>Whether the frame ends a transaction.</summary>
     public bool IsCommit(int frame) => Word(Frame(frame), sizeof(uint)) != 0;
 
     private ReadOnlySpan<byte> Frame(int frame)

@@ -1,10 +1,10 @@
 namespace KvNode.Storage.Sqlite;
 
 /// <summary>
-/// Finds damage in a write-ahead log before SQLite reads it. To SQLite the log ends with the first wrong checksum, as a
-/// crash leaves its end; so a flipped bit in the middle would take all that was written later away, in silence. Frames
-/// that go on behind the wrong one and commit another transaction prove that it is not the end: where each commit is
-/// synced before the next one begins, no crash leaves that. Damage to the last transaction looks like a crash.
+/// Finds damage in a write-ahead log before SQLite reads it. SQLite treats the first bad checksum as the end that a
+/// crash left, so a flipped bit in the middle would silently discard all later writes. If valid frames follow the bad
+/// one and commit another transaction, the log is damaged: no crash can cause that when each commit is synced before
+/// the next begins. Damage to the last transaction cannot be told from a crash.
 /// </summary>
 internal static class WriteAheadLogCheck
 {
@@ -27,7 +27,7 @@ internal static class WriteAheadLogCheck
     /// <returns>Where the damage begins; null when a crash may have left the log as it is.</returns>
     internal static long? FindDamage(Stream bytes)
     {
-        // A log that was just begun.
+        // A new log has no frames yet.
         if (bytes.Length <= WriteAheadLog.HeaderSize)
             return null;
         var log = new WriteAheadLog(bytes);
@@ -41,7 +41,7 @@ internal static class WriteAheadLogCheck
         return frame < log.Frames && IsInTheMiddle(log, frame, before) ? log.OffsetOf(frame) : null;
     }
 
-    /// <summary>Its first bytes never came to the disk.</summary>
+    /// <summary>A log of zeros means that its first write never reached the disk.</summary>
     private static bool HasOnlyZeros(Stream bytes)
     {
         var piece = new byte[1 << 16];
@@ -55,7 +55,7 @@ internal static class WriteAheadLogCheck
         return true;
     }
 
-    /// <summary>Either the frame's content is wrong, or the checksum that it stores.</summary>
+    /// <summary>Whether a later transaction follows the bad frame, whose content or checksum may be wrong.</summary>
     private static bool IsInTheMiddle(WriteAheadLog log, int frame, LogChecksum before)
     {
         var commits = Math.Max(
