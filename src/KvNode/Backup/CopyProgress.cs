@@ -8,7 +8,7 @@ internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> is
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
-    private long _toldAt = time.GetTimestamp();
+    private long _loggedAt = time.GetTimestamp();
 
     /// <param name="file">The file being processed.</param>
     /// <param name="done">How much of the file is done.</param>
@@ -18,9 +18,9 @@ internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> is
     {
         if (isStopped())
             throw new OperationCanceledException("interrupted");
-        if (time.GetElapsedTime(_toldAt) < Interval)
+        if (time.GetElapsedTime(_loggedAt) < Interval)
             return;
-        _toldAt = time.GetTimestamp();
+        _loggedAt = time.GetTimestamp();
         BackupLog.Progress(log, file, done, unit);
     }
 }

@@ -54,7 +54,7 @@ internal sealed class JournalReader : IDisposable
             """);
         while (events.Step())
         {
-            if (check.IsNew(events.Int64(0)))
+            if (check.TryAdvance(events.Int64(0)))
                 yield return (events.Int64(0), ReadGroup(events));
         }
     }

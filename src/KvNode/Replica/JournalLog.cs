@@ -117,7 +117,7 @@ internal sealed class JournalLog : UntypedPersistentActor
     {
         if (_deleted < 0)
             _deleted = LastSequenceNr - 1;
-        if (!_check.IsNew(LastSequenceNr))
+        if (!_check.TryAdvance(LastSequenceNr))
             return;
         _state.Apply(group.Entries, LastSequenceNr);
         _replayed += group.Entries.Count;

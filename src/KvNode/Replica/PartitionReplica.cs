@@ -98,8 +98,8 @@ internal sealed class PartitionReplica : UntypedActor
             case ReplaceReplica replace:
                 Replace(replace, asker);
                 break;
-            case RestampReplica time:
-                Restamp(time, asker);
+            case RestampReplica restamp:
+                Restamp(restamp, asker);
                 break;
         }
     }
@@ -175,12 +175,12 @@ internal sealed class PartitionReplica : UntypedActor
     }
 
     /// <summary>Waits for writes of the key that are in flight, since they may need restamping too.</summary>
-    private void Restamp(RestampReplica time, IActorRef asker)
+    private void Restamp(RestampReplica restamp, IActorRef asker)
     {
-        if (!TryFind(time, Version.None, asker, out var held))
+        if (!TryFind(restamp, Version.None, asker, out var held))
             return;
-        if (_state.IsJournaling(time.Key))
-            _waiting.Add(time, asker);
+        if (_state.IsJournaling(restamp.Key))
+            _waiting.Add(restamp, asker);
         else if (held is not null && _clock.Lone.TimeOf(held.Version) is { } version)
         {
             var timed = held.Restamp(version);

@@ -21,7 +21,7 @@ internal sealed class RecoveryCheck(JournalMark mark, string place)
 
     /// <summary>Advances to this event; returns false if the state already has it.</summary>
     /// <exception cref="EntryTableException">An earlier event is missing.</exception>
-    public bool IsNew(long sequenceNr)
+    public bool TryAdvance(long sequenceNr)
     {
         // A state that does not track its position holds everything before the journal's first event.
         if (_last == JournalMark.Unknown)

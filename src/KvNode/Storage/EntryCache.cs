@@ -15,13 +15,13 @@ internal sealed class EntryCache(long limit)
     internal const int Largest = 4096;
 
     /// <summary>An entry takes at least twice this much, so slots outnumber entries and collisions are rarer.</summary>
-    private const int BytesPerPlace = 128;
+    private const int BytesPerSlot = 128;
 
     /// <summary>
     /// Each slot holds null, an <see cref="Entry"/>, or a marker left by an eviction. No object is stored twice, so
     /// finding the same object again proves that the slot was not written in between.
     /// </summary>
-    private readonly object?[] _places = new object?[limit / BytesPerPlace + 1];
+    private readonly object?[] _slots = new object?[limit / BytesPerSlot + 1];
 
     private long _bytes;
 
@@ -31,7 +31,7 @@ internal sealed class EntryCache(long limit)
     /// <param name="seen">The slot's content, to pass to <see cref="Keep"/> after a miss.</param>
     public Entry? Find(Key key, out object? seen)
     {
-        seen = Volatile.Read(ref PlaceOf(key));
+        seen = Volatile.Read(ref SlotOf(key));
         return seen is Entry entry && entry.Key.Equals(key) ? entry : null;
     }
 
@@ -42,19 +42,19 @@ internal sealed class EntryCache(long limit)
     public void Keep(Entry read, object? seen)
     {
         var next = Next(read, seen);
-        if (ReferenceEquals(Interlocked.CompareExchange(ref PlaceOf(read.Key), next, seen), seen))
+        if (ReferenceEquals(Interlocked.CompareExchange(ref SlotOf(read.Key), next, seen), seen))
             Count(next, seen);
     }
 
     /// <summary>Caches an entry that has just become the newest of its key.</summary>
     public void Put(Entry written)
     {
-        ref var place = ref PlaceOf(written.Key);
-        var next = Next(written, Volatile.Read(ref place));
-        Count(next, Interlocked.Exchange(ref place, next));
+        ref var slot = ref SlotOf(written.Key);
+        var next = Next(written, Volatile.Read(ref slot));
+        Count(next, Interlocked.Exchange(ref slot, next));
     }
 
-    private ref object? PlaceOf(Key key) => ref _places[key.Hash % (ulong)_places.Length];
+    private ref object? SlotOf(Key key) => ref _slots[key.Hash % (ulong)_slots.Length];
 
     /// <summary>Returns the entry if it fits, or else a marker that empties the slot and frees its memory.</summary>
     private object Next(Entry entry, object? before) =>
@@ -68,7 +68,7 @@ internal sealed class EntryCache(long limit)
             Interlocked.Add(ref _bytes, more);
     }
 
-    private static long SizeOf(object? place) => place is Entry entry ? EntryBuffer.SizeOf(entry) : 0;
+    private static long SizeOf(object? slot) => slot is Entry entry ? EntryBuffer.SizeOf(entry) : 0;
 
     /// <summary>Copies a value that is a slice of a larger message, so the message can be collected.</summary>
     private static Entry Detached(Entry entry) =>

@@ -29,8 +29,8 @@ internal sealed class KeyOrder
     {
         Insert();
         var keys = _sorted.AsSpan(0, _count);
-        var first = PlaceOf(start, _count, afterStart);
-        var last = end is null ? _count : PlaceOf(end, _count, behind: false);
+        var first = IndexOf(start, _count, afterStart);
+        var last = end is null ? _count : IndexOf(end, _count, after: false);
         return first < last ? keys[first..last] : [];
     }
 
@@ -45,10 +45,10 @@ internal sealed class KeyOrder
         var unmoved = _count;
         for (var left = _added.Count; left > 0; left--)
         {
-            var place = PlaceOf(_added[left - 1], unmoved, behind: false);
-            Array.Copy(_sorted, place, _sorted, place + left, unmoved - place);
-            _sorted[place + left - 1] = _added[left - 1];
-            unmoved = place;
+            var index = IndexOf(_added[left - 1], unmoved, after: false);
+            Array.Copy(_sorted, index, _sorted, index + left, unmoved - index);
+            _sorted[index + left - 1] = _added[left - 1];
+            unmoved = index;
         }
 
         _count += _added.Count;
@@ -56,9 +56,9 @@ internal sealed class KeyOrder
     }
 
     /// <summary>The key's index or insertion point among the first keys; optionally the index after a match.</summary>
-    private int PlaceOf(Key key, int count, bool behind)
+    private int IndexOf(Key key, int count, bool after)
     {
-        var place = Array.BinarySearch(_sorted, 0, count, key);
-        return place < 0 ? ~place : behind ? place + 1 : place;
+        var index = Array.BinarySearch(_sorted, 0, count, key);
+        return index < 0 ? ~index : after ? index + 1 : index;
     }
 }

@@ -46,7 +46,7 @@ internal sealed class FileTakeover(
         using var table = new FormerTable(_files.Entries, settings.CheckBelow);
         using var journal = FormerFiles.OpenJournal(_files);
         var lastEvent = FormerFiles.LastEvent(journal);
-        var position = TakeoverPosition.Find(_files, $"{table.Id} {table.Flushes} {lastEvent}");
+        var position = TakeoverPosition.ResumeOrReset(_files, $"{table.Id} {table.Flushes} {lastEvent}");
         var space = new TakeoverSpace(_files);
         space.Check();
         IEntryTable? state = null;

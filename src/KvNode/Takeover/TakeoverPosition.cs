@@ -12,7 +12,7 @@ internal sealed class TakeoverPosition(FolderFiles files, string source)
     public long Row { get; private set; }
 
     /// <summary>Loads the saved position. If there is none for this source, deletes any partial state.</summary>
-    public static TakeoverPosition Find(FolderFiles files, string source)
+    public static TakeoverPosition ResumeOrReset(FolderFiles files, string source)
     {
         var position = new TakeoverPosition(files, source);
         if (File.Exists(files.Takeover) && Directory.Exists(files.State)

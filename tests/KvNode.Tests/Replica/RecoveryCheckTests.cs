@@ -11,10 +11,10 @@ public sealed class RecoveryCheckTests
     [Fact]
     public void Events_that_the_state_has_are_not_replayed_and_the_ones_behind_are()
     {
-        Assert.False(_check.IsNew(4));
-        Assert.False(_check.IsNew(5));
-        Assert.True(_check.IsNew(6));
-        Assert.True(_check.IsNew(7));
+        Assert.False(_check.TryAdvance(4));
+        Assert.False(_check.TryAdvance(5));
+        Assert.True(_check.TryAdvance(6));
+        Assert.True(_check.TryAdvance(7));
         Assert.True(_check.IsWhole(7));
     }
 
@@ -26,7 +26,7 @@ public sealed class RecoveryCheckTests
     [InlineData(100)]
     public void A_journal_that_begins_behind_the_state_is_refused(long first)
     {
-        var refusal = Assert.Throws<EntryTableException>(() => _check.IsNew(first)).Message;
+        var refusal = Assert.Throws<EntryTableException>(() => _check.TryAdvance(first)).Message;
 
         Assert.Contains("event 6 is missing", refusal);
         Assert.Contains("state has the events up to 5", refusal);
@@ -36,9 +36,9 @@ public sealed class RecoveryCheckTests
     [Fact]
     public void An_event_that_is_missing_in_the_middle_is_noticed()
     {
-        _check.IsNew(6);
+        _check.TryAdvance(6);
 
-        Assert.Contains("event 7 is missing", Assert.Throws<EntryTableException>(() => _check.IsNew(8)).Message);
+        Assert.Contains("event 7 is missing", Assert.Throws<EntryTableException>(() => _check.TryAdvance(8)).Message);
     }
 
     [Fact]
@@ -57,10 +57,10 @@ public sealed class RecoveryCheckTests
     {
         var check = new RecoveryCheck(new JournalMark("journal", JournalMark.Unknown), "state");
 
-        Assert.True(check.IsNew(41));
-        Assert.True(check.IsNew(42));
+        Assert.True(check.TryAdvance(41));
+        Assert.True(check.TryAdvance(42));
         Assert.True(check.IsWhole(42));
-        var refusal = Assert.Throws<EntryTableException>(() => check.IsNew(44)).Message;
+        var refusal = Assert.Throws<EntryTableException>(() => check.TryAdvance(44)).Message;
         Assert.Contains("event 43 is missing", refusal);
         Assert.Contains("state has the events up to 40", refusal);
         Assert.Throws<EntryTableException>(() => check.IsWhole(43));

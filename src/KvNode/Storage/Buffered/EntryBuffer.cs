@@ -83,8 +83,8 @@ internal sealed class EntryBuffer
         }
     }
 
-    private static bool IsAt(Entry entry, Entry? place) =>
-        place is not null && ExpiryOrder.Instance.Compare(entry, place) == 0;
+    private static bool IsAt(Entry entry, Entry? position) =>
+        position is not null && ExpiryOrder.Instance.Compare(entry, position) == 0;
 
     private void Put(Entry entry)
     {

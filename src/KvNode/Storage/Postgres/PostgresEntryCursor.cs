@@ -18,7 +18,7 @@ internal sealed class PostgresEntryCursor : IEntryCursor
     private readonly NpgsqlTransaction _transaction;
     private readonly Key? _to;
     private ReadOnlyMemory<byte> _from;
-    private bool _isBehind;
+    private bool _excludesFrom;
     private NpgsqlCommand? _command;
     private NpgsqlDataReader? _rows;
     private int _read;
@@ -29,10 +29,10 @@ internal sealed class PostgresEntryCursor : IEntryCursor
         _session = session;
         _from = from.Utf8;
         _to = to;
-        _transaction = PostgresFailure.Told(session.Place, () => session.Begin(IsolationLevel.RepeatableRead));
+        _transaction = PostgresFailure.Wrap(session.Place, () => session.Begin(IsolationLevel.RepeatableRead));
     }
 
-    public Entry? Next() => PostgresFailure.Told(_session.Place, NextRow);
+    public Entry? Next() => PostgresFailure.Wrap(_session.Place, NextRow);
 
     public void Dispose()
     {
@@ -57,7 +57,7 @@ internal sealed class PostgresEntryCursor : IEntryCursor
                 _read++;
                 // Advance before decoding, so that a damaged row is not read again.
                 _from = rows.GetFieldValue<byte[]>(0);
-                _isBehind = true;
+                _excludesFrom = true;
                 return PostgresEntryReader.EntryOf(rows, _session.Place);
             }
 
@@ -71,7 +71,7 @@ internal sealed class PostgresEntryCursor : IEntryCursor
     private NpgsqlDataReader OpenPage()
     {
         _read = 0;
-        var from = _isBehind ? "key > $1" : "key >= $1";
+        var from = _excludesFrom ? "key > $1" : "key >= $1";
         _command = _to is null
             ? _session.Command(PageOf(from), Value(_from))
             : _session.Command(PageOf($"{from} AND key < $2"), Value(_from), Value(_to.Utf8));

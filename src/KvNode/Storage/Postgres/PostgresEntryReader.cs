@@ -11,7 +11,7 @@ internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEnt
 
     private readonly PostgresSession _session = new(settings);
 
-    public void Find(IReadOnlyList<Key> keys, Entry?[] found) => PostgresFailure.Told(_session.Place, () =>
+    public void Find(IReadOnlyList<Key> keys, Entry?[] found) => PostgresFailure.Wrap(_session.Place, () =>
     {
         var keysAsked = new byte[keys.Count][];
         for (var i = 0; i < keys.Count; i++)
@@ -37,7 +37,7 @@ internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEnt
 
     public IEntryCursor Scan(Key from, Key? to) => new PostgresEntryCursor(_session, from, to);
 
-    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) => PostgresFailure.Told(_session.Place, () =>
+    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) => PostgresFailure.Wrap(_session.Place, () =>
     {
         using var command = _session.Command(
             $"""

@@ -27,7 +27,7 @@ public sealed class PostgresEntryTable : IEntryTable
     public static PostgresEntryTable Open(PostgresTableSettings settings)
     {
         using var session = new PostgresSession(settings);
-        return PostgresFailure.Told(session.Place, () =>
+        return PostgresFailure.Wrap(session.Place, () =>
         {
             PostgresSchema.CreateOrCheck(session, settings.Schema);
             return new PostgresEntryTable(settings, session);

@@ -22,7 +22,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
     private const string InsertNewer = Insert + " WHERE excluded.version > standing.version";
 
     /// <summary>Selects the rows that were kept although they differ from the given entries.</summary>
-    private const string Standing =
+    private const string SelectKept =
         $"""
         SELECT {PostgresEntryReader.Columns}, i
         FROM entry JOIN unnest($1, $2, $3, $4) WITH ORDINALITY AS given (k, v, s, c, i) ON key = k
@@ -42,7 +42,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         _session = new PostgresSession(settings);
         try
         {
-            _durable = PostgresFailure.Told(_session.Place, () =>
+            _durable = PostgresFailure.Wrap(_session.Place, () =>
             {
                 var standard = _session.Text("SHOW synchronous_commit")!;
                 _session.Execute("SET synchronous_commit = off");
@@ -56,7 +56,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         }
     }
 
-    public void Mark(IReadOnlyList<FlushMark> marks) => PostgresFailure.Told(_session.Place, () =>
+    public void Mark(IReadOnlyList<FlushMark> marks) => PostgresFailure.Wrap(_session.Place, () =>
     {
         using var command = _session.Command(
             """
@@ -69,18 +69,19 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         return command.ExecuteNonQuery();
     });
 
-    public void Merge(IReadOnlyList<Entry> entries) => PostgresFailure.Told(_session.Place, () =>
+    public void Merge(IReadOnlyList<Entry> entries) => PostgresFailure.Wrap(_session.Place, () =>
     {
         using var transaction = _session.Begin();
         var rows = new PostgresColumns(entries);
-        if (Write(InsertNewer, rows) < entries.Count && Undecided(entries, rows) is { Count: > 0 } better)
-            Write(Insert, new PostgresColumns(better));
+        var written = Write(InsertNewer, rows);
+        if (written < entries.Count && FindWinners(entries, rows) is { Count: > 0 } winners)
+            Write(Insert, new PostgresColumns(winners));
         transaction.Commit();
         return true;
     });
 
     /// <summary>Makes one synchronous commit. The server has one log, so this syncs all earlier commits too.</summary>
-    public void Sync() => PostgresFailure.Told(_session.Place, () =>
+    public void Sync() => PostgresFailure.Wrap(_session.Place, () =>
     {
         using var transaction = _session.Begin();
         _session.Execute($"SET LOCAL synchronous_commit = {_durable}");
@@ -101,20 +102,20 @@ internal sealed class PostgresEntryWriter : IEntryWriter
     /// <summary>
     /// Finds the entries that win without a higher version: by the tie-break, or because the stored row is damaged.
     /// </summary>
-    private List<Entry> Undecided(IReadOnlyList<Entry> entries, PostgresColumns given)
+    private List<Entry> FindWinners(IReadOnlyList<Entry> entries, PostgresColumns given)
     {
-        var better = new List<Entry>();
+        var winners = new List<Entry>();
         using var command = _session.Command(
-            Standing, given.Keys, given.Versions, given.Stored, given.Checksums);
+            SelectKept, given.Keys, given.Versions, given.Stored, given.Checksums);
         using var rows = command.ExecuteReader();
         while (rows.Read())
         {
             var entry = entries[(int)rows.GetInt64(4) - 1];
             if (entry.Supersedes(UndamagedOf(rows)))
-                better.Add(entry);
+                winners.Add(entry);
         }
 
-        return better;
+        return winners;
     }
 
     private Entry? UndamagedOf(NpgsqlDataReader rows)

@@ -7,7 +7,7 @@ namespace KvNode.Storage.Postgres;
 internal static class PostgresFailure
 {
     /// <exception cref="EntryTableException">The server refuses the call, or cannot be reached.</exception>
-    public static T Told<T>(string place, Func<T> run)
+    public static T Wrap<T>(string place, Func<T> run)
     {
         try
         {

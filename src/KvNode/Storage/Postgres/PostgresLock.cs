@@ -21,7 +21,7 @@ internal sealed class PostgresLock : IDisposable
         _session = new PostgresSession(settings);
         try
         {
-            PostgresFailure.Told(_session.Place, () => Take(id, patience));
+            PostgresFailure.Wrap(_session.Place, () => Take(id, patience));
         }
         catch (EntryTableException e)
             when (e.InnerException is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable })

@@ -32,7 +32,7 @@ internal sealed class PostgresSession : IDisposable
         _connection = new NpgsqlConnection(builder.ConnectionString);
         try
         {
-            PostgresFailure.Told(Place, () =>
+            PostgresFailure.Wrap(Place, () =>
             {
                 _connection.Open();
                 using var prepare = Command(Prepare, new NpgsqlParameter { Value = Quoted(settings.Schema) });

@@ -63,7 +63,7 @@ internal sealed class RocksCursor : IEntryCursor
         var key = Key.FromUtf8(_rows.GetKeySpan());
         if (_end is not null && key.CompareTo(_end) >= 0)
             return End();
-        TellOfLost(key);
+        ThrowIfLost(key);
         (_last, _position) = (key, Position.BehindRow);
         return RocksRow.Read(_database.Place, key, _rows.GetValueSpan().ToArray());
     }
@@ -82,11 +82,11 @@ internal sealed class RocksCursor : IEntryCursor
     {
         if (_position == Position.BehindRow)
             _rows.Next();
-        var isPast = _position != Position.AtEnd && (_position != Position.AtDamage || TryPassDamage());
-        _position = isPast ? Position.AtRow : Position.AtEnd;
-        if (isPast && _rows.Valid())
+        var canRead = _position != Position.AtEnd && (_position != Position.AtDamage || TryPassDamage());
+        _position = canRead ? Position.AtRow : Position.AtEnd;
+        if (canRead && _rows.Valid())
             return true;
-        if (isPast)
+        if (canRead)
             ThrowIfDamaged();
         End();
         return false;
@@ -108,12 +108,12 @@ internal sealed class RocksCursor : IEntryCursor
     private Entry? End()
     {
         _position = Position.AtEnd;
-        TellOfLost(next: null);
+        ThrowIfLost(next: null);
         return null;
     }
 
     /// <summary>Reports a lost range before the first row past its start, or at the end of the scan.</summary>
-    private void TellOfLost(Key? next)
+    private void ThrowIfLost(Key? next)
     {
         if (_lost.TryPeek(out var range) && (next is null || range.From is null || range.From.CompareTo(next) < 0))
             throw new EntryDamagedException(null, $"{_database.Place} has lost rows {_lost.Dequeue()}");
