@@ -54,18 +54,10 @@ internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows) : IEnt
         return _row;
     }
 
-    private bool IsBuffered(Key key)
-    {
-        var (low, high) = (0, buffered.Length);
-        while (low < high)
-        {
-            var middle = (low + high) / 2;
-            if (buffered[middle].Key.CompareTo(key) < 0)
-                low = middle + 1;
-            else
-                high = middle;
-        }
+    private bool IsBuffered(Key key) => buffered.AsSpan().BinarySearch(new SoughtKey(key)) >= 0;
 
-        return low < buffered.Length && buffered[low].Key.Equals(key);
+    private readonly struct SoughtKey(Key key) : IComparable<Entry>
+    {
+        public int CompareTo(Entry? other) => key.CompareTo(other!.Key);
     }
 }
