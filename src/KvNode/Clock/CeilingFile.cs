@@ -6,8 +6,8 @@ using Microsoft.Win32.SafeHandles;
 namespace KvNode.Clock;
 
 /// <summary>
-/// The ceiling in a file of two slots, written in turn and each with its checksum: whatever a crash does to the slot
-/// that is being written, the other one holds the ceiling before, and no version above that one was handed out.
+/// Stores the ceiling in two checksummed slots, written in turn. If a crash tears one slot, the other still holds the
+/// previous ceiling, and no version above that was handed out.
 /// </summary>
 public sealed class CeilingFile : ICeilingStore, IDisposable
 {

@@ -1,9 +1,9 @@
 namespace KvNode.Clock;
 
-/// <summary>What the clocks of a ring say of this node's own.</summary>
+/// <summary>How this node's clock compares with the other clocks of its ring.</summary>
 internal sealed record ClockComparison
 {
-    /// <summary>Of a node that has nobody to ask.</summary>
+    /// <summary>The result for a node without peers.</summary>
     public static readonly ClockComparison Alone = new()
     {
         Verdict = ClockVerdict.Agrees,
@@ -14,30 +14,29 @@ internal sealed record ClockComparison
         AtMost = RingTime.Own,
     };
 
-    /// <summary>Of a node that has not heard any other yet.</summary>
+    /// <summary>The result until a peer has answered.</summary>
     public static readonly ClockComparison None = Alone with { IsMade = false };
 
     public required ClockVerdict Verdict { get; init; }
 
-    /// <summary>False as long as no other node has answered since the start: nobody knows what the own clock is worth.
-    /// </summary>
+    /// <summary>False until a peer has answered in this run: the local clock is unverified.</summary>
     public required bool IsMade { get; init; }
 
-    /// <summary>Those whose clocks are further away than allowed; none when the verdict is that they agree.</summary>
+    /// <summary>The peers whose clocks differ by more than the allowed drift; empty when all agree.</summary>
     public required IReadOnlyList<string> Nodes { get; init; }
 
-    /// <summary>Milliseconds by which the own clock is ahead of theirs at least; below 0: behind.</summary>
+    /// <summary>The least milliseconds by which the local clock is ahead of theirs; negative = behind.</summary>
     public required long Difference { get; init; }
 
-    /// <summary>What a majority certainly has reached: it takes versions that are near this.</summary>
+    /// <summary>The time that a majority has certainly reached, so it accepts versions near this.</summary>
     public required RingTime AtLeast { get; init; }
 
-    /// <summary>What a majority may have reached: versions near this may be its own.</summary>
+    /// <summary>The time that a majority may have reached, so it may have stamped versions near this.</summary>
     public required RingTime AtMost { get; init; }
 
-    /// <param name="members">Of the ring, this node included.</param>
-    /// <param name="own">What the own clock shows, less the steady one.</param>
-    /// <param name="peers">Those whose clocks were measured.</param>
+    /// <param name="members">The size of the ring, this node included.</param>
+    /// <param name="own">The local wall clock minus the steady clock.</param>
+    /// <param name="peers">The peers whose clocks were measured.</param>
     /// <param name="maxDrift">In milliseconds.</param>
     /// <param name="isMade">Whether another node has answered, or there is none.</param>
     public static ClockComparison Of(
@@ -48,7 +47,7 @@ internal sealed record ClockComparison
         var united = LargestGroup(away, maxDrift);
         var isOutvoted = united.Length > members / 2;
         var named = isOutvoted ? united : away;
-        // The clock of a node that does not answer may be set back meanwhile: it moves nobody ahead.
+        // A silent peer's clock may have been set back since, so it must not move the time forward.
         var earliest = peers.Select(peer => peer.Reading.Lowest).Append(own).Min();
         return new ClockComparison
         {

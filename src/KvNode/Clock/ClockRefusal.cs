@@ -3,8 +3,8 @@ using System.Globalization;
 namespace KvNode.Clock;
 
 /// <summary>Why a clock hands out no versions for a while, though nothing has failed.</summary>
-/// <param name="Verdict">Whether the other nodes' clocks say so.</param>
-/// <param name="Reason">For a person; with numbers that change while it lasts.</param>
+/// <param name="Verdict">Whether the peers' clocks are the cause.</param>
+/// <param name="Reason">A text for operators, whose numbers change while the refusal lasts.</param>
 internal sealed record ClockRefusal(ClockVerdict Verdict, string Reason)
 {
     public static ClockRefusal OddOneOut(ClockComparison comparison, long maxDrift) => new(
@@ -13,7 +13,7 @@ internal sealed record ClockRefusal(ClockVerdict Verdict, string Reason)
         + $"{(comparison.Difference > 0 ? "ahead of" : "behind")} those of {string.Join(" and ", comparison.Nodes)}, "
         + $"which agree: it takes no writes until the difference is below kv.clock.max-drift = {Seconds(maxDrift)}");
 
-    /// <param name="ahead">How far the next version would be, in milliseconds.</param>
+    /// <param name="ahead">How far ahead the next version would be, in milliseconds.</param>
     public static ClockRefusal TooFarAhead(long ahead, long maxDrift) => new(
         ClockVerdict.Agrees,
         $"this node may have given out versions up to {Seconds(ahead)} ahead of the time, when a clock was wrong. It "

@@ -1,12 +1,12 @@
 namespace KvNode.Clock;
 
-/// <summary>What a node is to think of its clock.</summary>
+/// <summary>The result of comparing a node's clock with those of its peers.</summary>
 internal enum ClockVerdict
 {
-    /// <summary>No node that answers has another time.</summary>
+    /// <summary>Every peer that answers is within the allowed drift.</summary>
     Agrees,
 
-    /// <summary>Some have another time, but no majority has the same: nobody can tell who is right.</summary>
+    /// <summary>Some peers differ, but no majority agrees against this node, so either side may be right.</summary>
     Differs,
 
     /// <summary>More than half of the ring's nodes agree with one another and not with this one.</summary>

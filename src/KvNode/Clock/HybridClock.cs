@@ -2,14 +2,14 @@ namespace KvNode.Clock;
 
 /// <summary>
 /// Stamps writes: a hybrid logical clock (Kulkarni, Demirbas et al., 2014) whose versions strictly increase, are never
-/// below the wall clock, and are above every version that it was shown. No version is handed out at or above a ceiling
-/// that is saved before; after a restart the clock goes on from the ceiling, so it repeats no version even if the wall
+/// below the wall clock, and are above every version that it has observed. All versions stay below a ceiling that is
+/// saved in advance. After a restart the clock goes on from the ceiling, so it repeats no version even if the wall
 /// clock was set back meanwhile. Safe to use from many threads; handing out a version takes no lock.
-/// <para>The wall clock may be wrong. Once the clocks of other nodes are known, it counts only as long as it is within
-/// the allowed drift of the <see cref="RingTime"/>, which stands in for it beyond. That is carried on by a clock that
-/// never jumps, so a jump of the wall clock shows in no version. And no version is handed out that a majority would
-/// refuse for being too far ahead: then <see cref="Refusal"/> says why, and for how long.</para>
-/// <para>Until another node was heard the wall clock is in no version: <see cref="LoneTime"/> stands in for it.</para>
+/// <para>The wall clock may be wrong. Once the peers' clocks are known, it is used only while it is within the allowed
+/// drift of the <see cref="RingTime"/>; otherwise the ring's time is used. That time advances with a steady clock, so a
+/// jump of the wall clock shows in no version. The clock hands out no version that a majority would refuse as too far
+/// ahead; <see cref="Refusal"/> then says why, and for how long.</para>
+/// <para>Until a peer has answered, versions come from <see cref="LoneTime"/> instead of the wall clock.</para>
 /// </summary>
 public sealed class HybridClock : IDisposable
 {
@@ -43,7 +43,7 @@ public sealed class HybridClock : IDisposable
 
     private volatile ClockComparison _comparison;
 
-    /// <param name="lone">Of a node that is not alone in its ring, and has heard no other one yet.</param>
+    /// <param name="lone">Keeps the lone spans; null = trust the wall clock without waiting for a peer.</param>
     /// <exception cref="IOException">The ceiling cannot be read.</exception>
     /// <exception cref="InvalidDataException">The ceiling is damaged.</exception>
     public HybridClock(
@@ -87,7 +87,7 @@ public sealed class HybridClock : IDisposable
     /// <summary>In milliseconds.</summary>
     internal long MaxDrift => _maxDrift;
 
-    /// <summary>What the other nodes' clocks say of this one's. The latest word counts.</summary>
+    /// <summary>The latest comparison with the peers' clocks. The first one that is made ends lone time.</summary>
     internal ClockComparison Comparison
     {
         get => _comparison;
@@ -100,12 +100,12 @@ public sealed class HybridClock : IDisposable
         }
     }
 
-    /// <summary>What was stamped while no other node was heard, and what becomes of it.</summary>
+    /// <summary>The provisional time used before a peer has answered, and its mapping to real time.</summary>
     internal LoneTime Lone => _lone;
 
     /// <summary>
-    /// Entries of this node do not have the time yet at which they were written. Until they do it exchanges none with
-    /// others: what these hold would seem newer.
+    /// True until a peer has answered and all lone writes are restamped. Meanwhile the node exchanges no entries with
+    /// its peers, because theirs would wrongly look newer.
     /// </summary>
     internal bool IsApart => !_comparison.IsMade || _lone.IsPending;
 
@@ -122,7 +122,7 @@ public sealed class HybridClock : IDisposable
         }
     }
 
-    /// <summary>What hinders it from handing out a version, in words.</summary>
+    /// <summary>Why the clock handed out no version, as a text for clients.</summary>
     public string Hindrance => Refusal?.Reason
         ?? (Fault is { } fault ? $"the clock cannot save its ceiling: {fault}" : "the clock was wrong until now");
 
@@ -190,8 +190,8 @@ public sealed class HybridClock : IDisposable
             TryExtend((now + _window * 2 / 3) << CounterBits);
     }
 
-    /// <param name="hasBegun">It begins with this: versions have to be made anew.</param>
-    /// <returns>False when it cannot be saved.</returns>
+    /// <param name="hasBegun">True when lone time had not begun yet, so the caller must recompute its version.</param>
+    /// <returns>False when the new span cannot be saved.</returns>
     private bool TryBeginLoneTime(ClockComparison comparison, out bool hasBegun)
     {
         hasBegun = !comparison.IsMade && !_lone.IsBegun;
@@ -202,7 +202,7 @@ public sealed class HybridClock : IDisposable
         });
     }
 
-    /// <summary>What is stamped from now on is above all that was, under whatever version.</summary>
+    /// <summary>Settles the lone spans, and moves past both their provisional and their final versions.</summary>
     private void EndLoneTime(ClockComparison first)
     {
         lock (_saving)
@@ -258,15 +258,15 @@ public sealed class HybridClock : IDisposable
         }
     }
 
-    /// <summary>In milliseconds, above <paramref name="needed"/>.</summary>
+    /// <summary>The next ceiling, in milliseconds, above <paramref name="needed"/>.</summary>
     private long Target(long needed) => Math.Max(
         Math.Min(StampTime, Now) + _window,
         (Math.Max(needed, Volatile.Read(ref _last)) >> CounterBits) + RoomMilliseconds);
 
-    /// <summary>What versions are made of.</summary>
+    /// <summary>The time that goes into new versions, in milliseconds.</summary>
     private long StampTime => _comparison.IsMade ? Now : _lone.Now(Steady);
 
-    /// <summary>What the wall clock is taken for, and the time of the ring.</summary>
+    /// <summary>The time to use as the wall clock, and the ring's time.</summary>
     private (long Now, long RingTime) Read(RingTime others)
     {
         var wall = WallClock();
@@ -275,7 +275,7 @@ public sealed class HybridClock : IDisposable
         var steady = Steady;
         var own = wall - steady;
         var ringTime = others.With(own);
-        // Ahead of any clock by too much, it may be the one that is wrong: the ring's time harms nobody.
+        // A wall clock too far ahead of any peer's may be the wrong one; the ring's time is always safe.
         var isTrusted = own <= ringTime ? ringTime - own <= _maxDrift : own - others.Last <= _maxDrift;
         return (isTrusted ? wall : steady + ringTime, steady + ringTime);
     }

@@ -1,6 +1,6 @@
 namespace KvNode.Clock;
 
-/// <summary>Keeps the one number below which all of a node's versions lie, over restarts.</summary>
+/// <summary>Keeps the ceiling across restarts: the time below which all of a node's versions lie.</summary>
 public interface ICeilingStore
 {
     /// <summary>

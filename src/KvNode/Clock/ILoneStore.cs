@@ -1,8 +1,6 @@
 namespace KvNode.Clock;
 
-/// <summary>
-/// Keeps, over restarts, which versions a node has made before it heard another one: nobody knew the time.
-/// </summary>
+/// <summary>Keeps, across restarts, which versions a node stamped before it could check its time with a peer.</summary>
 public interface ILoneStore
 {
     /// <summary>What was saved last, or null when nothing ever was.</summary>
@@ -11,8 +9,8 @@ public interface ILoneStore
     string? Load();
 
     /// <summary>
-    /// Returns when the text would survive a loss of power. It takes the place of the one before; a crash leaves one of
-    /// the two.
+    /// Replaces the saved text, and returns once it would survive a power loss. A crash leaves either the old text or
+    /// the new one.
     /// </summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     void Save(string spans);

@@ -1,15 +1,15 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// Versions that a node has made before it heard any other one: directly above all that it knew, and with odd counters.
-/// Under its time each gets the even counter below, so it meets none that was made in another span.
+/// Provisional versions that a node stamped before it heard from a peer. They lie just above all versions that it knew,
+/// and have odd counters. Restamping gives each the even counter below, so it cannot collide with another span.
 /// </summary>
-/// <param name="From">Milliseconds of the first.</param>
-/// <param name="To">Milliseconds behind the last.</param>
+/// <param name="From">The milliseconds of the first version.</param>
+/// <param name="To">The exclusive end, in milliseconds.</param>
 /// <param name="Shift">Milliseconds from a version to the time at which it was made.</param>
 internal sealed record LoneSpan(long From, long To, long Shift, LoneStage Stage)
 {
-    /// <summary>Of one that goes on.</summary>
+    /// <summary>The <see cref="To"/> of a span that is still in use.</summary>
     public const long NoEnd = long.MaxValue;
 
     public bool Has(Version version) =>

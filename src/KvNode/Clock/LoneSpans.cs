@@ -3,28 +3,28 @@ using System.Globalization;
 
 namespace KvNode.Clock;
 
-/// <summary>The <see cref="LoneSpan"/>s of a node, the latest last. A value, which is kept as a text.</summary>
+/// <summary>The <see cref="LoneSpan"/>s of a node, oldest first. Immutable, and stored as text.</summary>
 /// <param name="node">The node's ordinal in the ring.</param>
 internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
 {
     /// <summary>
-    /// A node that begins anew again and again forgets the oldest: their entries keep their versions, and are older
-    /// than they should be.
+    /// A node that keeps restarting forgets its oldest spans. Their entries keep their provisional versions, and look
+    /// older than they are.
     /// </summary>
     private const int Capacity = 32;
 
-    /// <summary>Entries have yet to get their time.</summary>
+    /// <summary>Some entries still have to be restamped.</summary>
     public bool IsPending { get; } = spans.Any(span => span.Stage == LoneStage.Settled);
 
-    /// <summary>As <see cref="IsPending"/>, of those that began before a time in milliseconds.</summary>
+    /// <summary>Like <see cref="IsPending"/>, for the spans that began before this time in milliseconds.</summary>
     public bool IsPendingBefore(long from) =>
         spans.Any(span => span.Stage == LoneStage.Settled && span.From < from);
 
-    /// <summary>All versions with their time are below this, in milliseconds.</summary>
+    /// <summary>All restamped versions are below this, in milliseconds.</summary>
     public long End => spans.Where(span => span.Stage != LoneStage.Open)
         .Select(span => span.To + span.Shift).DefaultIfEmpty().Max();
 
-    /// <exception cref="FormatException">It is no text of such spans.</exception>
+    /// <exception cref="FormatException">The text is not a list of spans.</exception>
     public static LoneSpans Parse(int node, string? text) => new(
         node,
         [
@@ -36,16 +36,16 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
     public override string ToString() => string.Concat(spans.Select(span =>
         string.Create(CultureInfo.InvariantCulture, $"{span.From} {span.To} {span.Shift} {span.Stage}\n")));
 
-    /// <summary>The version under which the writing of this one is known to all; null = it has none but this.</summary>
+    /// <summary>The final version for a provisional one; null = the version is in no settled span.</summary>
     public Version? TimeOf(Version version) => version.Node != node ? null
         : spans.LastOrDefault(span => span.Stage != LoneStage.Open && span.Has(version))?.Timed(version);
 
-    /// <summary>The node has ended in its last span.</summary>
+    /// <summary>Closes the span that was in use when the previous run ended.</summary>
     /// <param name="ceiling">No version was above this, in milliseconds.</param>
     public LoneSpans Close(long ceiling) => With(spans.Select(span =>
         span.To == LoneSpan.NoEnd ? span with { To = Math.Max(span.From, ceiling) + 1 } : span));
 
-    /// <param name="shift">What the own wall clock says.</param>
+    /// <param name="shift">The shift according to the local wall clock.</param>
     public LoneSpans Begin(long from, long shift)
     {
         var kept = spans;
@@ -55,12 +55,12 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
     }
 
     /// <summary>
-    /// Another node was heard. When this run has begun is known, and so is when its versions were made. The runs before
-    /// have the time of their wall clock, if that can be: they were over by then.
+    /// Fixes the shifts once a peer has answered. This run's start is now known, and with it the real times of its
+    /// versions. Earlier runs keep their wall-clock times if those are plausible: they ended before this run began.
     /// </summary>
     /// <param name="last">Milliseconds of the last version.</param>
-    /// <param name="shift">From a version of this run to its time.</param>
-    /// <param name="began">When this run did, by the ring's time.</param>
+    /// <param name="shift">Milliseconds from a version of this run to its real time.</param>
+    /// <param name="began">When this run began, by the ring's time.</param>
     /// <param name="tolerance">How much a wall clock may be wrong.</param>
     public LoneSpans Settle(long last, long shift, long began, long tolerance)
     {
@@ -72,7 +72,7 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
                 : span.To == LoneSpan.NoEnd ? span with { To = last + 1, Shift = shift, Stage = LoneStage.Settled }
                 : span.To + span.Shift > limit + tolerance ? span with { Shift = 0 }
                 : span with { Shift = Math.Min(span.Shift, limit - span.To), Stage = LoneStage.Settled };
-            // What is not behind the time is left as it is.
+            // Versions that are not behind their real time need no restamping.
             if (known.Shift <= 0)
                 continue;
             settled.Add(known);

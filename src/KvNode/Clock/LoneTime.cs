@@ -3,22 +3,22 @@ using KvMessages;
 namespace KvNode.Clock;
 
 /// <summary>
-/// Stands in for the time of day until a node has heard another one. It begins where all that the node knows ends, and
-/// goes on steadily: so nobody ever refuses what is stamped with it, and once the time is known, so is when that was.
+/// Stands in for the wall clock until a node has heard from a peer. It starts just above the newest known version and
+/// advances steadily, so no node refuses its versions, and their real times can be computed later.
 /// </summary>
 internal sealed class LoneTime
 {
     private readonly ILoneStore _store;
     private volatile LoneSpans _spans;
 
-    /// <summary>As they were saved after the time was known: the only ones that others may see.</summary>
+    /// <summary>The spans as last saved with settled shifts. Only these may be visible to other nodes.</summary>
     private volatile LoneSpans _known;
 
     private long _from;
     private long _begunAt;
 
     /// <param name="node">The node's ordinal in the ring.</param>
-    /// <param name="ceiling">Of the run before, in milliseconds.</param>
+    /// <param name="ceiling">The ceiling of the previous run, in milliseconds.</param>
     /// <exception cref="IOException">The spans of earlier runs cannot be read.</exception>
     /// <exception cref="InvalidDataException">They are damaged.</exception>
     public LoneTime(ILoneStore store, int node, long ceiling)
@@ -29,22 +29,22 @@ internal sealed class LoneTime
 
     public bool IsBegun => Volatile.Read(ref _from) > 0;
 
-    /// <summary>Entries have yet to get their time.</summary>
+    /// <summary>Some entries still have to be restamped.</summary>
     public bool IsPending => _spans.IsPending;
 
-    /// <summary>Also some of earlier runs: nobody remembers which.</summary>
+    /// <summary>Entries of earlier runs have to be restamped too, and their keys are unknown.</summary>
     public bool HasFormer => _spans.IsPendingBefore(IsBegun ? _from : LoneSpan.NoEnd);
 
-    /// <summary>All versions with their time are below this, in milliseconds.</summary>
+    /// <summary>All restamped versions are below this, in milliseconds.</summary>
     public long End => _spans.End;
 
     /// <summary>Milliseconds; 0 before the first version.</summary>
     public long Now(long steady) => IsBegun ? _from + steady - _begunAt : 0;
 
-    /// <summary>The first version is to be made. Returns when a later run would know of it.</summary>
+    /// <summary>Begins a span before the first version is stamped. Returns once the span is saved.</summary>
     /// <param name="last">Milliseconds of the newest version that is known; 0 = there is none.</param>
-    /// <param name="wall">What the wall clock shows. Half of that is long past, and another time at each first start.
-    /// </param>
+    /// <param name="wall">The wall clock. With no known version the span starts at half of it, which is safely in the
+    /// past and differs at each first start.</param>
     /// <param name="steady">What the steady clock shows.</param>
     /// <exception cref="IOException">It cannot be saved.</exception>
     public void Begin(long last, long wall, long steady)
@@ -57,15 +57,15 @@ internal sealed class LoneTime
         Volatile.Write(ref _from, from);
     }
 
-    /// <summary>What becomes of the spans when the time is known.</summary>
+    /// <summary>Computes the settled spans once the time is known, without adopting them.</summary>
     /// <param name="last">Milliseconds of the last version.</param>
     public LoneSpans Settled(long last, long now, long steady, long tolerance) =>
-        // The last one is beyond this time when it had to be above an entry that was met meanwhile.
+        // The last version is ahead of lone time if it had to supersede an entry seen meanwhile.
         _spans.Settle(last, now - Math.Max(last, Now(steady)), now - steady, tolerance);
 
     public void Settle(LoneSpans settled) => _spans = settled;
 
-    /// <summary>From now on <see cref="TimeOf"/> knows all times, and a later run will know the same.</summary>
+    /// <summary>Saves the settled spans, so that <see cref="TimeOf"/> and later runs give the same times.</summary>
     /// <exception cref="IOException">They cannot be saved.</exception>
     public void Save()
     {
@@ -74,7 +74,7 @@ internal sealed class LoneTime
         _known = spans;
     }
 
-    /// <summary>All entries have their time.</summary>
+    /// <summary>Records that all entries are restamped.</summary>
     /// <exception cref="IOException">It cannot be saved.</exception>
     public void Finish()
     {

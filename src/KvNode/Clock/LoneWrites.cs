@@ -3,19 +3,19 @@ using KvMessages;
 namespace KvNode.Clock;
 
 /// <summary>
-/// Which keys this node has written before it heard another one: their entries get the time at which that was. Safe to
-/// use from all threads.
+/// The keys that this node wrote before it heard from a peer. Their entries are later restamped with the real time of
+/// the write. Safe to use from all threads.
 /// </summary>
 internal sealed class LoneWrites(HybridClock clock)
 {
-    /// <summary>Beyond, all entries are looked at: that takes no longer than so many writes have taken.</summary>
+    /// <summary>With more keys, all entries are scanned instead, which takes no longer than those writes did.</summary>
     private const int MaxKeys = 16 * 1024;
 
     private readonly Lock _lock = new();
     private readonly HashSet<Key> _keys = [];
     private int _open;
 
-    /// <summary>False while some may yet be stored.</summary>
+    /// <summary>False while a lone write may still be stored.</summary>
     public bool AreOver
     {
         get
@@ -25,18 +25,18 @@ internal sealed class LoneWrites(HybridClock clock)
         }
     }
 
-    /// <summary>To be asked when they are over. Null = nobody knows them all.</summary>
+    /// <summary>Valid once <see cref="AreOver"/> is true. Null = not all keys are known.</summary>
     public IReadOnlyCollection<Key>? Keys => clock.Lone.HasFormer || _keys.Count == MaxKeys ? null : _keys;
 
-    /// <summary>To be called before the write gets its version. False = this is none; else <see cref="End"/> follows.
-    /// </summary>
+    /// <summary>Call this before stamping a write. True = it is a lone write, and <see cref="End"/> must
+    /// follow.</summary>
     public bool TryBegin(Key key)
     {
         if (clock.Comparison.IsMade)
             return false;
         lock (_lock)
         {
-            // Once more: from the moment at which they are over nothing is added.
+            // Check again under the lock: no key may be added once AreOver is true.
             if (clock.Comparison.IsMade)
                 return false;
             _open++;
@@ -46,7 +46,7 @@ internal sealed class LoneWrites(HybridClock clock)
         }
     }
 
-    /// <summary>The write is stored, or nobody works on it any more.</summary>
+    /// <summary>Ends a lone write that was stored or abandoned.</summary>
     public void End()
     {
         lock (_lock)

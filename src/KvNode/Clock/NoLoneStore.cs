@@ -1,7 +1,6 @@
 namespace KvNode.Clock;
 
-/// <summary>Of a storage that keeps none: what a node has written alone is older, after a restart, than it should be.
-/// </summary>
+/// <summary>For a storage without an <see cref="ILoneStore"/>. After a restart, lone writes look too old.</summary>
 internal sealed class NoLoneStore : ILoneStore
 {
     public string? Load() => null;

@@ -1,19 +1,19 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// The time that more than half of a ring's clocks have reached, by a clock of this node that never jumps. Where fewer
-/// were measured it is the earliest of them: so a majority takes what is stamped with it.
+/// The time that a majority of the ring's clocks have reached, as an offset from this node's steady clock. If fewer
+/// clocks were measured, the earliest counts, so that a majority accepts versions stamped with this time.
 /// </summary>
-/// <param name="Earliest">The own clock cannot hold it back below this.</param>
-/// <param name="Latest">Nor move it beyond this.</param>
-/// <param name="Last">What the other clock shows that is behind all others.</param>
+/// <param name="Earliest">The lower bound, however far the local clock is behind.</param>
+/// <param name="Latest">The upper bound, however far the local clock is ahead.</param>
+/// <param name="Last">The offset of the peer's clock that is furthest behind.</param>
 internal readonly record struct RingTime(long Earliest, long Latest, long Last)
 {
-    /// <summary>Only the own clock is known.</summary>
+    /// <summary>Only the local clock is known.</summary>
     public static readonly RingTime Own = new(long.MinValue, long.MaxValue, long.MaxValue);
 
-    /// <param name="members">Of the ring, this node included.</param>
-    /// <param name="others">What the other clocks show, as far as they were measured, less that steady clock.</param>
+    /// <param name="members">The size of the ring, this node included.</param>
+    /// <param name="others">Each measured peer's clock minus this node's steady clock.</param>
     public static RingTime Of(int members, IEnumerable<long> others)
     {
         long[] latestFirst = [.. others.OrderDescending()];
@@ -26,6 +26,6 @@ internal readonly record struct RingTime(long Earliest, long Latest, long Last)
             latestFirst[^1]);
     }
 
-    /// <param name="own">What the own clock shows, less the steady one.</param>
+    /// <param name="own">The local wall clock minus the steady clock.</param>
     public long With(long own) => Math.Clamp(own, Earliest, Latest);
 }

@@ -1,8 +1,6 @@
 namespace KvNode.Clock;
 
-/// <summary>
-/// The time of day that a node's clock works with, for what would do harm by a wall clock that is far off.
-/// </summary>
+/// <summary>Provides <see cref="HybridClock.Now"/> to code that would do harm with a badly wrong wall clock.</summary>
 internal sealed class RingTimeProvider(HybridClock clock, TimeProvider time) : TimeProvider
 {
     public override long TimestampFrequency => time.TimestampFrequency;

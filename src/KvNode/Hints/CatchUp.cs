@@ -9,8 +9,8 @@ using KvNode.Requests;
 namespace KvNode.Hints;
 
 /// <summary>
-/// A node has started: asks the peers that can be reached for what they keep for it, and waits until each has delivered
-/// all of it, or for so long.
+/// Runs when a node starts: asks the reachable peers for its hints, and waits until each has delivered them all or the
+/// timeout passes.
 /// </summary>
 /// <param name="done">Done when the node need not wait any longer.</param>
 internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeout, TaskCompletionSource done)
@@ -18,7 +18,7 @@ internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeou
 {
     public const string Name = "catch-up";
 
-    /// <summary>A peer that starts at the same moment may not have heard it the first time.</summary>
+    /// <summary>The request is repeated, because a peer that is also starting may miss it.</summary>
     private static readonly TimeSpan AskEvery = TimeSpan.FromMilliseconds(200);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -69,7 +69,7 @@ internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeou
 
     private void Ask()
     {
-        // They deliver when they are back.
+        // Peers that are down deliver when they are back.
         _waitingFor.RemoveAll(peer => peer.State == HealthState.Open);
         foreach (var peer in _waitingFor)
             node.Remoting.Resolve(peer.Member.Address, HintKeeper.Name).Tell(_please, Self);

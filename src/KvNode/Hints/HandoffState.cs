@@ -16,23 +16,22 @@ internal sealed class HandoffState(Peer peer)
 
     public string Address => Peer.Member.Address;
 
-    /// <summary>Who delivers now; null = nobody.</summary>
+    /// <summary>The running delivery; null = there is none.</summary>
     public IActorRef? Delivery { get; set; }
 
-    /// <summary>Who is told when there is nothing left.</summary>
+    /// <summary>The actor to notify when the queue is drained.</summary>
     public IActorRef? Asker { get; set; }
 
-    /// <summary>Hints that the peer has got since there was nothing left for the last time.</summary>
+    /// <summary>Hints delivered since the queue was last drained.</summary>
     public int Delivered { get; private set; }
 
-    /// <summary>Whether it was down while something was kept for it: the end of that is worth a line in the log.
-    /// </summary>
+    /// <summary>Whether the peer was down while hints were pending; if so, their delivery is logged.</summary>
     public bool WasAway { get; set; }
 
-    /// <summary>How long after its end a delivery that has failed is followed by another one.</summary>
+    /// <summary>The wait between a failed delivery and the next attempt.</summary>
     public TimeSpan Pause { get; private set; }
 
-    /// <summary>When the last delivery has ended, as the time provider counts.</summary>
+    /// <summary>When the last delivery ended, as a timestamp of the time provider.</summary>
     public long EndedAt { get; private set; }
 
     public void End(int delivered, bool isDrained, long now)
@@ -45,7 +44,7 @@ internal sealed class HandoffState(Peer peer)
         Pause = isDrained ? TimeSpan.Zero : _backoff.Next();
     }
 
-    /// <summary>Nothing is left.</summary>
+    /// <summary>Resets the state once no hints are left.</summary>
     public void Drained()
     {
         Asker = null;

@@ -1,8 +1,8 @@
 namespace KvNode.Hints;
 
 /// <summary>What is kept for one peer and not delivered yet.</summary>
-/// <param name="Bytes">On the disk.</param>
-/// <param name="OldestAt">No hint is older, in milliseconds since the Unix epoch; null without one.</param>
+/// <param name="Bytes">The size on disk.</param>
+/// <param name="OldestAt">No hint is older than this, in milliseconds since the Unix epoch; null if empty.</param>
 public sealed record HintBacklog(int Count, long Bytes, long? OldestAt)
 {
     public static readonly HintBacklog None = new(0, 0, null);

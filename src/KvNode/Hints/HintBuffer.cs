@@ -6,13 +6,13 @@ using KvNode.Ring;
 namespace KvNode.Hints;
 
 /// <summary>
-/// Hints on their way from the coordinators to the disk. No coordinator waits for that: what is beyond the bound is
-/// dropped, and counted. Safe to use from all threads.
+/// Hints on their way from the coordinators to the disk. Coordinators never wait: a full buffer drops new hints and
+/// counts them. Safe to use from all threads.
 /// </summary>
 /// <param name="capacity">In bytes of memory.</param>
 public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvider time) : IHintSink
 {
-    /// <summary>What the objects of a hint take beside its bytes.</summary>
+    /// <summary>Bytes that a hint's objects take in addition to its record size.</summary>
     private const int Overhead = 250;
 
     private readonly Lock _lock = new();
@@ -44,7 +44,7 @@ public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvide
             _store.Tell(HintsWaiting.Instance, ActorRefs.NoSender);
     }
 
-    /// <summary>Who is told when something is in here again.</summary>
+    /// <summary>Sets the actor to notify when a hint arrives in the empty buffer.</summary>
     internal void Attach(IActorRef store) => _store = store;
 
     internal IReadOnlyList<(string Peer, Hint Hint)> Take()

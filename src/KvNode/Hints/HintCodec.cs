@@ -19,12 +19,12 @@ internal static class HintCodec
     private const int ChecksumAt = sizeof(uint);
     private const int MaxOverhead = 2 * Key.MaxBytes;
 
-    /// <summary>Of the whole record, in bytes.</summary>
+    /// <summary>The size of the whole record, in bytes.</summary>
     public static int SizeOf(Entry entry) =>
         HeaderSize + FixedSize + entry.Key.Utf8.Length + EntryCodec.SizeOf(entry);
 
-    /// <summary>Of a record with the longest key.</summary>
-    /// <param name="maxValue">Of the longest value, in bytes.</param>
+    /// <summary>An upper bound on the size of a record, even with the longest key.</summary>
+    /// <param name="maxValue">The size of the longest value, in bytes.</param>
     public static int MaxSizeOf(int maxValue) => maxValue + MaxOverhead;
 
     public static byte[] ToBytes(Hint hint)
@@ -34,7 +34,7 @@ internal static class HintCodec
         return record;
     }
 
-    /// <param name="destination">Of the record's size, or longer.</param>
+    /// <param name="destination">At least as long as the record.</param>
     /// <returns>The record's size.</returns>
     public static int Write(Hint hint, Span<byte> destination)
     {
@@ -51,11 +51,9 @@ internal static class HintCodec
         return record.Length;
     }
 
-    /// <summary>
-    /// The length of the record that begins here, as far as its first bytes tell; 0 when they are no record's.
-    /// </summary>
+    /// <summary>The length of a record according to its header; 0 when that length is impossible.</summary>
     /// <param name="header"><see cref="HeaderSize"/> bytes or more.</param>
-    /// <param name="most">Longest record that there can be.</param>
+    /// <param name="most">The greatest possible length.</param>
     public static long LengthIn(ReadOnlySpan<byte> header, long most)
     {
         var body = BinaryPrimitives.ReadUInt32BigEndian(header);
@@ -65,7 +63,7 @@ internal static class HintCodec
     /// <summary>
     /// Null when the record is damaged. The entry's value is a slice of it, not a copy: the bytes must not change.
     /// </summary>
-    /// <param name="record">All of it, and nothing behind it.</param>
+    /// <param name="record">Exactly one record.</param>
     public static Hint? Read(ReadOnlyMemory<byte> record)
     {
         var body = record[HeaderSize..];
@@ -84,7 +82,7 @@ internal static class HintCodec
         }
         catch (SerializationException)
         {
-            // Its checksum is right by chance, or another release wrote it: no use in either case.
+            // The checksum matches by chance, or another release wrote the record. Either way it is unusable.
             return null;
         }
     }

@@ -2,9 +2,7 @@ using System.Collections.Concurrent;
 
 namespace KvNode.Hints;
 
-/// <summary>
-/// What a node's hints have come to, since its start: for whoever shows or watches it. Safe to use from all threads.
-/// </summary>
+/// <summary>Counts a node's hints since its start, for reports and metrics. Safe to use from all threads.</summary>
 public sealed class HintCounters
 {
     private static readonly HintOutcome[] Fates = Enum.GetValues<HintOutcome>();
@@ -13,22 +11,21 @@ public sealed class HintCounters
     private readonly ConcurrentDictionary<string, HintBacklog> _pending = new(StringComparer.Ordinal);
     private long _stored;
 
-    /// <summary>Hints written to a log. One that could not be delivered and is written anew does not count again.
-    /// </summary>
+    /// <summary>Hints written to a log. A hint that is queued again after a failed delivery counts once.</summary>
     public long Stored => Interlocked.Read(ref _stored);
 
-    /// <summary>How many have ended like this.</summary>
+    /// <summary>The number of hints with this outcome.</summary>
     public long this[HintOutcome fate] => Interlocked.Read(ref _byFate[(int)fate]);
 
-    /// <summary>Those that nobody has got: what reads and repairs have to mend.</summary>
+    /// <summary>Hints that were lost, leaving their replicas to be mended by reads and repairs.</summary>
     public long Dropped => Fates.Where(IsDrop).Sum(fate => this[fate]);
 
-    /// <summary>By the peer's address; only peers that something is kept for.</summary>
+    /// <summary>The backlog of each peer that has one, by address.</summary>
     public IReadOnlyDictionary<string, HintBacklog> Pending => _pending;
 
     public HintBacklog PendingFor(string peer) => _pending.GetValueOrDefault(peer) ?? HintBacklog.None;
 
-    /// <summary>For the log: all that is not zero.</summary>
+    /// <summary>A summary for the log, without the outcomes that never occurred.</summary>
     public override string ToString()
     {
         var ends = Fates.Where(fate => this[fate] > 0).Select(fate => $", {fate} {this[fate]}");

@@ -8,12 +8,11 @@ using KvNode.Settings;
 namespace KvNode.Hints;
 
 /// <summary>
-/// One delivery of hints to one peer: batch after batch, at a pace that leaves room for requests of clients, until
-/// nothing is left or nothing gets through. The peer's replicas take a hint as the write-back of a read: that may have
-/// returned it.
+/// One delivery of hints to one peer: batch after batch, at a pace that leaves room for client requests, until nothing
+/// is left or nothing gets through. Hints are sent as write-backs, because a read may already have returned them.
 /// </summary>
 /// <param name="store">The <see cref="HintStore"/>.</param>
-/// <param name="isUrgent">Somebody waits for the end: it begins at the highest rate.</param>
+/// <param name="isUrgent">Starts at the highest rate, because a node is waiting for the delivery.</param>
 internal sealed class HintDelivery(Replication shared, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
     : UntypedActor
 {
@@ -69,7 +68,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
 
     private static HintPaceLimits LimitsOf(HintSettings hints) => new(hints.MinRate, hints.MaxRate, hints.SlowBatch);
 
-    /// <summary>A peer that has yet to show that it is quick enough takes one question at a time.</summary>
+    /// <summary>Until its breaker is closed, the peer gets one hint at a time.</summary>
     private void AskForPage()
     {
         var count = peer.State == HealthState.Closed ? settings.Batch : 1;
@@ -121,7 +120,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         _pace = _pace.After(count, took, _failed.Count > 0);
         if (_failed.Count == count)
         {
-            // A peer that is gone gets them in their order when it is back. One that refuses them gets others first.
+            // If the peer is down, the hints keep their order. If it refused them, they go to the back of the queue.
             if (peer.State != HealthState.Open)
                 Settle();
             End(_fault);

@@ -1,6 +1,6 @@
 namespace KvNode.Hints;
 
-/// <summary>Hints in a folder of the file system, which is made when the first file is.</summary>
+/// <summary>A folder of hint files, created along with its first file.</summary>
 internal sealed class HintFolder(string path) : IHintFolder
 {
     public IReadOnlyList<string> Names() => Guarded(() => Directory.Exists(path)

@@ -9,9 +9,8 @@ using KvNode.Settings;
 namespace KvNode.Hints;
 
 /// <summary>
-/// Parent of what keeps a node's hints and of what delivers them. Looks now and then which peers can be reached and
-/// have something to get, and sends each of those a <see cref="HintDelivery"/>. A peer that has just started asks for
-/// its hints, and is told when it has them all.
+/// Parent of the hint store and the deliveries. It periodically starts a <see cref="HintDelivery"/> for each reachable
+/// peer with pending hints. A peer that has just started asks for its hints, and is told when it has them all.
 /// </summary>
 /// <param name="store">Makes the <see cref="HintStore"/>. Null = this node keeps no hints.</param>
 internal sealed class HintKeeper(Replication shared, HintSettings settings, HintCounters counters, Props? store)
@@ -26,7 +25,7 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
     private IActorRef _store = ActorRefs.Nobody;
     private ICancelable? _tick;
 
-    /// <summary>Who waits for the end of the last deliveries: the node stops.</summary>
+    /// <summary>The actor that waits for the final deliveries; null until the node stops.</summary>
     private IActorRef? _lastAsker;
 
     protected override void PreStart()
@@ -68,7 +67,7 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
 
     protected override void PostStop() => _tick?.Cancel();
 
-    /// <summary>To the nodes of the present ring. This one's own replicas can fail, too.</summary>
+    /// <summary>One state for each node of the ring, including this one: local writes can fail too.</summary>
     private List<HandoffState> Handoffs()
     {
         if (store is null)
@@ -125,7 +124,7 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
         handoff.Drained();
     }
 
-    /// <param name="handoff">Null when nothing is ever kept for the one that asks.</param>
+    /// <param name="handoff">Null when hints are off, or the asker is not in the ring.</param>
     private void OnAsked(HandoffState? handoff)
     {
         if (handoff is null)
@@ -146,7 +145,7 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
         foreach (var handoff in Handoffs())
         {
             handoff.Delivery?.Tell(new Hurry(), Self);
-            // Also when nothing seems to be kept: the last requests may have left something a moment ago.
+            // Deliver even if the counters show nothing: the last requests may have just buffered hints.
             if (handoff.Delivery is null && handoff.Peer.State != HealthState.Open)
                 Send(handoff, isUrgent: true);
         }

@@ -2,14 +2,14 @@ using Akka.Actor;
 
 namespace KvNode.Hints;
 
-/// <summary>What the end of a node has a <see cref="HintKeeper"/> do.</summary>
+/// <summary>The messages with which a <see cref="HintKeeper"/> hands over hints when its node stops.</summary>
 internal abstract record HintKeeperMessage : INoSerializationVerificationNeeded;
 
-/// <summary>The node stops: deliver now what can be. The answer is <see cref="HandedOver"/>.</summary>
+/// <summary>Deliver as much as possible now: the node stops. The answer is <see cref="HandedOver"/>.</summary>
 internal sealed record HandOver : HintKeeperMessage;
 
 /// <summary>Nothing more can be delivered.</summary>
 internal sealed record HandedOver : HintKeeperMessage;
 
-/// <summary>To a <see cref="HintDelivery"/>: somebody waits for its end.</summary>
+/// <summary>Switches a <see cref="HintDelivery"/> to the highest rate, because a node is waiting for it.</summary>
 internal sealed record Hurry : HintKeeperMessage;

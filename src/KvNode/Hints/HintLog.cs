@@ -6,7 +6,7 @@ namespace KvNode.Hints;
 /// <summary>
 /// The hints for one peer: segments of records, appended at the end, read and delivered from the beginning. A segment
 /// is deleted when all of it is delivered or too old. Each process appends to segments of its own, so nothing is ever
-/// written behind a torn record. A position that is lost has hints delivered twice, which changes nothing.
+/// written after a torn record. If the position is lost, hints are delivered twice, which is harmless.
 /// </summary>
 internal sealed class HintLog : IDisposable
 {
@@ -16,7 +16,7 @@ internal sealed class HintLog : IDisposable
     /// <summary>A longer batch is written in parts.</summary>
     private const int MaxWrite = 1024 * 1024;
 
-    /// <summary>A page ends when so many were left out, so that no one waits for long.</summary>
+    /// <summary>A page ends after this many skipped hints, so that no read takes long.</summary>
     private const int MaxLeftOut = 4096;
 
     private readonly IHintFolder _folder;
@@ -28,7 +28,7 @@ internal sealed class HintLog : IDisposable
     /// <summary>The last of the segments, if this process appends to it.</summary>
     private HintSegment? _active;
 
-    /// <summary>Up to here the first segment is delivered.</summary>
+    /// <summary>The offset up to which the first segment is delivered.</summary>
     private long _offset;
 
     private int _nextNumber;
@@ -44,19 +44,19 @@ internal sealed class HintLog : IDisposable
     /// <summary>Hints that are not delivered.</summary>
     public int Count => _segments.Sum(segment => segment.Count);
 
-    /// <summary>How many could not be read, since it was opened.</summary>
+    /// <summary>Hints found unreadable since the log was opened.</summary>
     public int Lost { get; private set; }
 
-    /// <summary>What is not delivered, in bytes.</summary>
+    /// <summary>The size of the undelivered hints.</summary>
     public long Bytes => _segments.Sum(segment => segment.Length) - _offset;
 
-    /// <summary>No hint is older, in milliseconds since the Unix epoch; null without one.</summary>
+    /// <summary>A lower bound on the hints' times, in milliseconds since the Unix epoch; null if empty.</summary>
     public long? OldestAt => Count > 0 ? _segments.Min(segment => segment.OldestAt) : null;
 
     /// <summary>Reads what earlier processes have left.</summary>
     /// <param name="folder">Shared with the logs of other peers.</param>
-    /// <param name="peer">Its address.</param>
-    /// <param name="limits">How large it may grow.</param>
+    /// <param name="peer">The peer's address.</param>
+    /// <param name="limits">How large the log may grow.</param>
     /// <param name="warn">Is told what was cut off.</param>
     /// <param name="found">Is told of each hint.</param>
     /// <exception cref="IOException">The disk fails.</exception>
@@ -65,7 +65,7 @@ internal sealed class HintLog : IDisposable
     {
         var log = new HintLog(folder, peer, limits);
         var (first, offset) = log._position.Load();
-        // A number that the position knows is never used again.
+        // Never reuse a segment number that the saved position covers.
         log._nextNumber = first + 1;
         foreach (var number in log.Numbers())
         {
@@ -83,11 +83,9 @@ internal sealed class HintLog : IDisposable
         .. folder.Names().Select(PeerOf).OfType<string>().Distinct().Order(StringComparer.Ordinal),
     ];
 
-    /// <summary>Whether there is room for so many bytes more.</summary>
     public bool HasRoomFor(int bytes) => Bytes + bytes <= _limits.MaxSize;
 
-    /// <exception cref="IOException">The last ones are not in the log; <see cref="Count"/> tells how many are.
-    /// </exception>
+    /// <exception cref="IOException">Not all hints were appended; <see cref="Count"/> tells how many were.</exception>
     public void Append(params ReadOnlySpan<Hint> hints)
     {
         while (hints.Length > 0)
@@ -97,7 +95,7 @@ internal sealed class HintLog : IDisposable
                 Seal();
             _active ??= Begin();
             var some = hints[..Fitting(hints, first, Math.Min(MaxWrite, _limits.SegmentSize - _active.Length))];
-            // When that fails, a part of it may be there: what is appended next is written over it.
+            // A failed write may leave partial records; the next append overwrites them.
             _active.Append(some);
             _isUnsynced = true;
             hints = hints[some.Length..];
@@ -105,10 +103,10 @@ internal sealed class HintLog : IDisposable
     }
 
     /// <summary>The first hints that are not delivered. They stay until <see cref="Advance"/>.</summary>
-    /// <param name="maxCount">At most so many.</param>
-    /// <param name="maxBytes">Until there are so many bytes; one at least.</param>
+    /// <param name="maxCount">The most hints in the page.</param>
+    /// <param name="maxBytes">The page ends once it has this many bytes and at least one hint.</param>
     /// <param name="warn">Is told of damage.</param>
-    /// <param name="leaveOut">Says what becomes of a hint that is not to be delivered; null = it is.</param>
+    /// <param name="leaveOut">Returns why a hint is skipped, or null to deliver it.</param>
     /// <exception cref="IOException">The disk fails.</exception>
     public HintPage Read(
         int maxCount, long maxBytes, Action<string> warn, Func<Hint, HintOutcome?>? leaveOut = null)
@@ -124,8 +122,8 @@ internal sealed class HintLog : IDisposable
         return HintPage.Empty;
     }
 
-    /// <summary>A page is delivered, or not wanted any more. False when that was known.</summary>
-    /// <exception cref="IOException">The disk fails; the log goes on behind the page all the same.</exception>
+    /// <summary>Moves past a page that is delivered or obsolete. False when the log is past it already.</summary>
+    /// <exception cref="IOException">The disk fails; the log has still moved past the page.</exception>
     public bool Advance(HintPage page)
     {
         if (_segments.Count == 0 || _segments[0].Number != page.Segment || page.End <= _offset)
@@ -137,7 +135,7 @@ internal sealed class HintLog : IDisposable
         return true;
     }
 
-    /// <summary>Drops segments from the beginning in which every hint is from before that time.</summary>
+    /// <summary>Drops leading segments whose hints are all older than this time.</summary>
     /// <returns>How many hints were dropped.</returns>
     public int DropOlderThan(long time)
     {
@@ -151,8 +149,8 @@ internal sealed class HintLog : IDisposable
         return dropped;
     }
 
-    /// <summary>Brings to the disk what was appended, and remembers what was delivered.</summary>
-    /// <exception cref="IOException">Nobody knows what of it is on the disk.</exception>
+    /// <summary>Saves the delivery position and syncs the appended hints to disk.</summary>
+    /// <exception cref="IOException">The disk fails; the hints may or may not be on it.</exception>
     public void Sync()
     {
         if (_segments.Count > 0)
@@ -165,21 +163,21 @@ internal sealed class HintLog : IDisposable
 
     public void Dispose() => _segments.ForEach(segment => segment.Dispose());
 
-    /// <summary>What the names of a peer's files begin with. No two peers have the same.</summary>
-    /// <remarks>A former release wrote addresses as they were typed: those files go on.</remarks>
+    /// <summary>The prefix of a peer's file names, unique to that peer.</summary>
+    /// <remarks>A former release wrote addresses as they were typed; existing files keep that prefix.</remarks>
     private static string PrefixOf(string peer, IHintFolder folder) =>
         folder.Names().FirstOrDefault(name => PeerOf(name) == peer) is { } file
             ? file[..(file.IndexOf(PrefixEnd) + 1)]
             : Uri.EscapeDataString(peer) + PrefixEnd;
 
-    /// <returns>Null when the file is no log's.</returns>
+    /// <returns>Null when the file does not belong to a log.</returns>
     private static string? PeerOf(string file) =>
         file.IndexOf(PrefixEnd) is var end and >= 0
             ? NodeAddress.Canonical(Uri.UnescapeDataString(file[..end]))
             : null;
 
-    /// <summary>How many may be written together; one at least.</summary>
-    /// <param name="size">Of the first.</param>
+    /// <summary>How many hints fit into one write; at least one.</summary>
+    /// <param name="size">The size of the first hint, in bytes.</param>
     private static int Fitting(ReadOnlySpan<Hint> hints, long size, long room)
     {
         var count = 1;

@@ -1,6 +1,6 @@
 namespace KvNode.Hints;
 
-/// <param name="MaxSize">What the log of one peer may take, in bytes.</param>
-/// <param name="SegmentSize">A segment ends before it is larger, unless a single hint is.</param>
-/// <param name="MaxRecord">No hint is longer than that: what says so is damaged.</param>
+/// <param name="MaxSize">The most bytes in the log of one peer.</param>
+/// <param name="SegmentSize">The most bytes in a segment, unless it holds a single larger hint.</param>
+/// <param name="MaxRecord">A record that claims more bytes than this is damaged.</param>
 internal sealed record HintLogLimits(long MaxSize, long SegmentSize, int MaxRecord);

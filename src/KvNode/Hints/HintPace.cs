@@ -10,16 +10,16 @@ internal readonly record struct HintPace(double Rate, HintPaceLimits Limits)
     /// <summary>Share of the highest rate that is gained in a second without trouble.</summary>
     private const double GainPerSecond = 0.05;
 
-    /// <summary>Where a delivery begins.</summary>
+    /// <summary>The initial pace of a delivery.</summary>
     public static HintPace Start(HintPaceLimits limits) => new(Math.Max(limits.Least, limits.Most / 4), limits);
 
-    /// <summary>Where one begins for whose end somebody waits.</summary>
+    /// <summary>The pace of an urgent delivery.</summary>
     public static HintPace Fastest(HintPaceLimits limits) => new(limits.Most, limits);
 
-    /// <summary>A batch of so many hints was answered, or given up.</summary>
-    /// <param name="count">1 or more.</param>
-    /// <param name="took">Until the last answer.</param>
-    /// <param name="hasFailed">Whether one of them was refused, or not answered.</param>
+    /// <summary>The pace after a batch was answered or given up.</summary>
+    /// <param name="count">The number of hints in the batch, 1 or more.</param>
+    /// <param name="took">The time until the last answer.</param>
+    /// <param name="hasFailed">Whether any hint was refused or not answered.</param>
     public HintPace After(int count, TimeSpan took, bool hasFailed) => hasFailed || took > Limits.Latency
         ? this with { Rate = Math.Max(Limits.Least, Rate / 2) }
         : this with { Rate = Math.Min(Limits.Most, Rate + Limits.Most * GainPerSecond * count / Rate) };

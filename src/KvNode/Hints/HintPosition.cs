@@ -4,8 +4,8 @@ using KvMessages;
 namespace KvNode.Hints;
 
 /// <summary>
-/// The file that says up to where a log is delivered: 4 bytes of segment, 8 bytes of offset, and their checksum. It is
-/// not synced, and overwritten in place: one that is old or torn has hints delivered twice.
+/// The file that records how far a log is delivered: 4 bytes of segment, 8 bytes of offset, and their checksum. It is
+/// overwritten in place and never synced: a stale or torn position only causes hints to be delivered twice.
 /// </summary>
 internal sealed class HintPosition(IHintFolder folder, string name)
 {
@@ -13,7 +13,7 @@ internal sealed class HintPosition(IHintFolder folder, string name)
 
     private (int Segment, long Offset) _saved;
 
-    /// <summary>The very beginning when nothing of use was saved.</summary>
+    /// <summary>Returns the start of the log when the file is missing or damaged.</summary>
     public (int Segment, long Offset) Load()
     {
         if (!folder.Names().Contains(name))

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 namespace KvNode.Hints;
 
 /// <summary>
-/// What is kept for one peer: its log, without what need not or must not be delivered any more, and with every hint
-/// counted once. All members throw an <see cref="IOException"/> when the disk fails, and can be used again afterwards.
+/// The hints for one peer. It wraps the peer's log, skips obsolete hints, and counts each hint's outcome once. All
+/// members throw an <see cref="IOException"/> when the disk fails, and can be used again afterwards.
 /// </summary>
 internal sealed class HintQueue : IDisposable
 {
@@ -26,7 +26,7 @@ internal sealed class HintQueue : IDisposable
         Publish();
     }
 
-    /// <summary>Those for which there is no room are dropped.</summary>
+    /// <summary>Drops the hints that do not fit into the log.</summary>
     public void Append(List<Hint> hints)
     {
         var bytes = 0;
@@ -48,7 +48,7 @@ internal sealed class HintQueue : IDisposable
         }
     }
 
-    /// <summary>What is to be delivered next. It stays until <see cref="Settle"/>.</summary>
+    /// <summary>The next hints to deliver. They stay in the log until <see cref="Settle"/>.</summary>
     public HintPage Read(int maxCount, int maxBytes)
     {
         try
@@ -61,12 +61,12 @@ internal sealed class HintQueue : IDisposable
         }
     }
 
-    /// <summary>A page has been delivered, but for those of it that have failed: they are kept anew.</summary>
+    /// <summary>Removes a delivered page, and queues its failed hints again.</summary>
     public void Settle(HintPage page, IReadOnlyList<Hint> failed)
     {
         try
         {
-            // In this order: a crash in between has them delivered twice, which changes nothing.
+            // Append before advancing: a crash in between only delivers hints twice, which is harmless.
             _log.Append([.. failed]);
             if (!_log.Advance(page))
                 return;
@@ -80,7 +80,7 @@ internal sealed class HintQueue : IDisposable
         }
     }
 
-    /// <summary>Drops what is too old, and brings the rest to the disk.</summary>
+    /// <summary>Drops expired hints and syncs the rest to disk.</summary>
     public void Sync()
     {
         try

@@ -2,18 +2,15 @@ using System.Buffers;
 
 namespace KvNode.Hints;
 
-/// <summary>
-/// One file of a log: records one after the other. What follows the last whole one (a torn write) or a damaged one is
-/// not part of it.
-/// </summary>
+/// <summary>One file of a log: a sequence of records. The segment ends at the first torn or damaged record.</summary>
 internal sealed class HintSegment(IHintFolder folder, string name, int number, int maxRecord) : IDisposable
 {
-    /// <summary>Read at once, since most hints are small.</summary>
+    /// <summary>Bytes read at a time, since most hints are small.</summary>
     private const int BlockSize = 64 * 1024;
 
     private IHintFile? _file;
 
-    /// <summary>What was read last.</summary>
+    /// <summary>The block that was read last.</summary>
     private Memory<byte> _block;
 
     private long _blockAt;
@@ -34,10 +31,10 @@ internal sealed class HintSegment(IHintFolder folder, string name, int number, i
 
     private IHintFile File => _file ??= folder.Open(name);
 
-    /// <summary>Finds out what an earlier process has left.</summary>
-    /// <param name="delivered">Up to here everything is delivered.</param>
-    /// <param name="found">Is told of each hint that is not.</param>
-    /// <returns>How many bytes at the end are no whole records.</returns>
+    /// <summary>Recovers the hints that an earlier process left.</summary>
+    /// <param name="delivered">The offset up to which all hints are delivered.</param>
+    /// <param name="found">Called for each undelivered hint.</param>
+    /// <returns>The number of trailing bytes that are not whole records.</returns>
     public long Scan(long delivered, Action<Hint> found)
     {
         Length = delivered;
@@ -51,7 +48,7 @@ internal sealed class HintSegment(IHintFolder folder, string name, int number, i
         }
     }
 
-    /// <summary>All of them, or none that counts.</summary>
+    /// <summary>Appends all the hints; if the write fails, none of them counts.</summary>
     public void Append(ReadOnlySpan<Hint> hints)
     {
         var size = 0;
@@ -122,11 +119,11 @@ internal sealed class HintSegment(IHintFolder folder, string name, int number, i
         var length = HintCodec.LengthIn(header.Span, Math.Min(maxRecord, end - position));
         if (length == 0 || Bytes(position, (int)length) is not { Length: > 0 } record)
             return null;
-        // A copy: the entry would keep the whole block in memory.
+        // Copy the record, or the entry would keep the whole block in memory.
         return HintCodec.Read(record.ToArray());
     }
 
-    /// <summary>Nothing when the file has fewer.</summary>
+    /// <summary>Empty when the file is too short.</summary>
     private Memory<byte> Bytes(long position, int length)
     {
         if (position < _blockAt || position + length > _blockAt + _block.Length)

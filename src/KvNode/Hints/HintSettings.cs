@@ -3,31 +3,31 @@ namespace KvNode.Settings;
 /// <summary>How a node keeps what its peers miss, and hands it over.</summary>
 public sealed record HintSettings
 {
-    /// <summary>Off: this node keeps none. A peer that asks for its hints is still answered.</summary>
+    /// <summary>When false, this node keeps no hints, but still answers peers that ask for theirs.</summary>
     public required bool Enabled { get; init; }
 
-    /// <summary>Older ones are dropped.</summary>
+    /// <summary>Hints older than this are dropped.</summary>
     public required TimeSpan Window { get; init; }
 
-    /// <summary>What the hints for one peer may take on the disk, in bytes.</summary>
+    /// <summary>The most bytes that the hints for one peer may take on disk.</summary>
     public required long MaxSize { get; init; }
 
-    /// <summary>What may wait in memory for the disk, in bytes.</summary>
+    /// <summary>The most bytes of hints that may wait in memory to be written.</summary>
     public required int MaxWaiting { get; init; }
 
-    /// <summary>How often what was written is brought to the disk.</summary>
+    /// <summary>How often the hint logs are synced to disk.</summary>
     public required TimeSpan SyncInterval { get; init; }
 
-    /// <summary>Hints a second that go to one peer at most.</summary>
+    /// <summary>The highest delivery rate to one peer, in hints a second.</summary>
     public required int MaxRate { get; init; }
 
-    /// <summary>Hints a second however slow the peer is.</summary>
+    /// <summary>The lowest delivery rate, in hints a second, however slow the peer is.</summary>
     public required int MinRate { get; init; }
 
     /// <summary>Hints that are under way to one peer at the same time.</summary>
     public required int Batch { get; init; }
 
-    /// <summary>A batch has no more bytes than that, unless it is a single hint.</summary>
+    /// <summary>The most bytes in a batch, unless it is a single hint.</summary>
     public required int BatchSize { get; init; }
 
     /// <summary>A batch that takes longer halves the rate.</summary>
@@ -36,7 +36,7 @@ public sealed record HintSettings
     /// <summary>How long a starting node waits for the hints of its peers; zero = it does not ask for them.</summary>
     public required TimeSpan CatchUpTimeout { get; init; }
 
-    /// <summary>How long a node that stops hands over what it keeps; zero = it leaves it to its next run.</summary>
+    /// <summary>How long a stopping node delivers its hints; zero = they wait for its next run.</summary>
     public required TimeSpan HandOverTimeout { get; init; }
 
     internal static HintSettings Read(SettingsReader reader)

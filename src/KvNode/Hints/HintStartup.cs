@@ -13,7 +13,7 @@ namespace KvNode.Hints;
 /// </summary>
 internal sealed class HintStartup(NodeContext node, HintSettings settings, Replication shared)
 {
-    /// <summary>A segment is dropped as a whole when it is too old, so there have to be some.</summary>
+    /// <summary>Expired hints are dropped a whole segment at a time, so a log needs several segments.</summary>
     private const long LargestSegment = 16 * 1024 * 1024;
 
     private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(1);
@@ -21,7 +21,7 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
     private readonly HintCounters _counters = new();
     private IActorRef _keeper = ActorRefs.Nobody;
 
-    /// <summary>To be called before the peers hear of this node: they ask for their hints then.</summary>
+    /// <summary>Call this before greeting the peers, which then ask for their hints.</summary>
     /// <returns>Where coordinators leave hints; null when none are kept.</returns>
     public HintBuffer? Start(IHintFolder folder, int maxValueSize)
     {
@@ -52,7 +52,7 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
     private static bool IsReplica(HashRing ring, string peer, Hint hint) => ring.Find(peer) is { } member
         && ring.Replicas(hint.Entry.Key, Math.Min(hint.From, ring.Members.Length)).Contains(member);
 
-    /// <summary>The node stops, and nobody leaves hints any more.</summary>
+    /// <summary>Runs when the node stops, once no coordinator adds hints any more.</summary>
     private async Task HandOverAsync()
     {
         var timeout = settings.HandOverTimeout;
@@ -65,7 +65,7 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
         log.Info(HintEvents.HintsAtStop, _counters);
     }
 
-    /// <summary>What is not done in time stays on the disk.</summary>
+    /// <summary>Waits up to the limit; undelivered hints stay on disk.</summary>
     private async Task AskAsync<T>(object question, TimeSpan limit)
     {
         using var patience = new CancellationTokenSource(limit, node.Time);
@@ -75,7 +75,7 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
         }
         catch (OperationCanceledException)
         {
-            // What is left is told below, by peer.
+            // HandOverAsync logs what is left for each peer.
         }
     }
 }

@@ -5,9 +5,9 @@ using KvNode.Storage;
 namespace KvNode.Hints;
 
 /// <summary>
-/// Owns the logs of hints, one a peer. It blocks its thread, so it has one of its own; what the coordinators leave in
-/// the buffer is written a few milliseconds later, all at once. A disk that fails costs hints, which are counted, and
-/// nothing else.
+/// Owns the hint logs, one for each peer. It blocks on the disk, so it has its own thread. Hints that coordinators
+/// leave in the buffer are written together a few milliseconds later. A disk failure only loses hints, and those are
+/// counted.
 /// </summary>
 internal sealed class HintStore(
     HintBuffer buffer, IHintFolder folder, HintLogLimits limits, HintRetention retention, TimeSpan syncInterval)
@@ -15,7 +15,7 @@ internal sealed class HintStore(
 {
     public const string Name = "store";
 
-    /// <summary>So that many hints share a write.</summary>
+    /// <summary>Lets many hints share one write.</summary>
     private static readonly TimeSpan WriteDelay = TimeSpan.FromMilliseconds(10);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -33,7 +33,7 @@ internal sealed class HintStore(
 
     protected override void PreStart()
     {
-        // Also those for nodes that have left the ring: they grow too old, and are dropped.
+        // Open the logs of former members too, so that their hints expire and are dropped.
         Guard(() =>
         {
             foreach (var peer in HintLog.PeersIn(folder))
@@ -56,7 +56,7 @@ internal sealed class HintStore(
                 Write();
                 break;
             case ReadHints read:
-                // So that an empty page means that there is nothing at all.
+                // Flush the buffer first, so that an empty page means that no hints are left.
                 Write();
                 Sender.Tell(Read(read), Self);
                 break;
@@ -105,7 +105,7 @@ internal sealed class HintStore(
             HintQueue? queue = null;
             if (Guard(() => (queue = QueueFor(group.Key)).Append(hints)))
                 _isFailing = false;
-            // One that is open counts its hints itself.
+            // A queue counts its own lost hints, but this one could not be opened.
             else if (queue is null)
                 buffer.Counters.Add(HintOutcome.DiskFailed, hints.Count);
         }
@@ -124,7 +124,7 @@ internal sealed class HintStore(
             Guard(queue.Sync);
     }
 
-    /// <summary>False when the disk fails. That is logged once, until something could be written again.</summary>
+    /// <summary>False when the disk fails. Logs only the first failure since the last successful write.</summary>
     private bool Guard(Action action)
     {
         try

@@ -5,23 +5,22 @@ namespace KvNode.Hints;
 /// <summary>What is asked of a <see cref="HintStore"/>.</summary>
 internal abstract record HintStoreMessage : INoSerializationVerificationNeeded;
 
-/// <summary>The box is not empty any more.</summary>
+/// <summary>The <see cref="HintBuffer"/> is no longer empty.</summary>
 internal sealed record HintsWaiting : HintStoreMessage
 {
     public static HintsWaiting Instance { get; } = new();
 }
 
-/// <summary>What is kept for a peer? The answer is a <see cref="HintPage"/>, or a failure of the disk.</summary>
+/// <summary>Asks for a peer's next hints. The answer is a <see cref="HintPage"/>, or a disk failure.</summary>
 /// <param name="Peer">Its address.</param>
-/// <param name="MaxBytes">Unless it is a single hint.</param>
+/// <param name="MaxBytes">Limits the page, which still holds at least one hint.</param>
 internal sealed record ReadHints(string Peer, int MaxCount, int MaxBytes) : HintStoreMessage;
 
 /// <summary>A page has been delivered.</summary>
-/// <param name="Failed">Those of it that have not: they are kept anew.</param>
+/// <param name="Failed">The hints of the page that failed; they are queued again.</param>
 internal sealed record SettleHints(string Peer, HintPage Page, IReadOnlyList<Hint> Failed) : HintStoreMessage;
 
-/// <summary>Bring everything to the disk now. The answer is <see cref="HintsSynced"/>, whether that worked or not.
-/// </summary>
+/// <summary>Sync all hints to disk now. The answer is <see cref="HintsSynced"/>, even if that fails.</summary>
 internal sealed record SyncHints : HintStoreMessage;
 
 internal sealed record HintsSynced : INoSerializationVerificationNeeded;

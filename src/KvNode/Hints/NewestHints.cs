@@ -3,12 +3,12 @@ using KvMessages;
 namespace KvNode.Hints;
 
 /// <summary>
-/// The newest version of each key in a log, so that of a key that was written again and again only the last hint is
-/// delivered. Knows a bounded number of keys, those that came first: hints of others are all delivered.
+/// The newest version of each key in a log, so that only the last hint for an overwritten key is delivered. It tracks
+/// the first <see cref="MaxKeys"/> keys; for later keys, every hint is delivered.
 /// </summary>
 internal sealed class NewestHints
 {
-    /// <summary>They take about 4 MB.</summary>
+    /// <summary>This many keys take about 4 MB.</summary>
     private const int MaxKeys = 128 * 1024;
 
     /// <summary>By the hash of the key.</summary>
@@ -23,7 +23,7 @@ internal sealed class NewestHints
     public bool HasNewerThan(Entry entry) =>
         _versions.TryGetValue(entry.Key.Hash, out var known) && known > entry.Version;
 
-    /// <summary>The log is empty.</summary>
+    /// <summary>Frees the memory once the log is empty.</summary>
     public void Clear()
     {
         if (_versions.Count > 0)

@@ -3,14 +3,14 @@ using KvMessages.Peer;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Where a node belongs, by what it and the peers that it hears say of themselves. Nodes that hear each other come to
-/// steps that fit together: one of them forms a cluster, and of two clusters the members of the weaker one go over.
+/// Chooses a node's next step from its own view and its peers' reports. Nodes that hear each other choose compatible
+/// steps: only one forms a cluster, and when two clusters meet, the members of the weaker one join the stronger.
 /// </summary>
 /// <param name="Node">Its name in the ring.</param>
 /// <param name="Addresses">Addresses of the members that it knows.</param>
 internal sealed record ClusterChoice(string Node, ClusterRank Own, IReadOnlySet<string> Addresses)
 {
-    /// <param name="peers">What they have said lately.</param>
+    /// <param name="peers">The peers' recent reports.</param>
     public ClusterStep Next(IReadOnlyCollection<PeerCluster> peers)
     {
         var best = peers.Where(peer => peer.Members > 0 && !IsWithUs(peer)).MaxBy(ClusterRank.Of);
@@ -23,8 +23,8 @@ internal sealed record ClusterChoice(string Node, ClusterRank Own, IReadOnlySet<
     }
 
     /// <summary>
-    /// Each is a member to the other. One-sided, it means that the cluster has removed the one who does not know it
-    /// yet.
+    /// Whether this node and the peer each count the other as a member. If only one does, that one was removed from the
+    /// cluster and does not know it yet.
     /// </summary>
     public bool IsWithUs(PeerCluster peer) => Own.Members > 0 && peer.KnowsReceiver && Addresses.Contains(peer.Seat);
 

@@ -10,8 +10,8 @@ using KvNode.Peers;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Sees to it that this node is in a cluster with those nodes of the ring that it reaches, beside everything else:
-/// nothing waits for it. It finds the others through the ring, so nobody has to name seed nodes.
+/// Keeps this node in one cluster with the nodes of the ring that it reaches. It works in the background, and nothing
+/// waits for it. It finds the others through the ring, so no seed nodes are configured.
 /// </summary>
 /// <param name="akka">The configuration that the node's own actor system was made from.</param>
 internal sealed class ClusterKeeper(NodeContext node, MembershipSettings settings, Config akka, PeerTable peers)
@@ -19,8 +19,8 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
 {
     public const string Name = "cluster";
 
-    /// <summary>A cluster is formed when the peers had the time to answer, and given up when several looks in a row
-    /// have said so: news of a change takes a moment.</summary>
+    /// <summary>Forming a cluster waits until the peers have had time to answer. Abandoning one takes several checks in
+    /// a row, because news of a change takes a moment.</summary>
     private const int LooksToForm = 2;
     private const int LooksToRejoin = 3;
 
@@ -114,7 +114,7 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
         var own = _system.Look();
         if (said.WantsAnswer)
             Sender.Tell(Say(own, said.Node, wantsAnswer: false), Self);
-        // At once: as long as nobody has a cluster, the next look decides.
+        // Join an existing cluster at once. Forming a new one is left to the next check.
         if (_leaver is null && Step(own) is Join(var address) && address != _joining)
         {
             _joining = address;

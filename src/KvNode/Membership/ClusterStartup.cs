@@ -20,7 +20,7 @@ internal static class ClusterStartup
             return null;
         var keeper = node.System.ActorOf(
             Props.Create(() => new ClusterKeeper(node, settings, akka, peers)), ClusterKeeper.Name);
-        // While the requests in flight are finished: the others need not hear of it first.
+        // Leave while the requests in flight drain: the peers need not hear of it first.
         node.Stop.Add(
             StopPhase.Drain, "leave-cluster", settings.LeaveTimeout,
             // A node that has ended by itself has left already, and nobody answers.

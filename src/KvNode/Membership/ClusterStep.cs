@@ -1,6 +1,6 @@
 namespace KvNode.Membership;
 
-/// <summary>What a node does about its place in a cluster.</summary>
+/// <summary>What a node does next about its cluster membership.</summary>
 internal abstract record ClusterStep;
 
 internal sealed record Stay : ClusterStep;
@@ -11,5 +11,5 @@ internal sealed record Form : ClusterStep;
 /// <param name="Address">Address of a member.</param>
 internal sealed record Join(string Address) : ClusterStep;
 
-/// <summary>Gives up its place, to join another cluster as somebody new.</summary>
+/// <summary>Abandons the current cluster, to join another as a new member.</summary>
 internal sealed record Rejoin : ClusterStep;

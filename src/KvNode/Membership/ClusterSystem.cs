@@ -10,8 +10,8 @@ using KvNode.Settings;
 namespace KvNode.Membership;
 
 /// <summary>
-/// A node's place in a cluster: an actor system of its own. One that has left a cluster, or was removed from it, can
-/// never join again; so this one can be made anew, while the node's own system goes on serving.
+/// The separate actor system with which a node joins a cluster. A system that has left or was removed can never join
+/// again, so this one is replaced while the node's main system goes on serving.
 /// </summary>
 internal sealed class ClusterSystem
 {
@@ -32,8 +32,8 @@ internal sealed class ClusterSystem
 
     public string Address => Cluster.SelfAddress.ToString();
 
-    /// <summary>Its role in the cluster is the node's name in the ring.</summary>
-    /// <param name="ended">Called when the place is lost, for whatever reason.</param>
+    /// <summary>Starts the system, with the node's ring address as its cluster role.</summary>
+    /// <param name="ended">Called when the system terminates, for whatever reason.</param>
     public static ClusterSystem Start(NodeContext node, MembershipSettings settings, Config akka, Action ended)
     {
         var leaveTimeout = $"{(long)settings.LeaveTimeout.TotalMilliseconds}ms";
@@ -88,7 +88,7 @@ internal sealed class ClusterSystem
         typeof(ClusterEvent.IReachabilityEvent), typeof(ClusterEvent.IMemberEvent));
 
     /// <summary>
-    /// A run of this node that crashed has left its place behind. It is certainly dead, and nobody else can know that.
+    /// Downs the members left behind by crashed runs of this node. Only this node knows they are dead.
     /// </summary>
     public void DownFormerMembers()
     {
@@ -100,8 +100,8 @@ internal sealed class ClusterSystem
     }
 
     /// <summary>
-    /// Leaves the cluster gracefully if the others can agree to it, and ends. While somebody is unreachable they
-    /// cannot, so it is not waited for.
+    /// Leaves the cluster gracefully and terminates. While a member is unreachable the others cannot agree to the
+    /// leave, so the system then terminates without waiting.
     /// </summary>
     public void Leave()
     {

@@ -4,11 +4,11 @@ using Akka.Cluster;
 namespace KvNode.Membership;
 
 /// <summary>What a <see cref="ClusterKeeper"/> says when it is asked for this node's cluster.</summary>
-/// <param name="Cluster">Of the node's place in it; null = it has none.</param>
+/// <param name="Cluster">The extension of the node's <see cref="ClusterSystem"/>; null = none is running.</param>
 /// <param name="Missing">Why the node is in no cluster; null = it is in one.</param>
 internal sealed record ClusterView(Cluster? Cluster, string? Missing) : INoSerializationVerificationNeeded
 {
-    /// <summary>Asks for it.</summary>
+    /// <summary>Asks for the view.</summary>
     internal sealed class Get : INoSerializationVerificationNeeded
     {
         public static readonly Get Instance = new();

@@ -3,9 +3,9 @@ using KvNode.Settings;
 namespace KvNode.Membership;
 
 /// <param name="Enabled">Whether the node takes part in a cluster at all.</param>
-/// <param name="Port">Of the cluster's own remoting; 0 = a free one.</param>
+/// <param name="Port">The port of the cluster's own remoting; 0 = a free one.</param>
 /// <param name="StartDelay">Time between the node's start and its first look for a cluster.</param>
-/// <param name="LookInterval">How often a node looks whether it is where it belongs.</param>
+/// <param name="LookInterval">How often a node checks that it is in the right cluster.</param>
 /// <param name="LeaveTimeout">How long a node that stops waits until the others know that it leaves.</param>
 public sealed record MembershipSettings(
     bool Enabled, int Port, TimeSpan StartDelay, TimeSpan LookInterval, TimeSpan LeaveTimeout)

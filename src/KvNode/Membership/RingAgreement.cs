@@ -3,13 +3,12 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Who shares a node's ring, and who has said that it has another one. A node that shares its ring with too few would
-/// take writes that nobody else ever sees: it must not serve. Those that go on sharing theirs with most of its members
-/// do.
+/// Tracks which nodes have reported a different ring. A node that shares its ring with too few others must not serve,
+/// since nobody else would see its writes. Nodes that share their ring with most of its members keep serving.
 /// </summary>
 /// <param name="self">The node's address.</param>
 /// <param name="configured">The first members that its configuration names; none = this node alone.</param>
-/// <param name="memory">What a node has said is news again after so long.</param>
+/// <param name="memory">How long a report counts as recent.</param>
 internal sealed class RingAgreement(
     string self, IReadOnlyList<string> configured, TimeSpan memory, TimeProvider time)
 {
@@ -18,9 +17,9 @@ internal sealed class RingAgreement(
 
     private readonly Dictionary<string, Stranger> _strangers = [];
 
-    /// <summary>A node has another ring.</summary>
-    /// <param name="hasSelf">Whether this node is a member of that.</param>
-    /// <returns>True when it was not said lately: it is worth a line in the log.</returns>
+    /// <summary>Records that a node has another ring.</summary>
+    /// <param name="hasSelf">Whether this node is a member of that ring.</param>
+    /// <returns>True when this is worth logging: the first time, and again each time the memory has run out.</returns>
     public bool Met(string node, bool hasSelf)
     {
         var now = time.GetTimestamp();
@@ -30,7 +29,7 @@ internal sealed class RingAgreement(
         return isNews;
     }
 
-    /// <summary>A node has the same ring.</summary>
+    /// <summary>Records that a node has the same ring.</summary>
     public void Agreed(string node) => _strangers.Remove(node);
 
     /// <summary>Why a node with this ring must not serve; null when it may.</summary>
@@ -39,7 +38,7 @@ internal sealed class RingAgreement(
         string[] members = [.. ring.Members.Select(member => member.Address)];
         string[] peers = [.. configured.Where(node => node != self)];
         string[] missing = [.. peers.Except(members)];
-        // Members that were changed since are in no configuration.
+        // The configuration names only the first members, so it says nothing about a ring that has changed.
         if (!ring.HasChanged && missing.Length * 2 > peers.Length)
         {
             return $"the ring of this node's data folder is {Names(members)}, without {Names(missing)}, which "
@@ -55,13 +54,13 @@ internal sealed class RingAgreement(
             : null;
     }
 
-    /// <summary>Whoever has given this node up calls no more; a member that is down still has its other ring.</summary>
+    /// <summary>Callers expire, as they may have dropped this node. Members do not: they may just be down.</summary>
     private bool IsCaller(Stranger stranger) =>
         stranger.HasSelf && time.GetElapsedTime(stranger.HeardAt) < memory;
 
     private static string Names(IEnumerable<string> nodes) =>
         string.Join(", ", nodes.Order(StringComparer.Ordinal));
 
-    /// <param name="HeardAt">When it last said so; <paramref name="ToldAt"/>: when the log last did.</param>
+    /// <param name="HeardAt">When the node last reported; <paramref name="ToldAt"/>: when that was news.</param>
     private sealed record Stranger(bool HasSelf, long HeardAt, long ToldAt);
 }

@@ -4,13 +4,13 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Asks a <see cref="RingKeeper"/> to change the ring. The answer is a <see cref="RingChanged"/> when the node has
-/// saved it, or a <see cref="Status.Failure"/>, and then nobody works with it. Nothing here moves any data.
+/// Asks a <see cref="RingKeeper"/> to change the ring. The answer is <see cref="RingChanged"/> once the change is
+/// saved, or a <see cref="Status.Failure"/>, in which case no node uses it. A change moves no data.
 /// </summary>
 internal abstract record RingChange : INoSerializationVerificationNeeded
 {
-    /// <param name="ring">What is known of it.</param>
-    /// <param name="self">The node of the node that is asked.</param>
+    /// <param name="ring">The ring as this node knows it.</param>
+    /// <param name="self">The node that makes the change.</param>
     /// <param name="now">Milliseconds since the Unix epoch.</param>
     /// <exception cref="InvalidOperationException">This cannot be done, or not by this node.</exception>
     public abstract RingState ApplyTo(RingState ring, RingNode self, long now);
@@ -29,7 +29,7 @@ internal sealed record TakeIn(string Address) : RingChange
             throw new InvalidOperationException(
                 $"{self.Address} has lost its data folder, and with it which ordinals it has given: ask another node");
         var taken = ring.Nodes.Select(node => node.Ordinal);
-        // The ordinals of first members are nobody's to give: 0 stands for none.
+        // Ordinal 0 belongs to a first member and is never given out, so here it means none.
         var ordinal = Ordinals.GivenBy(self.Ordinal, ring.Founders).Except(taken).FirstOrDefault();
         return ordinal > 0
             ? ring.With(new RingNode(ordinal, address, RingStatus.Up, First: 0, Incarnation: 0))

@@ -10,9 +10,9 @@ using KvNode.Storage;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Keeps what its node knows of the ring. Compares it with another node's at a steady pace, tells of a change at once,
-/// merges what it hears, saves that, and only then lets the node work with it and others know. Nothing here depends on
-/// who can be reached.
+/// Maintains this node's ring state by gossip: compares it with one peer at a steady pace, announces changes at once,
+/// and merges what it hears. A new state is saved before the node uses or shares it. The ring never depends on which
+/// nodes are reachable.
 /// </summary>
 internal sealed class RingKeeper(
     NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
@@ -23,19 +23,19 @@ internal sealed class RingKeeper(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly string _address = start.Self.Address;
 
-    /// <summary>When a node was told because of a request.</summary>
+    /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
     private readonly Dictionary<Peer, long> _told = [];
 
-    /// <summary>As saved: what this node works with, and what others hear of it.</summary>
+    /// <summary>The saved state, which this node uses and gossips.</summary>
     private RingState _ring = start.State;
 
-    /// <summary>With what could not be saved yet.</summary>
+    /// <summary>The saved state plus the changes that could not be saved yet.</summary>
     private RingState _known = start.State;
 
-    /// <summary>Of this node: that of its data folder, whatever others have heard of former ones.</summary>
+    /// <summary>The incarnation of this node's data folder; peers may still know of earlier folders.</summary>
     private long _incarnation = start.State.Find(start.Self.Address)!.Incarnation;
 
-    /// <summary>Why this node must not serve, as it was last said, and when.</summary>
+    /// <summary>Why this node must not serve, as last logged at <see cref="_toldAt"/>.</summary>
     private string? _whyApart;
 
     private long _toldAt;
@@ -120,10 +120,10 @@ internal sealed class RingKeeper(
         {
             var isNews = agreement.Met(news.Node, hasSelf: other.Find(_address) is not null);
             Judge();
-            // A node that is wrong itself must not send anybody to the right ones.
+            // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
             if (isNews && _whyApart is null)
                 _log.Warning(MembershipEvents.RingIsOther, news.Node, reason);
-            // One that does not count this node as a member would never hear of the difference.
+            // Answer, or a node whose ring lacks this one would never hear of the difference.
             if (!news.IsAnswer)
                 Sender.Tell(News with { IsAnswer = true }, Self);
             return;
@@ -136,9 +136,7 @@ internal sealed class RingKeeper(
             Sender.Tell(News with { IsAnswer = true }, Self);
     }
 
-    /// <summary>
-    /// Others may have heard of a data folder that this node has lost: then its present one has to come later.
-    /// </summary>
+    /// <summary>Keeps this node's incarnation above that of any lost data folder that the peers remember.</summary>
     private RingState WithOwnIncarnation(RingState ring)
     {
         if (ring.Find(_address) is not { } self || self.Incarnation == _incarnation)
@@ -198,8 +196,8 @@ internal sealed class RingKeeper(
     }
 
     /// <summary>
-    /// Requests wait for the two to agree. There may be thousands of them, but one message is enough: not another one
-    /// before they would have asked again.
+    /// Sends the ring to a peer whose requests carry another version. Thousands of requests may be waiting, but one
+    /// message for each retry pause is enough.
     /// </summary>
     private void TellAtOnce(string address)
     {
@@ -210,7 +208,7 @@ internal sealed class RingKeeper(
         KeeperOf(peer.Member).Tell(News, Self);
     }
 
-    /// <summary>All others have their turn, one after the other.</summary>
+    /// <summary>Sends the message to the next peers, round-robin.</summary>
     private void TellNext(int count, RingMessage message)
     {
         var others = peers.Others;
@@ -218,7 +216,7 @@ internal sealed class RingKeeper(
             KeeperOf(others[(int)((uint)_turn++ % others.Length)].Member).Tell(message, Self);
     }
 
-    /// <summary>Says once that the node must not serve, then rarely.</summary>
+    /// <summary>Updates whether the node may serve. Logs each change, and rare reminders while it may not.</summary>
     private void Judge()
     {
         var reason = agreement.WhyApart(_ring);

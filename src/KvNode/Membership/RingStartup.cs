@@ -12,8 +12,8 @@ namespace KvNode.Membership;
 /// The ring that a node begins with: the one in its data folder, else that of the configuration. Read
 /// <see cref="RingKeeper"/> next.
 /// </summary>
-/// <param name="state">As the store has it.</param>
-/// <param name="address">This node's.</param>
+/// <param name="state">The ring as saved in the store.</param>
+/// <param name="address">This node's address.</param>
 internal sealed class RingStartup(IRingStore store, RingState state, string address)
 {
     public IRingStore Store => store;
@@ -26,7 +26,7 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
 
     /// <param name="store">Where the ring is kept.</param>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
-    /// <param name="address">This node's.</param>
+    /// <param name="address">This node's address.</param>
     /// <exception cref="IOException">The node is not in the ring, or the ring cannot be read or saved.</exception>
     /// <exception cref="InvalidDataException">What is stored is damaged.</exception>
     public static RingStartup Load(
@@ -45,9 +45,9 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         return new RingStartup(store, stored, address);
     }
 
-    /// <summary>Keeps the ring, and the node's peers in step with it, as long as the system runs.</summary>
+    /// <summary>Starts the actor that maintains the ring and keeps the peer table in step with it.</summary>
     /// <param name="configured">The first members that the configuration names.</param>
-    /// <param name="askAgainAfter">How long a question waits after it has met another ring.</param>
+    /// <param name="askAgainAfter">The pause before asking a replica with another ring version again.</param>
     /// <param name="backoff">The pauses between attempts to save the ring.</param>
     /// <returns>The <see cref="RingKeeper"/>.</returns>
     public IActorRef Start(
@@ -73,7 +73,7 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         }
     }
 
-    /// <summary>A new data folder: the node has a new incarnation, whether it knows of others or not.</summary>
+    /// <summary>Saves the first ring of a data folder, always with a new incarnation of this node.</summary>
     private static RingStartup Begin(IRingStore store, RingState first, string address, TimeProvider time)
     {
         var node = first.Find(address) ?? throw new IOException($"{address} is not in the ring {Names(first)}");
@@ -82,7 +82,7 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         return new RingStartup(store, state, address);
     }
 
-    /// <summary>A node that is its whole ring may take any address, as one whose port is free each time.</summary>
+    /// <summary>A ring of one may change its address, for example by picking a free port at each start.</summary>
     private static bool IsAlone(RingState stored, RingState first) =>
         stored.Nodes.Length == 1 && first.Nodes.Length == 1 && stored.Id != first.Id;
 

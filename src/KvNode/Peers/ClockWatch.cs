@@ -6,8 +6,8 @@ using KvNode.Peers.Health;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Measures the other nodes' clocks by the probes of the <see cref="PeerMonitor"/>, whose part it is, and tells this
-/// node's clock what to think of itself. What is news of that it logs, once.
+/// The part of the <see cref="PeerMonitor"/> that measures the peers' clocks from its probes. It passes the comparison
+/// to this node's clock, and logs each change once.
 /// </summary>
 internal sealed class ClockWatch
 {
@@ -19,14 +19,14 @@ internal sealed class ClockWatch
     private readonly TimeSpan _silentAfter;
     private readonly Dictionary<Peer, (ClockReading Reading, long At)> _readings = [];
 
-    /// <summary>Another node has answered, be it without its time; or there was none.</summary>
+    /// <summary>A peer has answered, with or without its time, or the ring had no peers.</summary>
     private bool _isAnswered;
 
     private ClockVerdict _verdict = ClockVerdict.Agrees;
     private ClockVerdict? _refused;
 
-    /// <param name="silentAfter">A peer that was not heard for so long has no voice.</param>
-    /// <param name="setRefusal">Gets why the clock hands out no versions; null when it does again.</param>
+    /// <param name="silentAfter">A peer that is silent this long has no vote.</param>
+    /// <param name="setRefusal">Is told why the clock refuses to stamp, and null when the refusal ends.</param>
     public ClockWatch(
         HybridClock clock, TimeProvider time, PeerTable peers, TimeSpan silentAfter, Action<string?> setRefusal,
         ILoggingAdapter log)
@@ -38,7 +38,7 @@ internal sealed class ClockWatch
 
     public PeerHello Ask(PeerHello hello) => hello with { AskedAt = _clock.Steady };
 
-    /// <summary>Who does not ask for the time gets an answer without.</summary>
+    /// <summary>Adds this node's time to the answer if the hello asks for it.</summary>
     public PeerAlive Answer(PeerAlive alive, PeerHello hello) => hello.AskedAt is null
         ? alive
         : alive with { AskedAt = hello.AskedAt, Time = WallClock };
@@ -50,7 +50,7 @@ internal sealed class ClockWatch
         var isNews = !_isAnswered;
         _isAnswered = true;
         var now = _clock.Steady;
-        // Not what a former run of this node has asked: its steady clock began at another time.
+        // Skip answers to a former run of this node, whose steady clock had another origin.
         if (alive.AskedAt is { } asked && asked <= now)
         {
             var reading = ClockReading.Of(alive.Time, asked, now);
@@ -66,7 +66,7 @@ internal sealed class ClockWatch
     public void Look()
     {
         var ring = _peers.Ring;
-        // Only answers tell the time: what a peer sends of its own accord arrives through a link that is half cut, too.
+        // Only answers count: a peer's own hellos also arrive over a link that works one way only.
         var heardSince = _clock.Steady - (long)_silentAfter.TotalMilliseconds;
         var known = _peers.Others.Where(_readings.ContainsKey).Select(peer => new PeerClock(
             peer.Member.Address, _readings[peer].Reading,

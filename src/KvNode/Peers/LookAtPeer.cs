@@ -2,8 +2,6 @@ using Akka.Actor;
 
 namespace KvNode.Peers;
 
-/// <summary>
-/// To the <see cref="PeerMonitor"/>: somebody else has news of that peer. Only what the peer itself says now counts.
-/// </summary>
+/// <summary>Asks the <see cref="PeerMonitor"/> to probe a peer now. Only its own answer counts, not hearsay.</summary>
 /// <param name="Node">Its name in the ring.</param>
 internal sealed record LookAtPeer(string Node) : INoSerializationVerificationNeeded;

@@ -40,10 +40,10 @@ public sealed class Peer
 
     public RingMember Member { get; }
 
-    /// <summary>Gets the seconds from each question to its answer; null = nobody measures them.</summary>
+    /// <summary>Records the seconds from each question to its answer; null = not measured.</summary>
     internal Histogram<double>? Answers { get; init; }
 
-    /// <summary>Why nothing may be asked there whatever its health; null = it may.</summary>
+    /// <summary>Why the peer must not be asked, whatever its health; null = it may be.</summary>
     internal Func<string?> Obstacle { get; init; } = static () => null;
 
     /// <inheritdoc cref="ReadSpeed.Median"/>
@@ -64,7 +64,7 @@ public sealed class Peer
         }
     }
 
-    /// <summary>All of its health at one moment; a reason why it is not closed, and the questions open there.</summary>
+    /// <summary>A consistent snapshot: the breaker's state, why it is not closed, and the open questions.</summary>
     internal (HealthState State, string? Reason, int InFlight) Condition
     {
         get
@@ -77,7 +77,7 @@ public sealed class Peer
     /// <summary>How long nothing was heard from the peer.</summary>
     public TimeSpan Silence => _time.GetElapsedTime(Volatile.Read(ref _heardAt));
 
-    /// <summary>Takes its questions: the link with it, or this node's <see cref="RingGuard"/>.</summary>
+    /// <summary>Takes questions for the peer: its link, or this node's <see cref="RingGuard"/>.</summary>
     public IActorRef Replicas => _replicas ??= _resolve(Member.Address);
 
     /// <summary>
@@ -116,7 +116,7 @@ public sealed class Peer
         Answers?.Record(_time.GetElapsedTime(question.StartedAt, now).TotalSeconds, _tag);
     }
 
-    /// <summary>The peer is listened to from now on: what was before is no silence.</summary>
+    /// <summary>Starts measuring <see cref="Silence"/> from now.</summary>
     internal void Listen() => Volatile.Write(ref _heardAt, _time.GetTimestamp());
 
     /// <summary>Nobody waits for the answer any more.</summary>
@@ -143,7 +143,7 @@ public sealed class Peer
             _speed.Fade();
     }
 
-    /// <summary>The peer is down. Everybody who waits for an answer of it is told so. True when that is news.</summary>
+    /// <summary>Marks the peer as down and tells every waiting asker. False when it was down already.</summary>
     internal bool Lost(string reason)
     {
         var askers = new List<IActorRef>();
@@ -165,7 +165,7 @@ public sealed class Peer
         return news;
     }
 
-    /// <summary>The peer has answered a probe. True when its breaker opened before, and is closed by this.</summary>
+    /// <summary>Records an answered probe. True when that closes an open breaker.</summary>
     internal bool Probed()
     {
         Volatile.Write(ref _heardAt, _time.GetTimestamp());
@@ -177,7 +177,7 @@ public sealed class Peer
         }
     }
 
-    /// <summary>The peer has started anew.</summary>
+    /// <summary>Resets the health and latency of a peer that has just started.</summary>
     internal void Restored()
     {
         Volatile.Write(ref _heardAt, _time.GetTimestamp());

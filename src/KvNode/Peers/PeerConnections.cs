@@ -1,10 +1,10 @@
 namespace KvNode.Peers;
 
 /// <summary>
-/// Finds peers that answer nothing although remoting holds on to a connection with them. It keeps one until TCP gives
-/// it up, which takes minutes; and after a race of two dials it may write to one while the peer reads from the other.
+/// Finds peers that answer nothing although remoting has a connection to them. Remoting keeps a dead connection until
+/// TCP gives up, which takes minutes; and after two dials race, it may write to one while the peer reads the other.
 /// </summary>
-/// <param name="patience">Longer than a dial takes: one that is under way is no such connection.</param>
+/// <param name="patience">Must be longer than a dial takes, so that a dial in progress is not cut off.</param>
 internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
 {
     private readonly Dictionary<Peer, long> _changes = [];
@@ -13,8 +13,8 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     public TimeSpan RedialAfter => patience;
 
     /// <summary>
-    /// To be called before peers are looked at, at a steady pace. A node that was stopped for a while has heard nobody:
-    /// then all have their time again.
+    /// Call this at a steady pace, before checking the peers. If this process was paused, it could hear nobody, so the
+    /// wait restarts for every peer.
     /// </summary>
     public void BeginLook()
     {
@@ -26,7 +26,9 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     /// <summary>A connection with the peer was made, refused or closed.</summary>
     public void Changed(Peer peer) => _changes[peer] = time.GetTimestamp();
 
-    /// <summary>True: the peer needs a new connection. Then it has its time again.</summary>
+    /// <summary>
+    /// True when the caller must redial the peer. That restarts the wait, which the first call begins.
+    /// </summary>
     public bool IsStale(Peer peer)
     {
         if (!_changes.TryGetValue(peer, out var change))

@@ -9,11 +9,11 @@ using KvNode.Settings;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Knows which peers are up. Says hello to all of them at the start, so that they know that this node is back; probes
-/// each at a steady pace; takes note of connections that break, and breaks those that lead nowhere. What it learns goes
-/// to the <see cref="Peer"/>s, from which the coordinators work.
+/// Tracks which peers are up. It greets them all at the start, so that they know this node is back, then probes each at
+/// a steady pace, notes broken connections and closes dead ones. It records its findings in the <see cref="Peer"/>s,
+/// which the coordinators read.
 /// </summary>
-/// <param name="slowAfter">A question that is open for so long counts as slow.</param>
+/// <param name="slowAfter">A question that is open this long counts as slow.</param>
 /// <param name="settled">Done when each peer has answered the first hello or is down, or at its timeout.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, PeerTable peers, HybridClock clock, TimeSpan slowAfter,
@@ -33,7 +33,7 @@ internal sealed class PeerMonitor(
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
     private readonly Dictionary<Peer, ulong> _incarnations = [];
 
-    /// <summary>Nodes of other rings that were warned of.</summary>
+    /// <summary>Nodes outside the ring that the log has already warned about.</summary>
     private readonly HashSet<string> _strangers = [];
 
     /// <summary>Peers that have neither answered the first hello nor are known to be down.</summary>
@@ -92,7 +92,7 @@ internal sealed class PeerMonitor(
                 Lost(quarantined.Address, "is in quarantine");
                 break;
             case ThisActorSystemQuarantinedEvent refused:
-                // Nothing passes between the two until one of them has a new run, and the other one is in good health.
+                // The quarantine lasts until one of the two nodes restarts. The peer is healthy, so this node stops.
                 var refuser = $"{refused.RemoteAddress.Host}:{refused.RemoteAddress.Port}";
                 _log.Error(PeerEvents.NodeQuarantined, refuser);
                 _ = node.Stop.RunAsync(node.Time);
@@ -116,8 +116,7 @@ internal sealed class PeerMonitor(
     }
 
     /// <param name="isAnswer">
-    /// Only that says that the peer hears this node. One that is heard and does not answer would let all questions time
-    /// out.
+    /// Only an answer proves that the peer hears this node. If the link works one way only, every question times out.
     /// </param>
     private void Heard(PeerMessage message, bool isAnswer)
     {
@@ -138,11 +137,11 @@ internal sealed class PeerMonitor(
         {
             _log.Info(PeerEvents.PeerUp, message.Node);
             _incarnations[peer] = message.Incarnation;
-            // What the run before was asked, nobody will answer.
+            // Questions to the peer's previous run will never be answered.
             if (isKnown)
                 peer.Lost("was restarted");
             peer.Restored();
-            // So that its clock is known before anybody writes to it.
+            // Measure the peer's clock before anything is written to it.
             if (!isAnswer)
                 Probe(peer);
         }
@@ -175,13 +174,13 @@ internal sealed class PeerMonitor(
         if (FindOther(address) is not { } peer)
             return;
         _connections.Changed(peer);
-        // It may have another connection already, or be back this moment: ask at once rather than at the next tick.
-        // Only once: remoting dials a peer that was restarted before, and is down now, as often as it is asked.
+        // The peer may have reconnected already, so probe now rather than at the next tick. Probe only once: remoting
+        // redials a peer that has restarted before, and is down now, for every message.
         if (Lost(peer, reason))
             Probe(peer);
     }
 
-    /// <summary>False when it was known to be down.</summary>
+    /// <summary>False when the peer was already known to be down.</summary>
     private bool Lost(Peer peer, string reason)
     {
         var isNews = peer.Lost(reason);

@@ -1,7 +1,7 @@
 namespace KvNode.Settings;
 
 /// <param name="ProbeInterval">How often each peer is probed.</param>
-/// <param name="SilentAfter">A peer that was not heard for so long is taken for down.</param>
+/// <param name="SilentAfter">A peer that is silent this long counts as down.</param>
 /// <param name="HelloTimeout">How long a starting node waits for its peers.</param>
 public sealed record PeerSettings(TimeSpan ProbeInterval, TimeSpan SilentAfter, TimeSpan HelloTimeout)
 {

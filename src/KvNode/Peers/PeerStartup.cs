@@ -46,7 +46,7 @@ internal sealed class PeerStartup
     /// <summary>
     /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.
     /// </summary>
-    /// <param name="slowAfter">A question that is open for so long counts as slow.</param>
+    /// <param name="slowAfter">A question that is open this long counts as slow.</param>
     public async Task GreetAsync(PeerSettings settings, TimeSpan slowAfter)
     {
         var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -60,7 +60,7 @@ internal sealed class PeerStartup
         await looked.Task;
     }
 
-    /// <summary>Why this node asks no other one, however healthy; null when it does.</summary>
+    /// <summary>Why this node must not ask even healthy peers yet; null when it may.</summary>
     private string? WhyApart() => !_clock.IsApart ? null
         : _clock.Comparison.IsMade ? "what this node has written alone has to get its time first"
         : Peer.NobodyHeard;

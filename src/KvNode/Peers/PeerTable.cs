@@ -4,19 +4,19 @@ using KvNode.Ring;
 namespace KvNode.Peers;
 
 /// <summary>
-/// The ring that this node works with, and what is known of each of its nodes, this one included. Safe to use from all
-/// threads. Who needs the same ring twice takes it once.
+/// The current ring, and what is known of each of its nodes, this one included. Safe to use from all threads. The ring
+/// can change between two reads, so a caller that needs a consistent view reads it once.
 /// </summary>
 public sealed class PeerTable
 {
     private readonly Func<RingMember, Peer> _peers;
 
-    /// <summary>Those of earlier rings too: who still works with one of these finds them.</summary>
+    /// <summary>Includes former members, for requests that still use an earlier ring.</summary>
     private readonly Peer?[] _byOrdinal = new Peer?[HashRing.MaxMembers];
 
     private volatile Table _current;
 
-    /// <param name="ring">The first one.</param>
+    /// <param name="ring">The initial ring.</param>
     /// <param name="peers">Called once for each member.</param>
     public PeerTable(HashRing ring, RingMember self, Func<RingMember, Peer> peers)
     {
@@ -47,7 +47,7 @@ public sealed class PeerTable
         return null;
     }
 
-    /// <summary>From now on this node works with that ring. To be called by one thread at a time.</summary>
+    /// <summary>Makes this the current ring. Only one thread may call it at a time.</summary>
     internal void Follow(HashRing ring) => _current = TableOf(ring);
 
     private Table TableOf(HashRing ring)

@@ -8,11 +8,11 @@ using KvNode.Remoting;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Looks whether peers with which no connection stands run a former release (<see cref="FormerRelease"/>). While there
-/// is one, this node is not ready: the two would be two rings that both take writes.
+/// Checks whether disconnected peers run a former release (<see cref="FormerRelease"/>). While one does, this node is
+/// not ready, because the two releases would form separate rings that both take writes.
 /// </summary>
-/// <param name="interval">Time between two looks, and the longest that one takes.</param>
-/// <param name="firstLook">Done when the node's status has the result of the first one.</param>
+/// <param name="interval">The time between two checks, and the timeout of each.</param>
+/// <param name="firstLook">Completes when the node's status has the result of the first check.</param>
 internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan interval, TaskCompletionSource firstLook)
     : UntypedActor, IWithTimers
 {
@@ -24,7 +24,7 @@ internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan i
 
     private readonly HashSet<Peer> _former = [];
 
-    /// <summary>Those that have closed or refused a connection since the last look: a silent peer has not.</summary>
+    /// <summary>Peers that closed or refused a connection since the last check; silence does not count.</summary>
     private readonly HashSet<Peer> _suspects = [];
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -76,7 +76,7 @@ internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan i
         Timers.StartSingleTimer(Name, Look.Instance, interval);
     }
 
-    /// <summary>Begins to look. To be sent once, when the peers have been greeted.</summary>
+    /// <summary>Starts the checks. Send it once, after the peers have been greeted.</summary>
     internal sealed class Look : INoSerializationVerificationNeeded
     {
         public static readonly Look Instance = new();

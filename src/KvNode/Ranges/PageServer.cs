@@ -3,7 +3,7 @@ using KvMessages.Replica;
 
 namespace KvNode.Ranges;
 
-/// <summary>Passes the pages that nodes of the ring ask for on to this node's readers, to each in turn.</summary>
+/// <summary>Distributes page requests over this node's readers, round-robin.</summary>
 internal sealed class PageServer : UntypedActor
 {
     public const string Name = "ranges";

@@ -14,9 +14,7 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class RangeCoordinator : UntypedActor
 {
-    /// <summary>
-    /// A page that was asked for because of a small limit holds so many entries nevertheless: many may be tombstones.
-    /// </summary>
+    /// <summary>The fewest entries to request in a page, however small the limit: many may be tombstones.</summary>
     private const int LeastPage = 256;
 
     private readonly RangePlan _plan;
@@ -25,10 +23,10 @@ internal sealed class RangeCoordinator : UntypedActor
     private readonly RangeMerge _merge;
     private readonly long _now;
 
-    /// <summary>Of each node, the question that is open there.</summary>
+    /// <summary>The open question at each node.</summary>
     private readonly IActorRef?[] _asks;
 
-    /// <summary>Of each node, why it is left out; null = it is scanned.</summary>
+    /// <summary>Why each node is left out; null = it is scanned.</summary>
     private readonly string?[] _faults;
 
     private IActorRef[] _targets = [];
@@ -37,7 +35,7 @@ internal sealed class RangeCoordinator : UntypedActor
     private TimeSpan _pagesUntil;
     private ICancelable? _timer;
 
-    /// <summary>Who waits for a chunk; null = the chunk before is still being read.</summary>
+    /// <summary>The actor that waits for a chunk; null = the client is still reading the previous one.</summary>
     private IActorRef? _asker;
 
     internal RangeCoordinator(RangePlan plan)
@@ -92,7 +90,7 @@ internal sealed class RangeCoordinator : UntypedActor
 
     protected override void PostStop() => _timer?.Cancel();
 
-    /// <summary>Hands out what is merged; asks for more only when that is nothing.</summary>
+    /// <summary>Hands out the merged entries, or asks for more pages if there are none.</summary>
     private void Proceed()
     {
         var entries = _merge.Take(_chunkSize);
@@ -136,16 +134,14 @@ internal sealed class RangeCoordinator : UntypedActor
         _outstanding++;
     }
 
-    /// <summary>
-    /// What nodes hold may be tombstones or older than elsewhere: the limit is no limit of a page there.
-    /// </summary>
+    /// <summary>In a cluster range a page may exceed the limit, since entries may be tombstones or stale.</summary>
     private int MaxEntries() => _request.IsCluster
         ? (int)Math.Clamp(_merge.Left, LeastPage, Math.Max(LeastPage, _chunkSize / ScannedPage.Overhead))
         : (int)Math.Min(_merge.Left, int.MaxValue);
 
     private void OnAnswer(ReplicaAnswer answer)
     {
-        // It was left out for being late.
+        // The node was already left out for being late.
         if (answer.Round != _round || _asks[answer.Replica] is null)
             return;
         _asks[answer.Replica] = null;
@@ -197,7 +193,7 @@ internal sealed class RangeCoordinator : UntypedActor
         else if (_outstanding == 0)
         {
             _timer?.Cancel();
-            // None may be live, but whoever waits has to be told now and then, and may have gone.
+            // Send even an empty chunk: the asker needs a sign of life, and may have gone away.
             HandOut(_merge.Take(_chunkSize));
         }
     }

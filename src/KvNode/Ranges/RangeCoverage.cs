@@ -4,10 +4,10 @@ using KvNode.Ring;
 namespace KvNode.Ranges;
 
 /// <summary>
-/// Whether a cluster's range sees every write that a quorum has acknowledged: of each partition, enough replicas must
-/// be among the nodes that are scanned.
+/// Checks that a cluster range sees every write that a quorum has acknowledged: the scanned nodes must include enough
+/// replicas of each partition.
 /// </summary>
-/// <param name="Partition">One that lacks replicas.</param>
+/// <param name="Partition">A partition with too few scanned replicas.</param>
 /// <param name="Scanned">How many of its replicas are scanned.</param>
 internal readonly record struct RangeCoverage(int Partition, int Scanned)
 {

@@ -4,12 +4,12 @@ using KvMessages.Replica;
 namespace KvNode.Ranges;
 
 /// <summary>
-/// Merges the pages of several nodes by key: of each key the newest entry counts, and is shown if it is live; the limit
-/// counts what is shown. A key is merged only when every node has told what it holds up to there.
+/// Merges the pages of several nodes by key. The newest entry for a key wins, and is shown if it is live; only shown
+/// entries count toward the limit. A key is merged only after every node has reported up to that key.
 /// </summary>
 /// <param name="sources">The number of nodes.</param>
-/// <param name="limit">At most so many entries, 1 or more.</param>
-/// <param name="now">Milliseconds since the Unix epoch: what is live then is shown.</param>
+/// <param name="limit">The most entries to show, 1 or more.</param>
+/// <param name="now">The time at which expiry is judged, in milliseconds since the Unix epoch.</param>
 internal sealed class RangeMerge(int sources, long limit, long now)
 {
     private readonly Source[] _sources = [.. Enumerable.Range(0, sources).Select(_ => new Source())];
@@ -28,11 +28,11 @@ internal sealed class RangeMerge(int sources, long limit, long now)
 
     public void Add(int source, ScannedPage page) => _sources[source].Add(page);
 
-    /// <summary>The node is left out from now on, with all that it has sent and that has not been merged.</summary>
+    /// <summary>Ignores the node from now on, and discards its unmerged entries.</summary>
     public void LeaveOut(int source) => _sources[source].Add(new ScannedPage([], Next: null));
 
     /// <summary>What can be shown now, in the order of the keys.</summary>
-    /// <param name="maxBytes">At most so many bytes, unless a single entry has more.</param>
+    /// <param name="maxBytes">The most bytes to return, unless a single entry has more.</param>
     public List<Entry> Take(int maxBytes)
     {
         var shown = new List<Entry>();

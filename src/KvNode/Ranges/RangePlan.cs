@@ -6,7 +6,7 @@ using KvNode.Ring;
 
 namespace KvNode.Ranges;
 
-/// <summary>What a <see cref="RangeCoordinator"/> is made for.</summary>
+/// <summary>The arguments of a <see cref="RangeCoordinator"/>.</summary>
 internal sealed class RangePlan(
     RangeEntities request, IActorRef replyTo, Replication shared, RangeSource own, HashRing ring)
     : IActorProducer<RangeCoordinator>
@@ -20,10 +20,10 @@ internal sealed class RangePlan(
     /// <summary>This node's entries.</summary>
     public RangeSource Own => own;
 
-    /// <summary>The one that the sources were chosen by.</summary>
+    /// <summary>The ring from which the sources were chosen.</summary>
     public HashRing Ring => ring;
 
-    /// <summary>Who is scanned: for a cluster's range every node of the ring, else this one.</summary>
+    /// <summary>The nodes to scan: the whole ring for a cluster range, else only this node.</summary>
     public Peer[] Sources { get; } = request.IsCluster
         ? [.. ring.Members.Select(member => shared.Peers[member])]
         : [shared.Peers.Self];

@@ -7,8 +7,8 @@ using KvNode.Storage;
 namespace KvNode.Ranges;
 
 /// <summary>
-/// Reads what this node holds of a range, page by page, one after the other. As long as a snapshot is young, and each
-/// page begins where the one before ended, they come from the same one. It blocks its thread while it reads.
+/// Reads this node's part of a range, one page at a time. Consecutive pages share a snapshot until it is too old. The
+/// actor blocks its thread while it reads.
 /// </summary>
 internal sealed class RangeReader : UntypedActor
 {
@@ -16,7 +16,7 @@ internal sealed class RangeReader : UntypedActor
     private readonly bool _keepsSnapshot;
     private readonly Queue<(ScanPage Page, IActorRef Asker)> _waiting = [];
 
-    /// <summary>Rises with each snapshot: whatever belongs to a former one is late.</summary>
+    /// <summary>Increases with each snapshot, so that the timers of earlier snapshots are ignored.</summary>
     private int _round;
 
     /// <summary>The page that is being read, and who asked.</summary>
@@ -25,7 +25,7 @@ internal sealed class RangeReader : UntypedActor
     private IEntryReader? _reader;
     private SnapshotScan? _scan;
 
-    /// <summary>Where the scan stands: the next page of it begins after this key, and ends its range here.</summary>
+    /// <summary>The key after which the scan continues, and the end of its range.</summary>
     private (Key? Next, Key? End) _position;
 
     private ICancelable? _timer;
@@ -61,7 +61,7 @@ internal sealed class RangeReader : UntypedActor
         ReadWaiting();
     }
 
-    /// <summary>Also before a restart.</summary>
+    /// <summary>Fails the open requests. Also runs before a restart.</summary>
     protected override void PostStop()
     {
         Release();

@@ -7,7 +7,7 @@ namespace KvNode.Settings;
 /// <param name="SnapshotAge">How long a range reads from one snapshot.</param>
 /// <param name="PageTimeout">How long a node may take for a page.</param>
 /// <param name="IdleTimeout">How long a client may take for a chunk.</param>
-/// <param name="Threads">That read the entry table for ranges.</param>
+/// <param name="Threads">The number of threads that read the entry table for ranges.</param>
 public sealed record RangeSettings(
     int MaxOpen,
     int ChunkSize,

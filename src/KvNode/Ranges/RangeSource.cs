@@ -6,7 +6,7 @@ namespace KvNode.Ranges;
 /// <summary>What a node's range readers share.</summary>
 internal sealed record RangeSource
 {
-    /// <summary>Of the actors that read the entry table and wait for it.</summary>
+    /// <summary>The dispatcher for actors that block on the entry table.</summary>
     public const string Dispatcher = "akka.actor.range-dispatcher";
 
     public required ReaderPool Readers { get; init; }

@@ -5,7 +5,7 @@ using KvNode.Settings;
 
 namespace KvNode.Ranges;
 
-/// <summary>Starts what reads ranges of this node's entries. Read <see cref="RangeCoordinator"/> next.</summary>
+/// <summary>Starts this node's range readers. Read <see cref="RangeCoordinator"/> next.</summary>
 internal static class RangeStartup
 {
     /// <returns>What ranges are read from, and the actor that answers other nodes' ranges.</returns>

@@ -3,18 +3,18 @@ using KvNode.Storage;
 
 namespace KvNode.Ranges;
 
-/// <summary>Readers of the entry table that no scan uses, a few of them: to open one takes time.</summary>
+/// <summary>Keeps a few idle readers of the entry table, because opening one takes time.</summary>
 /// <param name="table">What they read.</param>
-/// <param name="capacity">More than so many are not kept.</param>
+/// <param name="capacity">The most idle readers to keep.</param>
 internal sealed class ReaderPool(IEntryTable table, int capacity) : IDisposable
 {
     private readonly ConcurrentStack<IEntryReader> _idle = [];
     private volatile bool _disposed;
 
-    /// <exception cref="EntryTableException">There is none, and none can be opened.</exception>
+    /// <exception cref="EntryTableException">No reader is idle, and opening one fails.</exception>
     public IEntryReader Rent() => _idle.TryPop(out var reader) ? reader : table.OpenScanner();
 
-    /// <summary>Takes a reader back that is as good as new.</summary>
+    /// <summary>Takes back a reader that has not failed and has no open scan.</summary>
     public void Return(IEntryReader reader)
     {
         if (_disposed || _idle.Count >= capacity)

@@ -9,7 +9,7 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class SnapshotScan : IDisposable
 {
-    /// <summary>A page that skips more than so many times its size ends, too.</summary>
+    /// <summary>A page also ends once it has skipped this many times its size.</summary>
     private const int SkippedPages = 8;
 
     private readonly IEntryCursor _rows;
@@ -22,7 +22,7 @@ internal sealed class SnapshotScan : IDisposable
 
     private SnapshotScan(IEntryCursor rows, Key? after) => (_rows, _after) = (rows, after);
 
-    /// <summary>True: there is nothing behind the last page.</summary>
+    /// <summary>True when the scan has reached the end of the range.</summary>
     public bool IsUsedUp { get; private set; }
 
     /// <param name="reader">Is used for nothing else until the scan is disposed.</param>
@@ -32,7 +32,7 @@ internal sealed class SnapshotScan : IDisposable
         new(reader.Scan(first.Start, first.End), first.AfterStart ? first.Start : null);
 
     /// <param name="page">What is asked for; its start has to be where the page before ended.</param>
-    /// <param name="maxRows">So many entries are looked at, then the page ends, however few of them it shows.</param>
+    /// <param name="maxRows">The page ends after examining this many entries, however few it returns.</param>
     /// <exception cref="EntryTableException">The table fails.</exception>
     public ScannedPage Read(ScanPage page, int maxRows)
     {

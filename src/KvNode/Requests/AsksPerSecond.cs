@@ -1,14 +1,13 @@
 namespace KvNode.Requests;
 
 /// <summary>
-/// So many questions a second; those of one second can be asked at once, when none were asked before. Safe to use from
-/// all threads.
+/// Limits the rate of questions, with bursts of up to one second's worth. Safe to use from all threads.
 /// </summary>
 internal sealed class AsksPerSecond(int most, TimeProvider time)
 {
     private readonly long _began = time.GetTimestamp();
 
-    /// <summary>What was asked so far is paid for at this moment, counted from the beginning.</summary>
+    /// <summary>When the questions so far will be paid off, in ticks since the start.</summary>
     private long _paidAt;
 
     public bool TryAsk(int questions)
@@ -20,7 +19,7 @@ internal sealed class AsksPerSecond(int most, TimeProvider time)
         {
             var paidAt = Interlocked.Read(ref _paidAt);
             var next = Math.Max(paidAt, now) + (questions * TimeSpan.TicksPerSecond / most);
-            // More than there are in a second are asked when none is owed.
+            // More than one second's worth is allowed only when nothing is owed.
             if (next > now + TimeSpan.TicksPerSecond && paidAt > now)
                 return false;
             if (Interlocked.CompareExchange(ref _paidAt, next, paidAt) == paidAt)

@@ -3,20 +3,20 @@ using KvNode.Settings;
 namespace KvNode.Requests;
 
 /// <summary>
-/// Bounds what all reads of a node ask beyond what they need: hedges, and comparisons in the background. An overloaded
-/// node is slow, so everybody would hedge, and make it slower. Each question that is needed earns a share of one more,
-/// a few a second are free, and some can be saved (as in the retry budget of Twitter's Finagle). Hedges may take all
-/// of that, comparisons leave half of it to them. Safe to use from all threads.
+/// A node's budget for the optional questions of reads: hedges and background comparisons. Without it, every read on an
+/// overloaded node would hedge and add to the load. Each required question earns a fraction of an extra one, a few a
+/// second are free, and some can be saved up (as in the retry budget of Twitter's Finagle). Hedges may spend the whole
+/// budget; comparisons leave half of it for hedges. Safe to use from all threads.
 /// </summary>
 public sealed class ExtraAsks
 {
-    /// <summary>So many can be saved, and are there at the start.</summary>
+    /// <summary>The most questions that can be saved up; the budget starts full.</summary>
     public const int Most = 100;
 
     /// <summary>Without them, a node with few requests would never hedge.</summary>
     public const int FreePerSecond = 10;
 
-    /// <summary>One question, in the unit of what is saved.</summary>
+    /// <summary>One question, in the unit of <see cref="_saved"/>.</summary>
     private const long One = 1_000_000;
 
     /// <summary>
@@ -51,14 +51,13 @@ public sealed class ExtraAsks
     /// <summary>Replicas that were asked after the client had its answer.</summary>
     public long Comparisons => Interlocked.Read(ref _comparisons);
 
-    /// <summary>Replicas that got from a read what they lacked. They need no budget: a read has to wait for most.
-    /// </summary>
+    /// <summary>Replicas repaired by reads. Write-backs need no budget: a read has to wait for most of them.</summary>
     public long WriteBacks => Interlocked.Read(ref _writeBacks);
 
-    /// <summary>A read asks so many replicas that it needs.</summary>
+    /// <summary>Credits the budget for the replicas that a read has to ask.</summary>
     public void Earn(int needed) => Save(needed * _share);
 
-    /// <summary>Whether one replica more may be asked, because another one is slow.</summary>
+    /// <summary>Pays for one hedge; false when the budget is used up.</summary>
     public bool TryHedge()
     {
         if (!TrySpend(1, leaving: 0))
@@ -67,9 +66,9 @@ public sealed class ExtraAsks
         return true;
     }
 
-    /// <summary>Whether a read that is answered may compare the replicas that it has not asked.</summary>
+    /// <summary>Pays for comparing the replicas that an answered read did not ask; false = skip that.</summary>
     /// <param name="replicas">How many there are.</param>
-    /// <param name="ownMedian">How long this node's replicas take for half of the reads.</param>
+    /// <param name="ownMedian">The median latency of reads from this node's own replicas.</param>
     public bool TryCompare(int replicas, TimeSpan ownMedian)
     {
         if (_settings.CompareShare == 0 || ownMedian > _settings.BusyAfter || !IsInSample())
@@ -80,7 +79,7 @@ public sealed class ExtraAsks
         return true;
     }
 
-    /// <summary>A replica has what a read has written back.</summary>
+    /// <summary>Counts a write-back that a replica has journaled.</summary>
     public void CountWriteBack() => Interlocked.Increment(ref _writeBacks);
 
     private bool IsInSample() =>
@@ -99,7 +98,7 @@ public sealed class ExtraAsks
         return false;
     }
 
-    /// <summary>Several threads may save at once a little more than there is room for: that does no harm.</summary>
+    /// <summary>Concurrent calls may overfill the budget slightly, which is harmless.</summary>
     private void Save(long amount)
     {
         var room = Most * One - Interlocked.Read(ref _saved);

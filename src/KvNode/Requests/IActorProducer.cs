@@ -13,6 +13,6 @@ internal interface IActorProducer<TActor> : IIndirectActorProducer
 
     void IIndirectActorProducer.Release(ActorBase actor)
     {
-        // What an actor holds it gives back itself, when it stops.
+        // The actor releases its own resources when it stops.
     }
 }

@@ -7,9 +7,9 @@ namespace KvNode.Requests;
 /// </summary>
 public sealed record NotAsked(string Reason) : ReplicaReply
 {
-    /// <summary>In the place of a replica for which the ring has no node any more.</summary>
+    /// <summary>The ring has shrunk, and has no node for this replica.</summary>
     public static readonly NotAsked NoSuchNode = new("the ring has fewer nodes by now");
 
-    /// <summary>By the ring of now the key may have other replicas: all of the request is to begin anew.</summary>
+    /// <summary>The key may have other replicas in the current ring, so the request must start over.</summary>
     public static readonly NotAsked Moved = new("the ring has changed");
 }

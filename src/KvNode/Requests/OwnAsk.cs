@@ -7,8 +7,8 @@ using KvNode.Peers.Health;
 namespace KvNode.Requests;
 
 /// <summary>
-/// One question to this node's own replica, which gets here what a <see cref="ReplicaAsk"/> gets from another node's.
-/// It is no actor: to make and end one costs more than the answer.
+/// One question to this node's own replica: the local counterpart of <see cref="ReplicaAsk"/>. It is not an actor,
+/// because starting and stopping one costs more than the answer.
 /// </summary>
 internal sealed class OwnAsk : MinimalActorRef
 {
@@ -55,7 +55,7 @@ internal sealed class OwnAsk : MinimalActorRef
 
         _question.Peer.Answered(_open, wasRead: message is Held);
         if (message is OtherRing)
-            // Asked again a little later, by one that has timers.
+            // The coordinator retries through a ReplicaAsk, which has timers.
             _coordinator.Tell(_question, this);
         else
             Finish((ReplicaReply)message);

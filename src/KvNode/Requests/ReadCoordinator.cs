@@ -10,7 +10,7 @@ namespace KvNode.Requests;
 /// One GET: asks the <c>ack</c> replicas expected to answer fastest, one more for each that fails or is slow, writes
 /// the newest entry back to the stale ones, answers the client, and stays until all that were asked have answered or
 /// the deadline has passed. After some reads the other replicas are asked as well, so that they do not stay stale.
-/// What to do next, <see cref="ReadQuorum"/> decides.
+/// <see cref="ReadQuorum"/> decides each step.
 /// </summary>
 internal sealed class ReadCoordinator : UntypedActor
 {
@@ -22,7 +22,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private ReadQuorum _quorum;
     private ReadReplica? _question;
 
-    /// <summary>Another one begins only when the ring has other members.</summary>
+    /// <summary>A new round begins only when the ring's members change.</summary>
     private int _round = 1;
 
     private ICancelable? _timer;
@@ -96,7 +96,7 @@ internal sealed class ReadCoordinator : UntypedActor
         _quorum = _quorum.Add(answer.Replica, answer.Reply);
     }
 
-    /// <summary>The ring has other members by now: the replicas that the key has there are asked.</summary>
+    /// <summary>The ring's members have changed: starts over with the key's new replicas.</summary>
     private void Move()
     {
         _plan = _plan.Renewed();
@@ -143,7 +143,7 @@ internal sealed class ReadCoordinator : UntypedActor
         {
             while (AskOneMore())
             {
-                // Up to the last one.
+                // The condition asks every remaining replica.
             }
         }
     }
@@ -188,8 +188,8 @@ internal sealed class ReadCoordinator : UntypedActor
     }
 
     /// <summary>
-    /// As long as the slowest of those that are asked usually takes, up to a bound: else one that is always slow would
-    /// switch hedging off.
+    /// Unless configured, the highest 95th percentile among the outstanding replicas. It is capped, or a replica that
+    /// is always slow would switch hedging off.
     /// </summary>
     private TimeSpan HedgeAfter()
     {

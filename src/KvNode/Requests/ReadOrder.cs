@@ -11,7 +11,7 @@ namespace KvNode.Requests;
 /// </summary>
 internal static class ReadOrder
 {
-    /// <summary>A replica must be faster by this factor to be asked before one that stands before it.</summary>
+    /// <summary>A replica must be faster by this factor to overtake another in the list.</summary>
     private const double Margin = 1.5;
 
     public static Peer[] Of(PreferenceList replicas, PeerTable peers)

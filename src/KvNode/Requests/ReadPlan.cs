@@ -5,7 +5,7 @@ using KvNode.Ring;
 
 namespace KvNode.Requests;
 
-/// <summary>What a <see cref="ReadCoordinator"/> is made for.</summary>
+/// <summary>The arguments of a <see cref="ReadCoordinator"/>.</summary>
 internal sealed class ReadPlan(GetEntity request, IActorRef replyTo, Replication shared, HashRing ring)
     : IActorProducer<ReadCoordinator>
 {
@@ -15,16 +15,14 @@ internal sealed class ReadPlan(GetEntity request, IActorRef replyTo, Replication
 
     public Replication Shared { get; } = shared;
 
-    /// <summary>The one that the replicas were chosen by.</summary>
+    /// <summary>The ring from which the replicas were chosen.</summary>
     public HashRing Ring { get; } = ring;
 
-    /// <summary>
-    /// In the order in which they are to be asked. Fewer than were asked for, if the ring has become smaller since.
-    /// </summary>
+    /// <summary>The nodes to ask, in order; fewer than requested if the ring has shrunk.</summary>
     public Peer[] Replicas { get; } = ReadOrder.Of(
         ring.Replicas(request.Key, Math.Min(request.Quorum.From, ring.Members.Length)), shared.Peers);
 
-    /// <summary>The same with the ring of now.</summary>
+    /// <summary>The same request on the current ring.</summary>
     public ReadPlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring);
 
     public ActorBase Produce() => new ReadCoordinator(this);

@@ -5,12 +5,12 @@ using KvMessages.Replica;
 namespace KvNode.Requests;
 
 /// <summary>
-/// Counts the answers to one read, and says whom to ask and what to write back. A value: <see cref="Add"/> and
-/// <see cref="Next"/> return the next one. Replicas are known by their position in the order in which they are to be
-/// asked, so a repeated answer counts once.
+/// Counts the answers to one read, and says whom to ask and what to write back. Immutable: <see cref="Add"/> and
+/// <see cref="Next"/> return a changed copy. Answers are keyed by the replica's position in the read order, so a
+/// repeated answer counts once.
 /// <para>The newest entry wins. When <c>ack</c> is a majority, the client is answered only when <c>ack</c> replicas
-/// hold it (the second phase of Attiya, Bar-Noy, Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995):
-/// what was read once is met by every later quorum.</para>
+/// hold it (the second phase of Attiya, Bar-Noy, Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995), so
+/// no later quorum reads anything older.</para>
 /// </summary>
 public readonly struct ReadQuorum
 {
@@ -60,15 +60,15 @@ public readonly struct ReadQuorum
     private bool IsHopeless => Quorum.From - _replicas.Count(ReadSlot.Stage.Failed) < Quorum.Ack;
 
     /// <summary>
-    /// What to do now, to be called again until it says <see cref="ReadAction.None"/>; the returned value takes it as
-    /// done.
+    /// Returns the next action, and the quorum with that action recorded as done. Call it until it returns
+    /// <see cref="ReadAction.None"/>.
     /// </summary>
     public (ReadQuorum Quorum, ReadAction Action, int Replica) Next()
     {
         // Fewer than `ack` have been asked and not failed.
         if (!_answered && !IsHopeless && Alive < Quorum.Ack && FirstIdle is var next and >= 0)
             return (With(next, ReadSlot.Asked), ReadAction.Ask, next);
-        // Nothing that comes changes the answer.
+        // No further reply can change the answer.
         if (!_answered && Enough)
             return (new ReadQuorum(Quorum, answered: true, _replicas), ReadAction.Answer, -1);
         // A replica holds something older than the newest of a quorum.
@@ -80,10 +80,7 @@ public readonly struct ReadQuorum
     /// <summary>True when a question to this replica is open.</summary>
     public bool IsOutstanding(int replica) => _replicas[replica].IsOutstanding;
 
-    /// <summary>
-    /// One more replica, since one that was asked is slow, or to compare it after the answer. False when there is none
-    /// left.
-    /// </summary>
+    /// <summary>Picks one more replica, for a hedge or a background comparison. False when none is left.</summary>
     public bool TryHedge(out ReadQuorum quorum, out int replica)
     {
         replica = FirstIdle;
@@ -95,17 +92,17 @@ public readonly struct ReadQuorum
     {
         (ReadSlot.Stage.Asked, Held held) => With(replica, ReadSlot.Holding(held.Entry)),
         (ReadSlot.Stage.WritingBack, Journaled) => With(replica, ReadSlot.Holding(_replicas[replica].Entry)),
-        // It holds something newer than the newest that we saw, or has promised it: read it again.
+        // The replica holds or has promised an even newer version: read it again.
         (ReadSlot.Stage.WritingBack, Superseded) => With(replica, default),
         (ReadSlot.Stage.Asked or ReadSlot.Stage.WritingBack, ReplicaFailed failed) =>
             With(replica, ReadSlot.Failed(failed.Reason)),
         (ReadSlot.Stage.Asked or ReadSlot.Stage.WritingBack, NotAsked failed) =>
             With(replica, ReadSlot.Failed(failed.Reason)),
-        // Repeated, or no answer to what is open.
+        // A duplicate, or a reply that does not match the open question.
         _ => this,
     };
 
-    /// <summary>The deadline has passed: who has not answered has failed.</summary>
+    /// <summary>At the deadline, marks the replicas that have not answered as failed.</summary>
     public ReadQuorum GiveUp(string reason)
     {
         var replicas = _replicas;
@@ -130,7 +127,7 @@ public readonly struct ReadQuorum
             : new NotFound(Acks, Quorum.From);
     }
 
-    /// <summary>Asked and not failed.</summary>
+    /// <summary>Replicas that were asked and have not failed.</summary>
     private int Alive =>
         Quorum.From - _replicas.Count(ReadSlot.Stage.Failed) - _replicas.Count(ReadSlot.Stage.Idle);
 

@@ -1,11 +1,11 @@
 namespace KvNode.Settings;
 
-/// <summary>What reads ask beyond the replicas that their quorum needs.</summary>
+/// <summary>Settings for hedged reads and background read repair.</summary>
 public sealed record ReadSettings
 {
     /// <summary>
-    /// One more replica is asked when one has not answered for so long; null = the 95th percentile of those that are
-    /// asked, within <see cref="HedgeAfterMin"/> and <see cref="HedgeAfterMax"/>.
+    /// How long a read waits before it asks one more replica; null = the 95th percentile latency of the replicas asked,
+    /// between <see cref="HedgeAfterMin"/> and <see cref="HedgeAfterMax"/>.
     /// </summary>
     public required TimeSpan? HedgeAfter { get; init; }
 
@@ -13,7 +13,7 @@ public sealed record ReadSettings
 
     public required TimeSpan HedgeAfterMax { get; init; }
 
-    /// <summary>All that is asked beyond what is needed, as a share of that; 0 = nothing.</summary>
+    /// <summary>Extra questions allowed, as a share of the required ones; 0 = none.</summary>
     public required double Budget { get; init; }
 
     /// <summary>The share of reads after which the other replicas are compared; 0 = none.</summary>
@@ -22,7 +22,7 @@ public sealed record ReadSettings
     /// <summary>Questions a second that comparisons may ask, however many reads there are.</summary>
     public int CompareRate { get; init; } = 100;
 
-    /// <summary>A node that takes longer for half of its own reads has enough to do, and compares nothing.</summary>
+    /// <summary>A node skips comparisons while the median latency of its own reads is above this.</summary>
     public required TimeSpan BusyAfter { get; init; }
 
     internal static ReadSettings Read(SettingsReader reader)

@@ -2,7 +2,7 @@ using KvMessages;
 
 namespace KvNode.Requests;
 
-/// <summary>How far a read has come with one replica.</summary>
+/// <summary>The progress of a read at one replica.</summary>
 internal readonly struct ReadSlot
 {
     /// <summary>Entry or reason: no state has both.</summary>
@@ -27,10 +27,10 @@ internal readonly struct ReadSlot
 
     public Stage State { get; }
 
-    /// <summary>What it holds, or what is being written to it.</summary>
+    /// <summary>The entry that the replica holds, or that is being written back to it.</summary>
     public Entry? Entry => _content as Entry;
 
-    /// <summary>Why it failed.</summary>
+    /// <summary>Why the replica failed.</summary>
     public string? Reason => _content as string;
 
     public bool IsOutstanding => State is Stage.Asked or Stage.WritingBack;

@@ -3,15 +3,15 @@ using System.Runtime.CompilerServices;
 namespace KvNode.Requests;
 
 /// <summary>
-/// The slots of a read's replicas, a value: <see cref="With"/> returns the next one. A few are kept in place: nearly
-/// every read has so few, and an array would be copied at each step.
+/// One slot for each replica of a read. Immutable: <see cref="With"/> returns a changed copy. Up to three slots, enough
+/// for nearly every read, are stored inline, because an array would be cloned at each step.
 /// </summary>
 internal readonly struct ReadSlots
 {
     private readonly Few _few;
     private readonly ReadSlot[]? _many;
 
-    /// <param name="count">How many; all idle.</param>
+    /// <param name="count">The number of slots; all start idle.</param>
     public ReadSlots(int count)
     {
         Length = count;
@@ -34,7 +34,7 @@ internal readonly struct ReadSlots
         return new ReadSlots(Length, few, many);
     }
 
-    /// <summary>The first one in a state; -1 when there is none.</summary>
+    /// <summary>The position of the first slot in this stage; -1 when there is none.</summary>
     public int First(ReadSlot.Stage stage)
     {
         for (var replica = 0; replica < Length; replica++)

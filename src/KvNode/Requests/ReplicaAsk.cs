@@ -7,9 +7,9 @@ using KvNode.Peers.Health;
 namespace KvNode.Requests;
 
 /// <summary>
-/// One question to one replica: one answer to the parent, which is the replica's, or says why there is none. Has no
-/// timer for that: the coordinator stops it at the deadline, and the peer's health tells it when no answer can come any
-/// more. A replica that works with another ring is asked again a little later: that is no answer.
+/// Asks one replica one question, and sends the parent one answer: the reply, or why there is none. It has no timeout:
+/// the coordinator stops it at the deadline, and the <see cref="Peer"/> tells it when the node is lost. If the replica
+/// has another ring version, it asks again after a pause.
 /// </summary>
 internal sealed class ReplicaAsk : UntypedActor
 {
@@ -34,7 +34,7 @@ internal sealed class ReplicaAsk : UntypedActor
     {
         switch (message)
         {
-            // Delivered twice: one question is never open twice.
+            // A duplicate reply: a second retry would open the question twice.
             case OtherRing when _again is not null:
                 break;
             case OtherRing other:
@@ -70,14 +70,14 @@ internal sealed class ReplicaAsk : UntypedActor
 
     private void Ask(ReplicaRequest request)
     {
-        // The question is open before it is sent: a peer that is lost meanwhile is known to be.
+        // Register the question before sending it, so that this actor is told if the peer is lost in between.
         if (_question.Peer.TryBegin(_open, out var refusal))
             _question.Target.Tell(_span is null ? request : request with { Trace = _span.Id }, Self);
         else
             Finish(new NotAsked(refusal!));
     }
 
-    /// <summary>The two nodes exchange what they know of the ring meanwhile.</summary>
+    /// <summary>Schedules a retry; meanwhile the two nodes exchange their ring states.</summary>
     private void OnOtherRing(OtherRing other)
     {
         if (_question is not { Ring: { } ring, Shared: { } shared } || other.Id != ring.Id)

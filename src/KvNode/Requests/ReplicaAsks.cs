@@ -8,7 +8,7 @@ internal sealed class ReplicaAsks(PeerTable peers)
 {
     private readonly List<OwnAsk> _own = [];
 
-    /// <param name="context">The coordinator's.</param>
+    /// <param name="context">The coordinator's context.</param>
     public void Ask(IActorContext context, ReplicaQuestion question)
     {
         if (question.Peer != peers.Self)
@@ -25,6 +25,6 @@ internal sealed class ReplicaAsks(PeerTable peers)
     public static void AskByActor(IActorContext context, ReplicaQuestion question) =>
         RequestActors.Of(context.System).Start(context, ReplicaAsk.Props(question));
 
-    /// <summary>The coordinator stops.</summary>
+    /// <summary>Abandons the questions to the local replica when the coordinator stops.</summary>
     public void GiveUp() => _own.ForEach(ask => ask.GiveUp());
 }

@@ -7,7 +7,7 @@ using KvNode.Ring;
 
 namespace KvNode.Requests;
 
-/// <summary>What a <see cref="ReplicaAsk"/> is made for.</summary>
+/// <summary>The arguments of a <see cref="ReplicaAsk"/> or an <see cref="OwnAsk"/>.</summary>
 internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int round, int replica)
     : IActorProducer<ReplicaAsk>
 {
@@ -15,18 +15,18 @@ internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int rou
 
     public ReplicaRequest Request { get; } = request;
 
-    /// <summary>The ring by which it is asked; null when the request names none.</summary>
+    /// <summary>The ring from which the replica was chosen; null when the request names none.</summary>
     public HashRing? Ring { get; init; }
 
     /// <summary>Needed with <see cref="Ring"/>.</summary>
     public Replication? Shared { get; init; }
 
-    /// <summary>The request by the ring of now; null when the key may have other replicas there.</summary>
+    /// <summary>The request with the current ring version; null when the key's replicas may have changed.</summary>
     public ReplicaRequest? Renewed => Shared!.Ring is var now && now.HasPlacesOf(Ring!)
         ? Request with { Ring = now.Version }
         : null;
 
-    /// <summary>The coordinator's; null = the request is not traced.</summary>
+    /// <summary>The coordinator's span; null = the request is not traced.</summary>
     public Activity? Span { get; init; }
 
     /// <summary>Whom to ask on that node; null = its replicas.</summary>
@@ -35,7 +35,7 @@ internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int rou
     /// <summary>Whether a read waits for the answer.</summary>
     public bool IsOfRead => Request is ReadReplica or WriteReplica { IsWriteBack: true };
 
-    /// <summary>Of the value that the replica gets.</summary>
+    /// <summary>The size of the value sent to the replica.</summary>
     public int Bytes => Request switch
     {
         WriteReplica write => write.Entry.Value.Length,

@@ -15,21 +15,21 @@ public sealed record Replication(
     ReplicationSettings Settings,
     TimeProvider Time)
 {
-    /// <summary>The ring of this moment: a coordinator takes it once, at its start.</summary>
+    /// <summary>The current ring. A coordinator reads it once, at its start.</summary>
     public HashRing Ring => Peers.Ring;
 
-    /// <summary>What reads ask beyond what they need.</summary>
+    /// <summary>The budget for hedges and background read repair.</summary>
     public ExtraAsks Extra { get; } = new(Settings.Reads, Time);
 
-    /// <summary>What is written before this node has heard another one.</summary>
+    /// <summary>Tracks the writes made before this node has heard from a peer.</summary>
     internal LoneWrites Lone { get; } = new(Clock);
 
-    /// <summary>Takes what replicas have missed; null = nobody keeps that.</summary>
+    /// <summary>Takes the entries that replicas have missed; null = hints are off.</summary>
     public IHintSink? Hints { get; init; }
 
     /// <summary>
-    /// What a question says of the ring by which its replica was chosen: the version of now, if that has all keys in
-    /// the same places.
+    /// The ring version to send to a replica chosen from <paramref name="taken"/>: the current version if every key
+    /// still has the same replicas, else the old one.
     /// </summary>
     public ulong VersionOf(HashRing taken) => Ring is var now && now.HasPlacesOf(taken) ? now.Version : taken.Version;
 

@@ -3,8 +3,8 @@ using KvNode.Coordination;
 namespace KvNode.Settings;
 
 /// <param name="DefaultFrom">Null = every node of the ring.</param>
-/// <param name="SlowAfter">A question open for so long counts as slow.</param>
-/// <param name="RetryAfter">When a client should try again that this node cannot serve now.</param>
+/// <param name="SlowAfter">A question that is open this long counts as slow.</param>
+/// <param name="RetryAfter">How long a client should wait when this node cannot serve it now.</param>
 public sealed record ReplicationSettings(
     int? DefaultFrom,
     TimeSpan Deadline,
@@ -13,12 +13,10 @@ public sealed record ReplicationSettings(
     ReadSettings Reads,
     HealthSettings Health)
 {
-    /// <summary>
-    /// How long a question waits after it has met another ring; twice as long after each further time.
-    /// </summary>
+    /// <summary>The pause before asking a replica with another ring version again; it doubles each time.</summary>
     public TimeSpan AskAgainAfter { get; init; } = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>Of a key, when a request does not say how many.</summary>
+    /// <summary>The number of replicas of a key when the request names none.</summary>
     internal int ReplicasIn(Ring.HashRing ring) => Math.Min(DefaultFrom ?? ring.Members.Length, ring.Members.Length);
 
     internal static ReplicationSettings Read(SettingsReader reader) => new(

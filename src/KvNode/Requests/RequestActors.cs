@@ -5,9 +5,9 @@ using Akka.Dispatch;
 namespace KvNode.Requests;
 
 /// <summary>
-/// Starts the actors of a request: as <c>ActorOf</c> does, but that first looks up by the child's path, several times,
-/// whether the configuration puts it on another node, and which mailbox and dispatcher it has. For actors that live for
-/// a millisecond this takes a third of all that they cost.
+/// Starts the actors of a request without <c>ActorOf</c>, which looks up the child's path in the configuration several
+/// times, for its deployment, mailbox and dispatcher. Those lookups are a third of the cost of an actor that lives for
+/// a millisecond.
 /// </summary>
 internal sealed class RequestActors : IExtension
 {
@@ -24,12 +24,12 @@ internal sealed class RequestActors : IExtension
 
     public static RequestActors Of(ActorSystem system) => system.WithExtension<RequestActors, Provider>();
 
-    /// <param name="parent">Of the actor that calls this.</param>
+    /// <param name="parent">The context of the calling actor.</param>
     public IActorRef Start(IActorContext parent, Props props)
     {
         var cell = (ActorCell)parent;
         var number = Interlocked.Increment(ref _started);
-        // ActorOf begins with $: a range has such a name, and the same parent.
+        // Names from ActorOf begin with $. Range coordinators get those, under the same parent.
         var name = $"~{number:x}";
         cell.ReserveChild(name);
         var child = new LocalActorRef(

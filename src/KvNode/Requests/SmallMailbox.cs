@@ -4,7 +4,7 @@ using Akka.Dispatch.MessageQueues;
 
 namespace KvNode.Requests;
 
-/// <summary>For an actor that gets a few messages: the usual one takes a kilobyte before the first of them.</summary>
+/// <summary>A mailbox for actors that get few messages: the default one takes a kilobyte even when empty.</summary>
 internal sealed class SmallMailbox() : MailboxType(null, null)
 {
     public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new Messages();

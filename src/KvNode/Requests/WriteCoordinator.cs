@@ -10,7 +10,7 @@ namespace KvNode.Requests;
 
 /// <summary>
 /// One PUT or DELETE: stamps an entry, sends it to its replicas, answers the client at <c>ack</c> acknowledgements, and
-/// stays until all have answered or the deadline has passed. What the answers mean, <see cref="WriteQuorum"/> decides.
+/// stays until all have answered or the deadline has passed. <see cref="WriteQuorum"/> decides what the answers mean.
 /// </summary>
 internal sealed class WriteCoordinator : UntypedActor
 {
@@ -21,16 +21,16 @@ internal sealed class WriteCoordinator : UntypedActor
     private WriteQuorum _quorum;
     private Entry? _entry;
 
-    /// <summary>The entry under the version that it is to get from a replica that replaces the one before.</summary>
+    /// <summary>The restamped entry that a replica was asked to store instead of the old version.</summary>
     private Entry? _replacement;
 
-    /// <summary>The one deadline of all that replicas are asked, also after the client has its answer.</summary>
+    /// <summary>The deadline of every question to a replica, even after the client has its answer.</summary>
     private TimeSpan _until;
 
     /// <summary>The entry may be on replicas of a former ring: nobody can say that its version is dead.</summary>
     private bool _keepsVersion;
 
-    /// <summary>The entry gets its time later, see <see cref="Clock.LoneWrites"/>.</summary>
+    /// <summary>The entry will be restamped with its real time, see <see cref="Clock.LoneWrites"/>.</summary>
     private bool _isLone;
 
     private ICancelable? _deadline;
@@ -115,7 +115,7 @@ internal sealed class WriteCoordinator : UntypedActor
         }
     }
 
-    /// <summary>Nothing is written.</summary>
+    /// <summary>Answers the client and stops without writing anything.</summary>
     private void Refuse(ClientReply reply)
     {
         _plan.ReplyTo.Tell(reply, Self);
@@ -148,13 +148,13 @@ internal sealed class WriteCoordinator : UntypedActor
         });
     }
 
-    /// <summary>While a replica replaces the version, what the ring before has come to is waited for.</summary>
+    /// <summary>A write that is replacing its version waits for the outcome in the old ring instead.</summary>
     private bool IsReasonToMove(ReplicaAnswer answer) => !_answered && ReferenceEquals(answer.Reply, NotAsked.Moved)
         && answer.Round == _quorum.Round && (_replacement is null || _replacement == _entry);
 
     /// <summary>
-    /// The ring has other members by now: the entry goes to the replicas that the key has there, under its version, and
-    /// what others have answered counts for nothing.
+    /// The ring's members have changed: discards the answers so far and sends the entry, under the same version, to the
+    /// key's new replicas.
     /// </summary>
     private void Move()
     {
@@ -217,7 +217,7 @@ internal sealed class WriteCoordinator : UntypedActor
         return entry is not null;
     }
 
-    /// <summary>A round with the entry under a new version; the one before is dead.</summary>
+    /// <summary>Begins a round with the restamped entry; the previous version is dead.</summary>
     private void Begin(Entry entry)
     {
         _entry = entry;

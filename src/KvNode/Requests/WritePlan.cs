@@ -5,7 +5,7 @@ using KvNode.Ring;
 
 namespace KvNode.Requests;
 
-/// <summary>What a <see cref="WriteCoordinator"/> is made for.</summary>
+/// <summary>The arguments of a <see cref="WriteCoordinator"/>.</summary>
 internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replication shared, HashRing ring)
     : IActorProducer<WriteCoordinator>
 {
@@ -15,10 +15,10 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
 
     public Replication Shared { get; } = shared;
 
-    /// <summary>The one that the replicas were chosen by.</summary>
+    /// <summary>The ring from which the replicas were chosen.</summary>
     public HashRing Ring { get; } = ring;
 
-    /// <summary>Who gets the entry. Fewer than were asked for, if the ring has become smaller since.</summary>
+    /// <summary>The nodes that get the entry; fewer than requested if the ring has shrunk.</summary>
     public PreferenceList Replicas { get; } =
         ring.Replicas(request.Key, Math.Min(request.Quorum.From, ring.Members.Length));
 
@@ -26,7 +26,7 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
         ? Entry.Put(put.Key, version, put.Value, put.ExpiresAt)
         : Entry.Tombstone(Request.Key, version);
 
-    /// <summary>The same with the ring of now.</summary>
+    /// <summary>The same request on the current ring.</summary>
     public WritePlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring);
 
     public ActorBase Produce() => new WriteCoordinator(this);

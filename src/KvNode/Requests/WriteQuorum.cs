@@ -5,19 +5,18 @@ using KvMessages.Replica;
 namespace KvNode.Requests;
 
 /// <summary>
-/// Counts the answers to one write. A value: <see cref="Add"/> returns the next one. Replicas are known by their
-/// position in the preference list, so a repeated answer counts once; a write that is stamped anew begins a new round,
-/// in which answers to the rounds before count for nothing.
-/// <para>When <c>ack</c> is a majority M of n, a write has one version that quorum reads return, even if it was sent
-/// under several. A read returns a version only when M replicas have contributed: each has shown it to a read, or has
-/// taken it from one (<see cref="ReadQuorum"/>). So a version is dead, for ever, once n - M + 1 replicas hold something
-/// newer and never contributed to it ("clean"); or when nobody has taken it. Only then the entry gets a new one. If one
-/// clean replica is lacking, one that has journaled the entry can become it: it replaces the version itself, unless it
-/// has shown it. If that does not work out either, the outcome is unknown: there is one version, and it may surface.
-/// </para>
-/// <para>A replica that has journaled the entry and holds something newer by now counts as one that has it, as in
-/// Attiya, Bar-Noy and Dolev's register: a newer version that a majority had taken before this write began would
-/// have been met.</para>
+/// Counts the answers to one write. Immutable: <see cref="Add"/> returns a changed copy. Answers are keyed by the
+/// replica's position in the preference list, so a repeated answer counts once. Restamping the write begins a new
+/// round, which ignores answers to earlier rounds.
+/// <para>When <c>ack</c> is a majority M of n, quorum reads return a write under one version only, even if it was sent
+/// under several. A read returns a version only when M replicas have contributed, by showing it to a read or taking it
+/// from one (<see cref="ReadQuorum"/>). So a version is dead for good once n - M + 1 replicas hold something newer and
+/// never contributed to it ("clean"), or when no replica has taken it. Only then is the entry restamped. If one more
+/// clean replica is needed, a replica that journaled the entry but never showed it becomes clean by replacing the
+/// version itself. If that fails too, the outcome is unknown: the write has one version, which may surface.</para>
+/// <para>A replica that journaled the entry still counts after it takes something newer, as in Attiya, Bar-Noy and
+/// Dolev's register: if a majority had held a newer version before this write began, the write would have met
+/// it.</para>
 /// </summary>
 public readonly struct WriteQuorum
 {
@@ -27,7 +26,7 @@ public readonly struct WriteQuorum
     /// <summary>Position + 1 of the replica that was asked to replace the version; 0 = none.</summary>
     private readonly int _replacing;
 
-    /// <summary>The deadline has passed: nobody would end another round.</summary>
+    /// <summary>The deadline has passed, so no timer would end another round.</summary>
     private readonly bool _isOver;
 
     public WriteQuorum(Quorum quorum)
@@ -88,11 +87,11 @@ public readonly struct WriteQuorum
             if (_replacing > 0)
                 return OfReplacement(_answers[_replacing - 1]);
             var failed = Count<ReplicaFailed>() + Count<NotAsked>();
-            // Enough have it. One that holds something newer saw a write that no quorum held when this one began: that
-            // one counts as later.
+            // Enough replicas have the entry. A newer version on another replica belongs to a write that no quorum held
+            // when this write began, so that write counts as later.
             if (Acks >= Quorum.Ack)
                 return WriteVerdict.Acknowledged;
-            // Not even a new version could reach enough of them, or not in time.
+            // The time is up, or too few replicas are left even for a new version.
             if (_isOver || Quorum.From - failed < Quorum.Ack)
                 return WriteVerdict.Failed;
             return Quorum.IsMajority ? OfMajority() : OfMinority(failed);
@@ -110,13 +109,13 @@ public readonly struct WriteQuorum
         answers[replica] = answer;
         if (replica != _replacing - 1 || answer is Journaled or ReplicaFailed)
             return new WriteQuorum(Quorum, Round, WasSentBefore, answers, _replacing);
-        // It has certainly not taken the new version. If it may have shown the old one, it still counts as having it.
+        // The replica did not take the new version. If it may have shown the old one, it still counts as a holder.
         if (answer is not Superseded { MayHaveBeenShown: false })
             answers[replica] = new NotReplaced();
         return new WriteQuorum(Quorum, Round, WasSentBefore, answers);
     }
 
-    /// <summary>The deadline has passed: who has not answered has failed, and there is no other round.</summary>
+    /// <summary>At the deadline, marks the silent replicas as failed and allows no further round.</summary>
     public WriteQuorum GiveUp(string reason)
     {
         var answers = (ReplicaReply?[])_answers.Clone();
@@ -133,9 +132,7 @@ public readonly struct WriteQuorum
         return new WriteQuorum(Quorum, Round, WasSentBefore, answers, Replaceable + 1);
     }
 
-    /// <summary>
-    /// Nobody has answered the entry under its new version yet, except the one that has replaced the old one by it.
-    /// </summary>
+    /// <summary>Clears the answers, except that of the replica that has already replaced the version.</summary>
     public WriteQuorum NextRound()
     {
         var answers = new ReplicaReply?[Quorum.From];
@@ -155,9 +152,9 @@ public readonly struct WriteQuorum
         : new NotEnoughReplicas(Quorum.Ack, Acks, Quorum.From, WasSentBefore || MayBeHeld, Explain(nameOf));
 
     /// <summary>
-    /// What is left to do at the end: the positions that must get the entry in another way. None when the client was
-    /// told that it is certainly not stored; none either when its version may have been replaced: then the one or the
-    /// other may come out, never both.
+    /// The positions of the replicas that need a hint at the end. Empty when the client was told that the entry is
+    /// certainly not stored. Also empty when its version may have been replaced, since only one of the two versions may
+    /// ever surface.
     /// </summary>
     public IReadOnlyList<int> FinalAction()
     {
@@ -173,9 +170,7 @@ public readonly struct WriteQuorum
         return missed is null ? [] : missed;
     }
 
-    /// <summary>
-    /// False only when every answer says that the entry was certainly not stored, and there are answers from all.
-    /// </summary>
+    /// <summary>False only when all replicas have answered, and each certainly did not store the entry.</summary>
     private bool MayBeHeld
     {
         get
@@ -192,7 +187,7 @@ public readonly struct WriteQuorum
 
     private int Majority => Quorum.Majority(Quorum.From).Ack;
 
-    /// <summary>Have taken this round's version, whatever they hold by now.</summary>
+    /// <summary>Replicas that took this round's version, whatever they hold now.</summary>
     private int Accepted => Count<Journaled>() + Count<NotReplaced>();
 
     private static WriteVerdict OfReplacement(ReplicaReply? answer) => answer switch
@@ -208,8 +203,8 @@ public readonly struct WriteQuorum
     private WriteVerdict OfMinority(int failed)
     {
         var superseded = Count<Superseded>();
-        // Too many hold something newer for this version to reach enough; or any: fewer than a majority need not meet
-        // an earlier write's acknowledgement, so whoever has seen it is the only witness.
+        // One newer version is reason enough: a minority need not overlap the replicas that acknowledged an earlier
+        // write, so the replica that reports it may be the only witness.
         return superseded > 0 || Quorum.From - failed - superseded < Quorum.Ack
             ? WriteVerdict.StampAnew
             : WriteVerdict.Waiting;
@@ -226,10 +221,10 @@ public readonly struct WriteQuorum
         if (lacking <= 0)
             return WriteVerdict.StampAnew;
         var isTaken = Accepted > 0 || Count<ReplicaFailed>() > 0;
-        // It is nowhere: no replica had ever taken it when it was asked.
+        // All have answered, and no replica took this version.
         if (open == 0 && !isTaken)
             return WriteVerdict.StampAnew;
-        // That may still come out.
+        // The outstanding answers may still prove the version dead, or allow a replacement.
         if (open > 0 && (!isTaken || lacking <= open + (Replaceable >= 0 ? 1 : 0)))
             return WriteVerdict.Waiting;
         return lacking == 1 && Replaceable >= 0 ? WriteVerdict.Replace : WriteVerdict.Failed;
@@ -273,7 +268,7 @@ public readonly struct WriteQuorum
         return count;
     }
 
-    /// <summary>Hold something newer, and will never have contributed to a read of this round's version.</summary>
+    /// <summary>Counts replicas that hold something newer and never contribute to a read of this version.</summary>
     private int CountClean()
     {
         var count = 0;
@@ -282,6 +277,6 @@ public readonly struct WriteQuorum
         return count;
     }
 
-    /// <summary>Has journaled the entry, and may have shown it: it keeps its version.</summary>
+    /// <summary>The replica journaled the entry and may have shown it, so it keeps the old version.</summary>
     private sealed record NotReplaced : ReplicaReply;
 }

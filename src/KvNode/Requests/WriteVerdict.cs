@@ -1,6 +1,6 @@
 namespace KvNode.Requests;
 
-/// <summary>What a <see cref="WriteQuorum"/> has come to.</summary>
+/// <summary>What a <see cref="WriteQuorum"/> concludes from the answers so far.</summary>
 public enum WriteVerdict
 {
     /// <summary>More answers are needed.</summary>
@@ -15,12 +15,12 @@ public enum WriteVerdict
     StampAnew,
 
     /// <summary>
-    /// The entry needs such a version, too, but the replica <see cref="WriteQuorum.Replaceable"/> has to take it first,
-    /// in place of this round's.
+    /// The entry needs a new version, but the replica <see cref="WriteQuorum.Replaceable"/> must first replace this
+    /// round's version with it.
     /// </summary>
     Replace,
 
-    /// <summary>That one has taken it: send it to the others.</summary>
+    /// <summary>The replica has replaced the version: send the restamped entry to the others.</summary>
     Replaced,
 
     /// <summary><c>ack</c> cannot be reached any more.</summary>

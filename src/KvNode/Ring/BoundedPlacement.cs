@@ -22,7 +22,7 @@ internal sealed class BoundedPlacement
     private readonly int _cap;
     private readonly bool[][] _used;
 
-    /// <summary>Partitions for which a node has not stood at any position yet.</summary>
+    /// <summary>For each node, the number of preference lists that do not contain it yet.</summary>
     private readonly int[] _remaining;
 
     private readonly int[] _load;
@@ -86,9 +86,9 @@ internal sealed class BoundedPlacement
     }
 
     /// <summary>
-    /// A node that stands nowhere for too many partitions could not place them at the positions left. Keeping each at
-    /// no more than <c>cap</c> times the positions left is enough: the rest is then a bipartite graph whose edges
-    /// Kőnig's theorem colours.
+    /// Sets the fewest partitions that each node must take now, so that its remaining ones fit into the later
+    /// positions. Leaving each at most <c>cap</c> times the positions left is enough: the rest is then a bipartite
+    /// graph whose edges can be coloured, by Kőnig's theorem.
     /// </summary>
     private void SetLeastLoads(int positionsAfter)
     {
@@ -129,8 +129,8 @@ internal sealed class BoundedPlacement
     }
 
     /// <summary>
-    /// Bellman-Ford over the nodes; moves may gain, but no cycle of them does, since what is placed is the smallest
-    /// sum.
+    /// Bellman-Ford over the nodes. A move may have a negative cost, but no cycle does, because the placement so far
+    /// has the smallest sum.
     /// </summary>
     private void FindChains(int partition)
     {

@@ -5,10 +5,10 @@ namespace KvNode.Ring;
 
 /// <summary>
 /// Which nodes hold a key: consistent hashing with virtual nodes and bounded loads (Mirrokni, Thorup, Zadimoghaddam,
-/// "Consistent Hashing with Bounded Loads", 2016). The hash space is cut into <see cref="Key.Partitions"/> partitions;
-/// each has a preference list of all nodes, by their distance clockwise from the partition's point, such that at every
-/// position of the lists a node stands for no more partitions than its even share, rounded up. An immutable value; the
-/// order in which members are given does not matter.
+/// "Consistent Hashing with Bounded Loads", 2016). The hash space is cut into <see cref="Key.Partitions"/> partitions.
+/// Each has a preference list of all nodes, by clockwise distance from the partition's point, but no node takes the
+/// same position in more than its even share of the lists, rounded up. Immutable; the order of members does not matter.
+/// Read <see cref="BoundedPlacement"/> next, which fills the lists, then <see cref="RingState"/> for the membership.
 /// </summary>
 public sealed class HashRing
 {
@@ -32,7 +32,7 @@ public sealed class HashRing
     /// <summary>The version of the state that it is made of; 0 when it is made of addresses alone.</summary>
     public ulong Version { get; private init; }
 
-    /// <summary>A ring that no node keeps.</summary>
+    /// <summary>A ring made from addresses alone, without an id or a version.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than <see cref="MaxMembers"/>.</exception>
     public static HashRing Of(params IEnumerable<string> addresses)
     {
@@ -49,7 +49,7 @@ public sealed class HashRing
         return new HashRing(members, lists) { Id = state.Id, Version = state.Version };
     }
 
-    /// <summary>With their places in the sorted list as ordinals.</summary>
+    /// <summary>Sorts the addresses, and gives each its index as its ordinal.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than <see cref="MaxMembers"/>.</exception>
     internal static ImmutableArray<RingMember> FirstMembers(IEnumerable<string> addresses)
     {

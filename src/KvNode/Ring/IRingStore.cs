@@ -9,8 +9,8 @@ public interface IRingStore
     string? Load();
 
     /// <summary>
-    /// Returns when the state would survive a loss of power. It takes the place of the one before; a crash leaves one
-    /// of the two.
+    /// Replaces the saved state, and returns once it would survive a power loss. A crash leaves either the old state or
+    /// the new one.
     /// </summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     void Save(string state);

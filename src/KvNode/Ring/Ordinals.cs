@@ -1,15 +1,15 @@
 namespace KvNode.Ring;
 
 /// <summary>
-/// Which ordinals a node may give to those that it takes into the ring. Each ordinal has one giver, so nodes that take
-/// in others at the same time, without hearing of one another, never give the same one.
-/// <para>With n first members, which have the ordinals below n, the ordinal r + n * q (r below n) is for r + n * p to
-/// give, where p is q without its highest bit: a binomial tree under each first member.</para>
+/// The ordinals that a node may give to new members. Each ordinal has exactly one giver, so nodes that add members
+/// concurrently never give out the same one.
+/// <para>The n first members have the ordinals below n. The ordinal r + n * q (r below n) is given by r + n * p, where
+/// p is q without its highest bit. This forms a binomial tree under each first member.</para>
 /// </summary>
 internal static class Ordinals
 {
-    /// <summary>The least first.</summary>
-    /// <param name="giver">The ordinal of who gives.</param>
+    /// <summary>The giver's ordinals, in ascending order.</summary>
+    /// <param name="giver">The ordinal of the node that adds a member.</param>
     /// <param name="founders">How many first members the ring had.</param>
     public static IEnumerable<int> GivenBy(int giver, int founders)
     {

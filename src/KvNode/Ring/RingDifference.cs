@@ -1,6 +1,6 @@
 namespace KvNode.Ring;
 
-/// <summary>What has happened between two states of a ring, for people.</summary>
+/// <summary>Describes the changes between two ring states, for the log.</summary>
 internal static class RingDifference
 {
     public static IEnumerable<string> Between(RingState former, RingState current) =>

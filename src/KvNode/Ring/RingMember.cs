@@ -2,7 +2,7 @@ namespace KvNode.Ring;
 
 /// <summary>A node of the ring.</summary>
 /// <param name="Address">Where its remoting listens, as <c>host:port</c>: its identity.</param>
-/// <param name="Ordinal">What it writes into versions: its own for ever (<see cref="RingNode"/>).</param>
+/// <param name="Ordinal">The permanent number that it writes into versions (<see cref="RingNode"/>).</param>
 public sealed record RingMember(string Address, int Ordinal)
 {
     /// <summary>

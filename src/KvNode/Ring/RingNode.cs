@@ -1,21 +1,20 @@
 namespace KvNode.Ring;
 
-/// <summary>An ordinal, and the node that it belongs to for ever: versions of that node have it in them.</summary>
+/// <summary>A node and its permanent ordinal, which is part of every version that the node stamps.</summary>
 /// <param name="Ordinal">0 to 1,023.</param>
 /// <param name="Address">As in <see cref="RingMember"/>.</param>
-/// <param name="Status">Later ones win.</param>
+/// <param name="Status">In a merge, the later status wins.</param>
 /// <param name="First">The node's first incarnation; 0 = it has never started.</param>
-/// <param name="Incarnation">Its present one. Each data folder that the node begins with is one, and later ones are
-/// greater.</param>
+/// <param name="Incarnation">The node's present incarnation. Each new data folder gets a greater one.</param>
 public sealed record RingNode(int Ordinal, string Address, RingStatus Status, long First, long Incarnation)
 {
     /// <inheritdoc cref="RingMember.PlacedAs"/>
     public string PlacedAs { get; init; } = Address;
 
-    /// <summary>The node has begun with another data folder since it is in the ring.</summary>
+    /// <summary>The node has started with a new data folder since its first start in the ring.</summary>
     public bool HasLostData => Incarnation != First;
 
-    /// <summary>What two nodes know of the same node: commutative, associative, idempotent.</summary>
+    /// <summary>Merges two views of the same node: commutative, associative, idempotent.</summary>
     public RingNode Merge(RingNode other) => this with
     {
         Status = Status > other.Status ? Status : other.Status,

@@ -5,9 +5,9 @@ using KvMessages;
 namespace KvNode.Ring;
 
 /// <summary>
-/// Who is in the ring, as one node knows it. Nodes send it to each other and merge it. Merging is commutative,
-/// associative and idempotent, and nothing in it ever goes back: so all come to the same state, whatever they hear in
-/// whatever order. A value; where keys belong is made of it (<see cref="HashRing"/>).
+/// The ring's membership as one node knows it. Nodes gossip and merge it. Merging is commutative, associative,
+/// idempotent and monotonic, so all nodes converge, in whatever order messages arrive. Immutable;
+/// <see cref="HashRing"/> derives the placement of keys from it.
 /// </summary>
 public sealed class RingState
 {
@@ -21,24 +21,24 @@ public sealed class RingState
         Version = Math.Max(1, HashOf(_text));
     }
 
-    /// <summary>The hash of the first members: rings that began with others have nothing in common.</summary>
+    /// <summary>The hash of the first members. Rings with different first members are unrelated.</summary>
     public ulong Id { get; }
 
-    /// <summary>How many first members there were: theirs are the ordinals below that.</summary>
+    /// <summary>The number of first members, which hold the ordinals below this number.</summary>
     public int Founders { get; }
 
     /// <summary>By ordinal.</summary>
     public ImmutableArray<RingNode> Nodes { get; }
 
-    /// <summary>Members were taken in or out since it began.</summary>
+    /// <summary>Whether members were added or removed since the ring began.</summary>
     public bool HasChanged => Nodes.Length > Founders || Nodes.Any(node => node.Status == RingStatus.Removed);
 
-    /// <summary>The hash of all of it; never 0.</summary>
+    /// <summary>The hash of the whole state; never 0.</summary>
     public ulong Version { get; }
 
     /// <summary>
-    /// Sorted by address. One who was taken in twice, by two nodes at the same time, has the lesser ordinal here; both
-    /// are its own. The last one to leave does not.
+    /// Sorted by address. A node that two members added concurrently owns both ordinals, and appears with the lower
+    /// one. If every node was removed, the one with the lowest ordinal remains.
     /// </summary>
     public ImmutableArray<RingMember> Members
     {
@@ -66,7 +66,7 @@ public sealed class RingState
             [.. members.Select(member => new RingNode(member.Ordinal, member.Address, RingStatus.Up, 0, 0))]);
     }
 
-    /// <summary>The node that a member uses; null when this address is no member's.</summary>
+    /// <summary>The record of the member at this address; null when there is no such member.</summary>
     public RingNode? Find(string address)
     {
         foreach (var member in Members)
@@ -91,7 +91,7 @@ public sealed class RingState
             .FirstOrDefault(reason => reason is not null);
     }
 
-    /// <summary>What both know. Only for states of one ring (<see cref="WhyForeign"/>).</summary>
+    /// <summary>Combines two states of the same ring (<see cref="WhyForeign"/>).</summary>
     public RingState Merge(RingState other) => Version == other.Version
         ? this
         : With(Nodes.Concat(other.Nodes).GroupBy(node => node.Ordinal)
@@ -100,10 +100,10 @@ public sealed class RingState
     /// <summary>True when the other one would add nothing.</summary>
     public bool Includes(RingState other) => Merge(other).Version == Version;
 
-    /// <summary>With this in the place of what is known of the node, or as a new one.</summary>
+    /// <summary>A copy in which this node is added, or replaces the one with the same ordinal.</summary>
     public RingState With(RingNode node) => With(Nodes.Where(other => other.Ordinal != node.Ordinal).Append(node));
 
-    /// <summary>As nodes send and keep it: see <see cref="RingText"/>.</summary>
+    /// <summary>The text that nodes send and save: see <see cref="RingText"/>.</summary>
     public override string ToString() => _text;
 
     /// <summary>The id of the ring that began with these nodes.</summary>

@@ -1,6 +1,6 @@
 namespace KvNode.Ring;
 
-/// <summary>What has become of a <see cref="RingNode"/>. It only ever goes on to a later one.</summary>
+/// <summary>The status of a <see cref="RingNode"/>. It only moves forward, in this order.</summary>
 public enum RingStatus
 {
     /// <summary>Its node holds its share of the keys.</summary>

@@ -4,9 +4,9 @@ using System.Text;
 namespace KvNode.Ring;
 
 /// <summary>
-/// A <see cref="RingState"/> as text: so nodes send it to each other, so the file <c>ring</c> has it, and the hash of
-/// this is the ring's version. The first line has the ring's id and the number of its first members; each further one a
-/// node: ordinal, status, first and present incarnation, address.
+/// A <see cref="RingState"/> as text, for gossip and for the file <c>ring</c>. Its hash is the ring's version. The
+/// first line holds the ring's id and the number of its first members. Each further line is a node: ordinal, status,
+/// first and present incarnation, address.
 /// </summary>
 internal static class RingText
 {
@@ -39,13 +39,13 @@ internal static class RingText
 
         var nodes = lines[1..^1].Select(NodeIn).DistinctBy(node => node.Ordinal).OrderBy(node => node.Ordinal).ToList();
         var founders = NumberIn(head[2], 1, HashRing.MaxMembers);
-        // What is written differently has another hash; and whatever this does not know is lost.
+        // The text must round-trip, or its hash would change and unknown content would be lost.
         if (nodes.Count == 0 || Write(id, founders, nodes) != text)
             throw new FormatException("no ring state that this release writes");
         return new RingState(IdOf(id, nodes.Take(founders).ToList()), founders, [.. nodes]);
     }
 
-    /// <summary>A former release took the addresses as they were typed, and made the id of that.</summary>
+    /// <summary>Converts the id of a former release, which hashed the addresses as they were typed.</summary>
     private static ulong IdOf(ulong written, IReadOnlyCollection<RingNode> founders) =>
         written == RingState.IdOf(founders.Select(node => node.PlacedAs))
             ? RingState.IdOf(founders.Select(node => node.Address))

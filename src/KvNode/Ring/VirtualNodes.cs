@@ -18,7 +18,7 @@ internal static class VirtualNodes
     private const int DroppedBits = 12;
 
     /// <summary>
-    /// For each node, for each partition: how far clockwise from the partition's point the node stands first.
+    /// By node, then by partition: the clockwise distance from the partition to the node's next point.
     /// </summary>
     public static long[][] Distances(IReadOnlyList<RingMember> members)
     {

@@ -1,11 +1,10 @@
 namespace KvNode.Coordination;
 
 /// <param name="MaxInFlight">Questions that may be open at one peer; more fail at once.</param>
-/// <param name="TimeoutsToOpen">So many slow questions in a row, without an answer
-/// between them, open the breaker.</param>
-/// <param name="SuspectAfter">A peer that keeps a read waiting for longer, and for longer than is usual there, is asked
-/// after others.</param>
-/// <param name="ForgetAfter">When so long no read was answered, what is known of the peer's latency is void.</param>
+/// <param name="TimeoutsToOpen">The breaker opens after this many slow questions with no answer in between.</param>
+/// <param name="SuspectAfter">A peer that keeps a read waiting longer than this, and longer than usual, is asked after
+/// the others.</param>
+/// <param name="ForgetAfter">The peer's latency is forgotten when it answers no read for this long.</param>
 public sealed record HealthSettings(
     int MaxInFlight, int TimeoutsToOpen, TimeSpan SuspectAfter, TimeSpan ForgetAfter)
 {

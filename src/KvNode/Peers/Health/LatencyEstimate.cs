@@ -30,9 +30,7 @@ public sealed class LatencyEstimate
             Halve();
     }
 
-    /// <summary>
-    /// The upper bound of the bucket in which that share (0 to 1) of the samples is reached; zero without samples.
-    /// </summary>
+    /// <summary>The upper bound of the bucket that holds this quantile (0 to 1); zero without samples.</summary>
     public TimeSpan Quantile(double share)
     {
         var wanted = Math.Max(1, (int)Math.Ceiling(share * _total));
@@ -47,7 +45,7 @@ public sealed class LatencyEstimate
         return TimeSpan.Zero;
     }
 
-    /// <summary>Time has passed: what was measured counts half.</summary>
+    /// <summary>Halves the weight of the samples so far.</summary>
     public void Fade()
     {
         if (_total > Least)

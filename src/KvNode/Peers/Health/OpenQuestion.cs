@@ -3,17 +3,17 @@ using Akka.Actor;
 namespace KvNode.Peers.Health;
 
 /// <summary>
-/// A question that a peer has not answered yet: a link in that peer's list of them, which alone touches the fields.
+/// An unanswered question, linked into its peer's <see cref="OpenQuestions"/>. Only that peer changes it.
 /// </summary>
 /// <param name="asker">Who is told when the peer is lost.</param>
-/// <param name="isOfRead">Whether a read waits for it: what the replica holds, or a write-back.</param>
+/// <param name="isOfRead">Whether a client's read waits for it, as for a replica read or a write-back.</param>
 internal sealed class OpenQuestion(IActorRef asker, bool isOfRead = false)
 {
     public IActorRef Asker { get; } = asker;
 
     public bool IsOfRead { get; } = isOfRead;
 
-    /// <summary>Of the value that has to get to the peer.</summary>
+    /// <summary>The size of the value sent to the peer.</summary>
     public int Bytes { get; init; }
 
     /// <summary>In the unit of the time provider's timestamps.</summary>

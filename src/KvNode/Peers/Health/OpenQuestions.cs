@@ -18,7 +18,7 @@ internal sealed class OpenQuestions
         _newest = question;
     }
 
-    /// <summary>False when it was taken out before.</summary>
+    /// <summary>False when the question is not in the list.</summary>
     public bool Remove(OpenQuestion question)
     {
         if (!question.IsOpen)

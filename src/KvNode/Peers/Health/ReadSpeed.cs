@@ -3,18 +3,17 @@ using KvNode.Coordination;
 namespace KvNode.Peers.Health;
 
 /// <summary>
-/// How fast a peer answers reads. A running latency alone would tell of a peer that has just stopped or become slow
-/// only after many answers, or never: so the oldest question that a read waits for counts, too. That may be a
-/// write-back: a peer with a slow disk reads as fast as ever, but lacks what was written last. Changed under the peer's
-/// lock, read from all threads.
+/// How fast a peer answers reads. Running percentiles reveal a stalled peer only after many answers, or never, so the
+/// age of the oldest question that a read waits for counts too. That includes write-backs: a peer with a slow disk
+/// reads as fast as ever, but lacks the latest writes. Changed under the peer's lock, read from all threads.
 /// </summary>
-/// <param name="latencies">Of the answers so far.</param>
+/// <param name="latencies">The latencies of the answers so far.</param>
 internal sealed class ReadSpeed(LatencyEstimate latencies, HealthSettings settings, TimeProvider time)
 {
-    /// <summary>Percentiles are worked out again after so many answers.</summary>
+    /// <summary>Percentiles are recomputed after this many answers.</summary>
     private const int PercentilesEvery = 16;
 
-    /// <summary>Among many reads one is always late: it must be so many times later than 19 of 20 are.</summary>
+    /// <summary>Some reads are always late, so a wait must exceed this multiple of the 95th percentile.</summary>
     private const int Unusual = 3;
 
     private const long None = long.MinValue;
@@ -32,8 +31,8 @@ internal sealed class ReadSpeed(LatencyEstimate latencies, HealthSettings settin
     public TimeSpan Percentile95 => TimeSpan.FromTicks(Volatile.Read(ref _percentile95));
 
     /// <summary>
-    /// What a read that is asked now has to expect: the median, or, when the peer seems to be stuck, as long as its
-    /// oldest question of a read has been waiting.
+    /// The expected latency of a new read: the median or, when the peer seems stuck, the age of the oldest question
+    /// that a read waits for.
     /// </summary>
     public TimeSpan Expected
     {
@@ -47,7 +46,7 @@ internal sealed class ReadSpeed(LatencyEstimate latencies, HealthSettings settin
         }
     }
 
-    /// <param name="oldest">Of the questions that reads wait for; null = there is none.</param>
+    /// <param name="oldest">The oldest question that a read waits for; null = there is none.</param>
     public void Wait(OpenQuestion? oldest) => Volatile.Write(ref _oldest, oldest?.StartedAt ?? None);
 
     public void Add(TimeSpan latency)
@@ -71,7 +70,7 @@ internal sealed class ReadSpeed(LatencyEstimate latencies, HealthSettings settin
         Publish();
     }
 
-    /// <summary>The peer has started anew.</summary>
+    /// <summary>Discards the samples when the peer has restarted.</summary>
     public void Forget()
     {
         latencies.Forget();

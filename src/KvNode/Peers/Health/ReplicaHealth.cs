@@ -19,7 +19,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
 
     public int InFlight { get; private set; }
 
-    /// <summary>Of the values in the questions in flight.</summary>
+    /// <summary>The total size of the values in the open questions.</summary>
     public long BytesInFlight { get; private set; }
 
     /// <summary>Why the breaker is not closed; null when it is.</summary>
@@ -28,10 +28,10 @@ public sealed class ReplicaHealth(HealthSettings settings)
     public LatencyEstimate Reads => _reads;
 
     /// <summary>
-    /// Whether the peer may be asked now; then <see cref="End"/> must be called. Else <paramref name="refusal"/> says
-    /// why not.
+    /// Admits a question, which the caller must finish with <see cref="End"/>. On false, <paramref name="refusal"/>
+    /// says why the peer must not be asked.
     /// </summary>
-    /// <param name="bytes">Of the value that the peer is to get.</param>
+    /// <param name="bytes">The size of the value sent to the peer.</param>
     public bool TryBegin(out string? refusal, int bytes = 0)
     {
         refusal = Refusal(bytes);
@@ -62,7 +62,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
     public void TimedOut(string reason)
     {
         _timeouts++;
-        // One slow trial is enough: the peer has had its chance. Else only an unbroken row of them.
+        // One slow trial reopens a half-open breaker. A closed one opens only after several timeouts in a row.
         if (State == HealthState.HalfOpen || (State == HealthState.Closed && _timeouts >= settings.TimeoutsToOpen))
             Open(reason, wasSlow: true);
     }
@@ -88,7 +88,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
         _mayTry = true;
     }
 
-    /// <summary>The peer has started anew, or a new connection stands: what was known of it before is void.</summary>
+    /// <summary>Forgets the peer's history after a restart or a new connection.</summary>
     public void Restored()
     {
         Close();

@@ -4,8 +4,8 @@ using Akka.Dispatch;
 namespace KvNode.Peers.Links;
 
 /// <summary>
-/// Runs actors on the threads of the process, behind all that is due there already: so a <see cref="PeerLink"/> finds
-/// more to send when its turn comes, and on an idle node its turn is now.
+/// Runs actors on the thread pool, behind all work already queued. On a busy node a <see cref="PeerLink"/> then has
+/// more to batch when its turn comes; on an idle node it runs at once.
 /// </summary>
 internal sealed class LastInLineExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
@@ -14,12 +14,12 @@ internal sealed class LastInLineExecutor(Config config, IDispatcherPrerequisites
 
     private sealed class Threads(string id) : ExecutorService(id)
     {
-        /// <summary>A thread has a queue of its own for what its work sets going, and takes that first.</summary>
+        /// <summary>Uses the global queue, because a pool thread serves its local queue first.</summary>
         public override void Execute(IRunnable run) => ThreadPool.UnsafeQueueUserWorkItem(run, preferLocal: false);
 
         public override void Shutdown()
         {
-            // The threads are those of the process.
+            // The thread pool belongs to the process.
         }
     }
 }

@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace KvNode.Peers.Links;
 
 /// <summary>A replica's answer, on its way back over the link by which the question has come.</summary>
-/// <param name="Number">Of the question.</param>
-/// <param name="AskedBy">Which run of the other node has asked.</param>
+/// <param name="Number">The number of the question.</param>
+/// <param name="AskedBy">The run id of the peer that asked.</param>
 /// <param name="Reply">The answer.</param>
 internal sealed record LinkAnswer(uint Number, uint AskedBy, object Reply) : INoSerializationVerificationNeeded;

@@ -1,42 +1,42 @@
 namespace KvNode.Peers.Links;
 
 /// <summary>
-/// How much is on its way over a <see cref="PeerLink"/>: each parcel says what its sender has sent and taken until
-/// then. A lost one is no matter, since the next one says it anew.
+/// Flow control for a <see cref="PeerLink"/>. Each parcel carries the total bytes that its sender has sent and
+/// received, so the next parcel makes up for a lost one.
 /// </summary>
-/// <param name="most">Bytes that the other node may have to take before it gets more values.</param>
+/// <param name="most">Above this many unacknowledged bytes, answers with values are refused.</param>
 internal sealed class LinkFlow(long most)
 {
     private ulong _sent;
     private ulong _takenThere;
     private ulong _told;
 
-    /// <summary>What the other node had sent when it sent the last parcel that has arrived.</summary>
+    /// <summary>The total bytes that the peer has sent, according to its latest parcel.</summary>
     public ulong Taken { get; private set; }
 
-    /// <summary>Why values have to wait; null when they need not.</summary>
+    /// <summary>Why no value may be sent now; null when one may.</summary>
     public string? Refusal => _sent - _takenThere <= (ulong)most
         ? null
         : $"{_sent - _takenThere} bytes of answers are on their way already, of {most} that are allowed";
 
-    /// <summary>The other node may wait to hear what was taken.</summary>
+    /// <summary>The peer may be waiting for an acknowledgement.</summary>
     public bool IsDue => Taken - _told > (ulong)most / 4;
 
-    /// <returns>What was sent, this parcel included.</returns>
+    /// <returns>The total bytes sent, this parcel included.</returns>
     public ulong Send(int size)
     {
         _told = Taken;
         return _sent += (ulong)size;
     }
 
-    /// <param name="sent">As the parcel says.</param>
-    /// <param name="taken">As the parcel says; null when it means another run of this node.</param>
+    /// <param name="sent">The total bytes that the peer has sent.</param>
+    /// <param name="taken">The total bytes that it has received; null if from another run of this node.</param>
     public void Receive(ulong sent, ulong? taken)
     {
         Taken = sent;
         _takenThere = taken ?? _takenThere;
     }
 
-    /// <summary>The other node was restarted: nobody takes what was sent before.</summary>
+    /// <summary>The peer has restarted, and will never acknowledge earlier parcels.</summary>
     public void BeginAnew() => (_takenThere, Taken, _told) = (_sent, 0, 0);
 }

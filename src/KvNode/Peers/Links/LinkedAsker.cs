@@ -2,10 +2,10 @@ using Akka.Actor;
 
 namespace KvNode.Peers.Links;
 
-/// <summary>Stands for who has asked a replica of this node over a <see cref="PeerLink"/>.</summary>
+/// <summary>Stands in for a remote asker, and passes the replica's reply to the <see cref="PeerLink"/>.</summary>
 internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, uint run) : MinimalActorRef
 {
-    /// <summary>On the other node: whose ring that is, a replica may want to know.</summary>
+    /// <summary>A path on the peer, so that the <see cref="RingGuard"/> can tell which node asks.</summary>
     public override ActorPath Path => other.Path;
 
     public override IActorRefProvider Provider => ((IInternalActorRef)link).Provider;

@@ -3,10 +3,7 @@ using KvMessages.Peer;
 
 namespace KvNode.Peers.Links;
 
-/// <summary>
-/// Where the parcels of all nodes arrive, also of those that this node does not know yet: each goes to the link with
-/// the node that has sent it.
-/// </summary>
+/// <summary>Receives all parcels, even from unknown nodes, and forwards each to the link for its sender.</summary>
 /// <param name="linkTo">The link with a node, given as <c>host:port</c>.</param>
 internal sealed class ParcelRouter(Func<string, IActorRef> linkTo) : UntypedActor
 {

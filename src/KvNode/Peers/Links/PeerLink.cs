@@ -9,20 +9,20 @@ using KvNode.Lifecycle;
 namespace KvNode.Peers.Links;
 
 /// <summary>
-/// All that this node and another one ask and answer each other about replicas. What its mailbox holds travels as one
-/// <see cref="Parcel"/>; it never waits for more, so a lone question goes at once.
+/// Carries all replica questions and answers between this node and one peer. It batches the messages in its mailbox
+/// into one <see cref="Parcel"/>, but never waits for more, so a single question goes out at once.
 /// </summary>
 /// <param name="peer">The other node, as <c>host:port</c>.</param>
-/// <param name="maxOnTheWay">Bytes of values that may be on their way to it as answers.</param>
-/// <param name="replicas">Takes its questions.</param>
+/// <param name="maxOnTheWay">The most bytes of values that may be in flight to the peer as answers.</param>
+/// <param name="replicas">Receives the peer's questions.</param>
 internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay, IActorRef replicas) : UntypedActor
 {
     /// <summary>
-    /// A parcel of so many bytes is sent; a longer message travels alone, and does not hold up short ones.
+    /// A parcel is sent at this many bytes. A longer message travels alone, and does not hold up short ones.
     /// </summary>
     private const int FullAt = 32 * 1024;
 
-    /// <summary>Room in a remote message for what is not the parcel.</summary>
+    /// <summary>Bytes of a remote message reserved for the envelope around the parcel.</summary>
     internal const int Overhead = 4 * 1024;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
@@ -37,7 +37,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
     private readonly Dictionary<uint, OpenAsk> _open = [];
     private uint _last;
 
-    /// <summary>The other node's, as its last parcel says; 0 before the first one.</summary>
+    /// <summary>The peer's run id, from its last parcel; 0 before the first one.</summary>
     private uint _otherRun;
 
     private TimeSpan _lookedAt;
@@ -54,7 +54,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
                 Answer(answer.Number, answer.Reply);
                 break;
             case LinkAnswer:
-                // Who has asked was restarted since.
+                // The peer has restarted since it asked.
                 break;
             case Parcel parcel:
                 Unpack(parcel);
@@ -70,7 +70,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
         }
     }
 
-    /// <summary>Also before a restart: then nobody knows any more who has asked.</summary>
+    /// <summary>Fails the open questions. Also runs before a restart, which would forget their askers.</summary>
     protected override void PostStop()
     {
         foreach (var ask in _open.Values)
@@ -79,7 +79,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
 
     private void Ask(ReplicaRequest question, IActorRef asker)
     {
-        // It has waited here for too long, and so has whoever asks.
+        // The question expired in the mailbox, and its asker has timed out too.
         if (question.Deadline <= _clock.MonotonicClock)
             return;
         if (Pack(++_last, question) is { } refusal)
@@ -114,7 +114,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
             return e.Message;
         }
 
-        // A full one takes nothing more: to find that out, the next message would be written for nothing.
+        // Send a full parcel now, or the next message would be serialized only to find that it does not fit.
         if (_parcel.Size >= FullAt)
             Send();
         SendSoon();
@@ -132,7 +132,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
     {
         if (!_parcel.IsEmpty || _flow.IsDue)
         {
-            // An empty one is no news: else both would tell each other for ever.
+            // Empty parcels count as 0 bytes, or the two nodes would acknowledge each other forever.
             var sent = _flow.Send(_parcel.IsEmpty ? 0 : _parcel.Size);
             _other.Tell(_parcel.Take(_otherRun, sent, _flow.Taken), Self);
         }
@@ -145,7 +145,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
             var reader = new ParcelReader(parcel, _clock.MonotonicClock);
             if (reader.Run != _otherRun)
             {
-                // Its answers belong to the run before.
+                // The answers packed so far are for the peer's previous run.
                 Send();
                 _otherRun = reader.Run;
                 _flow.BeginAnew();
@@ -164,7 +164,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
         }
     }
 
-    /// <summary>A damaged message costs its own question an error, and the others nothing.</summary>
+    /// <summary>A damaged message fails only its own question, not the rest of the parcel.</summary>
     private static object MessageOf(ParcelReader reader)
     {
         try
@@ -187,7 +187,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
             ask.Asker.Tell(message, ActorRefs.NoSender);
     }
 
-    /// <summary>Replicas drop what is late without an answer.</summary>
+    /// <summary>Forgets expired questions, which replicas drop without an answer.</summary>
     private void ForgetLate()
     {
         var now = _clock.MonotonicClock;
@@ -203,7 +203,7 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
 
     private readonly record struct OpenAsk(IActorRef Asker, TimeSpan Until);
 
-    /// <summary>All that was in the mailbox before it is packed.</summary>
+    /// <summary>Time to send: every message ahead of this one in the mailbox has been packed.</summary>
     private sealed class Due : INoSerializationVerificationNeeded
     {
         public static readonly Due Instance = new();

@@ -7,7 +7,7 @@ namespace KvNode.Peers.Links;
 /// <summary>
 /// This node's links, one to each node that it asks or that asks it. Safe to use from all threads.
 /// </summary>
-/// <param name="maxOnTheWay">Bytes of values that may be on their way to a node as answers.</param>
+/// <param name="maxOnTheWay">The most bytes of values that may be in flight to one peer as answers.</param>
 internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
 {
     private readonly ConcurrentDictionary<string, Lazy<IActorRef>> _links = new(StringComparer.OrdinalIgnoreCase);
@@ -15,7 +15,7 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
 
     private IActorRef Own => _replicas ?? throw new InvalidOperationException("this node's replicas do not serve yet");
 
-    /// <summary>From now on questions may be asked, and those of other nodes are answered.</summary>
+    /// <summary>Starts answering other nodes. Call it before asking any question.</summary>
     /// <param name="replicas">Takes the questions to this node.</param>
     public void Serve(IActorRef replicas)
     {
@@ -23,7 +23,7 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
         node.System.ActorOf(Props.Create(() => new ParcelRouter(To)), ParcelRouter.Name);
     }
 
-    /// <summary>Finds who takes the questions to a node's replicas.</summary>
+    /// <summary>The actor that takes questions for a node's replicas.</summary>
     public IActorRef ReplicasAt(string address) => address == node.Remoting.Address ? Own : To(address);
 
     private IActorRef To(string peer) => _links.GetOrAdd(peer, name => new Lazy<IActorRef>(() => Start(name))).Value;
@@ -31,7 +31,7 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
     private IActorRef Start(string peer)
     {
         var link = Props.Create(() => new PeerLink(node.Remoting, peer, maxOnTheWay, Own));
-        // Names of actors have no brackets, and IPv6 addresses do.
+        // Actor names cannot contain the brackets of an IPv6 address.
         var name = peer.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
         return node.System.ActorOf(link.WithDispatcher("akka.actor.link-dispatcher"), $"link-{name}");
     }
