@@ -5,9 +5,9 @@ namespace KvNode.Hints;
 /// <summary>Counts a node's hints since its start, for reports and metrics. Safe to use from all threads.</summary>
 public sealed class HintCounters
 {
-    private static readonly HintOutcome[] Fates = Enum.GetValues<HintOutcome>();
+    private static readonly HintOutcome[] Outcomes = Enum.GetValues<HintOutcome>();
 
-    private readonly long[] _byFate = new long[Fates.Length];
+    private readonly long[] _byOutcome = new long[Outcomes.Length];
     private readonly ConcurrentDictionary<string, HintBacklog> _pending = new(StringComparer.Ordinal);
     private long _stored;
 
@@ -15,10 +15,10 @@ public sealed class HintCounters
     public long Stored => Interlocked.Read(ref _stored);
 
     /// <summary>The number of hints with this outcome.</summary>
-    public long this[HintOutcome fate] => Interlocked.Read(ref _byFate[(int)fate]);
+    public long this[HintOutcome outcome] => Interlocked.Read(ref _byOutcome[(int)outcome]);
 
     /// <summary>Hints that were lost, leaving their replicas to be mended by reads and repairs.</summary>
-    public long Dropped => Fates.Where(IsDrop).Sum(fate => this[fate]);
+    public long Dropped => Outcomes.Where(IsDrop).Sum(outcome => this[outcome]);
 
     /// <summary>The backlog of each peer that has one, by address.</summary>
     public IReadOnlyDictionary<string, HintBacklog> Pending => _pending;
@@ -28,13 +28,13 @@ public sealed class HintCounters
     /// <summary>A summary for the log, without the outcomes that never occurred.</summary>
     public override string ToString()
     {
-        var ends = Fates.Where(fate => this[fate] > 0).Select(fate => $", {fate} {this[fate]}");
+        var ends = Outcomes.Where(outcome => this[outcome] > 0).Select(outcome => $", {outcome} {this[outcome]}");
         return $"stored {Stored}{string.Concat(ends)}, pending {Pending.Values.Sum(backlog => (long)backlog.Count)}";
     }
 
     internal void AddStored(int count) => Interlocked.Add(ref _stored, count);
 
-    internal void Add(HintOutcome fate, int count = 1) => Interlocked.Add(ref _byFate[(int)fate], count);
+    internal void Add(HintOutcome outcome, int count = 1) => Interlocked.Add(ref _byOutcome[(int)outcome], count);
 
     internal void SetPending(string peer, HintBacklog backlog)
     {
@@ -44,5 +44,6 @@ public sealed class HintCounters
             _pending.TryRemove(peer, out _);
     }
 
-    private static bool IsDrop(HintOutcome fate) => fate is not (HintOutcome.Delivered or HintOutcome.Overwritten);
+    private static bool IsDrop(HintOutcome outcome) =>
+        outcome is not (HintOutcome.Delivered or HintOutcome.Overwritten);
 }

@@ -93,10 +93,10 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
         if (handoff.Peer.State == HealthState.Open)
             handoff.WasAway = true;
         else if (shared.Time.GetElapsedTime(handoff.EndedAt) >= handoff.Pause)
-            Send(handoff, isWaitedFor);
+            StartDelivery(handoff, isWaitedFor);
     }
 
-    private void Send(HandoffState handoff, bool isUrgent) => handoff.Delivery = Context.ActorOf(
+    private void StartDelivery(HandoffState handoff, bool isUrgent) => handoff.Delivery = Context.ActorOf(
         Props.Create(() => new HintDelivery(shared, settings, handoff.Peer, _store, isUrgent)));
 
     private void OnEnded(HandoffState handoff, DeliveryEnded ended)
@@ -147,7 +147,7 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
             handoff.Delivery?.Tell(new Hurry(), Self);
             // Deliver even if the counters show nothing: the last requests may have just buffered hints.
             if (handoff.Delivery is null && handoff.Peer.State != HealthState.Open)
-                Send(handoff, isUrgent: true);
+                StartDelivery(handoff, isUrgent: true);
         }
 
         TellWhenHandedOver();

@@ -221,8 +221,8 @@ internal sealed class HintLog : IDisposable
 
             var size = HintCodec.SizeOf(hint.Entry);
             end += size;
-            if (leaveOut(hint) is { } fate)
-                leftOut.Add(fate);
+            if (leaveOut(hint) is { } outcome)
+                leftOut.Add(outcome);
             else
             {
                 hints.Add(hint);

@@ -71,8 +71,8 @@ internal sealed class HintQueue : IDisposable
             if (!_log.Advance(page))
                 return;
             _counters.Add(HintOutcome.Delivered, page.Hints.Count - failed.Count);
-            foreach (var fate in page.LeftOut)
-                _counters.Add(fate);
+            foreach (var outcome in page.LeftOut)
+                _counters.Add(outcome);
         }
         finally
         {

@@ -8,22 +8,22 @@ internal sealed class PageServer : UntypedActor
 {
     public const string Name = "ranges";
 
-    private readonly RangeSource _store;
+    private readonly RangeSource _source;
     private readonly IActorRef[] _readers;
     private int _next;
 
-    public PageServer(RangeSource store)
+    public PageServer(RangeSource source)
     {
-        _store = store;
-        _readers = new IActorRef[store.Settings.Threads];
+        _source = source;
+        _readers = new IActorRef[source.Settings.Threads];
     }
 
-    public static Props Props(RangeSource store) => Akka.Actor.Props.Create(() => new PageServer(store));
+    public static Props Props(RangeSource source) => Akka.Actor.Props.Create(() => new PageServer(source));
 
     protected override void PreStart()
     {
         for (var number = 0; number < _readers.Length; number++)
-            _readers[number] = Context.ActorOf(RangeReader.Props(_store, keepsSnapshot: false), $"reader-{number}");
+            _readers[number] = Context.ActorOf(RangeReader.Props(_source, keepsSnapshot: false), $"reader-{number}");
     }
 
     protected override void OnReceive(object message)

@@ -12,7 +12,7 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class RangeReader : UntypedActor
 {
-    private readonly RangeSource _store;
+    private readonly RangeSource _source;
     private readonly bool _keepsSnapshot;
     private readonly Queue<(ScanPage Page, IActorRef Asker)> _waiting = [];
 
@@ -30,16 +30,16 @@ internal sealed class RangeReader : UntypedActor
 
     private ICancelable? _timer;
 
-    internal RangeReader(RangeSource store, bool keepsSnapshot)
+    internal RangeReader(RangeSource source, bool keepsSnapshot)
     {
-        _store = store;
+        _source = source;
         _keepsSnapshot = keepsSnapshot;
     }
 
     /// <param name="keepsSnapshot">False: each page comes from a snapshot of its own, and nothing is held between
     /// pages.</param>
-    public static Props Props(RangeSource store, bool keepsSnapshot) =>
-        Akka.Actor.Props.CreateBy(new Producer(store, keepsSnapshot)).WithDispatcher(RangeSource.Dispatcher);
+    public static Props Props(RangeSource source, bool keepsSnapshot) =>
+        Akka.Actor.Props.CreateBy(new Producer(source, keepsSnapshot)).WithDispatcher(RangeSource.Dispatcher);
 
     protected override void OnReceive(object message)
     {
@@ -76,9 +76,9 @@ internal sealed class RangeReader : UntypedActor
     {
         while (_current is null && _waiting.TryDequeue(out var next))
         {
-            if (_store.Late.IsLate(next.Page))
+            if (_source.Late.IsLate(next.Page))
             {
-                _store.Late.CountDropped();
+                _source.Late.CountDropped();
                 continue;
             }
 
@@ -98,7 +98,7 @@ internal sealed class RangeReader : UntypedActor
         Release();
         try
         {
-            _reader = _store.Readers.Rent();
+            _reader = _source.Readers.Rent();
             _scan = SnapshotScan.Begin(_reader, page);
         }
         catch (EntryTableException e)
@@ -108,7 +108,7 @@ internal sealed class RangeReader : UntypedActor
         }
 
         _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            _store.Settings.SnapshotAge, Self, new TooOld(_round), Self);
+            _source.Settings.SnapshotAge, Self, new TooOld(_round), Self);
         Read();
     }
 
@@ -117,7 +117,7 @@ internal sealed class RangeReader : UntypedActor
         var (page, asker) = _current!.Value;
         try
         {
-            var scanned = _scan!.Read(page, _store.Settings.ScanLimit);
+            var scanned = _scan!.Read(page, _source.Settings.ScanLimit);
             _current = null;
             asker.Tell(scanned, Self);
             _position = (scanned.Next, page.End);
@@ -154,7 +154,7 @@ internal sealed class RangeReader : UntypedActor
         _scan?.Dispose();
         _scan = null;
         if (_reader is not null)
-            _store.Readers.Return(_reader);
+            _source.Readers.Return(_reader);
         _reader = null;
     }
 
@@ -163,8 +163,8 @@ internal sealed class RangeReader : UntypedActor
     /// </summary>
     private sealed record TooOld(int Round) : INoSerializationVerificationNeeded;
 
-    private sealed class Producer(RangeSource store, bool keepsSnapshot) : IActorProducer<RangeReader>
+    private sealed class Producer(RangeSource source, bool keepsSnapshot) : IActorProducer<RangeReader>
     {
-        public ActorBase Produce() => new RangeReader(store, keepsSnapshot);
+        public ActorBase Produce() => new RangeReader(source, keepsSnapshot);
     }
 }

@@ -14,12 +14,12 @@ internal static class RangeStartup
     {
         var readers = new ReaderPool(entries.State.Table, capacity: 2 * settings.Threads);
         node.System.RegisterOnTermination(readers.Dispose);
-        var store = new RangeSource
+        var source = new RangeSource
         {
             Readers = readers,
             Late = entries.Late,
             Settings = settings,
         };
-        return (store, node.System.ActorOf(PageServer.Props(store), PageServer.Name));
+        return (source, node.System.ActorOf(PageServer.Props(source), PageServer.Name));
     }
 }

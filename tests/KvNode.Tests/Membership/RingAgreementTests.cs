@@ -23,7 +23,7 @@ public sealed class RingAgreementTests
     public void A_node_whose_ring_lacks_most_of_its_configured_peers_must_not_serve(
         string ring, string configured, bool serves)
     {
-        var reason = Company(configured.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        var reason = Agreement(configured.Split(' ', StringSplitOptions.RemoveEmptyEntries))
             .WhyApart(RingState.Of(ring.Split(' ')));
 
         Assert.Equal(serves, reason is null);
@@ -32,7 +32,7 @@ public sealed class RingAgreementTests
     [Fact]
     public void The_reason_names_the_ring_and_who_is_missing_and_what_to_do()
     {
-        var reason = Company("a:1", "c:1", "b:1").WhyApart(RingState.Of("a:1"));
+        var reason = Agreement("a:1", "c:1", "b:1").WhyApart(RingState.Of("a:1"));
 
         Assert.Contains("the ring of this node's data folder is a:1, without b:1, c:1", reason);
         Assert.Contains("delete the file 'ring' in its data folder", reason);
@@ -45,73 +45,73 @@ public sealed class RingAgreementTests
         var joined = new TakeIn("x:1").ApplyTo(ring, ring.Nodes[0], now: 5);
         var left = new TakeOut("b:1").ApplyTo(RingState.Of("a:1", "b:1"), ring.Nodes[0], now: 5);
 
-        Assert.Null(Company("a:1", "b:1", "c:1").WhyApart(joined));
-        Assert.Null(Company("a:1", "b:1", "c:1").WhyApart(left));
+        Assert.Null(Agreement("a:1", "b:1", "c:1").WhyApart(joined));
+        Assert.Null(Agreement("a:1", "b:1", "c:1").WhyApart(left));
     }
 
     [Fact]
     public void One_member_with_another_ring_never_stops_the_others_and_most_of_them_do()
     {
         var ring = RingState.Of("a:1", "b:1", "c:1");
-        var company = Company("a:1", "b:1", "c:1");
+        var agreement = Agreement("a:1", "b:1", "c:1");
 
-        company.Met("b:1", hasSelf: true);
-        Assert.Null(company.WhyApart(ring));
-        company.Met("c:1", hasSelf: true);
-        Assert.Contains("b:1, c:1, most of this node's ring, have another ring", company.WhyApart(ring));
+        agreement.Met("b:1", hasSelf: true);
+        Assert.Null(agreement.WhyApart(ring));
+        agreement.Met("c:1", hasSelf: true);
+        Assert.Contains("b:1, c:1, most of this node's ring, have another ring", agreement.WhyApart(ring));
 
-        company.Agreed("b:1");
-        Assert.Null(company.WhyApart(ring));
+        agreement.Agreed("b:1");
+        Assert.Null(agreement.WhyApart(ring));
     }
 
     [Fact]
     public void Of_two_nodes_with_different_rings_neither_knows_that_it_is_wrong()
     {
-        var company = Company("a:1", "b:1");
+        var agreement = Agreement("a:1", "b:1");
 
-        company.Met("b:1", hasSelf: false);
+        agreement.Met("b:1", hasSelf: false);
 
-        Assert.Null(company.WhyApart(RingState.Of("a:1", "b:1")));
+        Assert.Null(agreement.WhyApart(RingState.Of("a:1", "b:1")));
     }
 
     [Fact]
     public void A_ring_of_one_that_several_others_count_as_theirs_must_not_serve_until_they_give_it_up()
     {
         var ring = RingState.Of("a:1");
-        var company = Company();
+        var agreement = Agreement();
 
-        company.Met("b:1", hasSelf: true);
-        company.Met("x:1", hasSelf: false);
-        Assert.Null(company.WhyApart(ring));
-        company.Met("c:1", hasSelf: true);
-        Assert.Contains("a member of the ring of b:1, c:1", company.WhyApart(ring));
+        agreement.Met("b:1", hasSelf: true);
+        agreement.Met("x:1", hasSelf: false);
+        Assert.Null(agreement.WhyApart(ring));
+        agreement.Met("c:1", hasSelf: true);
+        Assert.Contains("a member of the ring of b:1, c:1", agreement.WhyApart(ring));
 
         _time.Milliseconds += (long)Memory.TotalMilliseconds;
-        Assert.Null(company.WhyApart(ring));
+        Assert.Null(agreement.WhyApart(ring));
     }
 
     [Fact]
     public void Strangers_never_stop_a_node_that_shares_its_ring()
     {
-        var company = Company("a:1", "b:1");
+        var agreement = Agreement("a:1", "b:1");
         foreach (var stranger in (string[])["w:1", "x:1", "y:1", "z:1"])
-            company.Met(stranger, hasSelf: true);
+            agreement.Met(stranger, hasSelf: true);
 
-        Assert.Null(company.WhyApart(RingState.Of("a:1", "b:1")));
+        Assert.Null(agreement.WhyApart(RingState.Of("a:1", "b:1")));
     }
 
     [Fact]
     public void Another_ring_is_news_once_and_then_rarely()
     {
-        var company = Company();
+        var agreement = Agreement();
 
-        Assert.True(company.Met("b:1", hasSelf: false));
+        Assert.True(agreement.Met("b:1", hasSelf: false));
         _time.Milliseconds += (long)Memory.TotalMilliseconds - 1;
-        Assert.False(company.Met("b:1", hasSelf: false));
+        Assert.False(agreement.Met("b:1", hasSelf: false));
         _time.Milliseconds++;
-        Assert.True(company.Met("b:1", hasSelf: false));
-        Assert.False(company.Met("b:1", hasSelf: false));
+        Assert.True(agreement.Met("b:1", hasSelf: false));
+        Assert.False(agreement.Met("b:1", hasSelf: false));
     }
 
-    private RingAgreement Company(params string[] configured) => new("a:1", configured, Memory, _time);
+    private RingAgreement Agreement(params string[] configured) => new("a:1", configured, Memory, _time);
 }
