@@ -17,10 +17,9 @@ internal sealed class RingAgreement(
 
     private readonly Dictionary<string, Stranger> _strangers = [];
 
-    /// <summary>Records that a node has another ring.</summary>
-    /// <param name="hasSelf">Whether this node is a member of that ring.</param>
-    /// <returns>True when this is worth logging: the first time, and again each time the memory has run out.</returns>
-    public bool Met(string node, bool hasSelf)
+    /// <param name="hasSelf">Whether this node is a member of the other ring.</param>
+    /// <returns>True when this is worth logging: the first time, then at most once per <c>memory</c>.</returns>
+    public bool RecordOtherRing(string node, bool hasSelf)
     {
         var now = time.GetTimestamp();
         var isNews = !_strangers.TryGetValue(node, out var former)
@@ -29,8 +28,7 @@ internal sealed class RingAgreement(
         return isNews;
     }
 
-    /// <summary>Records that a node has the same ring.</summary>
-    public void Agreed(string node) => _strangers.Remove(node);
+    public void RecordSameRing(string node) => _strangers.Remove(node);
 
     /// <summary>Why a node with this ring must not serve; null when it may.</summary>
     public string? WhyApart(RingState ring)

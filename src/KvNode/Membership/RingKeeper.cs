@@ -65,7 +65,7 @@ internal sealed class RingKeeper(
                 Sender.Tell(News, Self);
                 break;
             case RingDigest same:
-                agreement.Agreed(same.Node);
+                agreement.RecordSameRing(same.Node);
                 Judge();
                 break;
             case RingNews news:
@@ -118,7 +118,7 @@ internal sealed class RingKeeper(
 
         if (_known.WhyForeign(other) is { } reason)
         {
-            var isNews = agreement.Met(news.Node, hasSelf: other.Find(_address) is not null);
+            var isNews = agreement.RecordOtherRing(news.Node, hasSelf: other.Find(_address) is not null);
             Judge();
             // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
             if (isNews && _whyApart is null)
@@ -129,7 +129,7 @@ internal sealed class RingKeeper(
             return;
         }
 
-        agreement.Agreed(news.Node);
+        agreement.RecordSameRing(news.Node);
         _known = WithOwnIncarnation(_known.Merge(other));
         Save();
         if (!news.IsAnswer && !other.Includes(_ring))

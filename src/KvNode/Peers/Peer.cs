@@ -166,7 +166,7 @@ public sealed class Peer
     }
 
     /// <summary>Records an answered probe. True when that closes an open breaker.</summary>
-    internal bool Probed()
+    internal bool RecordProbe()
     {
         Volatile.Write(ref _heardAt, _time.GetTimestamp());
         lock (_lock)

@@ -29,7 +29,7 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     /// <summary>
     /// True when the caller must redial the peer. That restarts the wait, which the first call begins.
     /// </summary>
-    public bool IsStale(Peer peer)
+    public bool TryBeginRedial(Peer peer)
     {
         if (!_changes.TryGetValue(peer, out var change))
             Changed(peer);

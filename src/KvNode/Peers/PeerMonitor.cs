@@ -130,8 +130,8 @@ internal sealed class PeerMonitor(
         var isKnown = _incarnations.TryGetValue(peer, out var before);
         if (isKnown && before == message.Incarnation)
         {
-            if (isAnswer && peer.Probed())
-                _log.Info(PeerEvents.PeerBack, message.Node);
+            if (isAnswer)
+                RecordAnswer(peer, message.Node);
         }
         else
         {
@@ -150,6 +150,13 @@ internal sealed class PeerMonitor(
         Settle();
     }
 
+    private void RecordAnswer(Peer peer, string address)
+    {
+        var isBack = peer.RecordProbe();
+        if (isBack)
+            _log.Info(PeerEvents.PeerBack, address);
+    }
+
     private void Look()
     {
         peers.Self.FadeReads();
@@ -157,11 +164,11 @@ internal sealed class PeerMonitor(
         foreach (var peer in peers.Others)
         {
             if (peer.Silence > settings.SilentAfter)
-                Lost(peer, $"was not heard for {settings.SilentAfter.TotalMilliseconds} ms");
+                MarkDown(peer, $"was not heard for {settings.SilentAfter.TotalMilliseconds} ms");
             else
                 peer.CountSlow(slowAfter);
             peer.FadeReads();
-            if (_connections.IsStale(peer))
+            if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
             Probe(peer);
         }
@@ -176,12 +183,13 @@ internal sealed class PeerMonitor(
         _connections.Changed(peer);
         // The peer may have reconnected already, so probe now rather than at the next tick. Probe only once: remoting
         // redials a peer that has restarted before, and is down now, for every message.
-        if (Lost(peer, reason))
+        var wasUp = MarkDown(peer, reason);
+        if (wasUp)
             Probe(peer);
     }
 
     /// <summary>False when the peer was already known to be down.</summary>
-    private bool Lost(Peer peer, string reason)
+    private bool MarkDown(Peer peer, string reason)
     {
         var isNews = peer.Lost(reason);
         if (isNews)

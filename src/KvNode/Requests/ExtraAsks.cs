@@ -71,7 +71,7 @@ public sealed class ExtraAsks
     /// <param name="ownMedian">The median latency of reads from this node's own replicas.</param>
     public bool TryCompare(int replicas, TimeSpan ownMedian)
     {
-        if (_settings.CompareShare == 0 || ownMedian > _settings.BusyAfter || !IsInSample())
+        if (_settings.CompareShare == 0 || ownMedian > _settings.BusyAfter || !TrySample())
             return false;
         if (!_compared.TryAsk(replicas) || !TrySpend(replicas, leaving: Most / 2))
             return false;
@@ -82,7 +82,7 @@ public sealed class ExtraAsks
     /// <summary>Counts a write-back that a replica has journaled.</summary>
     public void CountWriteBack() => Interlocked.Increment(ref _writeBacks);
 
-    private bool IsInSample() =>
+    private bool TrySample() =>
         unchecked(Interlocked.Increment(ref _reads) * Stride) < _settings.CompareShare * uint.MaxValue;
 
     private bool TrySpend(int asks, int leaving)

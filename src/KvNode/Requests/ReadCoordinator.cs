@@ -108,7 +108,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Hedge()
     {
         if (!_answered && _quorum.Unasked > 0 && _shared.Extra.TryHedge())
-            AskOneMore();
+            TryAskOneMore();
         ScheduleHedge();
     }
 
@@ -141,14 +141,14 @@ internal sealed class ReadCoordinator : UntypedActor
         if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
             && _shared.Extra.TryCompare(others, _shared.Peers.Self.ReadMedian))
         {
-            while (AskOneMore())
+            while (TryAskOneMore())
             {
                 // The condition asks every remaining replica.
             }
         }
     }
 
-    private bool AskOneMore()
+    private bool TryAskOneMore()
     {
         if (!_quorum.TryHedge(out _quorum, out var replica))
             return false;

@@ -55,12 +55,12 @@ public sealed class RingAgreementTests
         var ring = RingState.Of("a:1", "b:1", "c:1");
         var agreement = Agreement("a:1", "b:1", "c:1");
 
-        agreement.Met("b:1", hasSelf: true);
+        agreement.RecordOtherRing("b:1", hasSelf: true);
         Assert.Null(agreement.WhyApart(ring));
-        agreement.Met("c:1", hasSelf: true);
+        agreement.RecordOtherRing("c:1", hasSelf: true);
         Assert.Contains("b:1, c:1, most of this node's ring, have another ring", agreement.WhyApart(ring));
 
-        agreement.Agreed("b:1");
+        agreement.RecordSameRing("b:1");
         Assert.Null(agreement.WhyApart(ring));
     }
 
@@ -69,7 +69,7 @@ public sealed class RingAgreementTests
     {
         var agreement = Agreement("a:1", "b:1");
 
-        agreement.Met("b:1", hasSelf: false);
+        agreement.RecordOtherRing("b:1", hasSelf: false);
 
         Assert.Null(agreement.WhyApart(RingState.Of("a:1", "b:1")));
     }
@@ -80,10 +80,10 @@ public sealed class RingAgreementTests
         var ring = RingState.Of("a:1");
         var agreement = Agreement();
 
-        agreement.Met("b:1", hasSelf: true);
-        agreement.Met("x:1", hasSelf: false);
+        agreement.RecordOtherRing("b:1", hasSelf: true);
+        agreement.RecordOtherRing("x:1", hasSelf: false);
         Assert.Null(agreement.WhyApart(ring));
-        agreement.Met("c:1", hasSelf: true);
+        agreement.RecordOtherRing("c:1", hasSelf: true);
         Assert.Contains("a member of the ring of b:1, c:1", agreement.WhyApart(ring));
 
         _time.Milliseconds += (long)Memory.TotalMilliseconds;
@@ -95,7 +95,7 @@ public sealed class RingAgreementTests
     {
         var agreement = Agreement("a:1", "b:1");
         foreach (var stranger in (string[])["w:1", "x:1", "y:1", "z:1"])
-            agreement.Met(stranger, hasSelf: true);
+            agreement.RecordOtherRing(stranger, hasSelf: true);
 
         Assert.Null(agreement.WhyApart(RingState.Of("a:1", "b:1")));
     }
@@ -105,12 +105,12 @@ public sealed class RingAgreementTests
     {
         var agreement = Agreement();
 
-        Assert.True(agreement.Met("b:1", hasSelf: false));
+        Assert.True(agreement.RecordOtherRing("b:1", hasSelf: false));
         _time.Milliseconds += (long)Memory.TotalMilliseconds - 1;
-        Assert.False(agreement.Met("b:1", hasSelf: false));
+        Assert.False(agreement.RecordOtherRing("b:1", hasSelf: false));
         _time.Milliseconds++;
-        Assert.True(agreement.Met("b:1", hasSelf: false));
-        Assert.False(agreement.Met("b:1", hasSelf: false));
+        Assert.True(agreement.RecordOtherRing("b:1", hasSelf: false));
+        Assert.False(agreement.RecordOtherRing("b:1", hasSelf: false));
     }
 
     private RingAgreement Agreement(params string[] configured) => new("a:1", configured, Memory, _time);

@@ -27,7 +27,7 @@ public sealed class PeerConnectionsTests
 
     [Fact]
     public void A_peer_that_answers_keeps_its_connection() =>
-        Assert.Empty(StaleAt(seconds: 20, _ => _peer.Probed()));
+        Assert.Empty(StaleAt(seconds: 20, _ => _peer.RecordProbe()));
 
     [Fact]
     public void While_remoting_makes_connections_by_itself_nothing_is_to_be_done() =>
@@ -53,7 +53,7 @@ public sealed class PeerConnectionsTests
         {
             happen?.Invoke(second);
             _connections.BeginLook();
-            if (_connections.IsStale(_peer))
+            if (_connections.TryBeginRedial(_peer))
                 stale.Add(second);
             _time.Milliseconds += 1_000;
         }
