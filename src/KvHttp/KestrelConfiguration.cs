@@ -8,8 +8,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 
 namespace KvHttp;
 
-/// <summary>Our settings in Kestrel's words.</summary>
-/// <param name="connections">Is told of each.</param>
+/// <summary>Maps <see cref="HttpSettings"/> to Kestrel's options.</summary>
 internal sealed class KestrelConfiguration(
     HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, Func<Exchange> newExchange)
 {
@@ -25,13 +24,13 @@ internal sealed class KestrelConfiguration(
         limits.MaxConcurrentConnections = settings.MaxConnections;
         limits.MaxRequestLineSize = settings.MaxRequestLineSize;
         limits.MaxRequestHeadersTotalSize = settings.MaxHeadersSize;
-        // No header takes less than four bytes: their size is the only limit.
+        // A header takes at least four bytes, so the size limit is always reached first.
         limits.MaxRequestHeaderCount = Math.Max(1, settings.MaxHeadersSize / 4);
         limits.RequestHeadersTimeout = settings.HeadersTimeout;
         limits.KeepAliveTimeout = settings.KeepAliveTimeout;
         limits.MinRequestBodyDataRate = MinDataRate();
         limits.MinResponseDataRate = MinDataRate();
-        // The route counts by itself: it answers with a problem, and knows the limit of a value.
+        // The route enforces the value size limit itself, and answers with a problem document.
         limits.MaxRequestBodySize = null;
         if (limits.MaxRequestBufferSize < settings.MaxRequestLineSize)
             limits.MaxRequestBufferSize = settings.MaxRequestLineSize;

@@ -33,7 +33,7 @@ public sealed class KvHttpServer : IAsyncDisposable
 
     public int Port { get; }
 
-    /// <summary>Of all routes.</summary>
+    /// <summary>The paths of all routes.</summary>
     internal IEnumerable<string> Paths => ((IEndpointRouteBuilder)_application).DataSources
         .SelectMany(source => source.Endpoints).OfType<RouteEndpoint>().Select(route => route.RoutePattern.RawText!);
 
@@ -64,16 +64,16 @@ public sealed class KvHttpServer : IAsyncDisposable
     }
 
     /// <summary>
-    /// Stops to accept at once: the port refuses, and can be bound again. Answers what still comes on open connections,
-    /// and ends them with that; closes those that are idle; lets the requests in flight finish, and cuts off those that
-    /// have not after <paramref name="timeout"/>. Stopping twice is stopping once.
+    /// Releases the port at once. Answers requests that still arrive on open connections, then closes these and the
+    /// idle connections. Requests in flight get <paramref name="timeout"/> to finish before they are aborted. A second
+    /// call does nothing.
     /// </summary>
     public async Task StopAsync(TimeSpan timeout)
     {
         if (Interlocked.Exchange(ref _stopped, 1) == 1)
             return;
         using var deadline = new CancellationTokenSource(timeout, _settings.TimeProvider);
-        // Kestrel does the same, but closes idle connections at once.
+        // Stopping Kestrel would release the port too, but would close idle connections at once.
         foreach (var socket in _sockets)
             socket.Dispose();
         await EndConnectionsAsync(timeout < _settings.IdleStopTimeout ? timeout : _settings.IdleStopTimeout);
@@ -93,7 +93,7 @@ public sealed class KvHttpServer : IAsyncDisposable
         }
         catch (TimeoutException)
         {
-            // Those that are left are idle, or at work for long.
+            // The remaining connections are idle or serve a long request.
         }
     }
 

@@ -21,8 +21,8 @@ namespace KvHttp;
 internal static class ListenerHost
 {
     /// <summary>
-    /// With the empty builder, since the others read environment variables and <c>appsettings.json</c>: a node has a
-    /// configuration of its own.
+    /// Uses the empty builder: the others read environment variables and <c>appsettings.json</c>, but a node has its
+    /// own configuration.
     /// </summary>
     public static WebApplication Build(
         HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, NodeParts node,
@@ -38,7 +38,7 @@ internal static class ListenerHost
             .Configure<RouteOptions>(options => options.SuppressCheckForUnhandledSecurityMetadata = true)
             .Configure<KestrelServerOptions>(kestrel.Configure)
             .Configure<SocketTransportOptions>(kestrel.Configure)
-            // The listener is told how long it may take to stop.
+            // KvHttpServer.StopAsync passes its own deadline.
             .Configure<HostOptions>(options => options.ShutdownTimeout = Timeout.InfiniteTimeSpan)
             .AddSingleton<IHostLifetime, NodeLifetime>()
             .AddSingleton<ILoggerFactory>(new HostLoggers(loggers))
@@ -48,8 +48,8 @@ internal static class ListenerHost
     }
 
     /// <summary>
-    /// A process may have several nodes: each has meters of its own, and all share the runtime's. What the layers above
-    /// Kestrel would measure of a request, <see cref="RequestMeter"/> does.
+    /// Selects this node's meters and the runtime's, since a process may run several nodes. Skips the hosting and
+    /// routing meters: <see cref="RequestMeter"/> measures requests instead.
     /// </summary>
     private static MeterReader ReaderOf(Meter node, IMeterFactory host) => new(meter =>
         meter == node

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 namespace KvHttp;
 
 /// <summary>
-/// The node says when its listener starts and stops. By itself a host would stop with the process's first signal.
+/// Leaves starting and stopping the listener to the node. The default lifetime would stop it at the first signal.
 /// </summary>
 internal sealed class NodeLifetime : IHostLifetime
 {

@@ -5,7 +5,7 @@ using KvHttp.Traffic;
 
 namespace KvHttp;
 
-/// <summary>What the listener works with: parts of its node.</summary>
+/// <summary>The parts of the node that the listener uses.</summary>
 public sealed record NodeParts
 {
     /// <summary>Answers a <see cref="KvMessages.Client.ClientRequest"/> with a
@@ -17,9 +17,9 @@ public sealed record NodeParts
 
     public required INodeHealth Health { get; init; }
 
-    /// <summary>Counts the requests; it has the listener's time provider.</summary>
+    /// <summary>Counts the requests. Must use the same time provider as the listener.</summary>
     public required TrafficRecorder Traffic { get; init; }
 
-    /// <summary>What the node measures; the listener adds its requests.</summary>
+    /// <summary>The node's meter; the listener adds its request metrics.</summary>
     public required Meter Meter { get; init; }
 }

@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace KvHttp;
 
-/// <summary>Which path leads where, with the policies that its requests have to pass.</summary>
+/// <summary>Maps each path to its route, and to the policies that its requests must pass.</summary>
 internal sealed class Routes(WebApplication application, HttpSettings settings, ILogger log)
 {
     private readonly RequestRunner _runner = new(settings, log);
@@ -40,8 +40,8 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
     }
 
     /// <summary>
-    /// Routing takes <c>/V0/Entity</c> and <c>/v0/entity/</c> for the same path; here they are none. A short circuit
-    /// runs the route with nothing between.
+    /// Maps the exact path only: routing would also match <c>/V0/Entity</c> and <c>/v0/entity/</c>. The short circuit
+    /// skips the rest of the middleware pipeline.
     /// </summary>
     private void Map(string path, Func<HttpContext, ValueTask> route) => application
         .Map(path, context => context.Request.Path.Value == path
@@ -53,12 +53,12 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
     {
         if (context.Request.Path.HasValue)
             return context.RefuseAsync(Problems.NoSuchRoute(context.Request.Path.Value));
-        // What follows a CONNECT may be meant for the tunnel that it did not get, and is no request.
+        // The bytes after a refused CONNECT may be tunnel data, not a request.
         context.CloseAfterwards();
         return context.RefuseAsync(Problems.NoPath);
     });
 
-    /// <summary>One limit for all routes that have it.</summary>
+    /// <summary>Returns a policy whose per-client limit is shared by all routes that use it.</summary>
     private Func<Func<HttpContext, ValueTask>, Func<HttpContext, ValueTask>> LimitOfClients()
     {
         if (settings.MaxInFlightPerClient is not { } requests)

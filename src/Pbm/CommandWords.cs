@@ -3,9 +3,9 @@ using System.Text.RegularExpressions;
 namespace Pbm;
 
 /// <summary>
-/// Words of a line that was typed at the prompt. As in a shell, blanks part them; in double quotes \" and \\ stand for
-/// " and \, in single quotes everything stands for itself. (System.CommandLine's own splitting knows double quotes
-/// alone, and loses text when one of them is within.)
+/// Splits a line at whitespace, as a shell does. Inside double quotes, \" and \\ are escapes; inside single quotes,
+/// everything is literal. The splitter of System.CommandLine knows only double quotes, and loses text at an embedded
+/// quote.
 /// </summary>
 internal static partial class CommandWords
 {

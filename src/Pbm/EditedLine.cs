@@ -1,7 +1,7 @@
 namespace Pbm;
 
 /// <summary>A line that is being typed.</summary>
-/// <param name="Cursor">How many letters are before it.</param>
+/// <param name="Cursor">The number of characters before the cursor.</param>
 internal sealed record EditedLine(string Text, int Cursor)
 {
     public static readonly EditedLine Empty = new("", 0);
@@ -15,7 +15,7 @@ internal sealed record EditedLine(string Text, int Cursor)
 
     public EditedLine Insert(string text) => new(Before + text + After, Cursor + text.Length);
 
-    /// <summary>What a key does, as in other shells; one that means nothing here changes nothing.</summary>
+    /// <summary>Applies a key press, with the usual shell bindings. Unbound control keys do nothing.</summary>
     public EditedLine Press(ConsoleKeyInfo key) => (key.Key, key.Modifiers.HasFlag(ConsoleModifiers.Control)) switch
     {
         (ConsoleKey.Backspace, _) or (ConsoleKey.H, true) => Keep(Math.Max(Cursor - 1, 0), After),

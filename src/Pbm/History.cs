@@ -12,13 +12,13 @@ internal sealed class History(string file)
     public static string File { get; } =
         Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".pbm_history");
 
-    /// <summary>The next one is typed: going back begins at the last.</summary>
+    /// <summary>Moves past the newest line, ready for new input.</summary>
     public void Begin() => _at = _lines.Count;
 
-    /// <summary>Null if there is none before.</summary>
+    /// <summary>The previous line; null at the oldest.</summary>
     public string? Back() => _at > 0 ? _lines[--_at] : null;
 
-    /// <summary>Empty behind the last one.</summary>
+    /// <summary>The next line; empty after the newest.</summary>
     public string Forward() => _at < _lines.Count && ++_at < _lines.Count ? _lines[_at] : "";
 
     public void Add(string line)
@@ -32,7 +32,7 @@ internal sealed class History(string file)
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // A home that cannot be written to: then there is a history of this run only.
+            // The file is not writable, so the history lasts for this run only.
         }
     }
 

@@ -5,7 +5,7 @@ using KvNode.Admin.Commands.Wire;
 
 namespace Pbm;
 
-/// <summary>Gives commands to a node and prints what comes back.</summary>
+/// <summary>Sends commands to a node and prints the replies.</summary>
 internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWriter errors) : IDisposable
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
@@ -21,7 +21,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
     private string OtherRelease =>
         $"At {Address} is no node of this release that takes commands; use the pbm that came with the node";
 
-    /// <param name="interrupt">Ends a command that would go on.</param>
+    /// <param name="interrupt">Cancels the command.</param>
     /// <returns>The exit code.</returns>
     public async Task<int> RunAsync(string[] words, CancellationToken interrupt = default)
     {
@@ -33,7 +33,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
         }
         catch (Exception) when (interrupt.IsCancellationRequested)
         {
-            // However it ended: that was wanted.
+            // The user interrupted the command, so the resulting exception is not a failure.
             return Program.Done;
         }
         catch (OperationCanceledException)
@@ -53,7 +53,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
         }
     }
 
-    /// <summary>Words that can stand at the end of a line.</summary>
+    /// <summary>The completions of a line's last word.</summary>
     /// <exception cref="NoAnswerException">The node cannot be asked.</exception>
     public async Task<string[]> CompleteAsync(string line)
     {
@@ -65,7 +65,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Done when the node has begun to answer. From then on only the given timeout is left.</summary>
+    /// <summary>Completes when the response headers arrive. After that, only <c>--timeout</c> applies.</summary>
     private async Task<HttpResponseMessage> AskAsync(string path, string[] words, CancellationTokenSource deadline)
     {
         var timeout = options.Timeout ?? ConnectTimeout;

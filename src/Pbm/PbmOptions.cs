@@ -9,8 +9,7 @@ namespace Pbm;
 
 /// <summary>What the command line says.</summary>
 /// <param name="Node">Where the node takes commands.</param>
-/// <param name="Timeout">For the connection and for the whole command; null = a command may take as long as it likes.
-/// </param>
+/// <param name="Timeout">For the connection and the whole command; null = no limit on the command.</param>
 /// <param name="Command">Words for the node, as they were given; none = a prompt.</param>
 internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 {
@@ -45,7 +44,7 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
             Description = "of the node [default: 127.0.0.1:9110]. "
                 + "A name without a dot needs its port: it could be a command",
             Arity = ArgumentArity.ZeroOrOne,
-            // The host is looked for behind the options: here only an unknown one can stand.
+            // Only the words before the host are parsed, so a token here is an unknown option.
             Validators = { given => given.AddError($"pbm has no option {given.Tokens[0].Value}") },
         },
         new Argument<string[]>("command") { Description = "all that follows is for the node" },
@@ -53,8 +52,8 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 
     public string Address => $"{Node.Host}:{Node.Port}";
 
-    /// <summary>Options come first, then the host, then the command; what belongs to that is not looked at.</summary>
-    /// <returns>Null when all is said: the exit code tells how it went.</returns>
+    /// <summary>Reads the options, then the host. The remaining words are the command, left unparsed.</summary>
+    /// <returns>Null after printing help, the version or an error; the exit code is then final.</returns>
     public static PbmOptions? Read(string[] words, TextWriter output, TextWriter errors, out int exitCode)
     {
         var own = 0;
@@ -83,12 +82,12 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
         return Program.BadUsage;
     }
 
-    /// <summary>A name without a dot or a port could be a command as well, and is taken for one.</summary>
+    /// <summary>A name without a dot or a port is ambiguous, and is treated as a command.</summary>
     private static bool IsHost(string word) =>
         word.Equals("localhost", StringComparison.OrdinalIgnoreCase) || word.StartsWith('[') || word.Contains(':')
         || word.Contains('.');
 
-    /// <summary>The scheme is none that has a port of its own. An address of IPv6 alone needs no brackets.</summary>
+    /// <summary>Parses with a scheme that has no default port. IPv6 needs brackets only with a port.</summary>
     private static Uri? NodeAt(string host) =>
         Uri.TryCreate($"pbm://{(IsBareIpv6(host) ? $"[{host}]" : host)}", UriKind.Absolute, out var uri)
         && uri is { Host.Length: > 0, UserInfo: "", PathAndQuery: "" or "/", Fragment: "" }

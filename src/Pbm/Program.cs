@@ -1,8 +1,7 @@
 namespace Pbm;
 
 /// <summary>
-/// <c>pbm</c>: gives commands to a running node. Which there are the node knows: this program has its words carried
-/// there, and prints what comes back.
+/// <c>pbm</c>: sends a command to a running node and prints the reply. Only the node knows which commands exist.
 /// </summary>
 internal static class Program
 {

@@ -10,7 +10,7 @@ internal sealed class Prompt(NodeClient node)
             return await RunAsync(() => Console.In.ReadLineAsync(), words => node.RunAsync(words));
         try
         {
-            // Whoever cannot be asked now needs no prompt.
+            // Check that the node is reachable before showing a prompt.
             await node.CompleteAsync("");
         }
         catch (NoAnswerException lost)

@@ -1,13 +1,13 @@
 namespace Pbm;
 
-/// <summary>Reads lines from somebody at a terminal, who can edit, repeat and complete them.</summary>
-/// <param name="complete">Gives the words that can stand at the end of a line.</param>
+/// <summary>Reads lines from a terminal, with editing, history and completion.</summary>
+/// <param name="complete">Returns the completions of a line's last word.</param>
 internal sealed class Terminal(string prompt, Func<string, Task<string[]>> complete, History history)
 {
-    /// <summary>For a terminal that does not tell.</summary>
+    /// <summary>Used when the terminal does not report its width.</summary>
     private const int UsualWidth = 80;
 
-    /// <summary>Null when that person has had enough (Ctrl+D).</summary>
+    /// <summary>Null at the end of input (Ctrl+D).</summary>
     public async Task<string?> ReadLineAsync()
     {
         history.Begin();
@@ -80,7 +80,7 @@ internal sealed class Terminal(string prompt, Func<string, Task<string[]>> compl
     private static string CommonStart(IEnumerable<string> words) => words.Aggregate((left, right) =>
         left[..left.Zip(right).TakeWhile(pair => pair.First == pair.Second).Count()]);
 
-    /// <summary>A line that is too long for the terminal is seen around its cursor.</summary>
+    /// <summary>Scrolls a line that is wider than the terminal, to keep the cursor visible.</summary>
     private void Draw(EditedLine line)
     {
         var width = Console.WindowWidth is > 0 and var known ? known : UsualWidth;

@@ -3,7 +3,7 @@ using KvMessages.Admin;
 
 namespace KvHttp.Tests;
 
-/// <summary>The routes for those who look into the cluster.</summary>
+/// <summary>The admin routes, <c>/v0/cluster</c> and <c>/v0/replicas</c>.</summary>
 public sealed class AdminTests : IAsyncLifetime
 {
     private static readonly ClusterReport Cluster = new(

@@ -3,7 +3,7 @@ using KvMessages.Client;
 
 namespace KvHttp.Tests;
 
-/// <summary>What a cache between a client and the node may make of the answers.</summary>
+/// <summary>The response headers that control HTTP caches.</summary>
 public sealed class CacheTests : IAsyncLifetime
 {
     private Listener _listener = null!;

@@ -4,7 +4,7 @@ using KvMessages.Client;
 
 namespace KvHttp.Tests;
 
-/// <summary>Sentences of the API's description that no other test is about.</summary>
+/// <summary>Promises of the API's description that no other test covers.</summary>
 public sealed class ContractTests : IAsyncLifetime
 {
     private Listener _listener = null!;

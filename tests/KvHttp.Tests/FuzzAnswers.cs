@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace KvHttp.Tests;
 
-/// <summary>What holds for the answers to any input: whole responses, a problem document with each refusal.</summary>
+/// <summary>Checks that any input gets complete responses, and each refusal a problem document.</summary>
 internal static class FuzzAnswers
 {
     private const string Begin = "HTTP/1.1 ";

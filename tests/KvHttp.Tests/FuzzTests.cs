@@ -67,9 +67,7 @@ public sealed class FuzzTests
         return 0;
     }
 
-    /// <summary>
-    /// False if the listener closed before it had all: it may, for instance at a request line that is none.
-    /// </summary>
+    /// <summary>False if the listener closed before all was sent, as it may after a malformed request line.</summary>
     private static async Task<bool> SentAllAsync(RawClient client, byte[] input, int cut)
     {
         try

@@ -126,7 +126,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     /// <summary>
-    /// Started is no answer to a client, so the listener must say 500; to the second it says that the front is full.
+    /// The first request gets 500, since <c>Started</c> is not a client reply. The second finds the front full.
     /// </summary>
     [Fact]
     public async Task TheListenerTellsItsClientWhatTheFrontTurnsAway()

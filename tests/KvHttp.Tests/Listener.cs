@@ -61,7 +61,7 @@ internal sealed class Listener : IAsyncDisposable
     public Task<RawClient> ConnectAsync(IPAddress? address = null) => RawClient.ConnectAsync(Port, address);
 
     /// <summary>One request on a connection of its own.</summary>
-    /// <param name="headers">Lines without their ends.</param>
+    /// <param name="headers">Header lines, without line endings.</param>
     public async Task<RawResponse> SendAsync(string method, string target, string? body = null, params string[] headers)
     {
         using var client = await ConnectAsync();
@@ -76,7 +76,7 @@ internal sealed class Listener : IAsyncDisposable
         return $"{method} {target} HTTP/1.1\r\nHost: kv\r\n{length}{lines}\r\n{body}";
     }
 
-    /// <summary>What the front was asked, if it was asked once.</summary>
+    /// <summary>Asserts that the front received exactly one request, and returns it.</summary>
     public T OnlyRequest<T>()
         where T : ClientRequest => Assert.IsType<T>(Assert.Single(Front.Requests));
 

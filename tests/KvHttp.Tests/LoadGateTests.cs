@@ -3,8 +3,8 @@ using KvHttp.Load;
 namespace KvHttp.Tests;
 
 /// <summary>
-/// A node that answers 1,000 requests a second, one after the other, and clients that do not wait for each other: after
-/// two seconds without an answer they have gone, but the node does not know that and works for them.
+/// Models a node that serves 1,000 requests per second in sequence, under open-loop load. Clients give up after two
+/// seconds, but the node does not know that and still serves their requests.
 /// </summary>
 public sealed class LoadGateTests
 {

@@ -1,6 +1,6 @@
 namespace KvHttp.Tests;
 
-/// <summary>What breaks HTTP itself is refused before a route is asked, with a problem document all the same.</summary>
+/// <summary>Malformed HTTP is refused before it reaches a route, and still gets a problem document.</summary>
 public sealed class MalformedRequestTests : IAsyncLifetime
 {
     private const string Get = "GET /v0/entity?id=k HTTP/1.1\r\n";

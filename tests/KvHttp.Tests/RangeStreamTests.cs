@@ -4,7 +4,7 @@ using KvMessages.Client;
 
 namespace KvHttp.Tests;
 
-/// <summary>Clients and ranges that do not keep pace, or do not last.</summary>
+/// <summary>Clients and ranges that are slow, or end early.</summary>
 public sealed class RangeStreamTests
 {
     private const int ChunkSize = 256 * 1024;
@@ -22,7 +22,7 @@ public sealed class RangeStreamTests
         await client.SendAsync(Request);
         var asked = await StandstillAsync(range);
 
-        // What the two sockets hold between them is the operating system's business: some megabytes.
+        // The operating system may buffer several megabytes between the two sockets.
         Assert.InRange(asked, 1, Chunks / 4);
         Assert.Equal(200, (await client.ReadAsync()).Status);
         for (var chunk = 0; chunk < Chunks; chunk++)
@@ -137,7 +137,7 @@ public sealed class RangeStreamTests
         return listener;
     }
 
-    /// <summary>How many chunks were asked for when no more are for a while.</summary>
+    /// <summary>Waits until requests for chunks stop, and returns their number.</summary>
     private static async Task<int> StandstillAsync(ScriptedRange range)
     {
         var (before, since) = (-1, DateTime.UtcNow);

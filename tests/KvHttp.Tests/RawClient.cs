@@ -42,14 +42,14 @@ internal sealed class RawClient : IDisposable
     /// <summary>Sends no more, but still reads.</summary>
     public void FinishSending() => _socket.Shutdown(SocketShutdown.Send);
 
-    /// <summary>Goes away without a farewell: the server sees a reset.</summary>
+    /// <summary>Closes abruptly: the server sees a reset.</summary>
     public void Reset()
     {
         _socket.LingerState = new LingerOption(enable: true, seconds: 0);
         _socket.Dispose();
     }
 
-    /// <param name="toHead">True: the answer to a HEAD, whose Content-Length no body follows.</param>
+    /// <param name="toHead">True for a response to HEAD, which has a Content-Length but no body.</param>
     public async Task<RawResponse> ReadAsync(bool toHead = false)
     {
         int end;
@@ -71,7 +71,7 @@ internal sealed class RawClient : IDisposable
     }
 
     /// <summary>
-    /// The next chunk of a chunked body, as <see cref="ReadAsync"/> leaves it; null for the one that ends the body.
+    /// Reads the next chunk of the body, after <see cref="ReadAsync"/> has read the headers; null for the final chunk.
     /// </summary>
     /// <exception cref="EndOfStreamException">The connection was closed before the chunk was complete.</exception>
     public async Task<byte[]?> ReadChunkAsync()

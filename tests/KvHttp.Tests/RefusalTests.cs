@@ -2,7 +2,7 @@ using System.Text;
 
 namespace KvHttp.Tests;
 
-/// <summary>Requests that are refused before anybody is asked.</summary>
+/// <summary>Requests that are refused before they reach the front actor.</summary>
 public sealed class RefusalTests : IAsyncLifetime
 {
     private Listener _listener = null!;

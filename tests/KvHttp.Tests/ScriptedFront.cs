@@ -5,10 +5,7 @@ using KvMessages.Client;
 
 namespace KvHttp.Tests;
 
-/// <summary>
-/// Stands for the front and everything behind it: keeps values in memory, or answers as a test says (null = not at
-/// all).
-/// </summary>
+/// <summary>A fake front and store: keeps values in memory, or replies as the test says (null = no reply).</summary>
 internal sealed class ScriptedFront
 {
     /// <summary>2001-09-09 01:46:40 UTC: a time whose Last-Modified a test can write down.</summary>
@@ -24,7 +21,7 @@ internal sealed class ScriptedFront
     /// <summary>Every request that came, in order.</summary>
     public ConcurrentQueue<ClientRequest> Requests { get; } = new();
 
-    /// <summary>Who asked, in the same order: a test may answer late.</summary>
+    /// <summary>The senders, in the same order, so that a test can reply late.</summary>
     public ConcurrentQueue<IActorRef> Askers { get; } = new();
 
     public Props Props => Props.CreateBy(new Producer(this));

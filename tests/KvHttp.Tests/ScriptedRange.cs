@@ -5,8 +5,8 @@ using KvMessages.Client;
 namespace KvHttp.Tests;
 
 /// <summary>
-/// Stands for a range: hands out chunk after chunk, the last one as such. A reply in their place is what is answered
-/// then; null = nothing is.
+/// A fake range: serves its chunks in order and marks the last one. An item that is not a chunk is sent as the reply;
+/// null = no reply.
 /// </summary>
 internal sealed class ScriptedRange(IEnumerable<object?> answers)
 {

@@ -4,7 +4,7 @@ using KvMessages.Admin;
 
 namespace KvHttp.Tests;
 
-/// <summary>Stands for what tells of nodes and keys: answers as a test says (null = not at all).</summary>
+/// <summary>A fake reporter: replies as the test says (null = no reply).</summary>
 internal sealed class ScriptedReporter
 {
     public Func<AdminRequest, object?> Answer { get; set; } = _ => null;

@@ -4,10 +4,9 @@ using Microsoft.AspNetCore.Connections;
 namespace KvHttp.Connections;
 
 /// <summary>
-/// Lets a client finish sending and still get its answers, as <c>printf ... | nc -N</c> does. Kestrel by itself takes
-/// the end of what a client sends for the end of the connection and drops what it has read. Here it learns of the end
-/// when it has seen all that came before; then it answers and closes. A client that has really gone shows when it is
-/// written to.
+/// Lets a client half-close its connection and still get its responses, as <c>printf ... | nc -N</c> does. Kestrel
+/// treats the end of the input as a disconnect and drops what it has read. Here it sees the end only after all earlier
+/// bytes, so it responds and then closes. A client that has really gone is detected on the next write.
 /// </summary>
 internal static class HalfClose
 {

@@ -4,17 +4,17 @@ using System.Runtime.CompilerServices;
 namespace KvHttp.Connections;
 
 /// <summary>
-/// A reader that tells of the end only to those who have examined everything before it. Kestrel's body readers take the
-/// end for the client's departure, even when the whole body came with it.
+/// Reports the end of the input only after the caller has examined all earlier bytes. Kestrel's body readers treat the
+/// end as a disconnect, even when the whole body arrived with it.
 /// </summary>
 internal sealed class LateEndReader(PipeReader inner) : PipeReader
 {
     private SequencePosition _end;
 
-    /// <summary>True when the last read's bytes have all been examined: whoever reads on wants more.</summary>
+    /// <summary>True when the caller has examined all bytes of the last read.</summary>
     private bool _wantsMore = true;
 
-    /// <summary>True when there is more behind what was consumed: the next request, if this one is complete.</summary>
+    /// <summary>True when unconsumed bytes remain: the next request, if this one is complete.</summary>
     public bool HasRest { get; private set; }
 
     public override bool TryRead(out ReadResult result)

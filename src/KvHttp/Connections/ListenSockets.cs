@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace KvHttp.Connections;
 
 /// <summary>
-/// Binds a host's addresses to one port. Kestrel would do it too, save for port 0 on more than one address, which must
-/// be the same free port on each.
+/// Binds all addresses of a host to one port. Kestrel can do this, except for port 0, which must become the same free
+/// port on every address.
 /// </summary>
 internal static class ListenSockets
 {

@@ -3,21 +3,21 @@ using Microsoft.AspNetCore.Connections;
 namespace KvHttp.Connections;
 
 /// <summary>
-/// Knows whether any connection is left, and whether they are to end. A request that is on its way while its connection
-/// is closed gets no answer (RFC 9112, 9.5). So clients are told first, by an answer with <c>Connection: close</c>.
+/// Counts open connections and drains them at shutdown. A request sent while the server closes the connection gets no
+/// response (RFC 9112, 9.5), so clients are first told with <c>Connection: close</c>.
 /// </summary>
 internal sealed class OpenConnections
 {
     private readonly TaskCompletionSource _gone = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _areEnding;
 
-    /// <summary>Connections, and one for the listener, as long as it may accept more.</summary>
+    /// <summary>Open connections, plus one while the listener may accept more.</summary>
     private int _count = 1;
 
     /// <summary>True: each answer ends its connection.</summary>
     public bool AreEnding => _areEnding;
 
-    /// <summary>For Kestrel.</summary>
+    /// <summary>Kestrel connection middleware.</summary>
     public ConnectionDelegate Count(ConnectionDelegate next) => async connection =>
     {
         Interlocked.Increment(ref _count);
@@ -31,7 +31,7 @@ internal sealed class OpenConnections
         }
     };
 
-    /// <summary>To be called once, when the listener accepts no more.</summary>
+    /// <summary>Call once, after the listener has stopped accepting.</summary>
     /// <returns>Done when no connection is left.</returns>
     public Task EndAsync()
     {

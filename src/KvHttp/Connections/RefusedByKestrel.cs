@@ -10,9 +10,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace KvHttp.Connections;
 
 /// <summary>
-/// Gives a problem document to what Kestrel refuses by itself, because it breaks HTTP before there is a request that a
-/// route could be asked about. Kestrel tells of it before it answers; here the answer is started instead, and then
-/// Kestrel only closes the connection.
+/// Adds a problem document when Kestrel rejects malformed HTTP before any route sees it. Kestrel raises a diagnostic
+/// event before it responds. This handler starts the response first, so Kestrel only closes the connection.
 /// </summary>
 internal sealed class RefusedByKestrel(HttpSettings settings) : DiagnosticSource
 {
@@ -30,9 +29,9 @@ internal sealed class RefusedByKestrel(HttpSettings settings) : DiagnosticSource
     }
 
     /// <summary>
-    /// The response's own body does not exist before a request does: the document goes straight to the connection. It
-    /// follows the headers there, since Kestrel flushes each response before it reads the next request. Closing flushes
-    /// this one.
+    /// Writes the document straight to the connection, because there is no response body without a request. The bytes
+    /// follow the headers, since Kestrel flushes each response before it reads the next request. Closing the connection
+    /// flushes this response.
     /// </summary>
     private static void Answer(IFeatureCollection features, IHttpResponseFeature response, ProblemDocument problem)
     {
@@ -48,15 +47,15 @@ internal sealed class RefusedByKestrel(HttpSettings settings) : DiagnosticSource
     }
 
     /// <summary>
-    /// True when what follows the request line completes HTTP/2's preface: Kestrel answers that with a frame by which
-    /// HTTP/2 clients learn to use HTTP/1.1.
+    /// True when the bytes after the request line complete the HTTP/2 preface. Kestrel answers the preface with a frame
+    /// that tells the client to use HTTP/1.1.
     /// </summary>
     private static bool IsHttp2(BadHttpRequestException error, IFeatureCollection features)
     {
         if (error.StatusCode != StatusCodes.Status505HttpVersionNotsupported)
             return false;
         var input = Connection(features).Input;
-        // All that has come is examined: only a cancelled read returns it once more.
+        // Kestrel has examined all buffered bytes, so only a cancelled read returns them again.
         input.CancelPendingRead();
         if (!input.TryRead(out var read))
             return false;

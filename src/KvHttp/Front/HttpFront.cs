@@ -4,9 +4,9 @@ using KvMessages.Client;
 namespace KvHttp.Front;
 
 /// <summary>
-/// Admission. Spawns one coordinator a request, as long as fewer than <c>MaxInFlight</c> are at work, and turns the
-/// others away at once: nothing queues here. The coordinator answers the asker itself. Ranges, which stay for long,
-/// have a bound of their own, so that they leave room for the others.
+/// Admits requests: starts one coordinator per request while fewer than <c>MaxInFlight</c> are running, and refuses the
+/// rest at once, so nothing queues here. The coordinator replies directly to the sender. Ranges are long-lived and have
+/// a separate limit, so that they leave room for other requests.
 /// </summary>
 public sealed class HttpFront : UntypedActor
 {
@@ -71,8 +71,8 @@ public sealed class HttpFront : UntypedActor
     }
 
     /// <summary>
-    /// A coordinator that fails ends: started anew it would know neither what it had asked nor what was answered. To
-    /// hear of its end here costs nothing, to watch it costs two messages.
+    /// Stops a failed coordinator, since a restart would lose its requests and replies. Also reports terminations: this
+    /// hook is free, whereas watching a child costs two messages.
     /// </summary>
     private sealed class EndOfCoordinators(HttpFront front) : OneForOneStrategy(_ => Directive.Stop)
     {

@@ -5,7 +5,7 @@ internal sealed class Admission(int limit)
 {
     private int _inside;
 
-    /// <summary>Those inside may stay when it falls.</summary>
+    /// <summary>Lowering the limit does not evict admitted requests.</summary>
     public int Limit { get; set; } = limit;
 
     public int Inside => Volatile.Read(ref _inside);

@@ -1,10 +1,10 @@
 namespace KvHttp.Load;
 
 /// <summary>
-/// Admits requests of one kind to the front, as many at a time as it answers soon enough (<see cref="StandingQueue"/>).
-/// From any thread; a request that comes while one interval becomes the next may count in either.
+/// Admits as many concurrent requests of one kind as the front answers in time (<see cref="StandingQueue"/>).
+/// Thread-safe; a request at the boundary between two intervals may count in either.
 /// </summary>
-/// <param name="most">Requests that may wait at the same time, whatever the load.</param>
+/// <param name="most">Hard limit on concurrent requests.</param>
 /// <param name="tooLong">See <see cref="StandingQueue"/>; null = any wait will do.</param>
 internal sealed class LoadGate(int most, TimeSpan? tooLong)
 {

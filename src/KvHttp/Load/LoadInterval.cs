@@ -1,8 +1,7 @@
 namespace KvHttp.Load;
 
-/// <summary>What became of the requests of some moments.</summary>
-/// <param name="Answered">Those that were served. One that failed says little about the load.</param>
-/// <param name="Refused">Those that were turned away at the gate.</param>
-/// <param name="Quickest">The shortest time that one of <paramref name="Answered"/> took.</param>
-/// <param name="Length">Of the interval.</param>
+/// <summary>Request statistics of one interval.</summary>
+/// <param name="Answered">Requests served. Failed ones are left out: they say little about the load.</param>
+/// <param name="Refused">Requests refused at the gate.</param>
+/// <param name="Quickest">The lowest latency among the served requests.</param>
 internal readonly record struct LoadInterval(int Answered, int Refused, TimeSpan Quickest, TimeSpan Length);

@@ -1,27 +1,26 @@
 namespace KvHttp.Load;
 
 /// <summary>
-/// How many requests may wait for an answer at the same time: as many as a node ever takes, until they stand in a queue
-/// that does not go away by itself. Even the quickest answer is late then (the sign that CoDel goes by, Nichols and
-/// Jacobson 2012). From then on it is as many as are answered within an interval, so that nobody waits for much longer
-/// than that (Little's law). When nobody is refused any more it doubles from interval to interval: those who were
-/// refused may all come back at once.
+/// Computes the concurrency limit. It stays at its maximum until a standing queue forms, that is, until even the
+/// quickest answer is late (the signal of CoDel, Nichols and Jacobson 2012). It then drops to the number of requests
+/// answered per interval, which keeps waits near one interval (Little's law). Once nothing is refused, it only doubles
+/// each interval, because the refused clients may all retry at once.
 /// </summary>
-/// <param name="Most">Requests that the node takes when it can keep up with them.</param>
-/// <param name="TooLong">What even the quickest of an interval's requests must not wait for an answer.</param>
+/// <param name="Most">The limit while the node keeps up.</param>
+/// <param name="TooLong">The node is overloaded when the quickest request of an interval takes longer.</param>
 internal readonly record struct StandingQueue(int Most, TimeSpan TooLong)
 {
     /// <summary>
-    /// Enough to keep a node busy. Fewer would never do: when it is not the queue that takes the time, but a replica
-    /// far away, fewer requests are only answered more slowly.
+    /// The lowest limit: enough to keep a node busy. When the latency comes from a distant replica and not from a
+    /// queue, a lower limit would only reduce throughput.
     /// </summary>
     public const int Least = 64;
 
-    /// <summary>The limit is for so long.</summary>
+    /// <summary>How often the limit is recomputed.</summary>
     public TimeSpan Interval => TooLong / 2;
 
     /// <summary>The limit for the next interval.</summary>
-    /// <param name="limit">That of the interval which has just ended.</param>
+    /// <param name="limit">The limit of the interval that has just ended.</param>
     public int Next(int limit, in LoadInterval seen)
     {
         var answered = seen.Answered * (Interval / seen.Length);

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace KvHttp.Logging;
 
 /// <summary>
-/// The node's log for Kestrel only: the layers above it log several lines a request, and look into each request for
-/// what to log.
+/// Connects only Kestrel to the node's log. The ASP.NET Core layers above it would inspect every request and log
+/// several lines for each.
 /// </summary>
 internal sealed class HostLoggers(ILoggerFactory node) : ILoggerFactory
 {
@@ -18,6 +18,6 @@ internal sealed class HostLoggers(ILoggerFactory node) : ILoggerFactory
 
     public void Dispose()
     {
-        // The node disposes its own.
+        // The node owns the wrapped factory.
     }
 }

@@ -1,7 +1,7 @@
 namespace KvHttp.Metrics;
 
-/// <summary>How many measurements were how large.</summary>
-/// <param name="bounds">Ascending; a measurement belongs to the first one that is not below it.</param>
+/// <summary>Counts measurements by bucket.</summary>
+/// <param name="bounds">Inclusive upper bounds of the buckets, ascending.</param>
 internal sealed class HistogramSeries(IReadOnlyList<double> bounds) : MetricSeries
 {
     private readonly long[] _counts = new long[bounds.Count + 1];

@@ -4,7 +4,7 @@ using System.Numerics;
 
 namespace KvHttp.Metrics;
 
-/// <summary>Listens to meters from its start, and tells what they have measured.</summary>
+/// <summary>Collects measurements from its creation on, and renders them for Prometheus.</summary>
 internal sealed class MeterReader : IDisposable
 {
     private readonly Func<Meter, bool> _isWanted;
@@ -26,7 +26,7 @@ internal sealed class MeterReader : IDisposable
         _listener.Start();
     }
 
-    /// <exception cref="AggregateException">Something could not be observed.</exception>
+    /// <exception cref="AggregateException">The callback of an observable instrument threw.</exception>
     public byte[] Read()
     {
         var text = new MetricsText();

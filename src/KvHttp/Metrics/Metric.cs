@@ -6,11 +6,10 @@ namespace KvHttp.Metrics;
 /// <summary>An instrument as Prometheus sees it: a name, and a series for each set of labels.</summary>
 internal sealed class Metric
 {
-    /// <summary>Beyond, measurements with new labels share one series: memory stays bounded, whatever is measured.
-    /// </summary>
+    /// <summary>Bounds memory: beyond this limit, measurements with new labels share one overflow series.</summary>
     public const int MaxSeries = 1_000;
 
-    /// <summary>For instruments that name none: those of HTTP requests in OpenTelemetry.</summary>
+    /// <summary>Default buckets: OpenTelemetry's for HTTP request durations.</summary>
     private static readonly IReadOnlyList<double> UsualBounds =
         [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
 
@@ -47,7 +46,7 @@ internal sealed class Metric
     }
 
     /// <summary>
-    /// What is observed is told anew each time: what is told no more, as of a peer that has left, is gone.
+    /// Clears the series of an observable instrument, so that labels it no longer reports (a peer that left) disappear.
     /// </summary>
     public void BeginReading()
     {
@@ -55,7 +54,7 @@ internal sealed class Metric
             _series.Clear();
     }
 
-    /// <summary>Also without a series: so everybody sees what there may be.</summary>
+    /// <summary>Writes the header even without a series, so that users can discover the metric.</summary>
     public void WriteTo(MetricsText text)
     {
         text.Header(Name, _help, _kind);

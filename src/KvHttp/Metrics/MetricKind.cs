@@ -1,6 +1,6 @@
 namespace KvHttp.Metrics;
 
-/// <summary>What Prometheus is told of a metric's type.</summary>
+/// <summary>The Prometheus metric type.</summary>
 internal enum MetricKind
 {
     Counter,

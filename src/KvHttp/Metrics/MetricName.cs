@@ -3,12 +3,12 @@ using System.Text.RegularExpressions;
 namespace KvHttp.Metrics;
 
 /// <summary>
-/// Names of OpenTelemetry's in the words of Prometheus, as the OpenTelemetry specification maps them: underscores, the
-/// unit at the end, then <c>_total</c> for a counter.
+/// Maps OpenTelemetry names to Prometheus names, following the OpenTelemetry specification: underscores, the unit as a
+/// suffix, then <c>_total</c> for a counter.
 /// </summary>
 internal static partial class MetricName
 {
-    /// <param name="unit">By UCUM, as <c>s</c>, <c>By</c>, or <c>{request}</c> for what is only counted.</param>
+    /// <param name="unit">A UCUM unit such as <c>s</c> or <c>By</c>, or <c>{request}</c> for a plain count.</param>
     public static string Of(string instrument, string? unit, bool isCounter)
     {
         var name = WithSuffix(Label(instrument), WordOf(unit, isCounter));

@@ -5,8 +5,8 @@ internal abstract class MetricSeries
 {
     public abstract void Record(double value);
 
-    /// <param name="name">Of the metric.</param>
-    /// <param name="labels">As they stand between the braces.</param>
+    /// <param name="name">The metric's name.</param>
+    /// <param name="labels">The text between the braces.</param>
     public abstract void WriteTo(MetricsText text, string name, string labels);
 
     protected static void Add(ref double sum, double value)

@@ -1,6 +1,6 @@
 namespace KvHttp.Metrics;
 
-/// <summary>The sum of all measurements: of a counter, or of one that goes up and down.</summary>
+/// <summary>The running sum of a counter or an up-down counter.</summary>
 internal sealed class SumSeries : MetricSeries
 {
     private double _sum;

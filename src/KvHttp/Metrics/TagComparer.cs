@@ -3,7 +3,7 @@ using System.Diagnostics.CodeAnalysis;
 namespace KvHttp.Metrics;
 
 /// <summary>
-/// Finds a series by the tags of a measurement, without a copy of them. They come in the same order each time.
+/// Looks up a series by a measurement's tags without copying them. Tags must always come in the same order.
 /// </summary>
 internal sealed class TagComparer
     : IEqualityComparer<KeyValuePair<string, object?>[]>,

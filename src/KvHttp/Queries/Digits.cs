@@ -5,8 +5,8 @@ namespace KvHttp.Queries;
 /// <summary>Whole numbers as clients write them: decimal digits and nothing else.</summary>
 internal static class Digits
 {
-    /// <summary>False for no digits, for anything else than digits, and beyond 2^63 - 1.</summary>
+    /// <summary>Fails on empty text, on any non-digit, and above 2^63 - 1.</summary>
     public static bool TryParse(ReadOnlySpan<byte> text, out long number) =>
-        // .NET passes over zero bytes at the end.
+        // long.TryParse ignores trailing zero bytes.
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && text[^1] != 0;
 }

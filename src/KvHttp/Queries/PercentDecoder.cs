@@ -11,7 +11,7 @@ internal static class PercentDecoder
 {
     private static readonly SearchValues<char> Encoded = SearchValues.Create("%+");
 
-    /// <summary>What became of it; anything but <see cref="Done"/> leaves the buffer in no useful state.</summary>
+    /// <summary>After any outcome but <see cref="Done"/>, the buffer's content is undefined.</summary>
     internal enum Outcome
     {
         Done,

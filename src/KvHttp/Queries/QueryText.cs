@@ -9,9 +9,9 @@ internal static class QueryText
     /// <summary>The longest name or number that is looked at; a key may be longer.</summary>
     public const int MaxWord = 64;
 
-    /// <summary>Hands over each pair of name and value.</summary>
+    /// <summary>Passes each name and value to <paramref name="parameters"/>.</summary>
     /// <param name="query">With or without the question mark.</param>
-    /// <returns>Null, or what is wrong with the first one that is wrong.</returns>
+    /// <returns>The first error, or null.</returns>
     public static ParameterError? ReadAll<T>(ReadOnlySpan<char> query, ref T parameters)
         where T : struct, IQueryParameters
     {
@@ -29,7 +29,7 @@ internal static class QueryText
         return null;
     }
 
-    /// <summary>A name that is not known may be one of ours with escapes.</summary>
+    /// <summary>Retries an unknown name after decoding its escapes.</summary>
     public static ParameterError? ReadEscaped<T>(
         ReadOnlySpan<char> name, ReadOnlySpan<char> value, Span<byte> buffer, ref T parameters)
         where T : struct, IQueryParameters
@@ -38,7 +38,7 @@ internal static class QueryText
         return Unescape(name, plain, out var length) ? parameters.Take(plain[..length], value, buffer) : null;
     }
 
-    /// <summary>Returns what stands before the mark and leaves what stands behind it.</summary>
+    /// <summary>Returns the text before the mark, and advances past the mark.</summary>
     private static ReadOnlySpan<char> CutAt(char mark, ref ReadOnlySpan<char> text)
     {
         var at = text.IndexOf(mark);
@@ -47,9 +47,8 @@ internal static class QueryText
         return before;
     }
 
-    /// <summary>A name of ours that is written with escapes is still ours.</summary>
-    /// <param name="plain">Room for the name without them, <see cref="MaxWord"/> characters.</param>
-    /// <returns>False when there are no escapes, or the outcome can be no name of ours.</returns>
+    /// <param name="plain">Receives the decoded name; <see cref="MaxWord"/> characters long.</param>
+    /// <returns>False when there are no escapes, or the result cannot be a known name.</returns>
     private static bool Unescape(ReadOnlySpan<char> name, Span<char> plain, out int length)
     {
         Span<byte> buffer = stackalloc byte[MaxWord];

@@ -3,7 +3,7 @@ using KvMessages;
 namespace KvHttp.Queries;
 
 /// <summary>
-/// Which quorum a request means: its own numbers, completed by the defaults, checked against the ring.
+/// Resolves a request's quorum: fills in the defaults, then checks the result against the ring's size.
 /// </summary>
 internal static class QuorumRule
 {

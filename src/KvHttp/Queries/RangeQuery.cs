@@ -27,7 +27,7 @@ internal struct RangeQuery : IQueryParameters
     /// <summary>Null = not given.</summary>
     public Key? End { get; private set; }
 
-    /// <summary>At most so many entries.</summary>
+    /// <summary>Maximum number of entries.</summary>
     public readonly long Limit => _limit == 0 ? long.MaxValue : _limit;
 
     public readonly bool IsCluster => _cluster == 1;

@@ -12,12 +12,12 @@ using Microsoft.Extensions.Logging;
 namespace KvHttp.Reports;
 
 /// <summary>
-/// <c>/v0/cluster</c> and <c>/v0/replicas</c>: what the nodes tell of themselves, and what each replica holds of a key.
+/// <c>/v0/cluster</c> and <c>/v0/replicas</c>: the nodes' status reports, and each replica's entry for a key.
 /// </summary>
 /// <param name="reporter">Answers an <see cref="AdminRequest"/>.</param>
 internal sealed class AdminRoute(HttpSettings settings, IActorRef reporter, INodeHealth health, ILogger log)
 {
-    /// <summary>The reporter answers by itself when its time is over; this much later it must have failed.</summary>
+    /// <summary>The reporter replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     public ValueTask ClusterAsync(HttpContext context) => health.Ready

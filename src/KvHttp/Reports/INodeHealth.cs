@@ -1,6 +1,6 @@
 namespace KvHttp.Reports;
 
-/// <summary>What <c>/health/live</c> and <c>/health/ready</c> tell; asked from any thread, at any time.</summary>
+/// <summary>The state behind <c>/health/live</c> and <c>/health/ready</c>; read from any thread, at any time.</summary>
 public interface INodeHealth
 {
     /// <summary>

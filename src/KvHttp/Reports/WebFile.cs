@@ -5,12 +5,12 @@ using Microsoft.AspNetCore.Http;
 namespace KvHttp.Reports;
 
 /// <summary>
-/// A file of the web page, or the API's description, as clients get it. The tag is of its content: ASP.NET Core would
-/// make one of the file's date, which differs from node to node.
+/// Serves a file of the web page, or the OpenAPI document. The ETag is a hash of the content: ASP.NET Core would derive
+/// it from the file's date, which differs between nodes.
 /// </summary>
 internal sealed class WebFile(string contentType, byte[] content)
 {
-    /// <summary>The page takes everything from its node, and nobody may frame it: it can write to the store.</summary>
+    /// <summary>Loads only from this node, and forbids framing, since the page can write to the store.</summary>
     private const string Policy = "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
     private readonly string _tag = $"\"{Convert.ToHexStringLower(SHA256.HashData(content).AsSpan(0, 8))}\"";
@@ -19,7 +19,7 @@ internal sealed class WebFile(string contentType, byte[] content)
     {
         var headers = context.Response.Headers;
         headers.ETag = _tag;
-        // Kept, but never used unasked: all files of a page are of the release that the node runs now.
+        // Browsers must revalidate, so that all files of the page come from the running release.
         headers.CacheControl = "no-cache";
         headers.ContentSecurityPolicy = Policy;
         headers.XContentTypeOptions = "nosniff";

@@ -7,9 +7,9 @@ using Microsoft.AspNetCore.Http;
 namespace KvHttp.Requests;
 
 /// <summary>
-/// Bounds what one client, an address, may have at work at the same time, so that it cannot take all of a node.
+/// Limits the concurrent requests per client address, so that one client cannot occupy the whole node.
 /// </summary>
-/// <param name="requests">On the routes that are limited, together.</param>
+/// <param name="requests">The limit, shared by all limited routes.</param>
 internal sealed class ClientLimit(HttpSettings settings, int requests) : IDisposable
 {
     private readonly PartitionedRateLimiter<HttpContext> _clients =
@@ -20,7 +20,7 @@ internal sealed class ClientLimit(HttpSettings settings, int requests) : IDispos
     public Func<HttpContext, ValueTask> On(Func<HttpContext, ValueTask> route) => async context =>
     {
         using var lease = _clients.AttemptAcquire(context);
-        // The limiter knows no limit of 0.
+        // The limiter does not accept a limit of 0.
         if (requests > 0 && lease.IsAcquired)
             await route(context);
         else

@@ -12,8 +12,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace KvHttp.Requests;
 
 /// <summary>
-/// What the front keeps of a request until its answer has left, and what all answers have in common. A feature of the
-/// connection, which has one request at a time.
+/// Holds a request's state until its response is sent, and sets the headers common to all responses. Each connection
+/// reuses one instance, since it handles one request at a time.
 /// </summary>
 internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenConnections connections)
 {
@@ -25,28 +25,26 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
     /// <summary>A timestamp of the time provider.</summary>
     public long BeganAt { get; private set; }
 
-    /// <summary>The path; null when the node has no such route, as clients may invent any.</summary>
+    /// <summary>The route's path; null for an unknown path, since clients can send any number of those.</summary>
     public string? Route { get; private set; }
 
-    /// <summary>What the client wants of the store; null when it wants something else.</summary>
+    /// <summary>Null when the request is not a store operation.</summary>
     public Operation? Operation { get; private set; }
 
     /// <summary>Null = the request is not traced.</summary>
     public Activity? Span { get; set; }
 
-    /// <summary>Whatever the status says: its answer was not finished.</summary>
+    /// <summary>The response was aborted, whatever its status code.</summary>
     public bool HasFailed { get; private set; }
 
-    /// <summary>As telemetry names it: a status from 500 on, or an answer that was broken off; null = no error.
-    /// </summary>
+    /// <summary>The <c>error.type</c> tag, for a 5xx status or an aborted response; null = no error.</summary>
     public string? ErrorType => Context.Response.StatusCode is var status and >= 500
         ? status.ToString(CultureInfo.InvariantCulture)
         : HasFailed ? "_OTHER" : null;
 
-    /// <summary>That of the request at work.</summary>
     public static Exchange Of(HttpContext context) => context.Features.GetRequiredFeature<Exchange>();
 
-    /// <summary>For Kestrel: each connection has one.</summary>
+    /// <summary>Kestrel middleware that gives each connection an exchange.</summary>
     public static Func<ConnectionDelegate, ConnectionDelegate> Each(Func<Exchange> create) => next => connection =>
     {
         connection.Features.Set(create());
@@ -67,7 +65,7 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
         meter.Begin(this);
     }
 
-    /// <summary>Cuts the connection off: the store has failed in the middle of its answer.</summary>
+    /// <summary>Aborts the connection after the store has failed in the middle of a response.</summary>
     public void Fail()
     {
         HasFailed = true;
@@ -88,7 +86,7 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
         return Task.CompletedTask;
     }
 
-    /// <summary>True when the next request has come already.</summary>
+    /// <summary>True when a pipelined request has already arrived.</summary>
     private bool HasNext() =>
         Context.Features.Get<IConnectionTransportFeature>()?.Transport.Input is LateEndReader { HasRest: true };
 

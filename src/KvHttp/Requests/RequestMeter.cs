@@ -6,17 +6,17 @@ using Microsoft.AspNetCore.Http;
 namespace KvHttp.Requests;
 
 /// <summary>
-/// Measures each request when its answer has left. ASP.NET Core would do it too, but in buckets from 5 ms: nearly all
-/// requests to the store would be in the first.
+/// Measures each request after its response is sent. The histogram of ASP.NET Core starts at 5 ms, so nearly all store
+/// requests would fall into its first bucket.
 /// </summary>
 internal sealed class RequestMeter
 {
     private const string OtherMethod = "_OTHER";
 
-    /// <summary>As tags have them: made once, since each would be an object of its own.</summary>
+    /// <summary>Status codes, boxed once so that tagging does not allocate.</summary>
     private static readonly object[] Statuses = [.. Enumerable.Range(0, 600).Select(status => (object)status)];
 
-    /// <summary>The listener knows no other one.</summary>
+    /// <summary>The listener serves plain HTTP only.</summary>
     private static readonly KeyValuePair<string, object?> Scheme = new("url.scheme", "http");
 
     private static readonly string[] OperationNames =
@@ -27,7 +27,7 @@ internal sealed class RequestMeter
     private readonly Histogram<double> _ofStore;
     private readonly Histogram<double> _ofHttp;
 
-    /// <param name="time">The one of the exchanges and the recorder.</param>
+    /// <param name="time">The same provider that the exchanges and the recorder use.</param>
     public RequestMeter(TimeProvider time, TrafficRecorder traffic, Meter meter)
     {
         (_time, _traffic) = (time, traffic);

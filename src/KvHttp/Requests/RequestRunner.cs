@@ -8,12 +8,12 @@ using Microsoft.Extensions.Logging;
 namespace KvHttp.Requests;
 
 /// <summary>
-/// What all routes have in common: each request is an <see cref="Exchange"/>, and one that fails is answered with a
-/// problem. No middleware, which would cost an allocation more a request.
+/// Runs a route: begins the <see cref="Exchange"/>, and turns exceptions into problem documents. As middleware, this
+/// would cost one more allocation per request.
 /// </summary>
 internal sealed class RequestRunner(HttpSettings settings, ILogger log)
 {
-    /// <param name="path">Of the route; null when none was found.</param>
+    /// <param name="path">The route's path; null when no route matched.</param>
     public async Task RunAsync(HttpContext context, string? path, Func<HttpContext, ValueTask> route)
     {
         Exchange.Of(context).Begin(context, path);

@@ -4,8 +4,8 @@ using KvMessages;
 namespace KvHttp.Requests;
 
 /// <summary>
-/// The span of an HTTP request, as OpenTelemetry describes one; within that of its client, if there is one. That of
-/// ASP.NET Core would be current on the thread, which actors share.
+/// The OpenTelemetry span of an HTTP request, a child of the client's span if there is one. The span of ASP.NET Core is
+/// not used, because it would become current on a thread that actors share.
 /// </summary>
 internal static class RequestSpan
 {

@@ -3,16 +3,16 @@ using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Requests;
 
-/// <summary>What is asked of a request before its route gets it.</summary>
+/// <summary>Checks that a request must pass before it reaches its route.</summary>
 internal static class RoutePolicies
 {
-    /// <summary>Routing by method would take <c>get</c> for GET, and refuse without a problem document.</summary>
+    /// <summary>ASP.NET Core's method matching ignores case, and refuses without a problem document.</summary>
     public static Func<HttpContext, ValueTask> GetOrHead(Func<HttpContext, ValueTask> route) => context =>
         context.Request.Method is "GET" or "HEAD"
             ? route(context)
             : context.RefuseAsync(Problems.MethodNotAllowed(context.Request.Method, "GET, HEAD"));
 
-    /// <summary>No transfer coding beside the chunks, which are the last one always.</summary>
+    /// <summary>Refuses other transfer codings, which can only precede the final <c>chunked</c>.</summary>
     public static Func<HttpContext, ValueTask> PlainOrChunked(Func<HttpContext, ValueTask> route) => context =>
         context.Request.Headers.TransferEncoding is { Count: > 0 } codings
         && !string.Equals(codings, "chunked", StringComparison.OrdinalIgnoreCase)

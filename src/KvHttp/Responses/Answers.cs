@@ -6,15 +6,14 @@ using Microsoft.Extensions.Primitives;
 
 namespace KvHttp.Responses;
 
-/// <summary>How the routes answer: every body has a length, but for those that are chunked by their route.</summary>
+/// <summary>Sends responses. Every body has a Content-Length, unless its route writes chunks.</summary>
 internal static class Answers
 {
-    /// <summary>Of each answer but the web page's files: what a cache returns may be older than the newest write.
-    /// </summary>
+    /// <summary>Set on all responses except static files: a cached response could miss the newest write.</summary>
     public static readonly StringValues NoStore = "no-store";
 
     /// <summary>An answer without a body.</summary>
-    /// <param name="contentLength">What a body would have had; null = none is possible (304).</param>
+    /// <param name="contentLength">Null omits the header, as for a 304.</param>
     public static void Send(this HttpContext context, int status, long? contentLength)
     {
         context.Response.StatusCode = status;
@@ -35,7 +34,7 @@ internal static class Answers
     public static Task BeginChunksAsync(this HttpContext context, int status, string contentType)
     {
         context.Response.Headers.ContentType = contentType;
-        // Kestrel would close the connection behind an answer that is said to be chunked and has no body.
+        // Kestrel would close the connection after a chunked response without a body.
         if (context.Request.Method is not "HEAD")
             context.Response.Headers.TransferEncoding = "chunked";
         context.Send(status, contentLength: null);
@@ -59,15 +58,15 @@ internal static class Answers
     }
 
     /// <summary>
-    /// The connection ends with this answer: what follows on it cannot be told apart (a broken body, or a client that
-    /// was refused before it was told to continue and may or may not send its body).
+    /// Closes the connection after this response, because the start of the next request cannot be found: the body was
+    /// malformed, or a client refused before <c>100 Continue</c> may or may not send its body.
     /// </summary>
     public static void CloseAfterwards(this HttpContext context) => context.Response.Headers.Connection = "close";
 
-    /// <summary>A wait of less than a second is a second: <c>Retry-After: 0</c> would invite a storm.</summary>
+    /// <summary>Rounds up to at least a second: <c>Retry-After: 0</c> would invite a retry storm.</summary>
     private static long WholeSeconds(TimeSpan wait) => Math.Max(1, (long)Math.Ceiling(wait.TotalSeconds));
 
-    /// <summary>Whether the client has gone meanwhile is of no interest: Kestrel ends the connection.</summary>
+    /// <summary>Ignores the flush result: if the client has gone, Kestrel closes the connection.</summary>
     private static ValueTask Flushed(ValueTask<FlushResult> flush)
     {
         if (!flush.IsCompletedSuccessfully)

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace KvHttp.Responses;
 
-/// <summary>How a version shows in <c>ETag</c>, and in the tags of a condition.</summary>
+/// <summary>Formats a version as an <c>ETag</c>, and matches it against conditional headers.</summary>
 internal static class EntityTag
 {
     /// <summary>The version's 16 hex digits in quotes.</summary>

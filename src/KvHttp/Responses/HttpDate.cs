@@ -3,7 +3,7 @@ using System.Globalization;
 namespace KvHttp.Responses;
 
 /// <summary>
-/// Writes times as headers have them, in whole seconds. Remembers the last one: most answers of a second have the same.
+/// Formats HTTP dates, in whole seconds. Caches the last result, which most responses within a second share.
 /// </summary>
 internal sealed class HttpDate
 {

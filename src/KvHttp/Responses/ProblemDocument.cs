@@ -4,8 +4,8 @@ using System.Text.Json.Serialization;
 namespace KvHttp.Responses;
 
 /// <summary>
-/// An error's body, <c>application/problem+json</c> (RFC 9457): the four common members and what the kind of problem
-/// adds. ASP.NET Core would write one of its own in chunks, and add the id of a trace.
+/// An error body, <c>application/problem+json</c> (RFC 9457): four common members, plus extensions for each kind of
+/// problem. The writer of ASP.NET Core would send it chunked and add a trace id.
 /// </summary>
 /// <param name="Type">Names the kind of problem; a program may rely on it.</param>
 /// <param name="Title">The kind of problem in a few words, always the same.</param>
@@ -17,7 +17,7 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
 
     private byte[]? _json;
 
-    /// <summary>The body. Made once: problems that are always the same cost no serialization.</summary>
+    /// <summary>The body, cached so that a constant problem is serialized only once.</summary>
     [JsonIgnore]
     public ReadOnlyMemory<byte> Json =>
         _json ??= JsonSerializer.SerializeToUtf8Bytes(this, ProblemJson.Default.ProblemDocument);
@@ -25,13 +25,13 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The query parameter at fault.</summary>
     public string? Parameter { get; init; }
 
-    /// <summary>Of a write: <c>unknown</c> (it may still become visible) or <c>not-applied</c>.</summary>
+    /// <summary>For a write: <c>unknown</c> (it may still become visible) or <c>not-applied</c>.</summary>
     public string? Outcome { get; init; }
 
     /// <summary>Replicas that had to confirm.</summary>
     public int? Required { get; init; }
 
-    /// <summary>Replicas that did.</summary>
+    /// <summary>Replicas that confirmed.</summary>
     public int? Received { get; init; }
 
     /// <summary>Replicas that were asked.</summary>
@@ -40,15 +40,15 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The longest value taken, in bytes.</summary>
     public int? MaxValueSize { get; init; }
 
-    /// <summary>Of a 429 or 503: becomes the <c>Retry-After</c> header.</summary>
+    /// <summary>The <c>Retry-After</c> header of a 429 or 503.</summary>
     [JsonIgnore]
     public TimeSpan? RetryAfter { get; init; }
 
-    /// <summary>Of a 405: becomes the <c>Allow</c> header.</summary>
+    /// <summary>The <c>Allow</c> header of a 405.</summary>
     [JsonIgnore]
     public string? Allow { get; init; }
 
-    /// <summary>Of a 415: becomes the <c>Accept-Encoding</c> header.</summary>
+    /// <summary>The <c>Accept-Encoding</c> header of a 415.</summary>
     [JsonIgnore]
     public string? AcceptEncoding { get; init; }
 }

@@ -6,12 +6,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Responses;
 
-/// <summary>
-/// Every problem that the API knows, by name: its type, title and status stand here and nowhere else.
-/// </summary>
+/// <summary>All problems of the API. Their types, titles and status codes are defined only here.</summary>
 internal static class Problems
 {
-    /// <summary>Begins each <c>type</c>. A name, not an address: there is nothing to fetch.</summary>
+    /// <summary>The prefix of each <c>type</c>: a URN, since there is nothing to fetch.</summary>
     private const string Kind = "urn:akka-kv:problem:";
 
     public static readonly ProblemDocument NotFound = new(
@@ -43,7 +41,7 @@ internal static class Problems
         Kind + "transfer-encoding-unsupported", "Transfer Encoding Unsupported", 501,
         "this server understands the Transfer-Encoding chunked, and no other");
 
-    /// <summary>The target is <c>*</c> or, of a CONNECT, an authority.</summary>
+    /// <summary>The request target is <c>*</c>, or the authority of a CONNECT.</summary>
     public static readonly ProblemDocument NoPath = new(
         Kind + "no-such-route", "No Such Route", 400,
         "the target of the request is no path, so it names no route of this API");
@@ -52,11 +50,11 @@ internal static class Problems
     public static readonly ProblemDocument NeedsChunks =
         VersionNotSupported("a range is sent in chunks, which HTTP/1.0 does not know");
 
-    /// <summary>What Kestrel refuses before there is a request.</summary>
+    /// <summary>The problem for a request line or headers that Kestrel rejects.</summary>
     public static ProblemDocument Malformed(BadHttpRequestException error, HttpSettings limits) =>
         error.StatusCode switch
         {
-            // Kestrel would have OPTIONS for * and CONNECT for an authority; this API has neither.
+            // Kestrel requires OPTIONS for * and CONNECT for an authority; this API has neither.
             405 => NoPath,
             408 => BadRequest(
                 408, $"the request line and the headers took longer than {Seconds(limits.HeadersTimeout)}"),
@@ -143,6 +141,6 @@ internal static class Problems
     private static string Seconds(TimeSpan time) =>
         string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");
 
-    /// <summary>Kestrel quotes what is wrong only while it logs at information level; else quotes are empty.</summary>
+    /// <summary>Kestrel leaves the quoted input empty unless it logs at information level.</summary>
     private static string WithoutEmptyQuotes(string message) => message.Replace(": ''", "", StringComparison.Ordinal);
 }

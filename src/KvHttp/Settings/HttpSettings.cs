@@ -1,6 +1,6 @@
 namespace KvHttp.Settings;
 
-/// <summary>Everything that the HTTP listener can be told; the defaults are those of <c>kv.http</c>.</summary>
+/// <summary>The HTTP listener's settings; the defaults match <c>kv.http</c>.</summary>
 public sealed record HttpSettings
 {
     /// <summary>
@@ -26,20 +26,17 @@ public sealed record HttpSettings
     /// </summary>
     public int? DefaultFrom { get; init; }
 
-    /// <summary>
-    /// Requests that may wait for an answer of the front at the same time; what exceeds them is answered 503.
-    /// </summary>
+    /// <summary>Maximum number of requests waiting for the front actor; further ones get 503.</summary>
     public int MaxInFlight { get; init; } = 8192;
 
     /// <summary>
-    /// When even the quickest requests of some moments wait longer than that for an answer, the node is overloaded: it
-    /// takes only as many as it answers in half of it, and answers the others 503. Null = it is never overloaded.
+    /// The node is overloaded when even the quickest recent request took longer than this. It then admits only as many
+    /// requests as it answers in half this time; the rest get 503. Null turns the detection off.
     /// </summary>
     public TimeSpan? OverloadWait { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// Requests that the connections of one client's address may have at work together; what exceeds them is answered
-    /// 429. Null = no limit of its own.
+    /// Maximum concurrent requests per client address, over all its connections; further ones get 429. Null = no limit.
     /// </summary>
     public int? MaxInFlightPerClient { get; init; }
 
@@ -52,7 +49,7 @@ public sealed record HttpSettings
     /// <summary>How long a client may take for a chunk of a range; one that takes longer is cut off.</summary>
     public TimeSpan RangeIdleTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>How long nodes and replicas may take to tell of themselves.</summary>
+    /// <summary>How long nodes and replicas may take to report.</summary>
     public TimeSpan ReportTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>Open connections; one more is closed as soon as it is accepted.</summary>
@@ -71,13 +68,13 @@ public sealed record HttpSettings
     public TimeSpan KeepAliveTimeout { get; init; } = TimeSpan.FromSeconds(130);
 
     /// <summary>
-    /// How long a connection without a request stays open when the listener stops: a request that comes there meanwhile
-    /// is answered, and told that the connection ends.
+    /// How long an idle connection stays open when the listener stops. A request that arrives in this time is answered
+    /// with <c>Connection: close</c>.
     /// </summary>
     public TimeSpan IdleStopTimeout { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// Bytes a second below which a client's body or its reading of an answer counts as stuck; 0 = any speed will do.
+    /// A client that sends its body or reads a response at fewer bytes per second counts as stalled; 0 = no minimum.
     /// </summary>
     public int MinDataRate { get; init; } = 240;
 

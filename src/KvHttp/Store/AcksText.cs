@@ -2,7 +2,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace KvHttp.Store;
 
-/// <summary>The text of <c>Kv-Acks</c>; those of ordinary rings are made once.</summary>
+/// <summary>The value of the <c>Kv-Acks</c> header, precomputed for small rings.</summary>
 internal static class AcksText
 {
     private const int Ordinary = 8;

@@ -10,8 +10,8 @@ namespace KvHttp.Store;
 internal static class BodyReader
 {
     /// <summary>
-    /// Null if the body is longer than <paramref name="limit"/>. Until it is complete it stays in the reader's pooled
-    /// memory: a client that announces much and sends little costs little.
+    /// Returns null if the body exceeds <paramref name="limit"/>. The body stays in the reader's pooled memory until it
+    /// is complete, so a large Content-Length alone allocates nothing.
     /// </summary>
     /// <exception cref="BadHttpRequestException">The body is malformed, too slow, or ended too early.</exception>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
@@ -39,7 +39,7 @@ internal static class BodyReader
     }
 
     /// <summary>
-    /// Kestrel reports most broken bodies as bad requests, but a chunk's length beyond all bounds as an I/O error.
+    /// Kestrel reports most malformed bodies as bad requests, but an overflowing chunk length as an I/O error.
     /// </summary>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     private static async ValueTask<ReadResult> NextAsync(PipeReader reader)

@@ -45,9 +45,7 @@ internal sealed class EntityCheck(HttpSettings settings)
         return null;
     }
 
-    /// <summary>
-    /// A time to live means something for a PUT only. One that ends after the end of time is for ever.
-    /// </summary>
+    /// <summary>Only a PUT has a time to live. If the expiry time overflows, the value never expires.</summary>
     private long? ExpiryOf(Operation operation, long ttl)
     {
         if (operation != Operation.Put || ttl == 0)
@@ -68,7 +66,7 @@ internal sealed class EntityCheck(HttpSettings settings)
         : headers.ContentEncoding.Count > 0 && !IsPlain(headers.ContentEncoding) ? Problems.ContentEncodingUnsupported
         : CheckLength(headers);
 
-    /// <summary>Some clients name the encoding that is none.</summary>
+    /// <summary>Some clients send an empty encoding or <c>identity</c>; both mean none.</summary>
     private static bool IsPlain(StringValues encoding) =>
         encoding is [null or ""] || string.Equals(encoding, "identity", StringComparison.OrdinalIgnoreCase);
 

@@ -4,7 +4,7 @@ using KvMessages.Client;
 
 namespace KvHttp.Store;
 
-/// <summary>A request for an entity, checked: what is left to do is to ask.</summary>
+/// <summary>A validated entity request, without its body.</summary>
 internal readonly record struct EntityOptions(
     Operation Operation, Key Key, Quorum Quorum, TimeSpan Timeout, long? ExpiresAt)
 {

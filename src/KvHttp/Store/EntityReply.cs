@@ -48,8 +48,8 @@ internal static class EntityReply
     }
 
     /// <summary>
-    /// <c>Last-Modified</c> is never later than <c>Date</c> (RFC 9110, 8.8.2.1), though the version may be of a node
-    /// whose clock is ahead. Kestrel's own <c>Date</c> is up to a second old.
+    /// Keeps <c>Last-Modified</c> at or before <c>Date</c> (RFC 9110, 8.8.2.1), even if the version comes from a node
+    /// whose clock is ahead. Sets <c>Date</c> too, because Kestrel's value is up to a second old.
     /// </summary>
     private static string AddVersion(HttpContext context, Version version, DateTimeOffset time)
     {

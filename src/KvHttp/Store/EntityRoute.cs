@@ -14,13 +14,12 @@ using Microsoft.Extensions.Logging;
 namespace KvHttp.Store;
 
 /// <summary>
-/// <c>/v0/entity</c>: checks a request, reads its body, asks the front actor, and turns the reply into the response. A
-/// request that was asked goes on, even if its client goes away: the answer is dropped, the outcome is what it would
-/// have been.
+/// <c>/v0/entity</c>: checks a request, reads its body, asks the front actor, and turns the reply into the response.
+/// Once the front has a request, it runs to completion even if the client disconnects; only the response is dropped.
 /// </summary>
 internal sealed class EntityRoute(HttpSettings settings, IActorRef front, ILogger log)
 {
-    /// <summary>A coordinator answers by itself when its time is over; this much later it must have failed.</summary>
+    /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     private readonly TimeProvider _time = settings.TimeProvider;
@@ -39,7 +38,7 @@ internal sealed class EntityRoute(HttpSettings settings, IActorRef front, ILogge
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions options)
     {
         byte[]? value = [];
-        // Without the look at the length, an upgrade header would make the connection's next bytes this request's body.
+        // Without the length check, an Upgrade header would make the connection's next bytes this request's body.
         if (options.Operation == Operation.Put && context.Request.Headers.ContentLength != 0)
             value = await BodyReader.ReadAsync(context.Request.BodyReader, settings.MaxValueSize);
         if (value is null)
@@ -58,7 +57,7 @@ internal sealed class EntityRoute(HttpSettings settings, IActorRef front, ILogge
             await context.RefuseAsync(isRead ? _noReads : _noWrites);
     }
 
-    /// <returns>Null when the node has too much to do.</returns>
+    /// <returns>Null when the node is overloaded.</returns>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     private async ValueTask<ClientReply?> AskAsync(LoadGate gate, ClientRequest request)
     {
@@ -81,7 +80,7 @@ internal sealed class EntityRoute(HttpSettings settings, IActorRef front, ILogge
         }
     }
 
-    /// <summary>Made once: a node that refuses thousands a second has no time to write the same again.</summary>
+    /// <summary>Built once, since an overloaded node refuses thousands of requests per second.</summary>
     private static ProblemDocument Overloaded(HttpSettings settings, bool isWrite) => Problems.Unavailable(
         "as many requests wait on this node as it can answer in time", settings.RetryAfter, isWrite);
 

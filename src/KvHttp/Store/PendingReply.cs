@@ -4,8 +4,8 @@ using KvMessages.Client;
 namespace KvHttp.Store;
 
 /// <summary>
-/// Whom a coordinator answers: a request that waits. Akka's <c>Ask</c> does the same, but allocates a tenth of all that
-/// a request does.
+/// The actor reference that receives a coordinator's reply for a waiting request. Akka's <c>Ask</c> does the same, but
+/// would account for a tenth of a request's allocations.
 /// </summary>
 internal sealed class PendingReply(IActorRef front, TimeProvider time) : MinimalActorRef
 {

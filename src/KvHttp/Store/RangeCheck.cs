@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Store;
 
-/// <summary>Checks everything about a request for a range that can be known before anybody is asked.</summary>
+/// <summary>Validates a range request before it goes to the front actor.</summary>
 internal sealed class RangeCheck(HttpSettings settings)
 {
     /// <returns>Null, or why the request is refused.</returns>
@@ -25,7 +25,7 @@ internal sealed class RangeCheck(HttpSettings settings)
         var quorum = query.IsCluster
             ? Quorum.Majority(Math.Min(settings.DefaultFrom ?? nodes, nodes))
             : new Quorum(1, 1);
-        // What a HEAD leaves out need not be read either.
+        // A HEAD response has no body, so one entry is enough.
         var limit = context.Request.Method is "HEAD" ? 1 : query.Limit;
         request = new RangeEntities(
             query.Start!, query.End, limit, query.IsCluster, quorum, settings.RangePageTimeout);

@@ -8,7 +8,7 @@ internal static class RangeForms
 {
     private const string JsonLines = "application/x-ndjson";
 
-    /// <summary>Lines for those who name their type and do not refuse it with a quality of 0.</summary>
+    /// <summary>Chooses JSON lines when <c>Accept</c> names that type with a quality other than 0.</summary>
     public static RangeForm Wanted(StringValues accept)
     {
         if (!MediaTypeHeaderValue.TryParseList(accept, out var types))

@@ -10,13 +10,13 @@ using Microsoft.Extensions.Logging;
 namespace KvHttp.Store;
 
 /// <summary>
-/// <c>/v0/entities</c>: asks the front for a range, and for each further chunk when the one before has left: a slow
-/// client costs one chunk. Whatever goes wrong once the answer has begun cuts the connection off, so nobody takes a
-/// part of a range for the whole.
+/// <c>/v0/entities</c>: asks the front for a range, and requests each further chunk only after the previous one is
+/// sent, so a slow client holds one chunk in memory. Any failure after the response has started aborts the connection,
+/// so that a partial range never looks complete.
 /// </summary>
 internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger log)
 {
-    /// <summary>Who answers for a range gives up by itself; this much later it must have failed.</summary>
+    /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     private readonly RangeCheck _check = new(settings);

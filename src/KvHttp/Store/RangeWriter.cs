@@ -8,8 +8,8 @@ using KvMessages;
 namespace KvHttp.Store;
 
 /// <summary>
-/// Writes entries in the chunks of the transfer encoding, one chunk each, so that who reads chunk by chunk needs no
-/// other mark between them. Kestrel would make one chunk of whatever is flushed at a time.
+/// Writes each entry as one chunk of the transfer encoding, so that a client reading chunk by chunk needs no other
+/// delimiter. Kestrel's own chunking would make one chunk per flush.
 /// </summary>
 internal static class RangeWriter
 {
@@ -37,7 +37,7 @@ internal static class RangeWriter
             WriteOctets(writer, entry);
     }
 
-    /// <summary>Without this the range is not complete.</summary>
+    /// <summary>Writes the final chunk, which marks the range as complete.</summary>
     public static void WriteEnd(PipeWriter writer) => writer.Write("0\r\n\r\n"u8);
 
     private static void WriteOctets(PipeWriter writer, Entry entry)
@@ -79,7 +79,7 @@ internal static class RangeWriter
         writer.Advance(digits + 2);
     }
 
-    /// <summary>Piece by piece: a value may be longer than the writer's pieces of memory.</summary>
+    /// <summary>Encodes in pieces, since a value may be larger than the writer's buffers.</summary>
     private static void WriteBase64(PipeWriter writer, ReadOnlySpan<byte> value)
     {
         const int Piece = 3 * 1024;

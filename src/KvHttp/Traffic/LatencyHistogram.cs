@@ -1,6 +1,6 @@
 namespace KvHttp.Traffic;
 
-/// <summary>How many requests took how long, by <see cref="LatencyScale"/>. A value: it is never changed.</summary>
+/// <summary>An immutable histogram of request latencies, bucketed by <see cref="LatencyScale"/>.</summary>
 internal sealed class LatencyHistogram
 {
     public static readonly LatencyHistogram Empty = new(new long[LatencyScale.Buckets]);
@@ -15,7 +15,7 @@ internal sealed class LatencyHistogram
 
     public long Total { get; }
 
-    /// <summary>The counts of this moment, while others go on to count.</summary>
+    /// <summary>Copies the counts while other threads keep incrementing them.</summary>
     public static LatencyHistogram CopyOf(long[] counts)
     {
         var copy = new long[LatencyScale.Buckets];
@@ -28,7 +28,7 @@ internal sealed class LatencyHistogram
     public LatencyHistogram Since(LatencyHistogram earlier) =>
         new([.. _counts.Zip(earlier._counts, (now, before) => now - before)]);
 
-    /// <summary>That share (above 0, up to 1) of the requests took so long at most; null without one.</summary>
+    /// <summary>The latency at a quantile (above 0, up to 1); null when the histogram is empty.</summary>
     public TimeSpan? Quantile(double share)
     {
         if (Total == 0)

@@ -3,8 +3,7 @@ using System.Numerics;
 namespace KvHttp.Traffic;
 
 /// <summary>
-/// Buckets for latencies from 100 ns to 214 s, 16 for each doubling. Their middles are at most 1/32 off what was
-/// measured.
+/// Buckets for latencies from 100 ns to 214 s, 16 per doubling. A bucket's midpoint is within 1/32 of its values.
 /// </summary>
 internal static class LatencyScale
 {
@@ -15,7 +14,7 @@ internal static class LatencyScale
     private const int LongestBits = 31;
     private const long Longest = (1L << LongestBits) - 1;
 
-    /// <summary>What is longer than the longest counts as that.</summary>
+    /// <summary>Latencies beyond the scale fall into the last bucket.</summary>
     public static int BucketOf(TimeSpan latency)
     {
         var ticks = (uint)Math.Clamp(latency.Ticks, 0, Longest);

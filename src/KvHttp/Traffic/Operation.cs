@@ -1,6 +1,6 @@
 namespace KvHttp.Traffic;
 
-/// <summary>What a client may want of the store. HEAD is a GET whose answer is sent without its body.</summary>
+/// <summary>A client's operation on the store. HEAD counts as GET.</summary>
 internal enum Operation
 {
     Get,

@@ -3,7 +3,7 @@ namespace KvHttp.Traffic;
 /// <summary>Which request means which operation.</summary>
 internal static class Operations
 {
-    /// <summary>Null for what the store is not asked. Methods are case-sensitive (RFC 9110, 9.1).</summary>
+    /// <summary>Null when it is not a store request. Methods are case-sensitive (RFC 9110, 9.1).</summary>
     public static Operation? Of(string? route, string method) => route switch
     {
         "/v0/entity" => OfEntity(method),

@@ -1,9 +1,9 @@
 namespace KvHttp.Traffic;
 
-/// <summary>What a response's status says of the store.</summary>
+/// <summary>Maps a status code to an outcome.</summary>
 internal static class Outcomes
 {
-    /// <summary>Null for a request that was wrong, which says something of its client only.</summary>
+    /// <summary>Null for a client error, which says nothing about the store.</summary>
     public static Outcome? Of(int status) => status switch
     {
         < 400 or 404 => Outcome.Ok,

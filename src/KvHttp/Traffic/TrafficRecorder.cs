@@ -3,8 +3,8 @@ using KvMessages.Admin;
 namespace KvHttp.Traffic;
 
 /// <summary>
-/// Counts a node's client requests when they are answered, and keeps samples of the last minutes. Needs no timer:
-/// whoever comes first after the end of an interval closes it. Counting takes a few atomic additions.
+/// Counts client requests as they complete, and keeps samples of the last minutes. Needs no timer: the first call after
+/// an interval has ended closes it. Counting takes a few atomic additions.
 /// </summary>
 public sealed class TrafficRecorder : ITraffic
 {
@@ -30,7 +30,6 @@ public sealed class TrafficRecorder : ITraffic
         _began = time.GetTimestamp();
     }
 
-    /// <summary>Requests at work now.</summary>
     public int InFlight => Volatile.Read(ref _inFlight);
 
     public TrafficReport Report()
@@ -42,7 +41,7 @@ public sealed class TrafficRecorder : ITraffic
 
     internal void Begin() => Interlocked.Increment(ref _inFlight);
 
-    /// <param name="outcome">Null = it says nothing of the store, and does not count.</param>
+    /// <param name="outcome">Null for a client error, which is not counted.</param>
     /// <param name="now">A timestamp of the time provider.</param>
     internal void End(Operation operation, Outcome? outcome, TimeSpan took, long now)
     {
@@ -55,7 +54,7 @@ public sealed class TrafficRecorder : ITraffic
             Interlocked.Increment(ref _latencies[LatencyScale.BucketOf(took)]);
     }
 
-    /// <summary>All that were counted are in the first interval that has ended: the others saw nobody.</summary>
+    /// <summary>All new counts belong to the first interval that ended; later ones had no requests.</summary>
     private void CloseIntervals(long now)
     {
         if (now - Volatile.Read(ref _began) < _interval)
@@ -69,7 +68,7 @@ public sealed class TrafficRecorder : ITraffic
             var began = _time.GetUtcNow() - _time.GetElapsedTime(_began, now);
             for (var i = 0L; i < ended; i++)
             {
-                // After a long silence only the last ones are of interest.
+                // After a long idle time, keep only the most recent intervals.
                 if (ended - i <= Samples)
                     Keep(totals.Since(_closed, began + i * Interval, Interval));
                 _closed = totals;
@@ -95,7 +94,7 @@ public sealed class TrafficRecorder : ITraffic
             LatencyHistogram.CopyOf(_latencies));
     }
 
-    /// <summary>Of every operation and outcome, also of those that never were.</summary>
+    /// <summary>One count per operation and outcome, including zeros.</summary>
     private IEnumerable<OperationCount> Counts() =>
         from operation in Enum.GetValues<Operation>()
         from outcome in Enum.GetValues<Outcome>()

@@ -2,13 +2,13 @@ using KvMessages.Admin;
 
 namespace KvHttp.Traffic;
 
-/// <summary>What was counted up to a moment.</summary>
-/// <param name="Latencies">Of the requests that were not refused.</param>
+/// <summary>Cumulative counts at one point in time.</summary>
+/// <param name="Latencies">Excludes refused requests.</param>
 internal sealed record TrafficTotals(long Requests, long Errors, LatencyHistogram Latencies)
 {
     public static readonly TrafficTotals None = new(0, 0, LatencyHistogram.Empty);
 
-    /// <summary>What came since an earlier moment.</summary>
+    /// <summary>The difference from earlier totals, as a sample.</summary>
     public TrafficSample Since(TrafficTotals earlier, DateTimeOffset began, TimeSpan length)
     {
         var latencies = Latencies.Since(earlier.Latencies);

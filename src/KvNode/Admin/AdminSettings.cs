@@ -1,9 +1,9 @@
 namespace KvNode.Settings;
 
 /// <summary>The section <c>kv.admin</c>.</summary>
-/// <param name="ReportTimeout">How long nodes and replicas may take to tell of themselves.</param>
-/// <param name="ShareReportFor">A report on the cluster that is not older is given to whoever asks.</param>
-/// <param name="FlushTimeout">How long a flush is waited for that somebody has asked for.</param>
+/// <param name="ReportTimeout">How long nodes and replicas may take to report.</param>
+/// <param name="ShareReportFor">How long a cluster report is cached.</param>
+/// <param name="FlushTimeout">How long <c>pbm kv flush</c> waits for the flush.</param>
 public sealed record AdminSettings(TimeSpan ReportTimeout, TimeSpan ShareReportFor, TimeSpan FlushTimeout)
 {
     internal static AdminSettings Read(SettingsReader reader) => new(

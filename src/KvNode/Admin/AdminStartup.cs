@@ -12,12 +12,12 @@ using KvNode.Settings;
 namespace KvNode.Admin;
 
 /// <summary>
-/// Starts what operators look into: the reports, and the commands of <c>pbm</c>. Read <see cref="Reporter"/> next, then
+/// Starts the operator's tools: the reports, and the <c>pbm</c> commands. Read <see cref="Reporter"/> next, then
 /// <see cref="KvPalette"/>.
 /// </summary>
 internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
 {
-    /// <summary>Started at once, so that it hears of the node's first connections, too.</summary>
+    /// <summary>Started first, so that it sees the node's earliest connections.</summary>
     private readonly IActorRef _connections = node.System.ActorOf(RemoteConnections.Props(), RemoteConnections.Name);
 
     /// <param name="hints">Null when the node keeps none.</param>
@@ -27,7 +27,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
     }
 
-    /// <param name="cluster">The keeper of the node's cluster; null = it is to be in none.</param>
+    /// <param name="cluster">The actor that manages cluster membership; null when that is turned off.</param>
     /// <param name="backUp">Copies the node's data to a folder; it may block.</param>
     public async Task StartCommandsAsync(
         PbmSettings pbm, PeerTable peers, IActorRef journal, IActorRef? cluster, Func<string, Answer> backUp)
@@ -38,7 +38,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         {
             Reporter = node.Remoting.Resolve(node.Remoting.Address, Reporter.Name),
             Flush = end => journal.Ask<FlushDone>(new FlushNow(), end),
-            // As long as it takes: it ends by itself, and with the node.
+            // No timeout: the backup ends when it is complete, or when the node stops.
             BackUp = folder =>
                 node.System.ActorOf(BackupWorker.Props(backUp)).Ask<Answer>(folder, Timeout.InfiniteTimeSpan),
             Settings = settings,

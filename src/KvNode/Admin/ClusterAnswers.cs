@@ -4,21 +4,21 @@ using KvNode.Ring;
 
 namespace KvNode.Admin;
 
-/// <summary>What the nodes of a ring have told of themselves so far.</summary>
+/// <summary>The node reports collected so far for one cluster report.</summary>
 internal sealed class ClusterAnswers(HashRing ring)
 {
     private readonly Dictionary<string, MemberReport> _members = new(StringComparer.Ordinal);
 
     public HashRing Ring => ring;
 
-    /// <summary>Who is neither heard nor given up.</summary>
+    /// <summary>The members that have neither answered nor failed.</summary>
     public IReadOnlyList<RingMember> Missing =>
         [.. ring.Members.Where(member => !_members.ContainsKey(member.Address))];
 
     /// <summary>How far a clock is ahead of this one, in milliseconds.</summary>
-    /// <param name="theirs">What it showed, in milliseconds since the Unix epoch.</param>
-    /// <param name="ours">What this one shows when the answer has come.</param>
-    /// <param name="roundTrip">From the question to the answer: theirs is taken for half as old.</param>
+    /// <param name="theirs">The other clock's reading, in milliseconds since the Unix epoch.</param>
+    /// <param name="ours">This clock's reading when the reply arrived.</param>
+    /// <param name="roundTrip">The other clock is assumed to have been read halfway through this time.</param>
     public static double SkewOf(long theirs, long ours, TimeSpan roundTrip) =>
         Math.Round(theirs - ours + roundTrip.TotalMilliseconds / 2, 1);
 
@@ -30,9 +30,9 @@ internal sealed class ClusterAnswers(HashRing ring)
     public void Fail(string member, string reason) => _members.TryAdd(
         member, new MemberReport(member, IsReachable: false, reason, ClockSkewMs: null, Report: null));
 
-    /// <param name="node">Who tells it.</param>
+    /// <param name="node">The reporting node.</param>
     /// <param name="now">By its clock, in milliseconds since the Unix epoch.</param>
-    /// <param name="from">Replicas of a key.</param>
+    /// <param name="from">The number of replicas per key.</param>
     public ClusterReport Report(string node, long now, int from) => new(
         node, now, new RingReport(Hex(ring.Id), Hex(ring.Version), Owners(from)),
         [.. ring.Members.Select(member => _members[member.Address])]);

@@ -9,8 +9,8 @@ using KvNode.Settings;
 namespace KvNode.Admin;
 
 /// <summary>
-/// Asks all nodes of the ring at the same time what they tell of themselves, and gives its parent one
-/// <see cref="ClusterReport"/>: when all have answered, or at the deadline.
+/// Asks all nodes of the ring for their reports in parallel. Sends its parent one <see cref="ClusterReport"/> when all
+/// have answered, or at the deadline.
 /// </summary>
 internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication shared) : UntypedActor
 {
@@ -57,14 +57,14 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
 
     protected override void PostStop() => _deadline?.Cancel();
 
-    /// <summary>No clock is ahead of itself.</summary>
+    /// <summary>The local node's skew is 0 by definition.</summary>
     private double SkewOf(NodeReport report) => report.Address == shared.Peers.Self.Member.Address
         ? 0
         : ClusterAnswers.SkewOf(report.Time, shared.Now, shared.Time.GetElapsedTime(_began));
 
     /// <summary>
-    /// One that is down for being slow still tells of itself. Who is gone would keep all others waiting until the
-    /// deadline.
+    /// Skips a peer that is both down and silent, since it would delay the report until the deadline. A peer that is
+    /// marked down only for being slow can still answer.
     /// </summary>
     private string? ReasonNotToAsk(Peer peer) => peer.Silence >= settings.ReportTimeout
         && peer.Condition is { State: HealthState.Open, Reason: var reason } ? reason : null;

@@ -6,15 +6,15 @@ using KvNode.Ring;
 
 namespace KvNode.Admin;
 
-/// <summary>What the nodes on a key's preference list have said of it so far.</summary>
-/// <param name="from">So many of them are its replicas, unless a write names another number.</param>
+/// <summary>The replies collected so far from the nodes on a key's preference list.</summary>
+/// <param name="from">The default number of replicas; a write may name another.</param>
 internal sealed class KeyAnswers(Key key, HashRing ring, int from)
 {
     private readonly ReplicaReply?[] _replies = new ReplicaReply?[ring.Members.Length];
 
     public HashRing Ring => ring;
 
-    /// <summary>Best first.</summary>
+    /// <summary>In preference order.</summary>
     public IReadOnlyList<RingMember> Nodes { get; } = ring.PreferenceList(key.Partition).AsSpan().ToArray();
 
     public bool IsComplete => !_replies.Contains(null);
@@ -24,7 +24,7 @@ internal sealed class KeyAnswers(Key key, HashRing ring, int from)
     /// <param name="position">On the preference list.</param>
     public void Add(int position, ReplicaReply reply) => _replies[position] ??= reply;
 
-    /// <summary>Nobody waits for the others any more.</summary>
+    /// <summary>Marks all nodes that have not replied as failed.</summary>
     public void GiveUp(string reason)
     {
         foreach (ref var reply in _replies.AsSpan())
@@ -35,7 +35,7 @@ internal sealed class KeyAnswers(Key key, HashRing ring, int from)
     public KeyReport Report(long now)
     {
         var newest = Newest;
-        // A write with a greater `from` has brought the key to further nodes: those are shown that hold it.
+        // A write with a greater `from` may have reached further nodes; show them if they hold the key.
         var shown = Enumerable.Range(0, Nodes.Count)
             .Where(position => position < from || _replies[position] is Held { Entry: not null });
         return new KeyReport(

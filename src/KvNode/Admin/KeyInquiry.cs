@@ -7,8 +7,8 @@ using KvNode.Settings;
 namespace KvNode.Admin;
 
 /// <summary>
-/// Asks every node on a key's preference list what it holds, and gives the asker one
-/// <see cref="KvMessages.Admin.KeyReport"/>. What differs is left as it is: only reads mend it.
+/// Asks every node on a key's preference list for its entry, and sends the asker one
+/// <see cref="KvMessages.Admin.KeyReport"/>. Unlike a read, it does not repair stale replicas.
 /// </summary>
 internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings settings, Replication shared) : UntypedActor
 {

@@ -8,7 +8,7 @@ using KvNode.Requests;
 
 namespace KvNode.Admin;
 
-/// <summary>Puts together what a node tells of itself, from what its parts count anyway. Asks nobody.</summary>
+/// <summary>Builds this node's report from existing counters, without sending any message.</summary>
 internal sealed class NodeDescription(NodeStatus status, Replication shared, LocalReplica store, HintCounters? hints)
 {
     public NodeReport Now()

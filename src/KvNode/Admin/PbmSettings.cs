@@ -1,14 +1,13 @@
 namespace KvNode.Settings;
 
-/// <summary>What takes the commands of <c>pbm</c>: the section <c>petabridge.cmd</c>.</summary>
-/// <param name="Enabled">Whether anything does.</param>
+/// <summary>The settings of the <c>pbm</c> command server: the section <c>petabridge.cmd</c>.</summary>
 /// <param name="Port">0 = a free one.</param>
 public sealed record PbmSettings(bool Enabled, int Port)
 {
     /// <summary>A name or an address.</summary>
     public string Host { get; init; } = "127.0.0.1";
 
-    /// <summary>What clients may call the node, beside its addresses.</summary>
+    /// <summary>Host names that clients may use besides the node's addresses.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 
     public bool LogPalettes { get; init; }

@@ -7,18 +7,17 @@ using KvNode.Settings;
 namespace KvNode.Admin;
 
 /// <summary>
-/// Tells what a node knows of itself, of the cluster and of a key, to whoever looks into it. Changes nothing, and has
-/// nothing to do until it is asked.
+/// Answers requests for reports on this node, the cluster or a key. Read-only, and idle between requests.
 /// </summary>
 internal sealed class Reporter(NodeContext node, AdminSettings settings, Replication shared, NodeDescription self)
     : UntypedActor
 {
     public const string Name = "reporter";
 
-    /// <summary>Who waits for the report on the cluster that is being made.</summary>
+    /// <summary>The senders waiting for the cluster report in progress.</summary>
     private readonly List<IActorRef> _askers = [];
 
-    /// <summary>Who makes it.</summary>
+    /// <summary>The running <see cref="ClusterInquiry"/>, if any.</summary>
     private IActorRef? _inquiry;
 
     private ClusterReport? _last;
@@ -46,7 +45,7 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
                 Share(report);
                 break;
             case Terminated terminated when terminated.ActorRef.Equals(_inquiry):
-                // It has failed, and told nothing: the next who asks gets another one.
+                // The inquiry failed without a report; the next request starts a new one.
                 _askers.Clear();
                 _inquiry = null;
                 break;
@@ -58,7 +57,7 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
         }
     }
 
-    /// <summary>An inquiry that fails has lost what it was told.</summary>
+    /// <summary>Stops a failed inquiry, since a restart would lose the replies it has collected.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
 
     private TimeSpan Age => shared.Time.GetElapsedTime(_lastAt);

@@ -40,7 +40,7 @@ internal static class BackupCommand
         }
     }
 
-    /// <returns>What was made, for a person.</returns>
+    /// <returns>A summary of the backup, for the operator.</returns>
     private static string Take(NodeSettings settings, string target, ILogger log)
     {
         var time = TimeProvider.System;

@@ -7,10 +7,10 @@ namespace KvNode.Commands;
 /// <summary>The commands and their options.</summary>
 internal static class CommandLine
 {
-    /// <summary>Of the program, however it was started.</summary>
+    /// <summary>The program's name in help texts, however it was started.</summary>
     public const string Name = "akka-kv";
 
-    /// <summary>For whoever starts a node as its child.</summary>
+    /// <summary>Lets a parent process stop the node by closing its standard input.</summary>
     public const string EndWithStdin = "--end-with-stdin";
 
     private static readonly Option<bool> Stdin = new(EndWithStdin) { Hidden = true };
@@ -60,7 +60,7 @@ internal static class CommandLine
     private static readonly Option<int> Nodes =
         new("--nodes") { Description = "how many", DefaultValueFactory = _ => 3 };
 
-    /// <summary>Faults are caught where they have a meaning, and signals by the commands themselves.</summary>
+    /// <summary>The commands handle exceptions and signals themselves.</summary>
     public static InvocationConfiguration Invocation { get; } = new()
     {
         EnableDefaultExceptionHandler = false,
@@ -112,7 +112,7 @@ internal static class CommandLine
         return command;
     }
 
-    /// <summary>A named option is a shorter way to set a key. Its text has no other meaning, whatever it is.</summary>
+    /// <summary>Turns the named options into assignments. Texts are quoted, so HOCON takes them literally.</summary>
     private static IEnumerable<string> Assignments(ParseResult parsed)
     {
         if (parsed.GetValue(Host) is { } host)

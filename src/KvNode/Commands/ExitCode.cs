@@ -5,7 +5,7 @@ internal static class ExitCode
 {
     public const int CleanStop = 0;
 
-    /// <summary>At run time.</summary>
+    /// <summary>A failure at run time.</summary>
     public const int Failure = 1;
 
     /// <summary>The command line or the configuration is wrong.</summary>

@@ -2,7 +2,7 @@ using KvNode.Settings;
 
 namespace KvNode.Commands;
 
-/// <summary>Who runs where in a local cluster.</summary>
+/// <summary>The addresses, folders and arguments of the nodes of a local cluster.</summary>
 internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
 {
     public string Welcome =>
@@ -19,7 +19,7 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
         Data is in {Path.GetDirectoryName(Nodes[0].DataFolder)}. Ctrl+C stops all.
         """;
 
-    /// <summary>It is in this folder, as in a clone, or beside this program, or else in the path.</summary>
+    /// <summary>Looks in the working directory (a clone), then beside this program; else relies on PATH.</summary>
     private static string PbmCommand
     {
         get
@@ -29,8 +29,7 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
         }
     }
 
-    /// <exception cref="SettingsException">The configuration, the number of nodes or
-    /// the ports are of no use.</exception>
+    /// <exception cref="SettingsException">The configuration, node count or ports are invalid.</exception>
     public static LocalCluster Make(int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments)
     {
         if (nodes < 1)
@@ -65,8 +64,8 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
         ]);
     }
 
-    /// <param name="PbmAddress">Where it takes commands.</param>
-    /// <param name="Arguments">Of the process.</param>
+    /// <param name="PbmAddress">The address of the node's command server.</param>
+    /// <param name="Arguments">The command line of the node's process.</param>
     internal sealed record Node(
         string Name, string Url, string PbmAddress, string DataFolder, IReadOnlyList<string> Arguments);
 }

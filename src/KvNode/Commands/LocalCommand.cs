@@ -44,7 +44,7 @@ internal static class LocalCommand
         return await Task.WhenAny(ready, signal.Given) == ready && (await ready).All(isReady => isReady);
     }
 
-    /// <summary>A node that ends leaves the others serving, which is what this store is about.</summary>
+    /// <summary>Reports nodes that exit. The others keep serving, as a replicated store should.</summary>
     private static async Task<int> WatchAsync(List<NodeProcess> processes, StopSignal signal)
     {
         var running = processes.ToList();
@@ -54,7 +54,7 @@ internal static class LocalCommand
             if (await Task.WhenAny(ended, signal.Given) == signal.Given)
                 return ExitCode.CleanStop;
 
-            // The terminal's Ctrl+C reaches the nodes, too, and perhaps before it is known here.
+            // Ctrl+C also reaches the nodes, which may exit before this process sees the signal.
             if (running.TrueForAll(EndedCleanly))
                 return ExitCode.CleanStop;
 

@@ -4,13 +4,13 @@ using System.Net;
 namespace KvNode.Commands;
 
 /// <summary>
-/// A node of a local cluster as a process. It ends when its standard input does, so it cannot outlive this process.
+/// A child process that runs one node. It stops when its standard input closes, so it cannot outlive this process.
 /// </summary>
 internal sealed class NodeProcess : IDisposable
 {
     private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>A node that says so often in a row that it is not ready needs somebody's help.</summary>
+    /// <summary>After this many "not ready" responses, the node is assumed to need an operator.</summary>
     private const int MostRefusals = 100;
 
     private readonly LocalCluster.Node _node;
@@ -50,7 +50,7 @@ internal sealed class NodeProcess : IDisposable
         return new NodeProcess(node, process);
     }
 
-    /// <summary>Waits until the node serves; false when it ends before, or the time is up.</summary>
+    /// <summary>Waits until the node serves; false if it exits, keeps refusing, or times out.</summary>
     public async Task<bool> IsReadyAsync(TimeSpan limit)
     {
         using var http = new HttpClient { Timeout = limit };
@@ -86,7 +86,7 @@ internal sealed class NodeProcess : IDisposable
         return false;
     }
 
-    /// <summary>Asks the node to stop, and makes it when it does not in time.</summary>
+    /// <summary>Asks the node to stop, and kills it if it does not stop in time.</summary>
     public async Task StopAsync(TimeSpan limit)
     {
         _process.StandardInput.Close();
@@ -110,7 +110,7 @@ internal sealed class NodeProcess : IDisposable
             Console.Error.WriteLine($"{name} | {line}");
     }
 
-    /// <returns>Null while nobody answers.</returns>
+    /// <returns>Null while the node cannot be reached.</returns>
     private async Task<HttpStatusCode?> StatusAsync(HttpClient http, CancellationToken deadline)
     {
         try

@@ -102,8 +102,8 @@ internal static class RunCommand
     }
 
     /// <summary>
-    /// One thread of the pool may wait for a disk, as when a replica reads the state. With one processor it would be
-    /// the only one, and the pool adds another only after half a second in which nothing went on.
+    /// A pool thread may block on the disk, as when a replica reads its state. With one processor it would be the only
+    /// thread, and the pool adds another only after half a second without progress.
     /// </summary>
     private static void HaveTwoPoolThreads()
     {

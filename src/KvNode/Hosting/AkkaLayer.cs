@@ -7,12 +7,12 @@ using KvNode.Storage;
 namespace KvNode.Hosting;
 
 /// <summary>
-/// The <c>akka.*</c> keys that follow from the node's own. A file or the command line beats them where it names the
-/// same key, but for those that the node's own code relies on.
+/// Derives <c>akka.*</c> keys from the node's settings. Files and the command line override them, except for the keys
+/// that the node's code relies on.
 /// </summary>
 internal static class AkkaLayer
 {
-    /// <summary>Room in a remoting frame for all that is not the value or the page: key, version, paths.</summary>
+    /// <summary>Room in a remoting frame besides the value or page: key, version, actor paths.</summary>
     private const int FrameOverhead = 64 * 1024;
 
     public static Config For(NodeSettings settings)
@@ -55,7 +55,7 @@ internal static class AkkaLayer
                 + $"auto-initialize = {(IsElsewhere(settings) ? "on" : "off")}";
     }
 
-    /// <summary>Then <see cref="JournalFile"/> has not made the plugin's table.</summary>
+    /// <summary>True for a custom journal database, in which <see cref="JournalFile"/> has created no table.</summary>
     private static bool IsElsewhere(NodeSettings settings) =>
         settings.Config.HasPath("akka.persistence.journal.sql.connection-string");
 

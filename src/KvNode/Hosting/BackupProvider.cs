@@ -2,7 +2,7 @@ using KvNode.Settings;
 
 namespace KvNode.Hosting;
 
-/// <summary>Only files in the data folder can be copied; a database server has means of its own.</summary>
+/// <summary>Checks that all data is in the data folder; a database server has its own backup tools.</summary>
 internal static class BackupProvider
 {
     private static readonly string[] Elsewhere =

@@ -4,13 +4,11 @@ using Npgsql;
 
 namespace KvNode.Settings;
 
-/// <summary>
-/// Where a node stores what it stores: the keys <c>kv.storage.provider</c> and <c>kv.storage.postgres</c>.
-/// </summary>
-/// <param name="IsPostgres">In a PostgreSQL database; else in SQLite files in the node's data folder.</param>
-/// <param name="ConnectionString">Of the PostgreSQL database, as Npgsql takes it.</param>
+/// <summary>Selects the node's storage: the keys <c>kv.storage.provider</c> and <c>kv.storage.postgres</c>.</summary>
+/// <param name="IsPostgres">True for PostgreSQL, false for files in the node's data folder.</param>
+/// <param name="ConnectionString">The PostgreSQL connection string, in Npgsql's format.</param>
 /// <param name="Schema">The node's own schema there.</param>
-/// <param name="Class">What stores in place of both of them, an <see cref="INodeStorage"/>; or null.</param>
+/// <param name="Class">A custom <see cref="INodeStorage"/> that replaces both, or null.</param>
 public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, string Schema, Type? Class = null)
 {
     private const string ProviderKey = "kv.storage.provider";
@@ -19,7 +17,7 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
 
     private const string SchemaKey = "kv.storage.postgres.schema";
 
-    /// <summary>What PostgreSQL keeps of a name; it cuts off the rest without an error.</summary>
+    /// <summary>PostgreSQL silently truncates names to this many bytes.</summary>
     private const int LongestName = 63;
 
     internal static DatabaseSettings Read(SettingsReader reader)
@@ -41,7 +39,7 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
         return new DatabaseSettings(true, connection, SchemaOf(reader));
     }
 
-    /// <summary>Npgsql's own message may quote a part of the password.</summary>
+    /// <summary>Discards Npgsql's error message, which may quote a part of the password.</summary>
     private static bool IsConnection(string text)
     {
         try

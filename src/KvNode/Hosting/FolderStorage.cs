@@ -14,7 +14,7 @@ namespace KvNode.Hosting;
 /// <summary>A node's data folder, and the PostgreSQL database beside it if there is one.</summary>
 internal sealed class FolderStorage : INodeStorage
 {
-    /// <summary>A server notices after 10 s that a machine is gone.</summary>
+    /// <summary>Longer than the 10 s that the server takes to notice that the lock's holder is gone.</summary>
     private static readonly TimeSpan LockPatience = TimeSpan.FromSeconds(15);
 
     private readonly NodeSettings _settings;
@@ -23,7 +23,7 @@ internal sealed class FolderStorage : INodeStorage
     private CeilingFile? _ceiling;
     private PostgresLock? _lock;
 
-    /// <exception cref="IOException">The folder is of no use, or another node uses it.</exception>
+    /// <exception cref="IOException">The folder is unusable, or another node uses it.</exception>
     public FolderStorage(NodeSettings settings)
     {
         _settings = settings;
@@ -44,12 +44,12 @@ internal sealed class FolderStorage : INodeStorage
         }
     }
 
-    /// <summary>Of the actor system, once there is one.</summary>
+    /// <summary>The actor system's log, once the system exists.</summary>
     internal ILoggingAdapter Log { get; set; } = NoLogger.Instance;
 
     internal DataFolder Folder => _folder;
 
-    /// <summary>Whether its files are those of the release before.</summary>
+    /// <summary>Whether the folder holds database files of the previous release.</summary>
     internal bool HasFormerFiles => _folder.IsFormer && !_settings.Database.IsPostgres;
 
     public ICeilingStore OpenCeiling() => _ceiling = new CeilingFile(_folder.ClockFile);
@@ -76,7 +76,7 @@ internal sealed class FolderStorage : INodeStorage
 
     public IHintFolder OpenHints()
     {
-        // By now all databases are open. Whoever kills this node leaves the space for the next start, too.
+        // All databases are open by now. Reserve space for the next start here, in case the node is killed.
         DiskReserve.Keep(_folder.Files.Reserve);
         return new HintFolder(_folder.Files.Hints);
     }

@@ -12,10 +12,10 @@ using KvNode.Settings;
 
 namespace KvNode.Hosting;
 
-/// <summary>Starts what takes clients' requests: the front actor, and the HTTP listener before it.</summary>
+/// <summary>Starts the front actor, and the HTTP listener that passes it the clients' requests.</summary>
 internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Replication replication)
 {
-    /// <summary>It only ends its children.</summary>
+    /// <summary>Short, since the front only has to stop its children.</summary>
     private static readonly TimeSpan FrontTimeout = TimeSpan.FromSeconds(2);
 
     public IActorRef StartFront(RangeSource ranges)
@@ -37,7 +37,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         };
     }
 
-    /// <returns>Null when the node is to have no listener.</returns>
+    /// <returns>Null when the listener is turned off.</returns>
     public async Task<KvHttpServer?> ListenAsync(IActorRef front, IActorRef reporter, TrafficRecorder traffic)
     {
         if (!settings.Http.Enabled)
@@ -66,7 +66,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         });
     }
 
-    /// <summary>Where other machines' clients find the listener, too, if it listens to them.</summary>
+    /// <summary>The URL to advertise: a wildcard address is replaced by the node's host.</summary>
     private string UrlOf(KvHttpServer server) =>
         IPAddress.TryParse(new Uri(server.Urls[0]).IdnHost, out var address)
         && (address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any))

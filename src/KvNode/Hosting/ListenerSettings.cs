@@ -6,9 +6,7 @@ namespace KvNode.Settings;
 /// <summary>The section <c>kv.http</c>.</summary>
 public sealed record ListenerSettings
 {
-    /// <summary>
-    /// A key of 1,024 bytes takes three times that when all is percent-encoded, and the rest of the line some more.
-    /// </summary>
+    /// <summary>Room for a fully percent-encoded key (3 times 1,024 bytes) and the rest of the line.</summary>
     private const int LeastRequestLine = 4096;
 
     private static readonly TimeSpan AMillisecond = TimeSpan.FromMilliseconds(1);
@@ -26,10 +24,10 @@ public sealed record ListenerSettings
 
     public required int MaxInFlight { get; init; }
 
-    /// <summary>What even the quickest answers must not take; null = the node is never overloaded.</summary>
+    /// <summary>The node is overloaded when even the quickest request takes longer; null = never.</summary>
     public required TimeSpan? OverloadWait { get; init; }
 
-    /// <summary>Of a client's address; null = no limit of its own.</summary>
+    /// <summary>Per client address; null = no limit.</summary>
     public required int? MaxInFlightPerClient { get; init; }
 
     public required TimeSpan RetryAfter { get; init; }

@@ -3,10 +3,10 @@ using KvNode.Lifecycle;
 
 namespace KvNode.Hosting;
 
-/// <summary>What the listener says of the node.</summary>
+/// <summary>Exposes the node's status to the health routes.</summary>
 internal sealed class NodeHealth(NodeStatus status) : INodeHealth
 {
-    /// <summary>A process that answers at all is alive: it ends by itself when its actor system has.</summary>
+    /// <summary>Always true: the process exits when its actor system terminates.</summary>
     public bool Live => true;
 
     public bool Ready => status.IsReady;

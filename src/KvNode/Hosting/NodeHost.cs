@@ -43,8 +43,8 @@ public sealed class NodeHost : IAsyncDisposable
     public Task WhenEnded => NodeStop.Of(System).Ended;
 
     /// <summary>Starts a node; when the task is done it serves.</summary>
-    /// <exception cref="IOException">The data folder, a port or the journal is of no use;
-    /// the message says which.</exception>
+    /// <exception cref="IOException">The data folder, a port or the journal is unusable; the message says
+    /// which.</exception>
     /// <exception cref="InvalidDataException">The file of the clock is damaged.</exception>
     public static async Task<NodeHost> StartAsync(NodeSettings settings, ILoggerFactory loggers, TimeProvider time)
     {
@@ -78,7 +78,7 @@ public sealed class NodeHost : IAsyncDisposable
             var system = ActorSystem.Create("kv", setup);
             _ = NodeStop.Of(system);
             system.RegisterOnTermination(storage.Dispose);
-            // The journal's plugin closes its connections, and the driver keeps them open to be used again.
+            // The journal plugin closes its connections, but the driver's pool would keep them open.
             system.RegisterOnTermination(SqliteConnection.ClearAllPools);
             LogTarget.Set(system, loggers);
             return system;

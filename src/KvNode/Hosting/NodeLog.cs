@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
 
-/// <summary>What a node logs of its own life.</summary>
+/// <summary>The log events of a node's start and stop.</summary>
 internal static partial class NodeLog
 {
     [LoggerMessage(1, LogLevel.Information, "The effective configuration:\n{Configuration}")]

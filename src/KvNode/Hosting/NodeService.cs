@@ -7,8 +7,8 @@ namespace KvNode.Hosting;
 
 /// <summary>Runs a <see cref="NodeHost"/> as long as the application runs, and ends the application with it.</summary>
 /// <remarks>
-/// The node's parts are not hosted services of their own. They do not stop in the reverse order of their start
-/// (<see cref="StopPhase"/>), and a host goes on on the thread pool, where the simulation cannot follow.
+/// The node's parts are not separate hosted services: they do not stop in reverse start order
+/// (<see cref="StopPhase"/>), and the host's continuations run on the thread pool, outside the simulation's control.
 /// </remarks>
 internal sealed class NodeService(
     NodeSettings settings, StopSignal signal, IHostApplicationLifetime application, TimeProvider time,

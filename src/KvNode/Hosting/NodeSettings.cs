@@ -5,9 +5,7 @@ using KvNode.Membership;
 
 namespace KvNode.Settings;
 
-/// <summary>
-/// A node's configuration, typed and checked: what holds a value of this type needs no "bad value" cases.
-/// </summary>
+/// <summary>A node's configuration, typed and validated, so that its users need not check the values again.</summary>
 public sealed record NodeSettings
 {
     private const string DataKey = Variables.DataKey;
@@ -26,7 +24,7 @@ public sealed record NodeSettings
     /// </summary>
     public required IReadOnlyList<string> Ring { get; init; }
 
-    /// <summary>How the ring is kept from then on.</summary>
+    /// <summary>How the ring is maintained after the first start.</summary>
     public required RingSettings RingKeeping { get; init; }
 
     public required ListenerSettings Http { get; init; }
@@ -54,23 +52,23 @@ public sealed record NodeSettings
     /// <summary>How long requests in flight may take to finish when the node stops.</summary>
     public required TimeSpan DrainTimeout { get; init; }
 
-    /// <summary>How long connections without a request stay open meanwhile.</summary>
+    /// <summary>How long idle connections stay open when the node stops.</summary>
     public TimeSpan IdleStopTimeout { get; init; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>How long the memtables may take to be flushed when the node stops; zero = they are not.</summary>
+    /// <summary>How long the memtable flush may take when the node stops; zero skips it.</summary>
     public required TimeSpan FlushTimeout { get; init; }
 
     public required LogSettings Log { get; init; }
 
     public required TelemetrySettings Telemetry { get; init; }
 
-    /// <summary>All that was configured, for what has keys of its own.</summary>
+    /// <summary>The whole configuration, for parts that read their own keys.</summary>
     public required Config Config { get; init; }
 
-    /// <summary>This node's name in the ring, unless its port is yet to be found.</summary>
+    /// <summary>This node's name in the ring, unless <see cref="RemotePort"/> is 0.</summary>
     public string Address => $"{Host}:{RemotePort}";
 
-    /// <exception cref="SettingsException">A key is unknown, or a value is no good; every fault is named.</exception>
+    /// <exception cref="SettingsException">Lists every unknown key or invalid value.</exception>
     public static NodeSettings Read(Config config)
     {
         var reader = new SettingsReader(config);

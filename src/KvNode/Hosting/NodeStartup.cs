@@ -18,8 +18,7 @@ using Microsoft.Extensions.Logging;
 namespace KvNode.Hosting;
 
 /// <summary>
-/// The parts of a node, in the order in which they start. Each adds to <see cref="NodeStop"/> what it has to do when
-/// the node stops.
+/// Starts the parts of a node in order. Each part registers its shutdown steps with <see cref="NodeStop"/>.
 /// </summary>
 internal static class NodeStartup
 {
@@ -32,7 +31,7 @@ internal static class NodeStartup
             TelemetryStartup.CreateMeter(system), time, loggers);
         var admin = new AdminStartup(node, settings.Admin);
 
-        // Who this node is, and who the others are.
+        // The ring, the clock and the peers.
         var ring = RingStartup.Load(storage.OpenRing(), settings.Ring, node.Remoting.Address, time, system.Log);
         storage.Remember(node.Remoting.Address);
         var clock = ClockStartup.Start(
@@ -44,7 +43,7 @@ internal static class NodeStartup
             node, settings.RingKeeping, settings.Ring, peers.Table, settings.Replication.AskAgainAfter,
             settings.Storage.NewBackoff());
 
-        // What it holds.
+        // The local data.
         var table = await NodeStorage.OpenTableAsync(node, settings.Storage, storage, peers.Table);
         var store = await ReplicaStartup.RecoverAsync(node, settings.Storage, table, storage.SyncJournal);
         var partitions = ReplicaStartup.Start(node, settings.Storage, store, clock, shared.Lone, settings.FlushTimeout);

@@ -18,7 +18,7 @@ internal static class NodeStorage
         settings.Database.Class is { } type ? Make(type, settings) : new FolderStorage(settings);
 
     /// <summary>Opens the entry table, after taking over what a former release has stored.</summary>
-    /// <exception cref="IOException">It is of no use, or a peer still runs that release.</exception>
+    /// <exception cref="IOException">The table is unusable, or a peer still runs that release.</exception>
     public static async Task<IEntryTable> OpenTableAsync(
         NodeContext node, StorageSettings settings, INodeStorage storage, PeerTable peers)
     {
@@ -33,7 +33,7 @@ internal static class NodeStorage
         }
         else
         {
-            // The journal's plugin opens its database while the state is opened.
+            // Start the journal plugin now, so that its database opens in parallel with the state.
             Persistence.Instance.Apply(node.System).JournalFor(null);
         }
 

@@ -7,11 +7,11 @@ using Microsoft.Extensions.Logging;
 namespace KvNode.Hosting;
 
 /// <summary>Fills the data folder from a backup before the node starts.</summary>
-/// <param name="backup">Its folder.</param>
+/// <param name="backup">The backup's folder.</param>
 internal sealed class RestoreService(string backup, NodeSettings settings, TimeProvider time, ILogger log)
     : IHostedService
 {
-    /// <exception cref="OperationCanceledException">The application is to stop.</exception>
+    /// <exception cref="OperationCanceledException">The application is stopping.</exception>
     public Task StartAsync(CancellationToken cancellationToken)
     {
         var source = Path.GetFullPath(backup);

@@ -5,8 +5,8 @@ using KvNode.Settings;
 namespace KvNode.Hosting;
 
 /// <summary>
-/// A node's own address and the ring's first members. Whatever differs only in its looks is the same; what cannot be a
-/// node is refused before anything is stored, since the first start stores the ring for good.
+/// Reads the node's address and the ring's first members, in canonical form. Invalid addresses are refused before
+/// anything is stored, since the first start stores the ring permanently.
 /// </summary>
 internal static partial class RingAddresses
 {
@@ -45,7 +45,7 @@ internal static partial class RingAddresses
         return members;
     }
 
-    /// <param name="settings">Complete, and each value of it good by itself.</param>
+    /// <param name="settings">Complete, with each value already validated on its own.</param>
     public static void Check(NodeSettings settings, SettingsReader reader)
     {
         if (settings.Ring.Count > 0 && !settings.Ring.Contains(settings.Address))
@@ -61,7 +61,7 @@ internal static partial class RingAddresses
         if (text.Split([',', ';', ' ', '\t', '|'], StringSplitOptions.RemoveEmptyEntries) is { Length: > 1 } parts
             && parts.All(part => NodeAddress.Parse(part) is not null))
             return $"commas separate members: {string.Join(',', parts)}";
-        // What stands before and behind the address in a URL, or in the name of an actor system.
+        // Strip the URL or actor system syntax around the address.
         var core = Wrapping().Replace(text, "");
         if (core != text && NodeAddress.Parse(core) is { } inner)
             return $"write {inner}";

@@ -3,8 +3,8 @@ using Microsoft.Extensions.Hosting;
 namespace KvNode.Hosting;
 
 /// <summary>
-/// Stops the host at a <see cref="StopSignal"/>. The console lifetime of .NET does not tell which signal came, and does
-/// not stop at the end of the standard input, by which a local cluster's nodes end with their parent.
+/// Stops the host on a <see cref="StopSignal"/>. The console lifetime of .NET does not say which signal arrived, and
+/// ignores the end of standard input, which stops a local cluster's nodes with their parent.
 /// </summary>
 internal sealed class SignalLifetime(StopSignal signal, IHostApplicationLifetime application) : IHostLifetime
 {

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace KvNode.Hosting;
 
-/// <summary>Turns the signals that ask a process to stop into a task, instead of the end of the process.</summary>
+/// <summary>Completes a task on SIGINT or SIGTERM, instead of letting the signal end the process.</summary>
 internal sealed class StopSignal : IDisposable
 {
     private readonly TaskCompletionSource<string> _given = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -15,12 +15,12 @@ internal sealed class StopSignal : IDisposable
         _terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Take);
     }
 
-    /// <summary>What asked for the stop.</summary>
+    /// <summary>Completes with the cause of the stop.</summary>
     public Task<string> Given => _given.Task;
 
     public bool WasGiven => _given.Task.IsCompleted;
 
-    /// <summary>Takes the end of the standard input for a signal.</summary>
+    /// <summary>Treats the end of standard input as a stop signal.</summary>
     public async Task TakeEndOfInputAsync()
     {
         var input = Console.OpenStandardInput();

@@ -2,17 +2,17 @@ using System.Reflection;
 
 namespace KvNode.Lifecycle;
 
-/// <summary>What this program is.</summary>
+/// <summary>The version of this program.</summary>
 internal static class Build
 {
-    /// <summary>As much of the commit as tells it from others.</summary>
+    /// <summary>Enough digits of the hash to identify the commit.</summary>
     private const int CommitLength = 8;
 
-    /// <summary>As in <c>1.2.0+91efab01</c>; without a commit where it was built from no repository.</summary>
+    /// <summary>Such as <c>1.2.0+91efab01</c>; a build outside a repository has no commit.</summary>
     public static string Version { get; } = Shorten(
         typeof(Build).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion);
 
-    /// <summary>As in <c>1.2.0</c>: the release alone, also for what was built on the way to it.</summary>
+    /// <summary>Such as <c>1.2.0</c>: the version without its pre-release and commit suffixes.</summary>
     public static string Release { get; } = Version.Split('-', '+')[0];
 
     private static string Shorten(string version)

@@ -5,23 +5,23 @@ namespace KvNode.Lifecycle;
 /// <summary>How a node reaches actors by name. Nodes are given as <c>host:port</c>.</summary>
 internal interface IRemoting
 {
-    /// <summary>This node's.</summary>
+    /// <summary>This node's address.</summary>
     string Address { get; }
 
     /// <summary>
-    /// Another number after each start of this node, never 0. It is no version of the clock, which has none while the
-    /// disk is full.
+    /// Identifies this run of the node; never 0. Not taken from the clock, which issues no versions while the disk is
+    /// full.
     /// </summary>
     uint Run { get; }
 
     /// <summary>The longest time from the first packet of a connection to the end of its handshake.</summary>
     TimeSpan LongestDial { get; }
 
-    /// <summary>Bytes of the longest message.</summary>
+    /// <summary>Maximum message size, in bytes.</summary>
     int MaxFrame { get; }
 
     /// <summary>
-    /// A top-level actor of a node. Another node's stays valid when that node restarts; this node's must exist already.
+    /// Resolves a top-level actor. A remote reference survives restarts of its node; a local actor must already exist.
     /// </summary>
     IActorRef Resolve(string node, string name);
 

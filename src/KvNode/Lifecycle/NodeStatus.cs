@@ -5,8 +5,7 @@ using KvMessages.Client;
 namespace KvNode.Lifecycle;
 
 /// <summary>
-/// How far the node is, what keeps it from serving, where clients find it, and what they ask. Safe to use from all
-/// threads.
+/// The node's lifecycle state, the obstacles that keep it from serving, its URL and its traffic. Thread-safe.
 /// </summary>
 /// <param name="startedAt">By its wall clock.</param>
 internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
@@ -33,7 +32,7 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public bool IsStopping => _state == Stopping;
 
-    /// <summary>Of all that keeps the node from serving; null when nothing does.</summary>
+    /// <summary>The reasons of all obstacles; null when there are none.</summary>
     public string? Reason => Obstacles is { Count: > 0 } obstacles
         ? string.Join("; ", obstacles.Values.Select(obstacle => obstacle.Reason))
         : null;
@@ -48,9 +47,9 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public void Stop() => _state = Stopping;
 
-    /// <summary>While there is an obstacle, the node is not ready, and refuses what it stands for.</summary>
-    /// <param name="subject">Whose it is: each has one at a time.</param>
-    /// <param name="obstacle">Null = there is none any more.</param>
+    /// <summary>While an obstacle is set, the node is not ready and refuses the affected requests.</summary>
+    /// <param name="subject">The reporting part; each has at most one obstacle.</param>
+    /// <param name="obstacle">Null clears the obstacle.</param>
     public void Set(string subject, Obstacle? obstacle) => ImmutableInterlocked.Update(
         ref _obstacles,
         former => obstacle is null ? former.Remove(subject) : former.SetItem(subject, obstacle));

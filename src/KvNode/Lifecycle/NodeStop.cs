@@ -3,21 +3,19 @@ using Akka.Event;
 
 namespace KvNode.Lifecycle;
 
-/// <summary>
-/// The orderly stop of a node: its parts say here what they have to do before the actors end.
-/// </summary>
+/// <summary>Stops a node gracefully: runs the steps that its parts registered, then ends the actors.</summary>
 /// <remarks>
-/// Akka's <see cref="CoordinatedShutdown"/> would do, but remoting runs that by itself when the TLS handshake with a
-/// peer fails: one wrong certificate would stop every node that dials its owner.
+/// Akka's <see cref="CoordinatedShutdown"/> is not used, because remoting triggers it when a TLS handshake fails: one
+/// wrong certificate would stop every node that dials its owner.
 /// </remarks>
 internal sealed class NodeStop : IExtension
 {
-    /// <summary>What is left when all steps are taken.</summary>
+    /// <summary>The name under which the termination of the actor system is logged.</summary>
     private const string LastStep = "end of the actors";
 
     private const string Keys = "akka.coordinated-shutdown.";
 
-    /// <summary>Steps keep to limits of their own. One that does not is left behind so long after that.</summary>
+    /// <summary>Steps enforce their own limits. A step that overruns by this much is abandoned.</summary>
     private readonly TimeSpan _patience;
 
     /// <summary>How long the actors may take to end.</summary>
@@ -41,21 +39,20 @@ internal sealed class NodeStop : IExtension
         var config = system.Settings.Config;
         _patience = config.GetTimeSpan(Keys + "default-phase-timeout");
         _limit = config.GetTimeSpan(Keys + "phases.actor-system-terminate.timeout");
-        // As it is now: it is done after all that is registered later. Read later, it is done before the most of that.
+        // Capture the task now: it waits only for the termination callbacks that are registered after this read.
         _ended = system.WhenTerminated;
         Ended = Task.WhenAny(_ended, _gaveUp.Task);
     }
 
     /// <summary>
-    /// Done when the actors have ended, for whatever reason, and files and ports are free again; or when that takes too
-    /// long.
+    /// Completes when the actors have ended, for any reason, and files and ports are released; or when that times out.
     /// </summary>
     public Task Ended { get; }
 
-    /// <summary>To be called first when nothing was registered at the system's end.</summary>
+    /// <summary>The first call must precede every <c>RegisterOnTermination</c>.</summary>
     public static NodeStop Of(ActorSystem system) => system.WithExtension<NodeStop, Provider>();
 
-    /// <param name="limit">How long the step takes at most, by its own account.</param>
+    /// <param name="limit">The timeout that the step enforces itself.</param>
     public void Add(StopPhase phase, string name, TimeSpan limit, Func<Task> run)
     {
         lock (_lock)
@@ -71,8 +68,8 @@ internal sealed class NodeStop : IExtension
     }
 
     /// <summary>
-    /// Waits for the start of the node. A peer or the disk may end it meanwhile: then nobody is left for whom the start
-    /// could wait, and what it runs into without them is not what has gone wrong.
+    /// Waits for the node to start. If a peer or the disk ends the node meanwhile, the start would hang or fail with a
+    /// follow-up error, so this reports the original cause instead.
     /// </summary>
     /// <exception cref="IOException">The node has ended, or is about to.</exception>
     public async Task<T> GuardAsync<T>(Task<T> start)
@@ -92,8 +89,7 @@ internal sealed class NodeStop : IExtension
     }
 
     /// <summary>
-    /// Takes all steps, those of one phase at the same time, and ends the actors. Whoever calls it later waits for the
-    /// same end.
+    /// Runs the phases in order, each phase's steps in parallel, then ends the actors. Later calls get the same task.
     /// </summary>
     /// <exception cref="TimeoutException">Some actor does not end.</exception>
     public Task RunAsync(TimeProvider time)
@@ -103,8 +99,8 @@ internal sealed class NodeStop : IExtension
     }
 
     /// <summary>
-    /// Ends the actors without any of the steps, since the start has failed. That failure is what counts: nothing is
-    /// thrown that would hide it.
+    /// Ends the actors after a failed start, skipping all steps. A timeout is logged, not thrown, so that it cannot
+    /// hide the original failure.
     /// </summary>
     public async Task AbandonAsync(TimeProvider time)
     {
@@ -126,7 +122,7 @@ internal sealed class NodeStop : IExtension
         foreach (var phase in steps.GroupBy(step => step.Phase).OrderBy(phase => phase.Key))
         {
             var taken = Task.WhenAll(phase.Select(step => TakeAsync(step, time)));
-            // All later steps are taken by actors: when those have ended already, nobody answers.
+            // Steps after Drain need the actors, so stop waiting once the actors have ended.
             await (phase.Key <= StopPhase.Drain ? taken : Task.WhenAny(taken, _ended));
         }
 
@@ -142,7 +138,7 @@ internal sealed class NodeStop : IExtension
         }
     }
 
-    /// <summary>A step that fails costs what it is for, not the rest of the stop.</summary>
+    /// <summary>Logs a failed step, so that the shutdown continues.</summary>
     private async Task TakeAsync(Step step, TimeProvider time)
     {
         try

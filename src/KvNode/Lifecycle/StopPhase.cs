@@ -3,19 +3,18 @@ namespace KvNode.Lifecycle;
 /// <summary>What a node does when it stops, in this order.</summary>
 internal enum StopPhase
 {
-    /// <summary>It says that it is not ready any more: who balances load goes elsewhere.</summary>
+    /// <summary>The node reports "not ready", so that load balancers route elsewhere.</summary>
     Announce,
 
-    /// <summary>New connections are refused, and what comes on open ones ends them. Meanwhile it leaves its cluster.
-    /// </summary>
+    /// <summary>Refuses new connections, closes open ones after their next response, and leaves the cluster.</summary>
     Drain,
 
-    /// <summary>The coordinators end: what they have not brought to a replica becomes hints.</summary>
+    /// <summary>The coordinators stop; their undelivered writes become hints.</summary>
     EndRequests,
 
     /// <summary>Hints go to the peers that can be reached.</summary>
     HandOver,
 
-    /// <summary>What is in memory is brought to the disk.</summary>
+    /// <summary>The memtables are flushed to disk.</summary>
     Flush,
 }

@@ -6,8 +6,8 @@ using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 namespace KvNode.Logging;
 
 /// <summary>
-/// The actor system's logger: hands every event over to Microsoft.Extensions.Logging. The system makes it from its
-/// class name, so it learns where to from the <see cref="LogTarget"/>, and keeps what is logged before that is known.
+/// Forwards the actor system's log events to Microsoft.Extensions.Logging. Akka creates it by class name, so it buffers
+/// events until <see cref="LogTarget"/> supplies the logger factory. Read <see cref="LogEvents"/> next.
 /// </summary>
 public sealed class HostLogger : UntypedActor
 {
@@ -67,7 +67,7 @@ public sealed class HostLogger : UntypedActor
         logger.Log(level, id, new LoggedMessage(logged, names), logged.Cause, static (state, _) => state.ToString());
     }
 
-    /// <summary>Who has no class to name has a name of its own: "remoting (akka://kv)".</summary>
+    /// <summary>The source's class, or else the first word of its name, as in "remoting (akka://kv)".</summary>
     private static string CategoryOf(LogEvent logged) => logged.LogClass == typeof(DummyClassForStringSources)
         ? logged.LogSource.Split(' ')[0]
         : logged.LogClass.FullName ?? logged.LogClass.Name;

@@ -14,7 +14,7 @@ internal static class HostLoggers
     public static void AddNodeConsole(this ILoggingBuilder builder, LogSettings settings)
     {
         builder.SetMinimumLevel(settings.Level);
-        // Kestrel tells of every client that misbehaves: that is its clients' business.
+        // Below Warning, Kestrel logs every misbehaving client, which is not a problem of the node.
         builder.AddFilter("Microsoft", LogLevel.Warning);
         builder.AddConsole(options => options.LogToStandardErrorThreshold = LogLevel.Trace);
         if (settings.Json)

@@ -1,8 +1,8 @@
 namespace KvNode.Logging;
 
-/// <summary>Makes a text that actors log an event.</summary>
-/// <param name="id">Stays the same when the text changes, and is never given to another one.</param>
-/// <param name="names">Of what fills the holes of the text, in their order: fields of the log as JSON.</param>
+/// <summary>Gives an actor's log template an event id and field names.</summary>
+/// <param name="id">Stays the same when the text changes, and is never reused.</param>
+/// <param name="names">The JSON field names of the template's placeholders, in order.</param>
 [AttributeUsage(AttributeTargets.Field)]
 internal sealed class LogEventAttribute(int id, params string[] names) : Attribute
 {

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Logging;
 
-/// <summary>Finds the event that a logged text stands for.</summary>
+/// <summary>Looks up a log event by its template.</summary>
 internal static class LogEvents
 {
     private static readonly FrozenDictionary<string, (EventId Id, IReadOnlyList<string> Names)> ByText =
@@ -16,7 +16,7 @@ internal static class LogEvents
                 text => (string)text.Field.GetRawConstantValue()!,
                 text => (new EventId(text.Event.Id, text.Field.Name), text.Event.Names));
 
-    /// <summary>Texts that are none of the store's have the id 0, and no names for what fills their holes.</summary>
+    /// <summary>An unregistered template, such as Akka's own, gets id 0 and no field names.</summary>
     public static (EventId Id, IReadOnlyList<string> Names) Of(LogEvent logged)
     {
         var text = logged.Message as string ?? (logged.Message as LogMessage)?.Format ?? "";

@@ -4,8 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace KvNode.Logging;
 
 /// <summary>
-/// Where the actor system's log goes: what <see cref="HostLogger"/>, which the system makes from its class name, cannot
-/// be given.
+/// Passes the logger factory to <see cref="HostLogger"/>, which Akka creates by class name, without arguments.
 /// </summary>
 public sealed class LogTarget : IExtension, INoSerializationVerificationNeeded
 {
@@ -16,7 +15,7 @@ public sealed class LogTarget : IExtension, INoSerializationVerificationNeeded
 
     public static LogTarget Of(ActorSystem system) => system.WithExtension<LogTarget, Provider>();
 
-    /// <summary>Whoever looks from now on finds it, and whoever looked before is told.</summary>
+    /// <summary>Stores the factory for loggers that start later, and publishes it to running ones.</summary>
     public static void Set(ActorSystem system, ILoggerFactory loggers)
     {
         var target = Of(system);

@@ -3,13 +3,12 @@ using Akka.Event;
 
 namespace KvNode.Logging;
 
-/// <summary>What an actor has logged, as fields with names for who reads logs by program, and as a text.</summary>
-/// <param name="logged">The event.</param>
-/// <param name="names">Of its arguments.</param>
+/// <summary>An actor's log event, both as named fields for structured logs and as text.</summary>
+/// <param name="names">The names of the event's arguments.</param>
 internal sealed class LoggedMessage(LogEvent logged, IReadOnlyList<string> names)
     : IReadOnlyList<KeyValuePair<string, object?>>
 {
-    /// <summary>The name under which Microsoft.Extensions.Logging expects the text with its holes.</summary>
+    /// <summary>The field in which Microsoft.Extensions.Logging expects the message template.</summary>
     private const string Format = "{OriginalFormat}";
 
     private readonly KeyValuePair<string, object?>[] _fields = [.. FieldsOf(logged, names)];

@@ -1,7 +1,7 @@
 namespace KvNode.Logging;
 
 /// <summary>
-/// Names a class of constants with a <see cref="LogEventAttribute"/> each. A search through all types would find them
+/// Registers a class whose constants each have a <see cref="LogEventAttribute"/>. Scanning all types would find them
 /// too, but would load libraries that the node may never need.
 /// </summary>
 [AttributeUsage(AttributeTargets.Assembly, AllowMultiple = true)]

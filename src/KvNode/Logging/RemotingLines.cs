@@ -4,15 +4,15 @@ using Akka.Remote;
 namespace KvNode.Logging;
 
 /// <summary>
-/// What remoting says by itself. The <c>PeerMonitor</c> says once that a peer is down and once that it is back;
-/// remoting would say it anew at every attempt to reach it. Whatever else it says is logged, but not again and again.
+/// Quiets the log of Akka.Remote, which reports every connection attempt, whereas <c>PeerMonitor</c> logs once that a
+/// peer is down and once that it is back. Remoting's other lines are rate-limited.
 /// </summary>
 internal sealed class RemotingLines
 {
-    /// <summary>A line that recurs is logged so often.</summary>
+    /// <summary>A recurring line keeps its level once per this interval.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMinutes(1);
 
-    /// <summary>Beginnings of the lines that tell of a connection that was made, refused or closed.</summary>
+    /// <summary>Prefixes of the lines about connections being opened, refused or closed.</summary>
     private static readonly string[] OfConnections =
     [
         "Associated [",
@@ -27,19 +27,19 @@ internal sealed class RemotingLines
         "Tried to associate with unreachable",
     ];
 
-    /// <summary>Some texts have numbers in them: they would be remembered for ever.</summary>
+    /// <summary>Bounds memory: texts with numbers in them would otherwise accumulate for ever.</summary>
     private const int MostRemembered = 1000;
 
     private readonly Dictionary<(Type, string), DateTime> _logged = [];
 
-    /// <summary>Whether it is of interest only to who looks for a fault of remoting.</summary>
+    /// <summary>True if the line belongs at debug level. Other remoting lines are recorded to detect repeats.</summary>
     public bool IsDetail(LogEvent line)
     {
         if (!IsOfRemoting(line))
             return false;
         var message = line.Message as LogMessage;
         var text = message?.Format ?? line.Message?.ToString() ?? "";
-        // Each peer may have a wrong certificate of its own. The peer itself has another port at every attempt.
+        // Tell refused certificates apart by subject: the peer's port changes with every attempt.
         if (LogEvents.Of(line).Names is [_, "subject", ..])
             text += message!.Parameters().ElementAt(1);
         return Array.Exists(OfConnections, start => text.StartsWith(start, StringComparison.Ordinal))

@@ -15,7 +15,7 @@ internal sealed class TextFormatter() : ConsoleFormatter(FormatterName)
     public override void Write<TState>(
         in LogEntry<TState> logEntry, IExternalScopeProvider? scopeProvider, TextWriter textWriter)
     {
-        // The one place that says when something was logged; the entry itself does not know.
+        // A log entry carries no timestamp, so the time is read here.
         var now = TimeProvider.System.GetUtcNow();
         textWriter.Write(now.ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", CultureInfo.InvariantCulture));
         textWriter.Write(WordOf(logEntry.LogLevel));
@@ -28,7 +28,7 @@ internal sealed class TextFormatter() : ConsoleFormatter(FormatterName)
             textWriter.WriteLine(exception);
     }
 
-    /// <summary>As wide as each other, so that the messages stand in columns.</summary>
+    /// <summary>Padded to equal width, so that the lines align.</summary>
     private static string WordOf(LogLevel level) => level switch
     {
         LogLevel.Trace or LogLevel.Debug => " debug   ",

@@ -5,7 +5,7 @@ using KvNode.Lifecycle;
 namespace KvNode.Remoting;
 
 /// <summary>Reaches actors through Akka.Remote.</summary>
-/// <param name="host">This node's, as the ring spells it.</param>
+/// <param name="host">This node's host, as the ring spells it.</param>
 internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
 {
     private const string Tcp = "akka.remote.dot-netty.tcp.";
@@ -23,7 +23,7 @@ internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
 
     public IActorRef Resolve(string node, string name) => _provider.ResolveActorRef($"{SystemAt(node)}/user/{name}");
 
-    /// <remarks>A quarantine without the other system's number only closes the connections.</remarks>
+    /// <remarks>A quarantine without the remote system's UID only closes the connections.</remarks>
     public void Disconnect(string node) =>
         ((IRemoteActorRefProvider)_provider).Quarantine(ActorPath.Parse(SystemAt(node)).Address, uid: null);
 

@@ -6,8 +6,8 @@ using Akka.Event;
 namespace KvNode.Remoting;
 
 /// <summary>
-/// Tells a peer of a release whose nodes spoke another protocol from one that is merely down. Those take a hello, see
-/// that it has a version that they do not know, and say so; all others say nothing, or something else.
+/// Detects a peer that runs a release with the former protocol. Sends a hello with an unknown version, which such a
+/// peer answers with a specific refusal. Any other peer stays silent or sends something else.
 /// </summary>
 /// <param name="tls">Null when the nodes do not encrypt.</param>
 /// <param name="patience">How long the peer may take to answer.</param>
@@ -17,13 +17,13 @@ internal sealed class FormerRelease(PeerTls? tls, TimeSpan patience, TimeProvide
     private const byte Refusal = 3;
     private const byte WrongVersion = 6;
 
-    /// <summary>Of a frame's length, which counts what follows.</summary>
+    /// <summary>The size of a frame's length prefix; the length excludes the prefix.</summary>
     private const int LengthBytes = 4;
 
-    /// <summary>The hello's mark, and a version that was never spoken.</summary>
+    /// <summary>A hello frame: the magic bytes, and a protocol version that no release used.</summary>
     private static readonly byte[] Question = [6, 0, 0, 0, Hello, (byte)'A', (byte)'K', (byte)'K', (byte)'V', 0];
 
-    /// <param name="address">Host and port of its remoting.</param>
+    /// <param name="address">The peer's remoting address, as <c>host:port</c>.</param>
     public async Task<bool> RunsAtAsync(string address)
     {
         var uri = new Uri($"tcp://{address}");
@@ -44,7 +44,7 @@ internal sealed class FormerRelease(PeerTls? tls, TimeSpan patience, TimeProvide
         catch (Exception e) when (
             e is SocketException or IOException or AuthenticationException or OperationCanceledException)
         {
-            // It is down, slow, or no node at all: whatever it is, it does not speak that protocol.
+            // The peer is down, slow or not a node: in any case, it did not answer in the former protocol.
             return false;
         }
     }

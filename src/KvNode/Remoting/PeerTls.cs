@@ -8,9 +8,9 @@ using Akka.Remote.Transport.DotNetty;
 namespace KvNode.Remoting;
 
 /// <summary>
-/// TLS between the nodes. A peer is trusted when this machine trusts who signed its certificate and that names the host
-/// by which the peer was dialled; or when it shows this node's own certificate: so a ring can do with a single one that
-/// nobody signed.
+/// TLS between the nodes. A peer is trusted when its certificate has an issuer that this machine trusts and names the
+/// dialled host. It is also trusted when it presents this node's own certificate, so that a ring can share a single
+/// self-signed one.
 /// </summary>
 internal sealed class PeerTls
 {
@@ -25,8 +25,8 @@ internal sealed class PeerTls
 
     /// <param name="akka">The configuration of an actor system.</param>
     /// <returns>
-    /// Null without TLS, and when the certificate is in no file but in a store or a folder: Akka.NET reads it then, and
-    /// checks the peers by its own keys alone.
+    /// Null without TLS, or when the certificate is in a store or folder instead of a file. Akka.NET then loads it and
+    /// validates peers by its own settings.
     /// </returns>
     /// <exception cref="ConfigurationException">The certificate cannot be used.</exception>
     public static PeerTls? Of(Config akka)
@@ -42,16 +42,14 @@ internal sealed class PeerTls
         return new PeerTls(Load(path, akka.GetString(Tcp + "ssl.certificate.password", "")), tolerated);
     }
 
-    /// <summary>What an actor system is to be made with.</summary>
+    /// <summary>The TLS setup for a new actor system.</summary>
     public DotNettySslSetup Setup => new(
         _certificate, suppressValidation: false, requireMutualAuthentication: true,
         (certificate, chain, peer, errors, log) => IsTrusted(certificate, chain, peer, errors, log));
 
-    /// <summary>Encrypts a connection that this node has made.</summary>
-    /// <param name="connection">To the peer.</param>
-    /// <param name="host">By which it was dialled.</param>
-    /// <param name="log">Is told of a certificate that is refused.</param>
-    /// <param name="cancellation">Ends the handshake.</param>
+    /// <summary>Runs the client side of the handshake on an outbound connection.</summary>
+    /// <param name="host">The host name that was dialled.</param>
+    /// <param name="log">Logs a refused certificate.</param>
     public async Task<Stream> AuthenticateAsync(
         Stream connection, string host, ILoggingAdapter log, CancellationToken cancellation)
     {
@@ -68,11 +66,9 @@ internal sealed class PeerTls
         return encrypted;
     }
 
-    /// <summary>Encrypts a connection that a peer has made; it has to show a certificate, too.</summary>
-    /// <param name="connection">From the peer.</param>
-    /// <param name="peer">Where it comes from.</param>
-    /// <param name="log">Is told of a certificate that is refused.</param>
-    /// <param name="cancellation">Ends the handshake.</param>
+    /// <summary>Runs the server side of the handshake, and requires a client certificate.</summary>
+    /// <param name="peer">The remote address, for the log.</param>
+    /// <param name="log">Logs a refused certificate.</param>
     public async Task<Stream> WelcomeAsync(
         Stream connection, string peer, ILoggingAdapter log, CancellationToken cancellation)
     {

@@ -13,15 +13,15 @@ internal static class RemotingStartup
     private const string TransportClass = "akka.remote.dot-netty.tcp.transport-class";
     private const string EnableSsl = "akka.remote.dot-netty.tcp.enable-ssl";
 
-    /// <summary>For the answer of a peer that has much to do, when a mistake could not be made good.</summary>
+    /// <summary>Long enough for a busy peer to answer, since a takeover cannot be undone.</summary>
     private static readonly TimeSpan TakeoverPatience = TimeSpan.FromSeconds(5);
 
-    /// <param name="akka">The configuration of the system that is to be made.</param>
+    /// <param name="akka">The configuration of the new actor system.</param>
     /// <exception cref="ConfigurationException">The certificate cannot be used.</exception>
     public static ActorSystemSetup SetupOf(Config akka)
     {
         var tls = PeerTls.Of(akka);
-        // Akka.NET's own is for certificates that it alone finds.
+        // Keep Akka.NET's transport for certificates that only it can load.
         if (akka.GetString(TransportClass, "").Length == 0 && (tls is not null || !akka.GetBoolean(EnableSsl, false)))
         {
             akka = ConfigurationFactory.ParseString($"{TransportClass} = \"{SocketTransport.ClassName}\"")
@@ -33,8 +33,8 @@ internal static class RemotingStartup
     }
 
     /// <summary>
-    /// To be called before the data of the former release is taken over, for there is no way back. Peers that are down
-    /// hold it up for seconds at most.
+    /// Call before taking over the former release's data, which cannot be undone. Peers that are down delay the check
+    /// by a few seconds at most.
     /// </summary>
     /// <exception cref="IOException">A peer runs the former release.</exception>
     public static async Task RefuseFormerPeersAsync(ActorSystem system, IEnumerable<string> peers, TimeProvider time)
@@ -51,7 +51,7 @@ internal static class RemotingStartup
         }));
     }
 
-    /// <summary>The former release knew real sockets only: behind another transport there is none.</summary>
+    /// <summary>Returns a probe for the former release, which ran over real sockets only.</summary>
     public static Func<string, Task<bool>> LookForFormer(ActorSystem system, TimeSpan patience, TimeProvider time)
     {
         var config = system.Settings.Config;

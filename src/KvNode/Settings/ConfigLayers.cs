@@ -4,8 +4,8 @@ using KvNode.Settings.Hocon;
 namespace KvNode.Settings;
 
 /// <summary>
-/// Puts the configuration together. The strongest first: the command line, the environment variables that
-/// <see cref="Variables"/> names, the files (a later one beats an earlier one), reference.conf.
+/// Merges the configuration. In order of precedence: the command line, the environment (<see cref="Variables"/>), the
+/// files (the last one wins), reference.conf. Read <see cref="SettingsReader"/> next.
 /// </summary>
 public static class ConfigLayers
 {

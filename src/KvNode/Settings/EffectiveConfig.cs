@@ -9,7 +9,7 @@ internal static class EffectiveConfig
     public static string Describe(Config config) => string.Join('\n', Values("", config.Root)
         .Select(value => $"{value.Path} = {Secrets.Masked(value.Path, TextOf(value.Value)).ReplaceLineEndings(" ")}"));
 
-    /// <summary>Each value that is no section, with its key; in order.</summary>
+    /// <summary>All leaf values with their paths, sorted by key.</summary>
     public static IEnumerable<(string Path, HoconValue Value)> Values(string path, HoconValue value) =>
         value.IsObject()
             ? value.GetObject().Items.OrderBy(item => item.Key, StringComparer.Ordinal)

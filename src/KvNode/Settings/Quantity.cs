@@ -3,14 +3,14 @@ using Akka.Configuration.Hocon;
 
 namespace KvNode.Settings;
 
-/// <summary>Switches, durations and sizes, in all the ways of writing them that HOCON has.</summary>
-/// <remarks>What is none throws <see cref="FormatException"/>, <see cref="NotSupportedException"/> or
+/// <summary>Parses switches, durations and sizes in all spellings that HOCON allows.</summary>
+/// <remarks>An invalid value throws <see cref="FormatException"/>, <see cref="NotSupportedException"/> or
 /// <see cref="OverflowException"/>.</remarks>
 internal static class Quantity
 {
     private const string Digits = "0123456789.";
 
-    /// <summary>With the letters in the case that Akka wants.</summary>
+    /// <summary>Spelled in the case that Akka requires.</summary>
     private static readonly string[] SizeUnits =
     [
         "b", "byte", "bytes", "kB", "kilobyte", "kilobytes", "MB", "megabyte", "megabytes", "GB", "gigabyte",
@@ -25,7 +25,7 @@ internal static class Quantity
         var word => Of(word).GetBoolean(),
     };
 
-    /// <summary>Akka knows the unit <c>us</c>, and refuses it.</summary>
+    /// <summary>Rewrites the unit <c>us</c>, which Akka recognizes but rejects.</summary>
     public static TimeSpan Duration(HoconValue value)
     {
         var text = value.GetString().ToLowerInvariant();
@@ -33,7 +33,7 @@ internal static class Quantity
         return Of(known).GetTimeSpan(allowInfinite: false);
     }
 
-    /// <summary>In bytes. Akka takes whole numbers only.</summary>
+    /// <summary>In bytes. Accepts fractions, which Akka does not.</summary>
     public static long Size(HoconValue value)
     {
         var text = value.GetString();

@@ -9,7 +9,7 @@ internal static class RetiredKeys
 {
     private const string DoneBySqlite = "SQLite's own defaults are used";
 
-    /// <summary>Each key, or section, with what became of it.</summary>
+    /// <summary>Each retired key or section, with an explanation.</summary>
     public static IReadOnlyDictionary<string, string> All { get; } = new Dictionary<string, string>
     {
         ["kv.storage.flush-share"] = "a flush takes the time that it needs",
@@ -20,7 +20,7 @@ internal static class RetiredKeys
         ["akka.persistence.snapshot-store.sql"] = "the state in kv.node.data stands for snapshots",
     };
 
-    /// <summary>Those that a configuration has, one a line with what became of it.</summary>
+    /// <summary>One line for each retired key in the configuration.</summary>
     public static IReadOnlyList<string> In(Config config) =>
         [.. All.Where(key => config.HasPath(key.Key)).Select(key => $"{key.Key}: {key.Value}")];
 }

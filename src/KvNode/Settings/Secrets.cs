@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace KvNode.Settings;
 
-/// <summary>Takes out of a value what nobody should read in a log.</summary>
+/// <summary>Masks passwords and other secrets in values before they are logged.</summary>
 internal static partial class Secrets
 {
     private const string Mask = "***";
@@ -16,7 +16,7 @@ internal static partial class Secrets
         if (SecretKey().IsMatch(path))
             return Mask;
         value = AddressPart().Replace(value, Mask);
-        // What cannot be taken apart may have a password with a semicolon: nothing after it is shown.
+        // In a malformed connection string the password may contain a semicolon, so mask everything after it too.
         return IsConnectionString(value)
             ? ConnectionPart().Replace(value, "$1" + Mask)
             : ConnectionRest().Replace(value, "$1" + Mask);
@@ -41,7 +41,7 @@ internal static partial class Secrets
     [GeneratedRegex("(?<=://[^:/@]*:).+(?=@)")]
     private static partial Regex AddressPart();
 
-    /// <summary>The password of a connection string; in quotes, a doubled one stands for itself.</summary>
+    /// <summary>The password of a connection string; inside quotes, a doubled quote is an escape.</summary>
     [GeneratedRegex(
         """((?:password|pwd|psw)\s*=\s*)('(?:[^']|'')*'|"(?:[^"]|"")*"|[^;]*)""", RegexOptions.IgnoreCase)]
     private static partial Regex ConnectionPart();

@@ -4,19 +4,17 @@ using KvNode.Settings.Hocon;
 
 namespace KvNode.Settings;
 
-/// <summary>
-/// Reads typed values and collects what is wrong with them, so that all faults of a configuration are told at once.
-/// </summary>
+/// <summary>Reads typed values and collects their errors, so that all are reported at once.</summary>
 internal sealed class SettingsReader(Config config)
 {
     private readonly List<string> _faults = [];
 
-    /// <summary>For values whose use goes beyond one key.</summary>
+    /// <summary>For settings that depend on more than one key.</summary>
     public Config Config => config;
 
     public void Fault(string message) => _faults.Add(message);
 
-    /// <summary>A message that ends with the place of the key's value.</summary>
+    /// <summary>Records an error, followed by the source location of the key's value.</summary>
     public void Fault(string path, string message) => Fault(message + Origin.Of(config.GetValue(path)));
 
     /// <exception cref="SettingsException">There was a fault.</exception>
@@ -112,7 +110,7 @@ internal sealed class SettingsReader(Config config)
         }
         catch (Exception e) when (e is FormatException or NotSupportedException or OverflowException)
         {
-            // What the message says of the value is said below.
+            // Reported below, with the key and the value.
         }
 
         Fault(path, $"{path}: '{(value.IsString() ? value.GetString() : value)}' is not {wanted}");

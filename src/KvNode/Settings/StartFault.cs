@@ -7,13 +7,13 @@ using KvNode.Settings.Hocon;
 namespace KvNode.Settings;
 
 /// <summary>
-/// Says why a node did not start. Akka reads its own keys then, and says of a bad value neither key nor file.
+/// Explains a failed start. Akka reads its own keys during the start, and its errors name neither key nor file.
 /// </summary>
 internal static class StartFault
 {
     private const string CertificatePath = "akka.remote.dot-netty.tcp.ssl.certificate.path";
 
-    /// <summary>What lies behind exceptions that only tell of others.</summary>
+    /// <summary>Unwraps aggregate and reflection exceptions.</summary>
     public static Exception CauseOf(Exception failure) =>
         failure is AggregateException or TargetInvocationException && failure.InnerException is { } inner
             ? CauseOf(inner)
@@ -34,7 +34,7 @@ internal static class StartFault
     private static bool IsFromConfig(Exception e) =>
         e.StackTrace is { } trace && trace.Contains(typeof(HoconValue).FullName!, StringComparison.Ordinal);
 
-    /// <summary>The message ends with the value or has it in quotes: so the keys are found that have it.</summary>
+    /// <summary>Finds the keys at fault by their value, which Akka's message quotes or ends with.</summary>
     private static string BadValue(Config config, string message)
     {
         var keys = EffectiveConfig.Values("akka", config.GetValue("akka"))

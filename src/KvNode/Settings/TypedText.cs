@@ -1,11 +1,11 @@
 namespace KvNode.Settings;
 
-/// <summary>What people, shells and editors leave around a value.</summary>
+/// <summary>Strips the whitespace and quotes that people, shells and editors leave around a value.</summary>
 internal static class TypedText
 {
     /// <summary>
-    /// Docker leaves the quotes of a file of variables in its values, a shell the end of a line of Windows, and HOCON
-    /// knows no single quotes.
+    /// Docker keeps the quotes of an env file, a shell keeps the carriage return of a Windows line ending, and HOCON
+    /// treats single quotes as text.
     /// </summary>
     public static string Meant(string value)
     {
@@ -15,7 +15,7 @@ internal static class TypedText
         return text;
     }
 
-    /// <summary>As above, of a folder: a former release has stored under the value as it was.</summary>
+    /// <summary>Keeps the raw path if that folder exists: a former release stored its data there.</summary>
     public static string Folder(string value) =>
         Meant(value) is var text && text != value && Directory.Exists(value) ? value : text;
 }

@@ -4,12 +4,10 @@ using KvNode.Settings.Hocon;
 
 namespace KvNode.Settings;
 
-/// <summary>
-/// Finds keys that a configuration has and the reference has not: misspelled ones would silently change nothing.
-/// </summary>
+/// <summary>Finds keys that are not in reference.conf. A misspelled key would otherwise be ignored silently.</summary>
 internal static class UnknownKeys
 {
-    /// <summary>One message for each, which names the nearest known key.</summary>
+    /// <summary>One message per unknown key, naming the nearest known one.</summary>
     public static List<string> In(Config config, Config reference, string section)
     {
         var faults = new List<string>();
@@ -20,8 +18,8 @@ internal static class UnknownKeys
     }
 
     /// <summary>
-    /// Top-level keys that are <c>kv</c> in another case, or were meant for it: such a node would start with none of
-    /// what they say.
+    /// Top-level keys that spell <c>kv</c> in another case, or belong under it. The node would otherwise start without
+    /// these settings.
     /// </summary>
     public static IEnumerable<string> Misplaced(Config config, Config reference) =>
         from found in Beside(config, reference)
@@ -29,7 +27,7 @@ internal static class UnknownKeys
         select $"{found.Key} is no known section; did you mean {found.Meant}?{Origin.Of(found.Value)}";
 
     /// <summary>
-    /// Other top-level keys, and misspelled ones of <c>pbm</c>'s port, which another program may know; a line each.
+    /// One line for each other unknown key at the top level or under <c>petabridge</c>; another program may use them.
     /// </summary>
     public static IReadOnlyList<string> Unused(Config config, Config reference) =>
     [
@@ -63,7 +61,7 @@ internal static class UnknownKeys
         return row[^1];
     }
 
-    /// <summary>What the reference does not have at the top, and where under <c>kv</c> it belongs, if so.</summary>
+    /// <summary>The unknown top-level keys, each with the path under <c>kv</c> that it may have meant.</summary>
     private static IEnumerable<(string Key, HoconValue Value, string? Meant)> Beside(Config config, Config reference)
     {
         var sections = reference.GetValue("kv").GetObject().Items.Keys;

@@ -27,7 +27,7 @@ internal static class Variables
         ["KV_PBM_PORT"] = "petabridge.cmd.port",
     };
 
-    /// <summary>Those that are set, over <paramref name="weaker"/>.</summary>
+    /// <summary>Layers the variables that are set over <paramref name="weaker"/>.</summary>
     public static Config Over(Config weaker, Func<string, string?> variable)
     {
         foreach (var (name, key) in Keys)

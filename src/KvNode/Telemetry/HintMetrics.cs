@@ -3,7 +3,7 @@ using KvNode.Hints;
 
 namespace KvNode.Telemetry;
 
-/// <summary>What a node keeps for replicas that missed it.</summary>
+/// <summary>Metrics of hinted handoff.</summary>
 internal static class HintMetrics
 {
     private static readonly (HintOutcome Fate, string Reason)[] Drops =

@@ -11,15 +11,15 @@ using OpenTelemetry.Trace;
 namespace KvNode.Telemetry;
 
 /// <summary>
-/// Sends metrics and traces to an OpenTelemetry collector. Nothing of OpenTelemetry is loaded before that begins.
+/// Exports metrics and traces to a collector. The OpenTelemetry assemblies load only when the export begins.
 /// </summary>
 internal static class OtlpExport
 {
     /// <summary>In milliseconds: a collector that does not answer must not hold up the end of the node.</summary>
     private const int Patience = 2_000;
 
-    /// <summary>It sends until the actor system has ended, and then what is left.</summary>
-    /// <param name="endpoint">Without the paths of OTLP.</param>
+    /// <summary>Exports until the actor system terminates, then flushes.</summary>
+    /// <param name="endpoint">The collector's base URL, without the OTLP paths.</param>
     /// <param name="self">The node that sends.</param>
     public static void Begin(ActorSystem system, Uri endpoint, double traceShare, Peer self)
     {

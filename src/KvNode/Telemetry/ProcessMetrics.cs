@@ -4,8 +4,8 @@ using System.Diagnostics.Metrics;
 namespace KvNode.Telemetry;
 
 /// <summary>
-/// What dashboards for any process look for, under the names that Prometheus' own clients use. The runtime's meter has
-/// the rest.
+/// The standard process metrics, under the names that Prometheus client libraries use. The runtime's meter has the
+/// rest.
 /// </summary>
 internal static class ProcessMetrics
 {

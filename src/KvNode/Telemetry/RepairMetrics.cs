@@ -4,7 +4,7 @@ using KvNode.Requests;
 
 namespace KvNode.Telemetry;
 
-/// <summary>What reads do beyond their own answer, and what nobody waits for any more.</summary>
+/// <summary>Counts read repairs, hedges, comparisons, and requests dropped for being late.</summary>
 internal static class RepairMetrics
 {
     public static void AddTo(Meter meter, ExtraAsks extra, LateRequests late)

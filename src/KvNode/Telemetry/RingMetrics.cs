@@ -4,7 +4,7 @@ using KvNode.Requests;
 
 namespace KvNode.Telemetry;
 
-/// <summary>What this node works with: its ring, its clock, its program.</summary>
+/// <summary>Metrics of the node's ring, clock and build.</summary>
 internal static class RingMetrics
 {
     public static void AddTo(Meter meter, Replication shared)

@@ -3,7 +3,7 @@ using KvNode.Replica;
 
 namespace KvNode.Telemetry;
 
-/// <summary>What a node holds.</summary>
+/// <summary>Metrics of the entry table and the memtables.</summary>
 internal static class StorageMetrics
 {
     public static void AddTo(Meter meter, LocalReplica store, long limit)

@@ -1,9 +1,8 @@
 namespace KvNode.Settings;
 
-/// <summary>Where a node sends what it measures, beside <c>/metrics</c>, which is always there.</summary>
-/// <param name="OtlpEndpoint">Of a collector that takes OTLP over HTTP; null = nothing is sent, or traced.</param>
-/// <param name="TraceShare">The share of the requests without a traced client that are traced all the same; 0 to 1.
-/// </param>
+/// <summary>The settings of the OTLP export. <c>/metrics</c> does not depend on them.</summary>
+/// <param name="OtlpEndpoint">The URL of an OTLP/HTTP collector; null turns export and tracing off.</param>
+/// <param name="TraceShare">The sampling ratio, 0 to 1, for requests that carry no trace context.</param>
 public sealed record TelemetrySettings(Uri? OtlpEndpoint, double TraceShare)
 {
     internal static TelemetrySettings Read(SettingsReader reader) => new(
@@ -13,7 +12,7 @@ public sealed record TelemetrySettings(Uri? OtlpEndpoint, double TraceShare)
     private static Uri? EndpointOf(SettingsReader reader, string path)
     {
         var text = reader.Text(path);
-        // HOCON has several words for it, and all of them may be written without quotes.
+        // HOCON has several words for "off".
         if (text is "off" or "false" or "no")
             return null;
         if (Uri.TryCreate(text, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https")

@@ -9,8 +9,8 @@ using KvNode.Settings;
 namespace KvNode.Telemetry;
 
 /// <summary>
-/// Publishes a node's metrics. The parts record times themselves; what they count anyway is read here when somebody
-/// asks. Read <see cref="StorageMetrics"/> next.
+/// Publishes a node's metrics. The parts record durations themselves; their counters are read on each collection. Read
+/// <see cref="StorageMetrics"/> next.
 /// </summary>
 internal static class TelemetryStartup
 {

@@ -63,7 +63,7 @@ public sealed partial class MetricsRouteTests : IAsyncLifetime
         Assert.Equal((405, "GET, HEAD"), (put.Status, put["Allow"]));
     }
 
-    /// <summary>A request is measured when its answer has left, which its client may see sooner.</summary>
+    /// <summary>Polls, since the client may see a response before its request is measured.</summary>
     private async Task<IReadOnlyDictionary<string, double>> ReadAsync(string awaited)
     {
         for (var i = 0; i < 1_000; i++)

@@ -12,7 +12,7 @@ internal static class ApiDescription
 
     public static IEnumerable<string> Paths => Root.GetProperty("paths").EnumerateObject().Select(path => path.Name);
 
-    /// <summary>Each answer of each operation; once for each kind of problem, which is empty for the others.</summary>
+    /// <summary>Every response of every operation, once per problem type; the type is empty for a success.</summary>
     public static IEnumerable<(string Method, string Path, string Status, string Problem)> Answers =>
         from path in Root.GetProperty("paths").EnumerateObject()
         from operation in path.Value.EnumerateObject()

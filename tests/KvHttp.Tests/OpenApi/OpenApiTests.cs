@@ -104,7 +104,7 @@ public sealed class OpenApiTests
         }
     }
 
-    /// <summary>Generators of clients take a number without a format for one of 32 bits.</summary>
+    /// <summary>Client generators assume 32 bits for a number without a format.</summary>
     private static string? FormatOf(Type type) => (Nullable.GetUnderlyingType(type) ?? type) switch
     {
         var number when number == typeof(long) => "int64",

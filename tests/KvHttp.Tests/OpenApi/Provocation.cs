@@ -24,7 +24,7 @@ internal static class Provocation
         return await listener.SendAsync(method, target, body, HeadersFor(status, problem));
     }
 
-    /// <param name="problem">One that has nothing to do with the route.</param>
+    /// <param name="problem">A problem type that does not depend on the route.</param>
     public static async Task<RawResponse> ProvokeAsync(string problem)
     {
         await using var listener = await Listener.StartAsync();

@@ -56,7 +56,7 @@ public sealed class CountedRequestTests : IAsyncLifetime
         await Counts("get ok");
     }
 
-    /// <summary>A request counts when its answer has left, which its client may see sooner.</summary>
+    /// <summary>Polls, since the client may see a response before its request is counted.</summary>
     private async Task Counts(string only) => await Eventually.Holds(
         () => _listener.Node.Traffic.Report() is { InFlight: 0 } report
             && report.Operations.Where(one => one.Count > 0).Select(one => $"{one.Operation} {one.Outcome} {one.Count}")

@@ -4,8 +4,8 @@ using KvNode.Storage;
 namespace KvNode.Admin.Commands;
 
 /// <summary>
-/// Takes one backup of the running node. That blocks its thread, so it has one of its own. A client that goes away
-/// meanwhile does not end it; a node that stops does.
+/// Takes one backup of the running node, on a thread of its own because copying blocks. The backup continues if the
+/// client disconnects, and ends if the node stops.
 /// </summary>
 internal sealed class BackupWorker : UntypedActor
 {
@@ -16,7 +16,7 @@ internal sealed class BackupWorker : UntypedActor
         _take = take;
     }
 
-    /// <param name="take">Copies to a folder and says what. The folder is the message, the answer its.</param>
+    /// <param name="take">Called with the folder that the actor receives; the result goes to the sender.</param>
     public static Props Props(Func<string, Answer> take) =>
         Akka.Actor.Props.Create<BackupWorker>(take).WithDispatcher(StorageDispatchers.Blocking);
 

@@ -3,18 +3,18 @@ using Microsoft.AspNetCore.Connections;
 namespace KvNode.Admin.Commands;
 
 /// <summary>
-/// Looks at each connection before HTTP does. Counts them, so that one too many can be told why it is refused, and
-/// recognizes a <c>pbm</c> of an earlier release.
+/// Connection middleware that runs before HTTP. Marks connections beyond the limit, so that they can be refused with a
+/// reason, and detects a <c>pbm</c> of an earlier release.
 /// </summary>
 internal sealed class Clients(int most, TimeProvider time)
 {
     /// <summary>
-    /// A client asks as soon as it is connected, however busy its machine is. One of an earlier release waits for a
-    /// greeting, ten seconds long.
+    /// A current client sends its request within this time, even on a busy machine. A client of an earlier release
+    /// stays silent: it waits ten seconds for a greeting.
     /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>In the words of an earlier release, which prints the reason and ends with exit code 3.</summary>
+    /// <summary>A refusal in the earlier protocol: the old client prints the reason and exits with 3.</summary>
     private static readonly byte[] Refusal =
         """{"version":1,"refusal":"this node has a later release; use the pbm that came with it","palettes":[]}"""u8
             .ToArray().Append((byte)'\n').ToArray();
@@ -44,7 +44,7 @@ internal sealed class Clients(int most, TimeProvider time)
         try
         {
             var read = await connection.Transport.Input.ReadAsync(patience.Token);
-            // Nothing is taken: HTTP finds all of it.
+            // Consume nothing, so that the HTTP parser sees every byte.
             connection.Transport.Input.AdvanceTo(read.Buffer.Start);
             return true;
         }

@@ -9,7 +9,7 @@ internal static class ClusterTables
 {
     private const string Unknown = "-";
 
-    /// <summary>A line a node. Who has not answered has its reason behind it.</summary>
+    /// <summary>One row per node, with the reason if it did not answer.</summary>
     public static string Status(ClusterReport cluster) => TextTable.Of(
         ["NODE", "STATE", "REACHABLE", "PARTITIONS", "ENTRIES", "SIZE", "HINTS", "CLOCK", "RING", "REASON"],
         cluster.Members.Select((member, place) => (string[])
@@ -39,7 +39,7 @@ internal static class ClusterTables
             + $"{owners[0].Count} replicas each";
     }
 
-    /// <summary>What each node has kept for others, and keeps.</summary>
+    /// <summary>Each node's hint totals and pending hints.</summary>
     public static string Hints(ClusterReport cluster) => TextTable.Of(
         ["NODE", "STORED", "DELIVERED", "DROPPED", "KEEPS", "SIZE", "OLDEST", "FOR"],
         cluster.Members.SelectMany(member => member.Report is { } report
@@ -47,8 +47,8 @@ internal static class ClusterTables
             : [[member.Address, Unknown, Unknown, Unknown, Unknown, Unknown, Unknown, member.Reason ?? ""]]));
 
     /// <summary>How the nodes see each other.</summary>
-    /// <param name="peer">Only what is said of this one; null = of all.</param>
-    /// <exception cref="CommandFailedException">No node is called so.</exception>
+    /// <param name="peer">Shows only the rows about this peer; null = all.</param>
+    /// <exception cref="CommandFailedException">The peer is not in the ring.</exception>
     public static string Health(ClusterReport cluster, string? peer)
     {
         peer = peer is null ? null : NodeAddress.Canonical(peer);

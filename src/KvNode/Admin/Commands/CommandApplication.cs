@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace KvNode.Admin.Commands;
 
 /// <summary>What Kestrel calls for each request of <c>pbm</c>.</summary>
-/// <param name="stopping">Ends the commands that are being carried out.</param>
+/// <param name="stopping">Cancels the running commands.</param>
 internal sealed class CommandApplication(
     CommandTree commands, RequestGuard guard, ILogger log, CancellationToken stopping) : IHttpApplication<HttpContext>
 {
@@ -16,7 +16,7 @@ internal sealed class CommandApplication(
 
     public void DisposeContext(HttpContext context, Exception? exception)
     {
-        // Kestrel owns all that it is made of.
+        // Kestrel owns the context's features.
     }
 
     public async Task ProcessRequestAsync(HttpContext context)
@@ -58,14 +58,14 @@ internal sealed class CommandApplication(
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
-            // The client has gone: nobody is left to be told.
+            // The client has disconnected, so no reply can be sent.
         }
     }
 
     private async Task CarryOutAsync(string[] words, HttpContext context)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
-        // The client sees at once that somebody is there, however long the command takes.
+        // Send the headers now, so that the client does not time out during a long command.
         await context.Response.StartAsync(end.Token);
         await context.Response.Body.FlushAsync(end.Token);
         Task Reply(CommandReply reply) =>

@@ -1,4 +1,4 @@
 namespace KvNode.Admin.Commands;
 
-/// <summary>A command cannot be carried out. The message is for who gave it, and says why.</summary>
+/// <summary>A command failed. The message tells the operator why.</summary>
 internal sealed class CommandFailedException(string message) : Exception(message);

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Admin.Commands;
 
-/// <summary>What is logged of the commands of <c>pbm</c>.</summary>
+/// <summary>The log events of the <c>pbm</c> command server.</summary>
 internal static partial class CommandLog
 {
     [LoggerMessage(30, LogLevel.Information, "Commands of pbm are taken at {Urls}")]

@@ -10,16 +10,16 @@ using Microsoft.Extensions.Options;
 
 namespace KvNode.Admin.Commands;
 
-/// <summary>Takes commands of <c>pbm</c>, over HTTP on a port of their own.</summary>
+/// <summary>Serves <c>pbm</c> commands over HTTP, on a separate port.</summary>
 internal sealed class CommandServer : IAsyncDisposable
 {
-    /// <summary>For the last words to clients whose commands were ended.</summary>
+    /// <summary>Time allowed for the final replies to cancelled commands.</summary>
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Kestrel looks for slow clients once a second.</summary>
     private static readonly TimeSpan LeastGrace = TimeSpan.FromMilliseconds(1001);
 
-    /// <summary>Linux takes no longer one for a connection's silence.</summary>
+    /// <summary>The longest TCP keep-alive time that Linux accepts.</summary>
     private static readonly TimeSpan MostSilence = TimeSpan.FromSeconds(short.MaxValue);
 
     private readonly CancellationTokenSource _stopping = new();
@@ -98,7 +98,7 @@ internal sealed class CommandServer : IAsyncDisposable
             Options.Create(options), new SocketTransportFactory(Options.Create(sockets), loggers), loggers);
     }
 
-    /// <summary>A command that goes on for ever ends with its client, also when that has gone without a word.</summary>
+    /// <summary>Enables TCP keep-alive, so that an endless command stops when its client silently vanishes.</summary>
     private static Socket Listen(EndPoint end, TimeSpan silence)
     {
         var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(end);

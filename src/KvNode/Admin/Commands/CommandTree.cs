@@ -5,13 +5,13 @@ using KvNode.Admin.Commands.Wire;
 
 namespace KvNode.Admin.Commands;
 
-/// <summary>All the commands of a node: finds the one that is meant, completes and explains them.</summary>
+/// <summary>All commands of a node, with parsing, completion and help.</summary>
 internal sealed class CommandTree
 {
     private const string Help = "help";
     private const int HelpWidth = 120;
 
-    /// <summary>What users write stays as it is: <c>@name</c> is no file, <c>-ab</c> not <c>-a -b</c>.</summary>
+    /// <summary>Parses literally: <c>@name</c> is not a response file, <c>-ab</c> is not <c>-a -b</c>.</summary>
     private static readonly ParserConfiguration Verbatim =
         new() { ResponseFileTokenReplacer = null, EnablePosixBundling = false };
 
@@ -35,7 +35,7 @@ internal sealed class CommandTree
 
     public IReadOnlyList<Command> Palettes => [.. _root.Subcommands.Where(palette => palette.Subcommands.Count > 0)];
 
-    /// <summary>Words that can stand at the end of a line, whole and in order.</summary>
+    /// <summary>The sorted completions of a line's last word, as whole words.</summary>
     public string[] Complete(string line)
     {
         var explained = line.StartsWith(Help + " ", StringComparison.Ordinal) ? line[(Help.Length + 1)..] : line;
@@ -44,7 +44,7 @@ internal sealed class CommandTree
         var given = _root.Parse(before, Verbatim);
         if (given.UnmatchedTokens.Count > 0)
             return [];
-        // A palette has its commands; the switches are theirs.
+        // Offer switches only after a command, not after a palette.
         var hasSwitches = given.CommandResult.Command is NodeCommand;
         return
         [
@@ -55,10 +55,9 @@ internal sealed class CommandTree
         ];
     }
 
-    /// <summary>Carries a command out.</summary>
-    /// <param name="reply">Gets each part of the answer when it is there.</param>
-    /// <param name="end">Nobody wants more.</param>
-    /// <exception cref="CommandFailedException">It cannot be done.</exception>
+    /// <param name="reply">Receives each part of the output as it is produced.</param>
+    /// <param name="end">Cancels the command.</param>
+    /// <exception cref="CommandFailedException">The command failed.</exception>
     public async Task RunAsync(string[] words, Func<CommandReply, Task> reply, CancellationToken end)
     {
         var given = _root.Parse(words is [Help, .. var topic] ? [.. topic, "--help"] : words, Verbatim);
@@ -100,7 +99,7 @@ internal sealed class CommandTree
     {
         if (NodeCommand.JsonIn(given) is not { } form)
             return answer.Text;
-        // The wish for JSON is no part of the command; a value that reads the same is.
+        // Leave out "-o json". Tokens are compared by reference, since an operand may have the same text.
         var wish = new HashSet<object?>([form.IdentifierToken, .. form.Tokens], ReferenceEqualityComparer.Instance);
         var command = given.Tokens.Where(word => !wish.Contains(word));
         return answer.Json ?? JsonSerializer.Serialize(

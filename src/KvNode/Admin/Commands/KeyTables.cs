@@ -20,7 +20,7 @@ internal static class KeyTables
     /// <summary>What each replica holds.</summary>
     public static string Replicas(KeyReport key) => Table(key.Replicas);
 
-    /// <summary>The newest that any replica holds, once; when none has answered, why.</summary>
+    /// <summary>One row for the newest entry; if no replica answered, a row with the reason for each.</summary>
     public static string Newest(KeyReport key) =>
         key.Replicas.FirstOrDefault(replica => replica.IsNewest) is { } newest ? Table([newest]) : Replicas(key);
 

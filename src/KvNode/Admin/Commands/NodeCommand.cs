@@ -8,7 +8,7 @@ internal sealed class NodeCommand : Command
 {
     private static readonly Option<string> Form = MakeForm();
 
-    /// <param name="run">Gives one answer after the other, until it is told to end.</param>
+    /// <param name="run">Streams answers until it completes or is cancelled.</param>
     public NodeCommand(
         string name, string description, Func<ParseResult, CancellationToken, IAsyncEnumerable<Answer>> run)
         : base(name, description)

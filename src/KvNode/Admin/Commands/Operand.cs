@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 
 namespace KvNode.Admin.Commands;
 
-/// <summary>What a command is about: a value that may stand with its switch or without.</summary>
+/// <summary>A command's operand, given either by position or after its switch.</summary>
 internal sealed class Operand
 {
     private readonly Option<string> _switch;

@@ -5,11 +5,11 @@ using Microsoft.AspNetCore.Http;
 namespace KvNode.Admin.Commands;
 
 /// <summary>
-/// Keeps web pages in an operator's browser from giving commands. A page of another site cannot hide its
-/// <c>Origin</c>, nor send this content type without asking first. One whose own name was made to lead here (DNS
-/// rebinding) has that name in <c>Host</c>.
+/// Keeps web pages in an operator's browser from sending commands. A cross-site page can neither hide its <c>Origin</c>
+/// nor send this content type without a preflight request. A page that uses DNS rebinding reveals its own name in
+/// <c>Host</c>.
 /// </summary>
-/// <param name="names">What clients may call this node, beside its addresses.</param>
+/// <param name="names">Host names that clients may use besides the node's addresses.</param>
 internal sealed class RequestGuard(IEnumerable<string> names)
 {
     private readonly HashSet<string> _names = new([.. names, "localhost"], StringComparer.OrdinalIgnoreCase);

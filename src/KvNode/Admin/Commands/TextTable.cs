@@ -2,7 +2,7 @@ using System.Text;
 
 namespace KvNode.Admin.Commands;
 
-/// <summary>Lines of text whose columns stand below each other.</summary>
+/// <summary>Formats rows as text with aligned columns.</summary>
 internal static class TextTable
 {
     private const int Gap = 2;

@@ -7,17 +7,15 @@ using Google.Protobuf;
 
 namespace KvNode.Remoting.Sockets;
 
-/// <summary>
-/// One connection with another node. A frame is its length in 4 bytes, little-endian, and that many more.
-/// </summary>
+/// <summary>One connection with another node. A frame is a 4-byte little-endian length, then the payload.</summary>
 internal sealed class SocketConnection : AssociationHandle
 {
-    /// <summary>Remoting keeps what is beyond, and tries again a little later.</summary>
+    /// <summary>Above this many unsent bytes, remoting buffers its writes and retries later.</summary>
     private const int MostUnsent = 4 << 20;
 
     private const int SegmentSize = 32 * 1024;
 
-    /// <summary>For what was written before the end, such as the farewell.</summary>
+    /// <summary>Time allowed after closing to send pending frames, such as the disassociation.</summary>
     private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
 
     private readonly Stream _stream;
@@ -30,7 +28,7 @@ internal sealed class SocketConnection : AssociationHandle
 
     private readonly Lock _writing = new();
 
-    /// <summary>Done when there is room again.</summary>
+    /// <summary>Completes when the send buffer has room again.</summary>
     private Task _room = Task.CompletedTask;
 
     private bool _isClosed;
@@ -38,7 +36,7 @@ internal sealed class SocketConnection : AssociationHandle
     public SocketConnection(Stream stream, int maxFrame, Address local, Address remote)
         : base(local, remote) => (_stream, _maxFrame) = (stream, maxFrame);
 
-    /// <summary>Done when nothing is left of it.</summary>
+    /// <summary>Completes when reading and sending have stopped and the stream is disposed.</summary>
     public Task Ended => _ended.Task;
 
     public void Begin() => _ = RunAsync();
@@ -64,7 +62,7 @@ internal sealed class SocketConnection : AssociationHandle
     public override void Disassociate() => Close();
 #pragma warning restore CS0672, CS0809
 
-    /// <summary>What was written is still sent, if the other side takes it soon.</summary>
+    /// <summary>Pending frames are still sent if the peer reads them in time.</summary>
     public void Close()
     {
         lock (_writing)
@@ -112,7 +110,7 @@ internal sealed class SocketConnection : AssociationHandle
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException or OperationCanceledException)
         {
-            // Remoting is told when reading ends, which it does now.
+            // Closing below ends the read loop, which notifies remoting.
         }
 
         await reader.CompleteAsync();
@@ -121,7 +119,7 @@ internal sealed class SocketConnection : AssociationHandle
 
     private async Task ReadAsync()
     {
-        // Remoting may give it up before it wants to hear anything.
+        // Remoting may close the connection before it registers a listener.
         if (await Task.WhenAny(ReadHandlerSource.Task, _closed.Task) == _closed.Task)
             return;
         var listener = await ReadHandlerSource.Task;
@@ -148,7 +146,7 @@ internal sealed class SocketConnection : AssociationHandle
         listener.Notify(new Disassociated(DisassociateInfo.Unknown));
     }
 
-    /// <exception cref="InvalidDataException">The other side speaks something else, or has larger messages.</exception>
+    /// <exception cref="InvalidDataException">The peer uses another protocol, or a larger frame limit.</exception>
     private bool TryReadFrame(ref ReadOnlySequence<byte> rest, out ByteString payload)
     {
         payload = ByteString.Empty;

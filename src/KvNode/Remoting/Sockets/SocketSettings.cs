@@ -6,15 +6,13 @@ using Akka.Configuration;
 
 namespace KvNode.Remoting.Sockets;
 
-/// <summary>
-/// The keys of <c>akka.remote.dot-netty.tcp</c> that mean something to a <see cref="SocketTransport"/>.
-/// </summary>
+/// <summary>The keys of <c>akka.remote.dot-netty.tcp</c> that <see cref="SocketTransport"/> uses.</summary>
 internal sealed class SocketSettings(Config config)
 {
     private readonly string _host = config.GetString("hostname", "");
     private readonly int _port = config.GetInt("port", 0);
 
-    /// <summary>For messages: where to listen.</summary>
+    /// <summary>The listen address, for error messages.</summary>
     public string Name => string.Create(CultureInfo.InvariantCulture, $"{_host}:{_port}");
 
     public int MaxFrame { get; } = (int)(config.GetByteSize("maximum-frame-size", null) ?? 128_000);
@@ -37,14 +35,14 @@ internal sealed class SocketSettings(Config config)
         return new IPEndPoint(Array.Find(addresses, address => address.AddressFamily == wanted) ?? addresses[0], _port);
     }
 
-    /// <summary>By which others know this system.</summary>
-    /// <param name="port">Where it listens.</param>
+    /// <summary>The public address of this actor system.</summary>
+    /// <param name="port">The port that was bound.</param>
     public Address AddressOf(string protocol, string system, int port)
     {
         var (host, publicPort) = (config.GetString("public-hostname", ""), config.GetInt("public-port", 0));
         if (host.Length == 0)
             host = _host;
-        // Addresses of Akka.NET are URLs.
+        // Akka.NET addresses are URLs, so an IPv6 address needs brackets.
         if (IPAddress.TryParse(host, out var ip) && ip.AddressFamily == AddressFamily.InterNetworkV6)
             host = $"[{ip}]";
         return new Address(protocol, system, host, publicPort > 0 ? publicPort : port);

@@ -9,8 +9,8 @@ using Akka.Remote.Transport;
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>
-/// Akka.Remote over the sockets of .NET, with the frames and the keys of its own DotNetty transport. That one hands
-/// every message to a thread of its own, both when it is sent and when it comes.
+/// An Akka.Remote transport over .NET sockets, with the same frames and configuration keys as the DotNetty transport.
+/// It avoids DotNetty's thread switch for every message sent or received.
 /// </summary>
 internal sealed class SocketTransport : Transport, IDisposable
 {
@@ -24,7 +24,6 @@ internal sealed class SocketTransport : Transport, IDisposable
     private Socket? _listener;
     private Address? _local;
 
-    /// <param name="system">Whose messages these are.</param>
     /// <param name="config">The section <c>akka.remote.dot-netty.tcp</c>.</param>
     public SocketTransport(ActorSystem system, Config config)
     {
@@ -36,13 +35,13 @@ internal sealed class SocketTransport : Transport, IDisposable
         MaximumPayloadBytes = _settings.MaxFrame;
     }
 
-    /// <summary>As the key <c>transport-class</c> takes it.</summary>
+    /// <summary>The value for the key <c>transport-class</c>.</summary>
     public static string ClassName { get; } =
         $"{typeof(SocketTransport).FullName}, {typeof(SocketTransport).Assembly.GetName().Name}";
 
     public override bool IsResponsibleFor(Address remote) => true;
 
-    /// <exception cref="IOException">The address is taken, or none of this machine.</exception>
+    /// <exception cref="IOException">The address is in use, or does not belong to this machine.</exception>
     public override async Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
     {
         try
@@ -65,7 +64,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         return (_local, incoming);
     }
 
-    /// <exception cref="InvalidAssociationException">There is no way to that node.</exception>
+    /// <exception cref="InvalidAssociationException">The connection or the handshake failed.</exception>
     public override async Task<AssociationHandle> Associate(Address remoteAddress)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
@@ -125,7 +124,7 @@ internal sealed class SocketTransport : Transport, IDisposable
             }
             catch (SocketException e)
             {
-                // Mostly there are too many open files: some will be closed.
+                // Usually the process has too many open files; wait for some to close.
                 _log.Error(RemotingEvents.ConnectionNotTaken, e.Message);
                 var pause = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 System.Scheduler.Advanced.ScheduleOnce(PauseAfterError, pause.SetResult);
@@ -148,7 +147,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         }
         catch (Exception e) when (IsOfConnection(e))
         {
-            // Who knocks need not be a node; a certificate that was refused has its line already.
+            // Not logged: the caller may not be a node, and PeerTls has already logged a refused certificate.
             socket.Dispose();
         }
     }

@@ -4,18 +4,18 @@ using System.Text.Unicode;
 namespace KvNode.Settings.Hocon;
 
 /// <summary>
-/// Reads a file as editors save it: in UTF-8, or in whatever its byte-order mark says, with any ends of lines.
+/// Reads a file in UTF-8, or in the encoding of its byte-order mark, and normalizes its line endings.
 /// </summary>
 internal static class ConfigFile
 {
-    /// <exception cref="SettingsException">It cannot be read, or is in an encoding that it does not name.</exception>
+    /// <exception cref="SettingsException">The file is unreadable, or its encoding is unknown.</exception>
     public static ConfigSource Read(string path)
     {
         try
         {
             using var reader = new StreamReader(path, new UTF8Encoding(false, throwOnInvalidBytes: true));
             var text = reader.ReadToEnd();
-            // UTF-16 without a mark.
+            // UTF-16 without a byte-order mark.
             if (text.Contains('\0'))
                 throw new SettingsException($"{path} is no text in UTF-8: save it in that encoding");
             return new ConfigSource(path, text.ReplaceLineEndings("\n"));

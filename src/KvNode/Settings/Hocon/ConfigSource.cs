@@ -1,11 +1,11 @@
 namespace KvNode.Settings.Hocon;
 
-/// <summary>A text that was configured, with the words for a place in it.</summary>
-/// <param name="Name">Of the file, or of what else brought the text.</param>
+/// <summary>A configuration text, with its name for error messages.</summary>
+/// <param name="Name">The file or variable that the text came from, or "command line".</param>
 /// <param name="Text">Lines end with a line feed.</param>
 internal sealed record ConfigSource(string Name, string Text)
 {
-    /// <summary>A text of one line needs no number.</summary>
+    /// <summary>The source's name, plus the line number if the text has several lines.</summary>
     public string Place(int offset) =>
         Text.Contains('\n') ? $"{Name}, line {Text.AsSpan(0, offset).Count('\n') + 1}" : Name;
 

@@ -3,12 +3,12 @@ using System.Text;
 
 namespace KvNode.Settings.Hocon;
 
-/// <summary>What stands for a character in a text with quotes.</summary>
+/// <summary>Decodes the escape sequences of a quoted string.</summary>
 internal static class Escapes
 {
     private const int UnicodeDigits = 4;
 
-    /// <exception cref="SettingsException">There is an unknown one.</exception>
+    /// <exception cref="SettingsException">An escape sequence is invalid.</exception>
     public static string Resolve(ConfigSource source, int start, int end)
     {
         var text = source.Text.AsSpan(0, end);

@@ -3,8 +3,8 @@ using Akka.Configuration;
 namespace KvNode.Settings.Hocon;
 
 /// <summary>
-/// A text of a user. In it <c>${name}</c> is another key of the same text, else an environment variable, whose value
-/// is a text, whatever it holds.
+/// A user's HOCON text. <c>${name}</c> refers to another key of the same text, or else to an environment variable,
+/// whose value is always taken as a string.
 /// </summary>
 internal sealed class HoconText
 {
@@ -13,7 +13,7 @@ internal sealed class HoconText
     private readonly List<Field> _fields;
 
     /// <param name="comments">Whether there may be comments in it.</param>
-    /// <exception cref="SettingsException">The text is no HOCON.</exception>
+    /// <exception cref="SettingsException">The text is not valid HOCON.</exception>
     public HoconText(ConfigSource source, bool comments = true)
     {
         _source = source;
@@ -24,7 +24,7 @@ internal sealed class HoconText
     }
 
     /// <param name="variable">The value of an environment variable; null when it is not set.</param>
-    /// <exception cref="SettingsException">It refers to what there is not, or in a circle.</exception>
+    /// <exception cref="SettingsException">A reference is unresolved or circular.</exception>
     public Config Parse(Func<string, string?> variable)
     {
         var references = new References(_source, _fields, variable);

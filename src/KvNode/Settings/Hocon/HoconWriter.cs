@@ -1,27 +1,27 @@
 namespace KvNode.Settings.Hocon;
 
 /// <summary>
-/// Writes a text anew for Akka's parser, which reads past most faults and knows no environment: every key and text in
-/// quotes, every brace in its place, and no field whose value is not set.
+/// Rewrites a text for Akka's parser, which overlooks most errors and does not read the environment. The output quotes
+/// every key and string, has balanced braces, and omits fields whose value is not set.
 /// </summary>
-/// <param name="resolve">What stands for a reference; null = nothing.</param>
+/// <param name="resolve">Returns the replacement for a reference; null omits it.</param>
 internal sealed class HoconWriter(ConfigSource source, List<Piece> pieces, Func<Field, Piece, ValuePart?> resolve)
 {
-    /// <summary>Whoever reads a configuration calls itself for each level.</summary>
+    /// <summary>Limits nesting, since code that reads a configuration recurses once per level.</summary>
     private const int MostLevels = 100;
 
-    /// <summary>What was last written for a field.</summary>
+    /// <summary>The last value written for each field.</summary>
     private readonly Dictionary<string, string> _values = [];
 
     private int _next;
     private int _levels;
 
-    /// <summary>All that have a value.</summary>
+    /// <summary>The fields that have a value.</summary>
     public List<Field> Fields { get; } = [];
 
     private Piece Next => pieces[_next];
 
-    /// <exception cref="SettingsException">The text is no HOCON.</exception>
+    /// <exception cref="SettingsException">The text is not valid HOCON.</exception>
     public string Write()
     {
         SkipLines();
@@ -68,7 +68,7 @@ internal sealed class HoconWriter(ConfigSource source, List<Piece> pieces, Func<
         return $"{string.Join('.', key.Path.Select(ConfigLayers.Quote))} = {value}\n";
     }
 
-    /// <returns>Null when all of it is references to what is not set.</returns>
+    /// <returns>Null when the value consists only of unset optional references.</returns>
     private string? WriteValue(Field field)
     {
         var start = Next.Start;

@@ -3,7 +3,7 @@ namespace KvNode.Settings.Hocon;
 /// <summary>Reads the key of a field.</summary>
 internal static class KeyReader
 {
-    /// <param name="next">The first piece of the key; afterwards the first one that is none of it.</param>
+    /// <param name="next">The index of the key's first token; advanced past the key.</param>
     /// <param name="adds">Whether <c>+=</c> follows: the value is one more element of a list.</param>
     public static Field Read(ConfigSource source, List<Piece> pieces, ref int next, out bool adds)
     {

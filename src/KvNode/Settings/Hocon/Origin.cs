@@ -4,7 +4,7 @@ using Akka.Configuration.Hocon;
 namespace KvNode.Settings.Hocon;
 
 /// <summary>
-/// Where a value stands. It goes with the value, however configurations are merged, as an empty text at its end.
+/// A value's source location. It is appended to the value as an empty literal, so it survives any merge.
 /// </summary>
 internal sealed class Origin : HoconLiteral
 {
@@ -17,7 +17,7 @@ internal sealed class Origin : HoconLiteral
     /// <summary>File and line.</summary>
     public string Place { get; }
 
-    /// <summary>What a message about a key ends with: nothing when it is not known where the value stands.</summary>
+    /// <summary>The location as a suffix for an error message; empty when it is unknown.</summary>
     public static string Of(HoconValue? value) => Find(value) is { } origin ? $" ({origin.Place})" : "";
 
     public static Config Mark(Config config, ConfigSource source, IEnumerable<Field> fields)
@@ -34,7 +34,7 @@ internal sealed class Origin : HoconLiteral
         return config;
     }
 
-    /// <summary>A section that no text names by itself is where its first key is.</summary>
+    /// <summary>A section without a location of its own takes that of its first key.</summary>
     private static Origin? Find(HoconValue? value) => value?.Values.OfType<Origin>().LastOrDefault()
         ?? value?.GetObject()?.Items.Values.Select(Find).FirstOrDefault(origin => origin is not null);
 }

@@ -1,12 +1,12 @@
 namespace KvNode.Settings.Hocon;
 
-/// <summary>A piece of a text; comments are none.</summary>
-/// <param name="Start">Where it begins.</param>
-/// <param name="Text">What it says: of a text in quotes what they enclose, of a reference the name.</param>
-/// <param name="Optional">Of a reference: with a question mark.</param>
+/// <summary>A token of a HOCON text. Comments produce no tokens.</summary>
+/// <param name="Start">The offset in the text.</param>
+/// <param name="Text">The content: a string without its quotes, or the name in a reference.</param>
+/// <param name="Optional">True for <c>${?name}</c>.</param>
 internal readonly record struct Piece(PieceKind Kind, int Start, string Text, bool Optional = false)
 {
-    /// <summary>In words, for a message.</summary>
+    /// <summary>The token as an error message names it.</summary>
     public string Shown => Kind switch
     {
         PieceKind.End => "the end of the text",

@@ -1,14 +1,13 @@
 namespace KvNode.Settings.Hocon;
 
-/// <summary>The references of a text: what they stand for, and that none leads back to itself.</summary>
-/// <param name="fields">All of the text.</param>
+/// <summary>Resolves the references of a text, and detects cycles.</summary>
+/// <param name="fields">All fields of the text.</param>
 internal sealed class References(ConfigSource source, List<Field> fields, Func<string, string?> variable)
 {
     private readonly List<KeyReference> _toKeys = [];
 
-    /// <returns>Null for an optional one to what is not set.</returns>
-    /// <exception cref="SettingsException">It is not optional, and there is neither such a key nor such a variable.
-    /// </exception>
+    /// <returns>Null for an optional reference whose target is not set.</returns>
+    /// <exception cref="SettingsException">A required reference names neither a key nor a variable.</exception>
     public ValuePart? Resolve(Field from, Piece piece)
     {
         var reference = new KeyReference(from, piece.Text.Split('.'), piece.Start);
@@ -24,8 +23,8 @@ internal sealed class References(ConfigSource source, List<Field> fields, Func<s
             piece.Start, $"${{{piece.Text}}} is neither a key of this text nor an environment variable");
     }
 
-    /// <summary>Whoever reads such a value never comes to its end.</summary>
-    /// <exception cref="SettingsException">There is one.</exception>
+    /// <summary>Rejects cycles, since reading such a value would never end.</summary>
+    /// <exception cref="SettingsException">A reference leads back to itself.</exception>
     public void RefuseCircles()
     {
         var free = new HashSet<KeyReference>();

@@ -2,8 +2,8 @@ using System.Buffers;
 
 namespace KvNode.Settings.Hocon;
 
-/// <summary>Cuts a text into its pieces.</summary>
-/// <param name="comments">Whether <c>#</c> and <c>//</c> begin one.</param>
+/// <summary>Splits a HOCON text into tokens.</summary>
+/// <param name="comments">Whether <c>#</c> and <c>//</c> start a comment.</param>
 internal sealed class Scanner(ConfigSource source, bool comments)
 {
     private const string TripleQuote = "\"\"\"";
@@ -15,7 +15,7 @@ internal sealed class Scanner(ConfigSource source, bool comments)
     private readonly string _text = source.Text;
     private int _offset;
 
-    /// <summary>All of them; the last one is the end.</summary>
+    /// <summary>Returns all tokens, the last being <see cref="PieceKind.End"/>.</summary>
     /// <exception cref="SettingsException">A text or a reference is not closed, or something needs quotes.</exception>
     public List<Piece> Scan()
     {
@@ -63,7 +63,7 @@ internal sealed class Scanner(ConfigSource source, bool comments)
         return new Piece(kind, start, _text[start..end]);
     }
 
-    /// <summary>Editors and web pages bring blanks that look like a space and are none.</summary>
+    /// <summary>Turns Unicode whitespace, as pasted from editors and web pages, into plain spaces.</summary>
     private Piece TakeBlanks()
     {
         var start = _offset;

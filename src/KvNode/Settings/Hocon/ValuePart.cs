@@ -2,11 +2,11 @@ using System.Text;
 
 namespace KvNode.Settings.Hocon;
 
-/// <summary>One of those that make a value side by side.</summary>
-/// <param name="Text">Of a text what it says, of others how it is written.</param>
+/// <summary>One part of a concatenated value.</summary>
+/// <param name="Text">The content of a string; HOCON source for the other kinds.</param>
 internal readonly record struct ValuePart(ValueKind Kind, string Text)
 {
-    /// <summary>The value as it is written; null = the parts do not go together.</summary>
+    /// <summary>Concatenates the parts as HOCON; null when their kinds are incompatible.</summary>
     public static string? Join(IEnumerable<ValuePart> parts)
     {
         var kinds = parts.Select(part => part.Kind)

@@ -11,7 +11,7 @@ namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>The palette <c>cluster</c>.</summary>
 /// <param name="keeper">The <see cref="ClusterKeeper"/>: only it knows which cluster the node is in now.</param>
-/// <param name="peers">The nodes of the ring, for as long as there is no cluster.</param>
+/// <param name="peers">Shown instead of the members while the node is in no cluster.</param>
 internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -96,7 +96,7 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
         }
     }
 
-    /// <param name="without">Gets the reason why there is no cluster: no failure, when one only wants to know.</param>
+    /// <param name="without">Formats the reason why there is no cluster; for a query, that is not an error.</param>
     private async Task<Answer> TellAsync(
         Func<Cluster, string> tell, Func<string, string> without, CancellationToken end)
     {

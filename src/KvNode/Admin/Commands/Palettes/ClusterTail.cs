@@ -4,7 +4,7 @@ using Akka.Cluster;
 
 namespace KvNode.Admin.Commands.Palettes;
 
-/// <summary>Tells what happens in a cluster, from what it is now on.</summary>
+/// <summary>Streams the cluster's current state as events, then each change.</summary>
 internal sealed class ClusterTail : ReceiveActor
 {
     private readonly Cluster _cluster = Cluster.Get(Context.System);
@@ -20,8 +20,7 @@ internal sealed class ClusterTail : ReceiveActor
         });
     }
 
-    /// <param name="news">Gets a line for each change. It is completed when the node's place in the cluster is lost.
-    /// </param>
+    /// <param name="news">Receives a line per event. Fails when the node loses its membership.</param>
     public static Props Props(ChannelWriter<Answer> news) => Akka.Actor.Props.Create<ClusterTail>(news);
 
     protected override void PreStart() => _cluster.Subscribe(

@@ -2,10 +2,10 @@ using Akka.Cluster;
 
 namespace KvNode.Admin.Commands.Palettes;
 
-/// <summary>What the commands of the cluster print.</summary>
+/// <summary>Formats the output of the <c>cluster</c> commands.</summary>
 internal static class ClusterText
 {
-    /// <summary>Address, roles, status, whether it is unreachable, version; then how many.</summary>
+    /// <summary>One line per member (address, roles, status, reachability, version), then the count.</summary>
     public static string Show(ClusterEvent.CurrentClusterState state) => string.Join('\n',
         state.Members.Select(member => Line(member, state.Unreachable.Contains(member)))
             .Append($"Count: {Nodes(state.Members.Count)}"));
@@ -19,7 +19,7 @@ internal static class ClusterText
 
     public static string Leader(ClusterEvent.CurrentClusterState state) => state.Leader?.ToString() ?? "none";
 
-    /// <summary>Null: nothing that needs a line.</summary>
+    /// <summary>Null for events that are not shown.</summary>
     public static string? News(ClusterEvent.IClusterDomainEvent news) => news switch
     {
         ClusterEvent.MemberRemoved removed => $"{removed.Member.Address} removed (was {Name(removed.PreviousStatus)})",

@@ -9,7 +9,7 @@ namespace KvNode.Admin.Commands.Palettes;
 /// <summary>The palette <c>kv</c>: the store's own commands.</summary>
 internal sealed class KvPalette(KvSources sources)
 {
-    /// <summary>The reporter answers by itself when its time is over; this much later it must have failed.</summary>
+    /// <summary>The reporter replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     private readonly Operand _key = new("key", "the key", isRequired: true, "--key", "-k");

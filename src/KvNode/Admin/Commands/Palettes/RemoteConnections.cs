@@ -4,8 +4,8 @@ using Akka.Remote;
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>
-/// Knows the connections of remoting, which has no list of them, from what it tells of each. So it must be there before
-/// the first of them.
+/// Tracks connections through the lifecycle events of Akka.Remote, which offers no list of them. Must start before the
+/// first connection is made.
 /// </summary>
 internal sealed class RemoteConnections : ReceiveActor
 {
@@ -31,7 +31,7 @@ internal sealed class RemoteConnections : ReceiveActor
 
     private void Note(Address peer, string state) => _states[peer.ToString()] = state;
 
-    /// <summary>It is told of an attempt that has failed, too: then the failure is the news.</summary>
+    /// <summary>A failed attempt raises this event too; in that case the failure stays visible.</summary>
     private void End(Address peer)
     {
         if (_states.TryGetValue(peer.ToString(), out var state) && state.StartsWith(Active, StringComparison.Ordinal))

@@ -3,7 +3,7 @@ using KvNode.Peers.Health;
 
 namespace KvNode.Admin.Commands.Palettes;
 
-/// <summary>What the commands of the cluster print for a node that is in none: the ring, as it sees it.</summary>
+/// <summary>The output of the <c>cluster</c> commands outside a cluster: the node's view of the ring.</summary>
 internal static class RingText
 {
     /// <param name="missing">Why there is no cluster.</param>

@@ -1,13 +1,12 @@
 namespace KvNode.Admin.Commands.Wire;
 
 /// <summary>
-/// A part of what a node says to a command: a line of JSON. The last one has the exit code; a command that never ends
-/// has many.
+/// One JSON line of a command's output. A streaming command sends many; the last one decides the exit code.
 /// </summary>
-/// <param name="ExitCode">What <c>pbm</c> ends with; 0 = <paramref name="Text"/> is for standard output.</param>
+/// <param name="ExitCode">The exit code of <c>pbm</c>; 0 = <paramref name="Text"/> goes to standard output.</param>
 internal sealed record CommandReply(string Text, int ExitCode)
 {
-    /// <summary>The command was tried, in vain.</summary>
+    /// <summary>The command ran and failed.</summary>
     public const int Failed = 1;
 
     /// <summary>There is no such command, or it was given wrong arguments.</summary>

@@ -3,9 +3,8 @@ using System.Text.Json.Serialization;
 namespace KvNode.Admin.Commands.Wire;
 
 /// <summary>
-/// What <c>pbm</c> and a node say to each other over HTTP. <see cref="CommandPath"/> takes the words of a command and
-/// answers with <see cref="CommandReply"/>s; <see cref="CompletionPath"/> takes the begin of a line and answers with
-/// the words that can stand there.
+/// The HTTP protocol between <c>pbm</c> and a node. <see cref="CommandPath"/> takes the words of a command and returns
+/// <see cref="CommandReply"/> lines; <see cref="CompletionPath"/> takes a partial line and returns its completions.
 /// </summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(string[]))]
@@ -15,9 +14,9 @@ internal sealed partial class WireTypes : JsonSerializerContext
     public const string CommandPath = "/commands";
     public const string CompletionPath = "/completions";
 
-    /// <summary>No form of a web page can send it: a browser asks the node first, and is refused.</summary>
+    /// <summary>An HTML form cannot send this type; a script needs a preflight request, which is refused.</summary>
     public const string ContentType = "application/json";
 
-    /// <summary>Of the reason why a request was refused.</summary>
+    /// <summary>The content type of a refusal's reason.</summary>
     public const string RefusalType = "text/plain";
 }
