@@ -59,7 +59,7 @@ public sealed class FuzzTests
     private static async Task<int> AttackAsync(Listener listener, int round, byte[] input, bool reset)
     {
         using var client = await listener.ConnectAsync();
-        if (!await SentAllAsync(client, input, cut: round % (input.Length + 1)))
+        if (!await TrySendAllAsync(client, input, cut: round % (input.Length + 1)))
             return 0;
         if (!reset)
             return FuzzAnswers.Check(await client.ReadToEndAsync(), input, $"round {round} of seed {Seed}");
@@ -68,7 +68,7 @@ public sealed class FuzzTests
     }
 
     /// <summary>False if the listener closed before all was sent, as it may after a malformed request line.</summary>
-    private static async Task<bool> SentAllAsync(RawClient client, byte[] input, int cut)
+    private static async Task<bool> TrySendAllAsync(RawClient client, byte[] input, int cut)
     {
         try
         {

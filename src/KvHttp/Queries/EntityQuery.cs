@@ -86,11 +86,11 @@ internal struct EntityQuery : IQueryParameters
             return ParameterError.Undecodable("replicas", outcome);
         var text = buffer[..(outcome == PercentDecoder.Outcome.Done ? length : 0)];
         var slash = text.IndexOf((byte)'/');
-        return slash >= 0 && IsCount(text[..slash], out _ack) && IsCount(text[(slash + 1)..], out _from)
+        return slash >= 0 && TryParseCount(text[..slash], out _ack) && TryParseCount(text[(slash + 1)..], out _from)
             ? null
             : new ParameterError("replicas", "replicas must be two positive numbers, as in 2/3");
     }
 
-    private static bool IsCount(ReadOnlySpan<byte> text, out long count) =>
+    private static bool TryParseCount(ReadOnlySpan<byte> text, out long count) =>
         Digits.TryParse(text, out count) && count is > 0 and <= int.MaxValue;
 }

@@ -55,7 +55,7 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
             return;
 
         using var patience = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
-        for (var chunk = first; await SendAsync(context, chunk, form, patience) && !chunk.IsLast;)
+        for (var chunk = first; await TrySendAsync(context, chunk, form, patience) && !chunk.IsLast;)
         {
             var reply = await AskAsync(first.Stream, NextChunk.Instance, request);
             if (reply is RangeChunk next)
@@ -71,7 +71,7 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
     }
 
     /// <returns>False when the client has gone.</returns>
-    private async ValueTask<bool> SendAsync(
+    private async ValueTask<bool> TrySendAsync(
         HttpContext context, RangeChunk chunk, RangeForm form, CancellationTokenSource patience)
     {
         var writer = context.Response.BodyWriter;

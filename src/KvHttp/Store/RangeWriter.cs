@@ -86,8 +86,8 @@ internal static class RangeWriter
         while (!value.IsEmpty)
         {
             var piece = value[..Math.Min(Piece, value.Length)];
-            var place = writer.GetSpan(Base64.GetMaxEncodedToUtf8Length(piece.Length));
-            Base64.EncodeToUtf8(piece, place, out _, out var written);
+            var buffer = writer.GetSpan(Base64.GetMaxEncodedToUtf8Length(piece.Length));
+            Base64.EncodeToUtf8(piece, buffer, out _, out var written);
             writer.Advance(written);
             value = value[piece.Length..];
         }

@@ -39,13 +39,13 @@ internal sealed class ClusterAnswers(HashRing ring)
 
     private IReadOnlyList<int>[] Owners(int from)
     {
-        var places = ring.Members.Select((member, place) => (member, place))
-            .ToDictionary(one => one.member, one => one.place);
+        var indexes = ring.Members.Select((member, index) => (member, index))
+            .ToDictionary(one => one.member, one => one.index);
         return
         [
             .. Enumerable.Range(0, Key.Partitions).Select(partition =>
                 (IReadOnlyList<int>)[.. ring.PreferenceList(partition).First(from).AsSpan().ToArray()
-                    .Select(member => places[member])]),
+                    .Select(member => indexes[member])]),
         ];
     }
 

@@ -11,10 +11,10 @@ internal static class LocalCommand
 
     public static async Task<int> RunAsync(int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments)
     {
-        LocalCluster plan;
+        LocalCluster cluster;
         try
         {
-            plan = LocalCluster.Make(nodes, files, assignments);
+            cluster = LocalCluster.Make(nodes, files, assignments);
         }
         catch (SettingsException e)
         {
@@ -23,12 +23,12 @@ internal static class LocalCommand
         }
 
         using var signal = new StopSignal();
-        var processes = plan.Nodes.Select(NodeProcess.Start).ToList();
+        var processes = cluster.Nodes.Select(NodeProcess.Start).ToList();
         try
         {
-            if (!await AreReadyAsync(processes, signal))
+            if (!await WaitUntilReadyAsync(processes, signal))
                 return signal.WasGiven ? ExitCode.CleanStop : ExitCode.Failure;
-            await Console.Out.WriteLineAsync(plan.Welcome);
+            await Console.Out.WriteLineAsync(cluster.Welcome);
             return await WatchAsync(processes, signal);
         }
         finally
@@ -38,9 +38,9 @@ internal static class LocalCommand
         }
     }
 
-    private static async Task<bool> AreReadyAsync(List<NodeProcess> processes, StopSignal signal)
+    private static async Task<bool> WaitUntilReadyAsync(List<NodeProcess> processes, StopSignal signal)
     {
-        var ready = Task.WhenAll(processes.Select(process => process.IsReadyAsync(StartLimit)));
+        var ready = Task.WhenAll(processes.Select(process => process.WaitUntilReadyAsync(StartLimit)));
         return await Task.WhenAny(ready, signal.Given) == ready && (await ready).All(isReady => isReady);
     }
 

@@ -35,7 +35,7 @@ internal static class RunCommand
             return ExitCode.BadUsage;
         }
 
-        HaveTwoPoolThreads();
+        EnsureTwoPoolThreads();
         using var signal = new StopSignal();
         if (endWithStdin)
             _ = signal.TakeEndOfInputAsync();
@@ -105,7 +105,7 @@ internal static class RunCommand
     /// A pool thread may block on the disk, as when a replica reads its state. With one processor it would be the only
     /// thread, and the pool adds another only after half a second without progress.
     /// </summary>
-    private static void HaveTwoPoolThreads()
+    private static void EnsureTwoPoolThreads()
     {
         ThreadPool.GetMinThreads(out var workers, out var completions);
         ThreadPool.SetMinThreads(Math.Max(workers, 2), completions);

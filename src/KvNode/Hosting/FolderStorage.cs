@@ -67,9 +67,9 @@ internal sealed class FolderStorage : INodeStorage
             return OpenState(storage);
         }
 
-        var place = new PostgresTableSettings(database.ConnectionString, database.Schema);
-        var table = PostgresEntryTable.Open(place);
-        _lock = new PostgresLock(place, table.Id, LockPatience);
+        var postgres = new PostgresTableSettings(database.ConnectionString, database.Schema);
+        var table = PostgresEntryTable.Open(postgres);
+        _lock = new PostgresLock(postgres, table.Id, LockPatience);
         TableOrigin.OfPostgres(_folder.Path, table);
         return table;
     }

@@ -43,7 +43,7 @@ internal sealed class RemotingLines
         if (LogEvents.Of(line).Names is [_, "subject", ..])
             text += message!.Parameters().ElementAt(1);
         return Array.Exists(OfConnections, start => text.StartsWith(start, StringComparison.Ordinal))
-            || IsRepeated((line.LogClass, text), line.Timestamp);
+            || !TryRecord((line.LogClass, text), line.Timestamp);
     }
 
     private static bool IsOfRemoting(LogEvent line) =>
@@ -52,13 +52,13 @@ internal sealed class RemotingLines
         || line.LogSource.Contains("/system/endpointManager", StringComparison.Ordinal)
         || line.LogSource.Contains("/system/transports", StringComparison.Ordinal);
 
-    private bool IsRepeated((Type, string) line, DateTime now)
+    private bool TryRecord((Type, string) line, DateTime now)
     {
         if (_logged.TryGetValue(line, out var last) && now - last < Pause)
-            return true;
+            return false;
         if (_logged.Count == MostRemembered)
             _logged.Clear();
         _logged[line] = now;
-        return false;
+        return true;
     }
 }

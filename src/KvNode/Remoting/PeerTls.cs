@@ -45,7 +45,7 @@ internal sealed class PeerTls
     /// <summary>The TLS setup for a new actor system.</summary>
     public DotNettySslSetup Setup => new(
         _certificate, suppressValidation: false, requireMutualAuthentication: true,
-        (certificate, chain, peer, errors, log) => IsTrusted(certificate, chain, peer, errors, log));
+        (certificate, chain, peer, errors, log) => Validate(certificate, chain, peer, errors, log));
 
     /// <summary>Runs the client side of the handshake on an outbound connection.</summary>
     /// <param name="host">The host name that was dialled.</param>
@@ -60,7 +60,7 @@ internal sealed class PeerTls
                 TargetHost = host,
                 LocalCertificateSelectionCallback = (_, _, _, _, _) => _certificate,
                 RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
-                    IsTrusted(certificate as X509Certificate2, chain, host, errors, log),
+                    Validate(certificate as X509Certificate2, chain, host, errors, log),
             },
             cancellation);
         return encrypted;
@@ -79,7 +79,7 @@ internal sealed class PeerTls
                 ServerCertificate = _certificate,
                 ClientCertificateRequired = true,
                 RemoteCertificateValidationCallback = (_, certificate, chain, errors) =>
-                    IsTrusted(certificate as X509Certificate2, chain, peer, errors, log),
+                    Validate(certificate as X509Certificate2, chain, peer, errors, log),
             },
             cancellation);
         return encrypted;
@@ -107,7 +107,7 @@ internal sealed class PeerTls
             : throw new ConfigurationException($"{Path}: {path} has no private key");
     }
 
-    private bool IsTrusted(
+    private bool Validate(
         X509Certificate2? certificate, X509Chain? chain, string peer, SslPolicyErrors errors, ILoggingAdapter log)
     {
         if (IsTrusted(certificate, errors))

@@ -6,7 +6,7 @@ namespace KvNode.Telemetry;
 /// <summary>Metrics of hinted handoff.</summary>
 internal static class HintMetrics
 {
-    private static readonly (HintOutcome Fate, string Reason)[] Drops =
+    private static readonly (HintOutcome Outcome, string Reason)[] Drops =
     [
         (HintOutcome.TooOld, "too_old"),
         (HintOutcome.LogFull, "log_full"),
@@ -24,7 +24,7 @@ internal static class HintMetrics
         meter.CreateObservableCounter(
             "kv.hints.dropped",
             () => Drops.Select(drop => new Measurement<long>(
-                hints[drop.Fate], new KeyValuePair<string, object?>("reason", drop.Reason))),
+                hints[drop.Outcome], new KeyValuePair<string, object?>("reason", drop.Reason))),
             "{hint}",
             "Hints that nobody has got: reads and repairs have to mend it.");
         meter.CreateObservableUpDownCounter(

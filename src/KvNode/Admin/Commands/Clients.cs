@@ -27,7 +27,7 @@ internal sealed class Clients(int most, TimeProvider time)
         {
             if (Interlocked.Increment(ref _count) > most)
                 connection.Features.Set(new OneTooMany(most));
-            if (await AsksAsync(connection))
+            if (await WaitForRequestAsync(connection))
                 await serve(connection);
             else
                 await connection.Transport.Output.WriteAsync(Refusal);
@@ -38,7 +38,7 @@ internal sealed class Clients(int most, TimeProvider time)
         }
     };
 
-    private async Task<bool> AsksAsync(ConnectionContext connection)
+    private async Task<bool> WaitForRequestAsync(ConnectionContext connection)
     {
         using var patience = new CancellationTokenSource(Patience, time);
         try

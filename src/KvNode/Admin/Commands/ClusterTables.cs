@@ -12,10 +12,10 @@ internal static class ClusterTables
     /// <summary>One row per node, with the reason if it did not answer.</summary>
     public static string Status(ClusterReport cluster) => TextTable.Of(
         ["NODE", "STATE", "REACHABLE", "PARTITIONS", "ENTRIES", "SIZE", "HINTS", "CLOCK", "RING", "REASON"],
-        cluster.Members.Select((member, place) => (string[])
+        cluster.Members.Select((member, index) => (string[])
         [
             member.Address, member.Report?.State ?? Unknown, member.IsReachable ? "yes" : "no",
-            Text(PartitionsOf(cluster, place)), Text(member.Report?.Storage.Entries),
+            Text(PartitionsOf(cluster, index)), Text(member.Report?.Storage.Entries),
             SizeOf(member.Report?.Storage),
             Text(member.Report?.Hints.Pending.Sum(pending => (long)pending.Count)),
             member.ClockSkewMs is { } skew
@@ -30,10 +30,10 @@ internal static class ClusterTables
         var owners = cluster.Ring.Owners;
         var nodes = TextTable.Of(
             ["NODE", "FIRST OF", "HOLDS", "SHARE"],
-            cluster.Members.Select((member, place) => (string[])
+            cluster.Members.Select((member, index) => (string[])
             [
-                member.Address, Text(owners.Count(list => list[0] == place)), Text(PartitionsOf(cluster, place)),
-                ShareOf(PartitionsOf(cluster, place), owners.Count),
+                member.Address, Text(owners.Count(list => list[0] == index)), Text(PartitionsOf(cluster, index)),
+                ShareOf(PartitionsOf(cluster, index), owners.Count),
             ]));
         return $"{nodes}\nRing {cluster.Ring.Id}, version {cluster.Ring.Version}: {owners.Count} partitions, "
             + $"{owners[0].Count} replicas each";
@@ -89,8 +89,8 @@ internal static class ClusterTables
     private static string ShareOf(int part, int whole) =>
         string.Create(CultureInfo.InvariantCulture, $"{100.0 * part / whole:0.#} %");
 
-    private static int PartitionsOf(ClusterReport cluster, int place) =>
-        cluster.Ring.Owners.Count(list => list.Contains(place));
+    private static int PartitionsOf(ClusterReport cluster, int index) =>
+        cluster.Ring.Owners.Count(list => list.Contains(index));
 
     private static string Milliseconds(double time) => Quantity.Duration(TimeSpan.FromMilliseconds(time));
 

@@ -11,9 +11,9 @@ internal static class KeyTables
 
     public static string Owners(KeyReport key) => TextTable.Of(
         ["REPLICA", "NODE", "ANSWERS"],
-        key.Replicas.Select((replica, place) => (string[])
+        key.Replicas.Select((replica, index) => (string[])
         [
-            (place + 1).ToString(CultureInfo.InvariantCulture), replica.Node,
+            (index + 1).ToString(CultureInfo.InvariantCulture), replica.Node,
             replica.Reason is null ? "yes" : $"no: {replica.Reason}",
         ])) + $"\nPartition {key.Partition} of 0 to {Key.Partitions - 1}";
 

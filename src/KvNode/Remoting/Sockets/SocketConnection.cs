@@ -16,7 +16,7 @@ internal sealed class SocketConnection : AssociationHandle
     private const int SegmentSize = 32 * 1024;
 
     /// <summary>Time allowed after closing to send pending frames, such as the disassociation.</summary>
-    private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Linger = TimeSpan.FromSeconds(1);
 
     private readonly Stream _stream;
     private readonly int _maxFrame;
@@ -86,7 +86,7 @@ internal sealed class SocketConnection : AssociationHandle
         using var patience = new CancellationTokenSource();
         var (reading, sending) = (ReadAsync(), SendAsync(patience.Token));
         await _closed.Task;
-        patience.CancelAfter(LastWords);
+        patience.CancelAfter(Linger);
         await sending;
         await _stream.DisposeAsync();
         await reading;
