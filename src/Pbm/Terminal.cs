@@ -78,7 +78,7 @@ internal sealed class Terminal(string prompt, Func<string, Task<string[]>> compl
     }
 
     private static string CommonStart(IEnumerable<string> words) => words.Aggregate((left, right) =>
-        left[..left.Zip(right).TakeWhile(pair => pair.First == pair.Second).Count()]);
+        left[..left.AsSpan().CommonPrefixLength(right)]);
 
     /// <summary>Scrolls a line that is wider than the terminal, to keep the cursor visible.</summary>
     private void Draw(EditedLine line)

@@ -23,12 +23,7 @@ internal sealed class StopSignal : IDisposable
     /// <summary>Treats the end of standard input as a stop signal.</summary>
     public async Task TakeEndOfInputAsync()
     {
-        var input = Console.OpenStandardInput();
-        var ignored = new byte[256];
-        while (await input.ReadAsync(ignored) > 0)
-        {
-        }
-
+        await Console.OpenStandardInput().CopyToAsync(Stream.Null);
         _given.TrySetResult("the end of the standard input");
     }
 
