@@ -1,5 +1,6 @@
 using KvHttp.Tests.OpenApi;
 using KvMessages.Client;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests;
 
@@ -39,7 +40,7 @@ public sealed class CacheTests : IAsyncLifetime
     [InlineData(90_000, 0)]
     public async Task A_value_is_not_modified_after_its_answer_was_made(int aheadMs, int seconds)
     {
-        var clock = new SteadyClock(DateTimeOffset.FromUnixTimeSeconds(1_000_000_000));
+        var clock = new FakeTimeProvider(DateTimeOffset.FromUnixTimeSeconds(1_000_000_000));
         await using var listener = await Listener.StartAsync(Listener.Settings with { TimeProvider = clock });
         listener.Front.Answer = _ => new Written(Version.Of(1_000_000_000_000 + aheadMs, 0, 1), 2, 3);
 
@@ -47,11 +48,5 @@ public sealed class CacheTests : IAsyncLifetime
 
         Assert.Equal("Sun, 09 Sep 2001 01:46:40 GMT", answer["Date"]);
         Assert.Equal(clock.GetUtcNow().AddSeconds(seconds).ToString("r"), answer["Last-Modified"]);
-    }
-
-    /// <summary>Its time of day stands still.</summary>
-    private sealed class SteadyClock(DateTimeOffset now) : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => now;
     }
 }

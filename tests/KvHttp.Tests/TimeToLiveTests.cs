@@ -1,4 +1,5 @@
 using KvMessages.Client;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests;
 
@@ -14,8 +15,8 @@ public sealed class TimeToLiveTests
     [InlineData("&ttl=9223372036854775807", null)]
     public async Task ATimeToLiveBecomesAnAbsoluteTimeAndOneBeyondAllTimeIsForEver(string query, long? expiresAt)
     {
-        await using var listener =
-            await Listener.StartAsync(Listener.Settings with { TimeProvider = new StoppedClock() });
+        var clock = new FakeTimeProvider(DateTimeOffset.FromUnixTimeMilliseconds(Now));
+        await using var listener = await Listener.StartAsync(Listener.Settings with { TimeProvider = clock });
 
         await listener.SendAsync("PUT", "/v0/entity?id=k" + query, "v");
 
@@ -30,10 +31,5 @@ public sealed class TimeToLiveTests
         await using var listener = await Listener.StartAsync();
 
         Assert.Equal(status, (await listener.SendAsync(method, "/v0/entity?id=k&ttl=5")).Status);
-    }
-
-    private sealed class StoppedClock : TimeProvider
-    {
-        public override DateTimeOffset GetUtcNow() => DateTimeOffset.FromUnixTimeMilliseconds(Now);
     }
 }
