@@ -1,14 +1,11 @@
 using KvHttp.Traffic;
 using KvMessages.Admin;
-using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests.Traffic;
 
 public sealed class TrafficRecorderTests
 {
-    private const long Start = 1_700_000_000_000;
-
-    private readonly FakeTimeProvider _clock = new(DateTimeOffset.FromUnixTimeMilliseconds(Start));
+    private readonly SetClock _clock = new();
     private readonly TrafficRecorder _traffic;
 
     public TrafficRecorderTests() => _traffic = new TrafficRecorder(_clock);
@@ -45,14 +42,14 @@ public sealed class TrafficRecorderTests
         Answer(Operation.Get, Outcome.Ok, 2);
         Answer(Operation.Put, Outcome.Failed, 2);
         Answer(Operation.Put, Outcome.Refused, 100);
-        _clock.SetUtcNow(_clock.Start + TimeSpan.FromMilliseconds(4_999));
+        _clock.Passed = TimeSpan.FromMilliseconds(4_999);
         Assert.Empty(_traffic.Report().Recent);
 
-        _clock.SetUtcNow(_clock.Start + TimeSpan.FromMilliseconds(5_000));
+        _clock.Passed = TimeSpan.FromMilliseconds(5_000);
         Answer(Operation.Get, Outcome.Ok);
 
         var sample = Assert.Single(_traffic.Report().Recent);
-        Assert.Equal((Start, 5, 3, 2), (sample.At, sample.Seconds, sample.Requests, sample.Errors));
+        Assert.Equal((SetClock.Start, 5, 3, 2), (sample.At, sample.Seconds, sample.Requests, sample.Errors));
         Assert.Equal(2, sample.P50Ms!.Value, tolerance: 2.0 / 32);
         Assert.Equal(2, sample.P99Ms!.Value, tolerance: 2.0 / 32);
     }
@@ -61,30 +58,30 @@ public sealed class TrafficRecorderTests
     public void IntervalsWithoutARequestAreEmptySamples()
     {
         Answer(Operation.Get, Outcome.Ok);
-        _clock.SetUtcNow(_clock.Start + TimeSpan.FromSeconds(17));
+        _clock.Passed = TimeSpan.FromSeconds(17);
         Answer(Operation.Get, Outcome.Ok);
-        _clock.SetUtcNow(_clock.Start + TimeSpan.FromSeconds(20));
+        _clock.Passed = TimeSpan.FromSeconds(20);
 
         var recent = _traffic.Report().Recent;
 
         Assert.Equal([1, 0, 0, 1], recent.Select(sample => sample.Requests));
-        Assert.Equal([0, 5, 10, 15], recent.Select(sample => (sample.At - Start) / 1000));
-        Assert.Equal(new TrafficSample(Start + 5_000, 5, 0, 0, null, null), recent[1]);
+        Assert.Equal([0, 5, 10, 15], recent.Select(sample => (sample.At - SetClock.Start) / 1000));
+        Assert.Equal(new TrafficSample(SetClock.Start + 5_000, 5, 0, 0, null, null), recent[1]);
     }
 
     [Fact]
     public void TheLastTenMinutesAreKept()
     {
         Answer(Operation.Get, Outcome.Ok);
-        _clock.SetUtcNow(_clock.Start + TimeSpan.FromHours(1));
+        _clock.Passed = TimeSpan.FromHours(1);
         Assert.Equal(120, _traffic.Report().Recent.Count);
         Answer(Operation.Get, Outcome.Ok);
-        _clock.SetUtcNow(_clock.Start + TimeSpan.FromHours(1) + TimeSpan.FromSeconds(5));
+        _clock.Passed = TimeSpan.FromHours(1) + TimeSpan.FromSeconds(5);
 
         var recent = _traffic.Report().Recent;
 
         Assert.Equal((120, 1), (recent.Count, recent.Sum(sample => sample.Requests)));
-        Assert.Equal(Start + 3_600_000, recent[^1].At);
+        Assert.Equal(SetClock.Start + 3_600_000, recent[^1].At);
     }
 
     [Fact]
@@ -96,11 +93,11 @@ public sealed class TrafficRecorderTests
             for (var i = 0; i < Each; i++)
             {
                 if (thread == 0)
-                    _clock.Advance(TimeSpan.FromMilliseconds(1));
+                    _clock.Passed += TimeSpan.FromMilliseconds(1);
                 Answer(Operation.Get, i % 2 == 0 ? Outcome.Ok : Outcome.Failed);
             }
         });
-        _clock.Advance(TimeSpan.FromSeconds(5));
+        _clock.Passed += TimeSpan.FromSeconds(5);
 
         var report = _traffic.Report();
 

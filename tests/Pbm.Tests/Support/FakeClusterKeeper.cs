@@ -5,9 +5,9 @@ using KvNode.Membership;
 namespace Pbm.Tests.Support;
 
 /// <summary>Says of its own system what a node's <c>ClusterKeeper</c> says of the node's place in a cluster.</summary>
-internal sealed class SeatKeeper : ReceiveActor
+internal sealed class FakeClusterKeeper : ReceiveActor
 {
-    public SeatKeeper()
+    public FakeClusterKeeper()
     {
         var cluster = Cluster.Get(Context.System);
         Receive<ClusterView.Get>(_ => Sender.Tell(new ClusterView(
