@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
+using KvNode.Storage.Cache;
 
 namespace KvNode.Storage;
 
@@ -28,7 +29,7 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, long cach
 
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
-        object? seen = null;
+        var seen = 0L;
         entry = _cache?.Find(key, out seen);
         if (entry is not null)
             return true;

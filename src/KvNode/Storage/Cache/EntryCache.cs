@@ -1,0 +1,39 @@
+using KvMessages;
+
+namespace KvNode.Storage.Cache;
+
+/// <summary>
+/// Small entries that were recently written or read. They are kept as bytes, which take a fraction of the memory of
+/// objects and give the garbage collector nothing to do. Safe to use from all threads.
+/// </summary>
+internal sealed class EntryCache
+{
+    /// <summary>In bytes. Larger entries cost more to send than to look up.</summary>
+    internal const int Largest = 4096;
+
+    private const int MostShards = 64;
+    private const int SmallestShard = 16 * Largest;
+
+    private readonly CacheShard[] _shards;
+
+    /// <param name="limit">Bytes of memory for the entries and their index.</param>
+    public EntryCache(long limit)
+    {
+        var count = (int)Math.Clamp(limit / SmallestShard, 1, MostShards);
+        _shards = [.. Enumerable.Range(0, count).Select(_ => new CacheShard((int)(limit / count)))];
+    }
+
+    /// <param name="seen">For <see cref="Keep"/>, if the entry has to be read from the table.</param>
+    public Entry? Find(Key key, out long seen) => ShardOf(key).Find(key, out seen);
+
+    /// <summary>
+    /// Takes an entry that was read after <see cref="Find"/>, unless a newer one may have been written meanwhile.
+    /// </summary>
+    public void Keep(Entry read, long seen) => ShardOf(read.Key).Keep(read, seen);
+
+    /// <summary>The entry is the newest one of its key from now on.</summary>
+    public void Put(Entry written) => ShardOf(written.Key).Put(written);
+
+    /// <summary>The top bits of the hash choose the key's nodes, and the low half its place in a shard.</summary>
+    private CacheShard ShardOf(Key key) => _shards[(ushort)(key.Hash >> 32) % _shards.Length];
+}
