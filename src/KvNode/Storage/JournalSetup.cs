@@ -1,7 +1,9 @@
 using System.Data.Common;
+using System.Runtime.CompilerServices;
 using Akka.Configuration;
 using Akka.Persistence.Sql.Config;
 using LinqToDB;
+using Microsoft.Data.Sqlite;
 using Npgsql;
 
 namespace KvNode.Storage;
@@ -32,20 +34,26 @@ internal static class JournalSetup
     {
         // Without a busy timeout, a commit fails at once while a deletion holds the lock.
         var pragmas = $"PRAGMA busy_timeout=5000; PRAGMA synchronous={(isSynced ? "FULL" : "NORMAL")}";
+        ConditionalWeakTable<object, string> prepared = [];
         return new DataOptions().UseConnectionString(provider, connection).UseAfterConnectionOpened(
-            opened => Run(opened, pragmas),
+            opened => Run(opened, pragmas, prepared),
             (opened, _) =>
             {
-                Run(opened, pragmas);
+                Run(opened, pragmas, prepared);
                 return Task.CompletedTask;
             });
     }
 
-    private static void Run(DbConnection connection, string pragmas)
+    /// <summary>The plugin opens a connection for each event, but a pooled one has kept its pragmas.</summary>
+    private static void Run(DbConnection connection, string pragmas, ConditionalWeakTable<object, string> prepared)
     {
+        var native = (object?)(connection as SqliteConnection)?.Handle ?? connection;
+        if (prepared.TryGetValue(native, out _))
+            return;
         using var command = connection.CreateCommand();
         command.CommandText = pragmas;
         command.ExecuteNonQuery();
+        prepared.Add(native, pragmas);
     }
 
     /// <summary>Tunes a connection string, keeping any pool size or auto-prepare limit that the user changed.</summary>

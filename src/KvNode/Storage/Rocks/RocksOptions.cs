@@ -10,6 +10,9 @@ internal static class RocksOptions
 
     private const int BloomBitsPerKey = 10;
 
+    /// <summary>The share of a memtable for its Bloom filter, which spares most lookups a search of it.</summary>
+    private const double MemtableFilterShare = 0.02;
+
     /// <summary>The write buffer of the small column families, in bytes.</summary>
     private const long SmallBuffer = 4 << 20;
 
@@ -58,7 +61,9 @@ internal static class RocksOptions
         Native.Instance.rocksdb_block_based_options_set_partition_filters(table.Handle, 1);
         Native.Instance.rocksdb_block_based_options_set_pin_top_level_index_and_filter(table.Handle, 1);
         // One half is filled while the other is flushed.
-        return new ColumnFamilies(Family(table, settings.WriteBuffer / 2))
+        var entries = Family(table, settings.WriteBuffer / 2).SetMemtablePrefixBloomSizeRatio(MemtableFilterShare);
+        Native.Instance.rocksdb_options_set_memtable_whole_key_filtering(entries.Handle, 1);
+        return new ColumnFamilies(entries)
         {
             { ExpiryName, Family(table, SmallBuffer) },
             { MetaName, Family(table, SmallBuffer) },
