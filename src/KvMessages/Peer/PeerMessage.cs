@@ -35,4 +35,7 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// The sender's wall clock, in milliseconds since the Unix epoch. It is valid only if <see cref="AskedAt"/> is set.
     /// </summary>
     public long Time { get; init; }
+
+    /// <summary>What the sender takes for the ring's time, in the same unit; null = it does not know.</summary>
+    public long? RingTime { get; init; }
 }

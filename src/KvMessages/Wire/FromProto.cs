@@ -64,6 +64,7 @@ internal static class FromProto
     {
         AskedAt = proto.HasAskedAt ? proto.AskedAt : null,
         Time = proto.Time,
+        RingTime = proto.HasRingTime ? proto.RingTime : null,
     };
 
     public static PeerCluster Map(Proto.PeerCluster proto) => new(

@@ -110,6 +110,8 @@ internal static class ToProto
     private static Proto.PeerAlive Map(PeerAlive alive)
     {
         var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
+        if (alive.RingTime is { } ringTime)
+            proto.RingTime = ringTime;
         if (alive.AskedAt is { } askedAt)
             proto.AskedAt = askedAt;
         return proto;

@@ -57,6 +57,7 @@ public sealed class HybridClock : IDisposable
         _window = (long)settings.CeilingWindow.TotalMilliseconds;
         var ceiling = store.Load();
         _ceiling = ceiling << CounterBits;
+        Restored = ceiling - _maxDrift;
         _lone = new LoneTime(lone ?? new NoLoneStore(), node, ceiling);
         _last = Math.Max(_ceiling, _lone.End << CounterBits);
         _comparison = lone is null ? ClockComparison.Alone : ClockComparison.None;
@@ -83,6 +84,9 @@ public sealed class HybridClock : IDisposable
 
     /// <summary>Milliseconds since this clock was made, which no setting of the wall clock changes.</summary>
     internal long Steady => (long)_time.GetElapsedTime(_opened).TotalMilliseconds;
+
+    /// <summary>A time that the ring had reached in the previous run, going by the saved ceiling.</summary>
+    internal long Restored { get; }
 
     /// <summary>In milliseconds.</summary>
     internal long MaxDrift => _maxDrift;

@@ -5,4 +5,5 @@ namespace KvNode.Clock;
 /// <param name="IsHeard">
 /// Whether the node answers. A silent node has no vote, and its clock cannot move the ring's time forward.
 /// </param>
-internal sealed record PeerClock(string Node, ClockReading Reading, bool IsHeard);
+/// <param name="RingTime">What the node takes for the ring's time; null if it does not know yet.</param>
+internal sealed record PeerClock(string Node, ClockReading Reading, bool IsHeard, ClockReading? RingTime = null);

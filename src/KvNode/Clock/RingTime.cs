@@ -28,4 +28,8 @@ internal readonly record struct RingTime(long Earliest, long Latest, long Last)
 
     /// <param name="own">The local wall clock minus the steady clock.</param>
     public long With(long own) => Math.Clamp(own, Earliest, Latest);
+
+    public RingTime NotBefore(long time) => new(Math.Max(Earliest, time), Math.Max(Latest, time), Last);
+
+    public RingTime NotAfter(long time) => new(Math.Min(Earliest, time), Math.Min(Latest, time), Math.Min(Last, time));
 }

@@ -17,7 +17,8 @@ internal sealed class ClockWatch
     private readonly Action<string?> _setRefusal;
     private readonly ILoggingAdapter _log;
     private readonly TimeSpan _silentAfter;
-    private readonly Dictionary<Peer, (ClockReading Reading, long At)> _readings = [];
+    private readonly Holdover _holdover;
+    private readonly Dictionary<Peer, (ClockReading Reading, ClockReading? RingTime, long At)> _readings = [];
 
     /// <summary>A peer has answered, with or without its time, or the ring had no peers.</summary>
     private bool _isAnswered;
@@ -33,6 +34,7 @@ internal sealed class ClockWatch
     {
         (_clock, _time, _peers, _silentAfter) = (clock, time, peers, silentAfter);
         (_setRefusal, _log) = (setRefusal, log);
+        _holdover = new Holdover(clock.Restored);
         Look();
     }
 
@@ -41,7 +43,7 @@ internal sealed class ClockWatch
     /// <summary>Adds this node's time to the answer if the hello asks for it.</summary>
     public PeerAlive Answer(PeerAlive alive, PeerHello hello) => hello.AskedAt is null
         ? alive
-        : alive with { AskedAt = hello.AskedAt, Time = WallClock };
+        : alive with { AskedAt = hello.AskedAt, Time = WallClock, RingTime = _holdover.Reached + _clock.Steady };
 
     public void Hear(PeerAlive alive)
     {
@@ -55,7 +57,9 @@ internal sealed class ClockWatch
         {
             var reading = ClockReading.Of(alive.Time, asked, now);
             isNews |= !_readings.TryGetValue(peer, out var former);
-            _readings[peer] = (isNews ? reading : former.Reading.With(reading), now);
+            // Rounded down: nodes take the latest of these from each other, so a rounding error would accumulate.
+            ClockReading? ringTime = alive.RingTime is { } time ? ClockReading.Of(time, asked, now + 1) : null;
+            _readings[peer] = (isNews ? reading : former.Reading.With(reading), ringTime, now);
         }
 
         if (isNews)
@@ -65,15 +69,16 @@ internal sealed class ClockWatch
     /// <summary>Compares the clocks as they are now.</summary>
     public void Look()
     {
-        var ring = _peers.Ring;
+        var (members, own) = (_peers.Ring.Members.Length, WallClock - _clock.Steady);
         // Only answers count: a peer's own hellos also arrive over a link that works one way only.
         var heardSince = _clock.Steady - (long)_silentAfter.TotalMilliseconds;
         var known = _peers.Others.Where(_readings.ContainsKey).Select(peer => new PeerClock(
             peer.Member.Address, _readings[peer].Reading,
-            IsHeard: peer.State != HealthState.Open && _readings[peer].At >= heardSince));
+            IsHeard: peer.State != HealthState.Open && _readings[peer].At >= heardSince,
+            _readings[peer].RingTime)).ToList();
         _isAnswered |= _peers.Others.IsEmpty;
-        _clock.Comparison = ClockComparison.Of(
-            ring.Members.Length, WallClock - _clock.Steady, [.. known], _clock.MaxDrift, _isAnswered);
+        var comparison = ClockComparison.Of(members, own, known, _clock.MaxDrift, _isAnswered);
+        _clock.Comparison = _holdover.Apply(comparison, members, own, known);
         Tell(_clock.Comparison, _clock.Refusal);
     }
 

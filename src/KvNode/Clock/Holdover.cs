@@ -1,0 +1,58 @@
+namespace KvNode.Clock;
+
+/// <summary>
+/// Keeps the ring's time from falling back while no majority of clocks agrees. The time then runs on by the steady
+/// clock, but never passes the latest wall clock that is heard. Nodes share it, so that one that restarts learns it,
+/// but only their wall clocks vote. All times are offsets from this node's steady clock, in milliseconds.
+/// </summary>
+/// <param name="restored">A time that the ring had reached when this node last ran.</param>
+internal sealed class Holdover(long restored)
+{
+    /// <summary>The ring's time when a peer was last heard; null before that.</summary>
+    public long? Reached { get; private set; }
+
+    /// <param name="members">The size of the ring, this node included.</param>
+    /// <param name="own">The local wall clock.</param>
+    /// <param name="peers">The clocks that <paramref name="comparison"/> was made of.</param>
+    public ClockComparison Apply(ClockComparison comparison, int members, long own, IReadOnlyList<PeerClock> peers)
+    {
+        if (peers.Count == 0)
+            return comparison;
+        PeerClock[] heard = [.. peers.Where(peer => peer.IsHeard)];
+        var agreeing = 1 + heard.Length - comparison.Nodes.Count;
+        var least = comparison.AtLeast.With(own);
+        var most = least;
+        if (comparison.Verdict != ClockVerdict.OddOneOut && agreeing <= members / 2)
+        {
+            least = Math.Max(least, Held(own, heard, reading => reading.Lowest));
+            most = Math.Max(least, Held(own, heard, reading => reading.Highest));
+        }
+
+        if (heard.Length > 0)
+        {
+            Reached = least;
+        }
+        else if (Reached is { } reached)
+        {
+            // The last readings may be of clocks that were ahead; they must not confirm a jump of the local one.
+            comparison = comparison with { AtLeast = comparison.AtLeast.NotAfter(reached) };
+            least = Math.Min(least, reached);
+        }
+
+        // This also covers a local clock that falls back before the next comparison.
+        return comparison with
+        {
+            AtLeast = comparison.AtLeast.NotBefore(least),
+            AtMost = comparison.AtMost.NotBefore(most),
+        };
+    }
+
+    private long Held(long own, PeerClock[] heard, Func<ClockReading, long> bound)
+    {
+        var latestPeer = heard.Select(peer => bound(peer.Reading)).DefaultIfEmpty(long.MinValue).Max();
+        // The restored time may stem from this node's own wrong clock, so only a peer's clock can confirm it.
+        var reached = heard.Select(peer => peer.RingTime is { } theirs ? bound(theirs) : long.MinValue)
+            .Append(Reached ?? Math.Min(restored, latestPeer)).Max();
+        return Math.Min(reached, Math.Max(own, latestPeer));
+    }
+}
