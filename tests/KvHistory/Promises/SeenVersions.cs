@@ -46,6 +46,7 @@ internal sealed class SeenVersions(IReadOnlyList<Operation> writes, IReadOnlyLis
             .Min(version => (ulong?)version);
     }
 
+    /// <summary>A read knows best: a node that was alone restamps writes after it has acknowledged them.</summary>
     private ulong? VersionOf(Operation write) =>
-        write.Version ?? (write.Value is { } value && _readVersions.TryGetValue(value, out var read) ? read : null);
+        write.Value is { } value && _readVersions.TryGetValue(value, out var read) ? read : write.Version;
 }
