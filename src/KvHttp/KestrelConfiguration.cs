@@ -12,7 +12,12 @@ namespace KvHttp;
 internal sealed class KestrelConfiguration(
     HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, Func<Exchange> newExchange)
 {
-    public void Configure(SocketTransportOptions options) => options.CreateBoundListenSocket = BoundTo;
+    public void Configure(SocketTransportOptions options)
+    {
+        options.CreateBoundListenSocket = BoundTo;
+        // Saves two thread changes per request. Sockets complete on the thread pool, so no route runs on their thread.
+        options.UnsafePreferInlineScheduling = true;
+    }
 
     public void Configure(KestrelServerOptions options)
     {

@@ -33,7 +33,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         {
             GetEntity get => actors.Start(context, ReadCoordinator.Props(get, replyTo, replication)),
             RangeEntities range => context.ActorOf(RangeCoordinator.Props(range, replyTo, replication, ranges)),
-            _ => actors.Start(context, WriteCoordinator.Props(request, replyTo, replication)),
+            // The clock may have to save its ceiling before it stamps.
+            _ => actors.Start(context, WriteCoordinator.Props(request, replyTo, replication), mayBlock: true),
         };
     }
 

@@ -25,7 +25,7 @@ internal sealed class ReadCoordinator : UntypedActor
     /// <summary>A new round begins only when the ring's members change.</summary>
     private int _round = 1;
 
-    private ICancelable? _timer;
+    private RequestTimer? _timer;
     private bool _answered;
 
     internal ReadCoordinator(ReadPlan plan)
@@ -183,8 +183,7 @@ internal sealed class ReadCoordinator : UntypedActor
         var hedge = HedgeAfter();
         object due = _answered || _quorum.Unasked == 0 || hedge >= left ? Deadline.Passed : HedgeDue.Instance;
         var delay = due is HedgeDue ? hedge : left;
-        _timer = scheduler.ScheduleTellOnceCancelable(
-            delay > TimeSpan.Zero ? delay : TimeSpan.Zero, Self, due, Self);
+        _timer = new RequestTimer(scheduler, delay > TimeSpan.Zero ? delay : TimeSpan.Zero, Self, due);
     }
 
     /// <summary>

@@ -11,21 +11,26 @@ namespace KvNode.Requests;
 /// </summary>
 internal sealed class RequestActors : IExtension
 {
+    private const string Dispatcher = "akka.actor.request-dispatcher";
+
     private readonly ActorSystemImpl _system;
     private readonly MessageDispatcher _dispatcher;
+    private readonly MessageDispatcher _pool;
     private readonly SmallMailbox _mailbox = new();
     private long _started;
 
     private RequestActors(ActorSystemImpl system)
     {
         _system = system;
-        _dispatcher = system.Dispatchers.DefaultGlobalDispatcher;
+        _pool = system.Dispatchers.DefaultGlobalDispatcher;
+        _dispatcher = system.Dispatchers.HasDispatcher(Dispatcher) ? system.Dispatchers.Lookup(Dispatcher) : _pool;
     }
 
     public static RequestActors Of(ActorSystem system) => system.WithExtension<RequestActors, Provider>();
 
     /// <param name="parent">The context of the calling actor.</param>
-    public IActorRef Start(IActorContext parent, Props props)
+    /// <param name="mayBlock">Keeps the actor off its senders' threads.</param>
+    public IActorRef Start(IActorContext parent, Props props, bool mayBlock = false)
     {
         var cell = (ActorCell)parent;
         var number = Interlocked.Increment(ref _started);
@@ -33,7 +38,7 @@ internal sealed class RequestActors : IExtension
         var name = $"~{number:x}";
         cell.ReserveChild(name);
         var child = new LocalActorRef(
-            _system, props, _dispatcher, _mailbox, (IInternalActorRef)cell.Self,
+            _system, props, mayBlock ? _pool : _dispatcher, _mailbox, (IInternalActorRef)cell.Self,
             new ChildActorPath(cell.Self.Path, name, number));
         cell.InitChild(child);
         child.Start();

@@ -33,7 +33,7 @@ internal sealed class WriteCoordinator : UntypedActor
     /// <summary>The entry will be restamped with its real time, see <see cref="Clock.LoneWrites"/>.</summary>
     private bool _isLone;
 
-    private ICancelable? _deadline;
+    private RequestTimer? _deadline;
     private bool _answered;
 
     internal WriteCoordinator(WritePlan plan)
@@ -67,7 +67,7 @@ internal sealed class WriteCoordinator : UntypedActor
 
         var scheduler = Context.System.Scheduler;
         _until = scheduler.MonotonicClock + _plan.Request.Timeout;
-        _deadline = scheduler.ScheduleTellOnceCancelable(_plan.Request.Timeout, Self, Deadline.Passed, Self);
+        _deadline = new RequestTimer(scheduler, _plan.Request.Timeout, Self, Deadline.Passed);
         _entry = _plan.Stamp(version);
         AskAll();
     }

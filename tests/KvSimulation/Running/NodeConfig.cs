@@ -16,7 +16,7 @@ internal sealed class NodeConfig(IReadOnlyList<string> ring, IReadOnlyList<strin
     private static readonly string[] Dispatchers =
         [
             "akka.actor.storage-dispatcher", "akka.actor.lookup-dispatcher", "akka.actor.link-dispatcher",
-            "akka.actor.range-dispatcher",
+            "akka.actor.range-dispatcher", "akka.actor.request-dispatcher",
         ];
 
     /// <summary>Whether the nodes' tables are of the kind that needs a buffer.</summary>
