@@ -7,6 +7,7 @@ internal static class Program
 {
     private static async Task<int> Main(string[] args)
     {
+        NativeHeap.Limit();
         var command = CommandLine.Create().Parse(args);
         if (command.Errors.Count > 0)
         {
