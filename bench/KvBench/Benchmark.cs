@@ -1,13 +1,17 @@
 using System.Globalization;
 using Calibration;
+using KvBench.OpenLoop;
 
 namespace KvBench;
 
 /// <summary>
 /// Measures the ceiling and the cluster in turn on one machine. Only the ratios carry over to other machines.
 /// </summary>
-internal sealed class Benchmark(BenchOptions options, string root) : IDisposable
+internal sealed class Benchmark(BenchOptions options, int nodeCount, string root) : IDisposable
 {
+    /// <summary>How long the runtime takes under load to optimize the hot code.</summary>
+    private static readonly TimeSpan Compiling = TimeSpan.FromSeconds(15);
+
     private static readonly string[] Loads = ["put", "get"];
 
     private readonly Cluster _cluster = new(root);
@@ -17,7 +21,7 @@ internal sealed class Benchmark(BenchOptions options, string root) : IDisposable
     public async Task<string> Run()
     {
         Server[] ceiling = [await _cluster.StartCeiling()];
-        await _cluster.StartNodes(3);
+        await _cluster.StartNodes(nodeCount);
         var nodes = _cluster.Nodes;
         var etcd = EtcdRing.IsInstalled ? await _cluster.StartEtcd() : null;
         await WarmUp(ceiling[0].Url, nodes[0].Url, etcd?[0].Url);
@@ -33,9 +37,10 @@ internal sealed class Benchmark(BenchOptions options, string root) : IDisposable
             }
         }
 
+        var latency = await AtHalfLoad(nodes[0].Url);
         var memory = string.Join(", ", _cluster.Nodes.Select(server => $"{server.Memory >> 20} MB"));
         var handOver = CacheLine.HandOversPerSecond() / 1e6;
-        return _table.ToMarkdown() + string.Create(CultureInfo.InvariantCulture,
+        return _table.ToMarkdown() + "\n" + latency + string.Create(CultureInfo.InvariantCulture,
             $"\nMemory of the nodes afterwards: {memory}. Cache-line hand-over: {handOver:F1} M/s.\n");
     }
 
@@ -45,14 +50,31 @@ internal sealed class Benchmark(BenchOptions options, string root) : IDisposable
     {
         Console.WriteLine("filling and warming up");
         await Filler.Fill(node, options.Connections);
-        await _wrk.Run("put", node, TimeSpan.FromSeconds(options.Seconds));
-        await _wrk.Run("get", node, TimeSpan.FromSeconds(options.Seconds));
+        await _wrk.Run("put", node, Compiling);
+        await _wrk.Run("get", node, Compiling);
         await _wrk.Run("put", ceiling, TimeSpan.FromSeconds(3));
         await _wrk.Run("get", ceiling, TimeSpan.FromSeconds(3));
         if (etcd is null)
             return;
         await Filler.Fill(etcd, options.Connections, EtcdRing.Put);
         await _wrk.Run("etcd-get", etcd, TimeSpan.FromSeconds(3));
+    }
+
+    private async Task<string> AtHalfLoad(Uri node)
+    {
+        var length = TimeSpan.FromSeconds(options.Seconds);
+        var table = Markdown.Table("at half load", "requests/s", "failed", "p50 ms", "p99 ms");
+        foreach (var load in Enumerable.Repeat(Loads, options.Rounds).SelectMany(loads => loads))
+        {
+            var rate = (await _wrk.Run(load, node, length)).RequestsPerSecond / 2;
+            using var paced = new PacedLoad(node, options.Connections);
+            var done = paced.Run(new RequestMix(load == "put" ? 1 : 0), rate, length);
+            table.AddRow(
+                load.ToUpperInvariant(), $"{rate:N0}", done.Count(exchange => !exchange.IsSuccess),
+                $"{Timeline.Percentile(done, 0.5):F1}", $"{Timeline.Percentile(done, 0.99):F1}");
+        }
+
+        return table.ToMarkDownString();
     }
 
     /// <param name="load">The script.</param>

@@ -78,6 +78,7 @@ internal sealed class Cluster : IDisposable
         "--http-port", Text(http), "--remote-port", Text(remotePorts[index]), "--data", data,
         // Also known to nodes that take no commands yet.
         "--set", "petabridge.cmd.port=0",
+        "--set", "kv.replication.default-from=3",
         "--peers", string.Join(',', remotePorts.Select(port => $"127.0.0.1:{port}")),
     ];
 

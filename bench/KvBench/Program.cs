@@ -10,6 +10,7 @@ var connections = new Option<int>("--connections") { Description = "open connect
 var rounds =
     new Option<int>("--rounds") { Description = "how often each load is measured", DefaultValueFactory = _ => 3 };
 var output = new Option<string?>("--output") { Description = "also write the result to this Markdown file" };
+var nodes = new Option<int>("--nodes") { Description = "nodes in the ring, 3 or more", DefaultValueFactory = _ => 3 };
 var port = new Argument<int>("port");
 
 var ceiling = new Command("ceiling", "the bare web server that the figures are compared with") { port };
@@ -25,13 +26,13 @@ var outage = OutageCommand.Create([seconds, connections, output], Options, Repos
 
 var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kestrel in the same run.")
 {
-    seconds, connections, rounds, output, ceiling, profile, storage, outage,
+    seconds, connections, rounds, nodes, output, ceiling, profile, storage, outage,
 };
 foreach (var command in OpenLoopCommands.Create(output, RepositoryRoot, Report))
     root.Add(command);
 root.SetAction(async parsed =>
 {
-    using var benchmark = new Benchmark(Options(parsed), RepositoryRoot());
+    using var benchmark = new Benchmark(Options(parsed), parsed.GetValue(nodes), RepositoryRoot());
     await Report(parsed, await benchmark.Run());
 });
 profile.SetAction(async parsed =>

@@ -36,14 +36,16 @@ internal sealed class HttpWire : IDisposable
             if (expected == int.MaxValue)
                 expected = LengthOf(_buffer.AsSpan(0, length));
             if (length >= expected)
-                return int.Parse(Encoding.ASCII.GetString(_buffer, 9, 3));
+                return StatusOf(_buffer);
         }
     }
 
     public void Dispose() => _socket.Dispose();
 
+    public static int StatusOf(byte[] answer) => int.Parse(Encoding.ASCII.GetString(answer, 9, 3));
+
     /// <summary>The length of the whole response; <see cref="int.MaxValue"/> until its headers are complete.</summary>
-    private static int LengthOf(ReadOnlySpan<byte> answer)
+    public static int LengthOf(ReadOnlySpan<byte> answer)
     {
         var headers = answer.IndexOf(EndOfHeaders);
         if (headers < 0)

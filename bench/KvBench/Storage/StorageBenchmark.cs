@@ -10,7 +10,7 @@ namespace KvBench.Storage;
 internal sealed class StorageBenchmark(StorageOptions options, string root)
 {
     private const long ReferenceEntries = 10_000;
-    private const int WarmUpSeconds = 3;
+    private const int WarmUpSeconds = 10;
     private const int KillAfterSeconds = 5;
 
     /// <summary>These settings put the limits out of the load's reach.</summary>
