@@ -65,8 +65,7 @@ internal sealed class TestCluster : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Inspector.DisposeAsync();
-        foreach (var node in Nodes)
-            await node.DisposeAsync();
+        await Task.WhenAll(Nodes.Select(node => node.DisposeAsync().AsTask()));
         _relays.ForEach(relay => relay.Dispose());
         _folder.Dispose();
     }

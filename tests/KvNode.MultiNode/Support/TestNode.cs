@@ -54,6 +54,8 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
 
     public async ValueTask DisposeAsync()
     {
+        // The node would wait for the idle connection.
+        _client?.Dispose();
         if (_host is not null)
             await Stop();
     }
