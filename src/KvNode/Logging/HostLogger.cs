@@ -59,7 +59,7 @@ public sealed class HostLogger : UntypedActor
 
     private void Write(LogEvent logged)
     {
-        var level = _remoting.IsDetail(logged) ? LogLevel.Debug : LevelOf(logged);
+        var level = _remoting.TryAdmit(logged) ? LevelOf(logged) : LogLevel.Debug;
         var logger = LoggerOf(CategoryOf(logged));
         if (!logger.IsEnabled(level))
             return;

@@ -32,18 +32,18 @@ internal sealed class RemotingLines
 
     private readonly Dictionary<(Type, string), DateTime> _logged = [];
 
-    /// <summary>True if the line belongs at debug level. Other remoting lines are recorded to detect repeats.</summary>
-    public bool IsDetail(LogEvent line)
+    /// <summary>Records a line to detect its repeats. False if it belongs at debug level.</summary>
+    public bool TryAdmit(LogEvent line)
     {
         if (!IsOfRemoting(line))
-            return false;
+            return true;
         var message = line.Message as LogMessage;
         var text = message?.Format ?? line.Message?.ToString() ?? "";
         // Tell refused certificates apart by subject: the peer's port changes with every attempt.
         if (LogEvents.Of(line).Names is [_, "subject", ..])
             text += message!.Parameters().ElementAt(1);
-        return Array.Exists(OfConnections, start => text.StartsWith(start, StringComparison.Ordinal))
-            || !TryRecord((line.LogClass, text), line.Timestamp);
+        return !Array.Exists(OfConnections, start => text.StartsWith(start, StringComparison.Ordinal))
+            && TryRecord((line.LogClass, text), line.Timestamp);
     }
 
     private static bool IsOfRemoting(LogEvent line) =>

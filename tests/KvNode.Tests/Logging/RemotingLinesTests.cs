@@ -16,24 +16,24 @@ public sealed class RemotingLinesTests
     [InlineData("AssociationError [akka.tcp://kv@a:1] -> akka.tcp://kv@b:1: Error [refused]")]
     [InlineData("Disassociated")]
     public void That_a_connection_was_refused_or_closed_is_a_detail(string text) =>
-        Assert.True(_lines.IsDetail(Of("akka://kv/system/endpointManager/x", typeof(OneForOneStrategyStandIn), text)));
+        Assert.False(_lines.TryAdmit(Of("akka://kv/system/endpointManager/x", typeof(OneForOneStrategyStandIn), text)));
 
     [Fact]
     public void Whatever_else_remoting_says_is_logged_and_not_again_and_again()
     {
         var line = Of("remoting (akka://kv)", typeof(DummyClassForStringSources), "Quarantining address.");
 
-        Assert.False(_lines.IsDetail(line));
-        Assert.True(_lines.IsDetail(line));
-        Assert.False(_lines.IsDetail(Of("x", typeof(RemotingLifecycleEvent), "Discarding oversized payload")));
+        Assert.True(_lines.TryAdmit(line));
+        Assert.False(_lines.TryAdmit(line));
+        Assert.True(_lines.TryAdmit(Of("x", typeof(RemotingLifecycleEvent), "Discarding oversized payload")));
     }
 
     [Fact]
     public void Each_certificate_that_is_refused_is_logged_once()
     {
-        Assert.False(_lines.IsDetail(RefusalOf("10.0.0.2:50001", "CN=b")));
-        Assert.True(_lines.IsDetail(RefusalOf("10.0.0.2:50002", "CN=b")));
-        Assert.False(_lines.IsDetail(RefusalOf("10.0.0.3:50003", "CN=c")));
+        Assert.True(_lines.TryAdmit(RefusalOf("10.0.0.2:50001", "CN=b")));
+        Assert.False(_lines.TryAdmit(RefusalOf("10.0.0.2:50002", "CN=b")));
+        Assert.True(_lines.TryAdmit(RefusalOf("10.0.0.3:50003", "CN=c")));
 
         static Error RefusalOf(string peer, string subject) =>
             new(null, "remoting", typeof(RemotingLifecycleEvent), new Refusal(peer, subject));
@@ -44,8 +44,8 @@ public sealed class RemotingLinesTests
     {
         var line = Of("akka://kv/user/peers", typeof(RemotingLinesTests), "Disassociated");
 
-        Assert.False(_lines.IsDetail(line));
-        Assert.False(_lines.IsDetail(line));
+        Assert.True(_lines.TryAdmit(line));
+        Assert.True(_lines.TryAdmit(line));
     }
 
     private static Warning Of(string source, Type type, string text) => new(null, source, type, text);
