@@ -87,7 +87,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} is about to refuse writes"
+          summary: "{{ $labels.instance }} is about to delay or refuse writes"
           description: "Flushes fail or do not keep up. The log says why."
 
       - alert: KvRingsDiffer
