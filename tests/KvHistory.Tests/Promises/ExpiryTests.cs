@@ -21,6 +21,7 @@ public sealed class ExpiryTests
         { "perhaps deleted", [Brief, Delete(5, 6, Outcome.Unknown), Missed(10)] },
         { "being deleted", [Brief, Delete(9, 30) with { Version = 6 }, Missed(10)] },
         { "an open write may be newer and has expired", [Brief, Open("b", 5, expiresAt: 8), Missed(10)] },
+        { "restamped, then expired", [Brief with { Ack = 1 }, Found(Brief with { Version = 7 }, 10), Missed(50)] },
         { "never written", [Brief, Missed(10) with { Start = 0, End = 0 }] },
         { "overwritten for ever", [Brief, Lasting(5), Found(Lasting(5), 90)] },
         { "below the quorum it may be missed", [Brief, Missed(10) with { Ack = 1 }] },

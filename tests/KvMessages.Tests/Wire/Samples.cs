@@ -105,6 +105,7 @@ internal static class Samples
         ["RingNews.answer"] = new RingNews("127.0.0.1:4053", "ring", IsAnswer: true),
         ["PeerAlive"] = new PeerAlive("127.0.0.1:4053", 1),
         ["PeerAlive.time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1_700_000_000_000 },
+        ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
         ["PeerCluster"] = new PeerCluster(
             "127.0.0.1:4053", 1, "akka.tcp://kv-cluster@127.0.0.1:40001", 3, "akka.tcp://kv-cluster@127.0.0.1:40002",
             KnowsReceiver: true, WantsAnswer: true),
