@@ -1,31 +1,17 @@
-using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Testing;
 
 namespace KvHttp.Tests;
 
 /// <summary>Keeps what is logged at warning or above, by anyone.</summary>
-internal sealed class RecordingLog : ILoggerFactory, ILogger
+internal sealed class RecordingLog : LoggerFactory
 {
-    public ConcurrentQueue<string> Lines { get; } = new();
+    private readonly FakeLogCollector _collector = new();
 
-    public ILogger CreateLogger(string categoryName) => this;
+    public RecordingLog()
+        : base([], new LoggerFilterOptions { MinLevel = LogLevel.Warning }) =>
+        AddProvider(new FakeLoggerProvider(_collector));
 
-    public void AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
-
-    public IDisposable? BeginScope<TState>(TState state)
-        where TState : notnull => null;
-
-    public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
-
-    public void Log<TState>(
-        LogLevel logLevel, EventId eventId, TState state, Exception? exception,
-        Func<TState, Exception?, string> formatter)
-    {
-        if (IsEnabled(logLevel))
-            Lines.Enqueue($"{logLevel}: {formatter(state, exception)} {exception}");
-    }
-
-    public void Dispose()
-    {
-    }
+    public IEnumerable<string> Lines =>
+        _collector.GetSnapshot().Select(line => $"{line.Level}: {line.Message} {line.Exception}");
 }

@@ -14,7 +14,7 @@ public sealed class RefusalTests : IAsyncLifetime
     public async Task DisposeAsync()
     {
         Assert.Empty(_listener.Front.Requests);
-        Assert.True(_listener.Log.Lines.IsEmpty, string.Join("\n", _listener.Log.Lines));
+        Assert.False(_listener.Log.Lines.Any(), string.Join("\n", _listener.Log.Lines));
         await _listener.DisposeAsync();
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Testing;
 using Pbm.Tests.Support;
 
 namespace Pbm.Tests;
@@ -14,11 +15,12 @@ public sealed class BusyPortTests
     {
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
-        using var log = new ErrorLog();
-        using var loggers = LoggerFactory.Create(logging => logging.AddProvider(log));
+        using var log = new FakeLoggerProvider();
+        using var loggers = LoggerFactory.Create(logging => logging.AddProvider(log).SetMinimumLevel(LogLevel.Error));
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
         Assert.Null(await TestNode.StartAsync(TestNode.Settings with { Host = host, Port = port }, [], loggers));
         Assert.StartsWith(
-            $"No commands of pbm are taken at {host}:{port}", log.Errors.Last(), StringComparison.Ordinal);
+            $"No commands of pbm are taken at {host}:{port}", log.Collector.LatestRecord.Message,
+            StringComparison.Ordinal);
     }
 }

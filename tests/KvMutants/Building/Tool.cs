@@ -1,4 +1,5 @@
-using System.Diagnostics;
+using CliWrap;
+using CliWrap.Buffered;
 
 namespace KvMutants.Building;
 
@@ -11,16 +12,11 @@ internal static class Tool
     /// <exception cref="InvalidOperationException">It has failed.</exception>
     public static async Task<string> Run(string folder, IEnumerable<string> arguments)
     {
-        var start = new ProcessStartInfo("dotnet", arguments)
-        {
-            RedirectStandardOutput = true,
-            WorkingDirectory = folder,
-        };
-        using var process = Process.Start(start)!;
-        var output = await process.StandardOutput.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return process.ExitCode == 0
-            ? output
-            : throw new InvalidOperationException($"dotnet {start.ArgumentList[0]} has failed in {folder}: {output}");
+        var result = await Cli.Wrap("dotnet").WithArguments(arguments).WithWorkingDirectory(folder)
+            .WithValidation(CommandResultValidation.None).ExecuteBufferedAsync();
+        return result.IsSuccess
+            ? result.StandardOutput
+            : throw new InvalidOperationException(
+                $"dotnet {arguments.First()} has failed in {folder}: {result.StandardOutput}{result.StandardError}");
     }
 }
