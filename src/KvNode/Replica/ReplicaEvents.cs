@@ -9,8 +9,8 @@ internal static class ReplicaEvents
 {
     [LogEvent(2124, "time")]
     public const string EntriesAhead =
-        "the state has had an entry with the time {0:u}, which a wrong clock has stamped: see docs/operations.md, "
-        + "'Entries from the future'";
+        "the state has had an entry with the time {0:u}, which a wrong clock has stamped, unless this node's clock is "
+        + "behind: see docs/operations.md, 'Entries from the future'";
 
     [LogEvent(2125, "entries")]
     public const string LoneWritesTimed =
