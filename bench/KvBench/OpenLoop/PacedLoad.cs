@@ -6,7 +6,7 @@ namespace KvBench.OpenLoop;
 
 /// <summary>
 /// Sends a fixed rate of requests over a fixed number of connections, as wrk2 does. Latency counts from the moment a
-/// request was due. It runs on one thread, and so takes far less from the nodes than <see cref="OpenLoad"/>.
+/// request was due. Unlike <see cref="OpenLoad"/> it uses one thread, to leave the cores to the nodes.
 /// </summary>
 internal sealed class PacedLoad : IDisposable
 {

@@ -40,7 +40,7 @@ internal sealed class NodeProcess : IDisposable
             start.ArgumentList.Add(typeof(NodeProcess).Assembly.Location);
         foreach (var argument in node.Arguments)
             start.ArgumentList.Add(argument);
-        // By default malloc keeps up to 16 heaps on two cores: 60 MB a node.
+        // These nodes share the cores, so each needs fewer heaps than the one per core that NativeHeap allows.
         start.Environment.TryAdd("MALLOC_ARENA_MAX", "2");
 
         var process = new Process { StartInfo = start };
