@@ -1,0 +1,21 @@
+using KvMessages.Replica;
+
+namespace KvMessages.Repair;
+
+/// <summary>The answer to a <see cref="TreeRequest"/>.</summary>
+public abstract record TreeReply : ReplicaReply;
+
+/// <param name="Partitions">In the order of the question.</param>
+/// <param name="Copies">The node's <c>kv.replication.default-from</c>; 1,024 for <c>all</c>.</param>
+/// <param name="Highest">No entry of the node is newer.</param>
+/// <param name="HasMoved">The node has fetched all that the present stage of a move gives it.</param>
+public sealed record Roots(IReadOnlyList<PartitionSummary> Partitions, int Copies, Version Highest, bool HasMoved)
+    : TreeReply;
+
+/// <param name="Hashes">One for each of the <see cref="EntryStamp.Buckets"/>; 0 for an empty one.</param>
+public sealed record Leaves(IReadOnlyList<ulong> Hashes) : TreeReply;
+
+/// <param name="Entries">In <see cref="EntryStamp.Order"/>. Only the last page may be empty.</param>
+public sealed record Stamps(IReadOnlyList<EntryStamp> Entries, bool IsLast) : TreeReply;
+
+public sealed record MarksRaised : TreeReply;
