@@ -23,6 +23,9 @@ public sealed record Entry
     /// <summary>True for the mark of a deletion; its value is empty.</summary>
     public bool IsTombstone { get; }
 
+    /// <summary>True for the result of <see cref="Purge"/>.</summary>
+    public bool IsPurge { get; private init; }
+
     /// <summary>When the value expires, in milliseconds since the Unix epoch; null = never.</summary>
     public long? ExpiresAt { get; }
 
@@ -36,6 +39,12 @@ public sealed record Entry
 
     public static Entry Tombstone(Key key, Version version) =>
         new(key, version, isTombstone: true, expiresAt: null, ReadOnlyMemory<byte>.Empty);
+
+    /// <summary>
+    /// A journal's record that the key's row, which had this version, is removed. It is never stored as a row nor sent
+    /// to another node, and any entry may follow it.
+    /// </summary>
+    public static Entry Purge(Key key, Version version) => Tombstone(key, version) with { IsPurge = true };
 
     /// <summary>The same content under a newer stamp: what a coordinator sends after <c>Superseded</c>.</summary>
     public Entry Restamp(Version version) => this with { Version = version };
@@ -63,6 +72,8 @@ public sealed record Entry
             return byVersion;
         if (left.IsTombstone.CompareTo(right.IsTombstone) is var byKind and not 0)
             return byKind;
+        if (left.IsPurge != right.IsPurge)
+            return left.IsPurge ? 1 : -1;
         if (left.Value.Span.SequenceCompareTo(right.Value.Span) is var byValue and not 0)
             return byValue;
         return (left.ExpiresAt ?? long.MaxValue).CompareTo(right.ExpiresAt ?? long.MaxValue);

@@ -12,6 +12,7 @@ public static class EntryCodec
 {
     private const byte TombstoneFlag = 1;
     private const byte ExpiresFlag = 2;
+    private const byte PurgeFlags = 4 | TombstoneFlag;
     private const int HeaderSize = sizeof(ulong) + 1;
 
     /// <summary>Length of the stored form, in bytes.</summary>
@@ -65,8 +66,15 @@ public static class EntryCodec
         };
     }
 
-    private static byte FlagsOf(Entry entry) =>
-        (byte)((entry.IsTombstone ? TombstoneFlag : 0) | (entry.ExpiresAt.HasValue ? ExpiresFlag : 0));
+    /// <summary>Like <see cref="Read"/>, but also accepts a purge, which only a journal may hold.</summary>
+    internal static Entry ReadJournaled(Key key, ReadOnlyMemory<byte> stored) =>
+        stored.Span is { Length: HeaderSize } and [.., PurgeFlags]
+            ? Entry.Purge(key, new Version(Checked(BinaryPrimitives.ReadUInt64BigEndian(stored.Span))))
+            : Read(key, stored);
+
+    private static byte FlagsOf(Entry entry) => entry.IsPurge
+        ? PurgeFlags
+        : (byte)((entry.IsTombstone ? TombstoneFlag : 0) | (entry.ExpiresAt.HasValue ? ExpiresFlag : 0));
 
     private static Entry ReadExpiring(Key key, Version version, ReadOnlyMemory<byte> body) =>
         body.Length >= sizeof(long)

@@ -42,7 +42,7 @@ internal static class EntryFormat
     }
 
     /// <exception cref="SerializationException">The bytes are no entry, or not the one that was written.</exception>
-    public static Entry Read(ReadOnlyMemory<byte> message)
+    public static Entry Read(ReadOnlyMemory<byte> message, bool mayBePurge = false)
     {
         var reader = new ProtoReader(message);
         var key = ReadOnlyMemory<byte>.Empty;
@@ -69,7 +69,9 @@ internal static class EntryFormat
 
         if (checksum is not null && checksum != RowChecksum.Of(key.Span, stored.Span))
             throw new SerializationException("an entry is damaged: its checksum is wrong");
-        return EntryCodec.Read(Valid.Key(key.Span), stored);
+        return mayBePurge
+            ? EntryCodec.ReadJournaled(Valid.Key(key.Span), stored)
+            : EntryCodec.Read(Valid.Key(key.Span), stored);
     }
 
     /// <summary>The size of a length-delimited field (number 1 to 15), with its tag and length.</summary>

@@ -91,6 +91,6 @@ internal static class FromProto
         }
     }
 
-    private static TimeSpan DeadlineOf(bool hasTimeout, uint timeoutMs, TimeSpan now) =>
+    public static TimeSpan DeadlineOf(bool hasTimeout, uint timeoutMs, TimeSpan now) =>
         hasTimeout ? now + TimeSpan.FromMilliseconds(timeoutMs) : TimeSpan.MaxValue;
 }

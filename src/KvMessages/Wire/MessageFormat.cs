@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Runtime.Serialization;
 using KvMessages.Admin;
 using KvMessages.Peer;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using static KvMessages.Wire.ProtoParser;
 
@@ -41,6 +42,16 @@ internal static class MessageFormat
         DescribeNode => "DN",
         NodeReport => "NR",
         Parcel => "PL",
+        RepairReplica => "RP",
+        PurgeReplica => "PU",
+        ReadRoots => "TR",
+        ReadLeaves => "TL",
+        ReadStamps => "TS",
+        RaiseMarks => "TM",
+        Roots => "RO",
+        Leaves => "LE",
+        Stamps => "ST",
+        MarksRaised => "MR",
         _ => throw Foreign(message),
     };
 
@@ -51,6 +62,7 @@ internal static class MessageFormat
     {
         WriteReplica write => EntryFormat.Write([write.Entry], ToProto.Map(message, now)),
         ReplaceReplica replace => EntryFormat.Write([replace.Entry], ToProto.Map(message, now)),
+        RepairReplica repair => EntryFormat.Write([repair.Entry], ToProto.Map(message, now)),
         Held { Entry: { } entry } => EntryFormat.Write([entry], ToProto.Map(message, now)),
         ScannedPage page => EntryFormat.Write([.. page.Entries], ToProto.Map(message, now)),
         EntryGroup group => GroupFormat.Write(group),
@@ -89,6 +101,16 @@ internal static class MessageFormat
         "DN" => DescribeNode.Instance,
         "NR" => FromProto.Map(Parse<Proto.NodeReport>(bytes)),
         "PL" => new Parcel(bytes),
+        "RP" => RepairRequestFormat.Read(Parse<Proto.RepairReplica>(bytes, out var entries), entries, now),
+        "PU" => RepairRequestFormat.Read(Parse<Proto.PurgeReplica>(bytes), now),
+        "TR" => RepairRequestFormat.Read(Parse<Proto.ReadRoots>(bytes), now),
+        "TL" => RepairRequestFormat.Read(Parse<Proto.ReadLeaves>(bytes), now),
+        "TS" => RepairRequestFormat.Read(Parse<Proto.ReadStamps>(bytes), now),
+        "TM" => RepairRequestFormat.Read(Parse<Proto.RaiseMarks>(bytes), now),
+        "RO" => TreeReplyFormat.Read(Parse<Proto.Roots>(bytes)),
+        "LE" => TreeReplyFormat.Read(Parse<Proto.Leaves>(bytes)),
+        "ST" => TreeReplyFormat.Read(Parse<Proto.Stamps>(bytes)),
+        "MR" => new MarksRaised(),
         _ => throw new SerializationException($"unknown manifest '{manifest}': was this written by a newer release?"),
     };
 

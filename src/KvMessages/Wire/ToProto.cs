@@ -2,6 +2,7 @@ using System.Text.Json;
 using Google.Protobuf;
 using KvMessages.Admin;
 using KvMessages.Peer;
+using KvMessages.Repair;
 using KvMessages.Replica;
 
 namespace KvMessages.Wire;
@@ -41,6 +42,16 @@ internal static class ToProto
         HintsDelivered delivered => new Proto.HintsDelivered { Node = delivered.Node, Count = (uint)delivered.Count },
         DescribeNode => new Proto.DescribeNode(),
         NodeReport report => Map(report),
+        RepairReplica repair => RepairRequestFormat.Write(repair, now),
+        PurgeReplica purge => RepairRequestFormat.Write(purge, now),
+        ReadRoots read => RepairRequestFormat.Write(read, now),
+        ReadLeaves read => RepairRequestFormat.Write(read, now),
+        ReadStamps read => RepairRequestFormat.Write(read, now),
+        RaiseMarks raise => RepairRequestFormat.Write(raise, now),
+        Roots roots => TreeReplyFormat.Write(roots),
+        Leaves leaves => TreeReplyFormat.Write(leaves),
+        Stamps stamps => TreeReplyFormat.Write(stamps),
+        MarksRaised => new Proto.MarksRaised(),
         _ => throw MessageFormat.Foreign(message),
     };
 
@@ -132,11 +143,11 @@ internal static class ToProto
         new() { Json = Wrap(JsonSerializer.SerializeToUtf8Bytes(report, AdminJson.Default.NodeReport)) };
 
     /// <summary>Milliseconds until the deadline, rounded down; null = there is no deadline.</summary>
-    private static uint? TimeoutOf(ReplicaRequest request, TimeSpan now) => request.Deadline == TimeSpan.MaxValue
+    public static uint? TimeoutOf(ReplicaRequest request, TimeSpan now) => request.Deadline == TimeSpan.MaxValue
         ? null
         : (uint)Math.Clamp((request.Deadline - now).Ticks / TimeSpan.TicksPerMillisecond, 0, uint.MaxValue);
 
-    private static ByteString Wrap(Key? key) => key is null ? ByteString.Empty : Wrap(key.Utf8);
+    public static ByteString Wrap(Key? key) => key is null ? ByteString.Empty : Wrap(key.Utf8);
 
     private static ByteString Wrap(ReadOnlyMemory<byte> bytes) => UnsafeByteOperations.UnsafeWrap(bytes);
 }
