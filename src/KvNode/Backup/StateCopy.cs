@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Files;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -24,15 +25,17 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
         using var journal = new JournalReader(source.Journal);
         using var state = OpenState();
         using var made = RocksTable.Open(SettingsOf(copy));
+        var purged = new HashSet<Key>();
         foreach (var (sequenceNr, group) in journal.Read(state.Mark, state.Place))
         {
             made.Apply(group.Entries, sequenceNr);
+            purged.UnionWith(group.Entries.Where(entry => entry.IsPurge).Select(entry => entry.Key));
             progress.Report(FolderFiles.JournalName, sequenceNr, "events read");
         }
 
         // A running node's write-ahead log grows for as long as a reader is open.
         journal.Dispose();
-        CopyRows(state, made);
+        CopyRows(state, made, purged);
     }
 
     /// <summary>
@@ -46,7 +49,8 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
             WriteAheadLogCheck.Run(source.Journal);
     }
 
-    private void CopyRows(RocksTable state, RocksTable made)
+    /// <param name="purged">Keys whose rows the journal has removed since the state was flushed.</param>
+    private void CopyRows(RocksTable state, RocksTable made, HashSet<Key> purged)
     {
         using var writer = made.OpenWriter();
         using var reader = state.OpenReader();
@@ -54,7 +58,8 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
         var batches = new EntryBatches(writer, settings);
         for (var count = 1L; rows.Next() is { } entry; count++)
         {
-            batches.Add(entry);
+            if (!purged.Contains(entry.Key))
+                batches.Add(entry);
             progress.Report(FolderFiles.StateName, count, "entries copied");
         }
 

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Event;
+using KvMessages;
 using KvNode.Lifecycle;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -35,6 +36,7 @@ internal sealed class Journal(
     /// <summary>True from a failure of the log until its next successful write.</summary>
     private bool _hasFailed;
 
+    private bool _hasEverFailed;
     private long _committingSince;
     private long _unflushed;
 
@@ -134,7 +136,7 @@ internal sealed class Journal(
 
     private void Take(JournalWrite write)
     {
-        if ((_fault ?? _groups.Refusal ?? StateIsFull()) is { } reason)
+        if ((_fault ?? _groups.Refusal ?? StateIsFull() ?? PurgeIsStale(write.Entry)) is { } reason)
         {
             write.Replica.Tell(new JournalRefusal(write, reason), Self);
             return;
@@ -147,6 +149,23 @@ internal sealed class Journal(
     private string? StateIsFull() => state.IsFull
         ? $"the state is full: {settings.MemtableSize} bytes wait to be flushed to {state.Table.Place}"
         : null;
+
+    /// <summary>A replay may have applied a refused write just after the replica decided to purge its key.</summary>
+    private string? PurgeIsStale(Entry entry)
+    {
+        if (!entry.IsPurge || !_hasEverFailed)
+            return null;
+        try
+        {
+            return state.TryFind(entry.Key, entry.Version, out var held) && held?.Version > entry.Version
+                ? $"'{entry.Key}' was written while the journal was reopened"
+                : null;
+        }
+        catch (EntryTableException e)
+        {
+            return e.Message;
+        }
+    }
 
     private void Commit()
     {
@@ -229,7 +248,7 @@ internal sealed class Journal(
             return;
         }
 
-        _hasFailed = true;
+        _hasFailed = _hasEverFailed = true;
         var pause = _backoff.Next();
         _log.Error(ReplicaEvents.JournalFailed, pause.TotalMilliseconds, cause.Message);
         Timers.StartSingleTimer("open", OpenAgain.Instance, pause);

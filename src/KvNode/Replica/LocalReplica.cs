@@ -1,4 +1,6 @@
 using Akka.Actor;
+using KvMessages;
+using KvMessages.Repair;
 using KvNode.Storage;
 using KvNode.Storage.Scrub;
 
@@ -18,4 +20,29 @@ internal sealed record LocalReplica
     public required KnownDamage Damage { get; init; }
 
     public required LateRequests Late { get; init; }
+
+    /// <summary>Returns a partition's current mark. Called for every write, from any thread.</summary>
+    public Func<int, RepairMark> Marks { get; init; } = static _ => default;
+
+    /// <summary>Durably forgets the ranges in which a salvaged state has lost rows.</summary>
+    /// <exception cref="EntryTableException">The state cannot be written.</exception>
+    public void ForgetLost()
+    {
+        State.ForgetLost();
+        Damage.Lost = Table.LostRanges;
+    }
+
+    /// <summary>Like <see cref="IEntryState.TryFind"/>, but a damaged row counts as absent.</summary>
+    public bool TryFindUndamaged(Key key, out Entry? entry)
+    {
+        try
+        {
+            return State.TryFind(key, Version.None, out entry);
+        }
+        catch (Exception e) when (e is EntryDamagedException or TableDamagedException)
+        {
+            entry = null;
+            return true;
+        }
+    }
 }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Storage;
@@ -39,7 +40,7 @@ internal sealed class PartitionReplica : UntypedActor
             case RowRequest loaded:
                 // The row stays cached until the request is disposed.
                 using (loaded)
-                    Serve(loaded.Request, loaded.Asker);
+                    Serve(loaded.Request, loaded.Asker, loaded.IsDamaged);
                 break;
             case JournalWrite written:
                 OnWritten(written);
@@ -61,7 +62,8 @@ internal sealed class PartitionReplica : UntypedActor
             asker.Tell(new ReplicaFailed("the replica has stopped"), Self);
     }
 
-    private void Serve(ReplicaRequest request, IActorRef asker)
+    /// <param name="isDamaged">Whether a load of the key's row has just found it damaged.</param>
+    private void Serve(ReplicaRequest request, IActorRef asker, bool isDamaged = false)
     {
         if (_store.Late.IsLate(request))
         {
@@ -77,7 +79,7 @@ internal sealed class PartitionReplica : UntypedActor
 
         try
         {
-            Answer(request, asker);
+            Answer(request, asker, isDamaged);
         }
         catch (EntryTableException e)
         {
@@ -85,7 +87,7 @@ internal sealed class PartitionReplica : UntypedActor
         }
     }
 
-    private void Answer(ReplicaRequest request, IActorRef asker)
+    private void Answer(ReplicaRequest request, IActorRef asker, bool isDamaged)
     {
         switch (request)
         {
@@ -97,6 +99,12 @@ internal sealed class PartitionReplica : UntypedActor
                 break;
             case ReplaceReplica replace:
                 Replace(replace, asker);
+                break;
+            case RepairReplica repair:
+                Repair(repair, asker, isDamaged);
+                break;
+            case PurgeReplica purge:
+                Purge(purge, asker);
                 break;
             case RestampReplica restamp:
                 Restamp(restamp, asker);
@@ -122,16 +130,38 @@ internal sealed class PartitionReplica : UntypedActor
         }
 
         Entry? held = null;
-        if (!_state.IsNewest(write.Entry) && !TryFind(write, write.Entry.Version, asker, out held))
-            return;
+        var mark = _store.Marks(write.Key.Partition);
+        var isLoading = MarkRules.Concern(mark, write.Entry.Version)
+            ? !TryFind(write, Version.None, asker, out held)
+            : !_state.IsNewest(write.Entry) && !TryFind(write, write.Entry.Version, asker, out held);
+        if (!isLoading)
+            Store(write, (write.Entry, write.IsWriteBack), held, mark, asker);
+    }
+
+    private void Repair(RepairReplica repair, IActorRef asker, bool isDamaged)
+    {
+        if (!_clock.TryObserve(repair.Entry.Version))
+            asker.Tell(TooFarAhead(repair.Entry), Self);
+        else if (_store.TryFindUndamaged(repair.Key, out var held) || isDamaged)
+            Store(repair, (repair.Entry, IsWriteBack: true), held, _store.Marks(repair.Key.Partition), asker);
+        else
+            _store.State.Load(repair, asker, Self);
+    }
+
+    private void Store(
+        ReplicaRequest request, (Entry Entry, bool IsWriteBack) write, Entry? held, RepairMark mark, IActorRef asker)
+    {
         switch (_state.Decide(write.Entry, held))
         {
+            case WriteDecision.Journal when MarkRules.Judge(mark, request, write.Entry.Version, held) is { } reply:
+                asker.Tell(reply, Self);
+                break;
             case WriteDecision.Journal:
                 _state.Begin(write.Entry);
                 _store.Journal.Tell(new JournalWrite(write.Entry, Self, asker, IsShown: write.IsWriteBack), Self);
                 break;
             case WriteDecision.Wait:
-                _waiting.Add(write, asker);
+                _waiting.Add(request, asker);
                 break;
             case WriteDecision.AlreadyHeld:
                 if (write.IsWriteBack)
@@ -156,8 +186,12 @@ internal sealed class PartitionReplica : UntypedActor
 
         if (!TryFind(replace, Version.None, asker, out var held))
             return;
+        var mark = _store.Marks(replace.Key.Partition);
         switch (_state.DecideReplace(replace.Entry, replace.Replaced, held))
         {
+            case WriteDecision.Journal when MarkRules.Judge(mark, replace, replace.Entry.Version, held) is { } reply:
+                asker.Tell(reply, Self);
+                break;
             case WriteDecision.Journal:
                 _state.BeginReplace(replace.Entry);
                 _store.Journal.Tell(new JournalWrite(replace.Entry, Self, asker, IsReplacement: true), Self);
@@ -189,6 +223,27 @@ internal sealed class PartitionReplica : UntypedActor
         }
         else
             asker.Tell(new Journaled(Version.None), Self);
+    }
+
+    /// <summary>Like a replacement, a purge holds back its key's requests until its outcome is certain.</summary>
+    private void Purge(PurgeReplica purge, IActorRef asker)
+    {
+        if (!_store.State.CanPurge)
+            throw new EntryTableException($"{_store.Table.Place} cannot remove rows");
+        if (!TryFind(purge, Version.None, asker, out var held))
+            return;
+        if (_state.IsJournaling(purge.Key))
+            _waiting.Add(purge, asker);
+        else if (held is null)
+            asker.Tell(new Journaled(purge.Version), Self);
+        else if (held.Version != purge.Version)
+            asker.Tell(new Superseded(held.Version, MayHaveBeenShown: true), Self);
+        else
+        {
+            var entry = Entry.Purge(purge.Key, purge.Version);
+            _state.BeginReplace(entry);
+            _store.Journal.Tell(new JournalWrite(entry, Self, asker, IsReplacement: true), Self);
+        }
     }
 
     private Superseded Refusal(ReplaceReplica replace, Entry? held)

@@ -7,6 +7,7 @@ using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Replica;
 
@@ -26,13 +27,15 @@ internal static class ReplicaStartup
         var damage = new KnownDamage { Lost = table.LostRanges };
         if (damage.Lost > 0)
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
+        var stopping = StopSignal.Start(system);
         IEntryState state = table is IDirectTable direct
             // Half of the memory budget fills while the other half is flushed.
-            ? new DirectState(direct, settings.MemtableSize / 2, settings.EntryCache)
-            : BufferedStateStartup.Start(system, table, damage, settings, syncJournal);
+            ? new DirectState(direct, settings.MemtableSize / 2, settings.EntryCache) { Stopping = stopping }
+            : BufferedStateStartup.Start(system, table, damage, settings, syncJournal, stopping);
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var journal = system.ActorOf(Props.Create(() => new Journal(node, state, settings, recovered)), Journal.Name);
         await recovered.Task;
+        system.ActorOf(IndexBuilder.Props((StampIndex)state.Index, settings), IndexBuilder.Name);
         return new LocalReplica
         {
             State = state,

@@ -2,6 +2,7 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Storage.Cache;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Storage;
 
@@ -12,7 +13,15 @@ namespace KvNode.Storage;
 internal sealed class DirectState(IDirectTable table, long flushBytes, long cacheBytes) : IEntryState
 {
     private readonly EntryCache? _cache = cacheBytes > 0 ? new EntryCache(cacheBytes) : null;
+    private readonly StampIndex _index = new(table.OpenStamps(), table);
     private long _applied;
+
+    /// <summary>Ends <see cref="Reclaim"/>.</summary>
+    public CancellationToken Stopping { get; init; }
+
+    public IEntryIndex Index => _index;
+
+    public bool CanPurge => table.CanPurge;
 
     public IEntryTable Table => table;
 
@@ -45,6 +54,7 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, long cach
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {
         table.Apply(entries, sequenceNr);
+        _index.Enqueue(entries);
         foreach (var entry in entries)
         {
             _cache?.Put(entry);
@@ -55,8 +65,17 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, long cach
     public long Flush()
     {
         Volatile.Write(ref _applied, 0);
+        _index.CatchUp();
         return table.Flush();
     }
 
     public void BeginJournal(long end) => table.BeginJournal();
+
+    public void ForgetLost() => table.ForgetLost();
+
+    public void Reclaim()
+    {
+        _index.CatchUp();
+        table.Reclaim(Stopping);
+    }
 }

@@ -13,6 +13,11 @@ internal interface IEntryState
     /// <summary>A view for scans that includes every applied entry.</summary>
     IEntryTable Table { get; }
 
+    IEntryIndex Index { get; }
+
+    /// <inheritdoc cref="IEntryTable.CanPurge"/>
+    bool CanPurge { get; }
+
     /// <summary>The state's journal, and the last event applied from it.</summary>
     JournalMark Mark { get; }
 
@@ -51,4 +56,11 @@ internal interface IEntryState
     /// <param name="end">The last event that the journal still has.</param>
     /// <exception cref="EntryTableException">Nothing has changed.</exception>
     void BeginJournal(long end);
+
+    /// <inheritdoc cref="IEntryTable.ForgetLost"/>
+    void ForgetLost();
+
+    /// <summary>Frees the disk space of purged rows. Blocks; returns early when the node stops.</summary>
+    /// <exception cref="EntryTableException">Some of the space may still be in use.</exception>
+    void Reclaim();
 }

@@ -1,3 +1,5 @@
+using KvNode.Storage.Trees;
+
 namespace KvNode.Storage;
 
 /// <summary>
@@ -30,6 +32,12 @@ public interface IEntryTable : IDisposable
     /// </summary>
     int LostRanges => 0;
 
+    /// <summary>
+    /// Whether rows can be removed: by <see cref="IEntryWriter.Purge"/>, or by <see cref="IDirectTable.Apply"/> in a
+    /// direct table. If not, the node keeps its tombstones, and the rows of partitions that have moved away.
+    /// </summary>
+    bool CanPurge => false;
+
     IEntryReader OpenReader();
 
     /// <summary>Opens the reader that serves most lookups and has the largest cache. One is open at a time.</summary>
@@ -39,4 +47,20 @@ public interface IEntryTable : IDisposable
     IEntryReader OpenScanner() => OpenReader();
 
     IEntryWriter OpenWriter();
+
+    /// <summary>Durably sets <see cref="LostRanges"/> to 0: the keys that are missing there count as absent.</summary>
+    void ForgetLost()
+    {
+        // Most tables record no lost ranges.
+    }
+
+    /// <summary>Frees the disk space of purged rows. Blocks, while reads and writes go on.</summary>
+    /// <param name="stop">Makes the call return early.</param>
+    void Reclaim(CancellationToken stop)
+    {
+        // Most tables reuse the space by themselves.
+    }
+
+    /// <summary>Called once, by the state. The table disposes the result.</summary>
+    internal IStampStore OpenStamps() => new MemoryStamps();
 }

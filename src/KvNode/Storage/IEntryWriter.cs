@@ -15,7 +15,14 @@ public interface IEntryWriter : IDisposable
     /// <param name="entries">Sorted by key, one per key.</param>
     void Merge(IReadOnlyList<Entry> entries);
 
-    /// <summary>Makes all earlier marks and merges durable.</summary>
+    /// <summary>
+    /// Removes these keys' rows, if they exist, in one transaction. A flush calls it before its merges, and only if
+    /// <see cref="IEntryTable.CanPurge"/> is true.
+    /// </summary>
+    /// <param name="keys">Sorted.</param>
+    void Purge(IReadOnlyList<Key> keys) => throw new EntryTableException($"{GetType()} cannot remove rows");
+
+    /// <summary>Makes all earlier marks, purges and merges durable.</summary>
     /// <exception cref="SyncFailedException">Durability is unknown. A merge that syncs can throw this too.</exception>
     void Sync();
 }

@@ -27,4 +27,7 @@ internal static class StorageEvents
 
     [LogEvent(2444, "pause", "reason")]
     public const string ScrubFailed = "the scrub goes on in {0} ms: {1}";
+
+    [LogEvent(2445, "pause", "reason")]
+    public const string IndexFailed = "the build of the hash trees goes on in {0} ms: {1}";
 }

@@ -1,4 +1,5 @@
 using KvNode.Storage;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Takeover;
 
@@ -15,6 +16,8 @@ internal sealed class MarkedTable(IEntryTable table, IReadOnlyList<FlushMark> ma
 
     public int LostRanges => table.LostRanges;
 
+    public bool CanPurge => table.CanPurge;
+
     public IEntryReader OpenReader() => table.OpenReader();
 
     public IEntryReader OpenMainReader() => table.OpenMainReader();
@@ -22,6 +25,12 @@ internal sealed class MarkedTable(IEntryTable table, IReadOnlyList<FlushMark> ma
     public IEntryReader OpenScanner() => table.OpenScanner();
 
     public IEntryWriter OpenWriter() => table.OpenWriter();
+
+    public void ForgetLost() => table.ForgetLost();
+
+    public void Reclaim(CancellationToken stop) => table.Reclaim(stop);
+
+    public IStampStore OpenStamps() => table.OpenStamps();
 
     public void Dispose() => table.Dispose();
 }

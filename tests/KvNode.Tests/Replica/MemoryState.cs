@@ -22,6 +22,10 @@ internal sealed class MemoryState : IEntryState
 
     public IEntryTable Table { get; } = new KvNode.Tests.Storage.MemoryTable();
 
+    public IEntryIndex Index => throw new NotSupportedException("neither replicas nor the journal use the index");
+
+    public bool CanPurge { get; set; } = true;
+
     public JournalMark Mark { get; private set; } = new("journal-test", 0);
 
     public Version Highest { get; private set; }
@@ -66,7 +70,10 @@ internal sealed class MemoryState : IEntryState
             foreach (var entry in entries)
             {
                 Assert.True(entry.Supersedes(_entries.GetValueOrDefault(entry.Key)), $"{entry} replaces a newer one");
-                _entries[entry.Key] = entry;
+                if (entry.IsPurge)
+                    _entries.Remove(entry.Key);
+                else
+                    _entries[entry.Key] = entry;
                 Highest = entry.Version > Highest ? entry.Version : Highest;
             }
 
@@ -87,4 +94,8 @@ internal sealed class MemoryState : IEntryState
     }
 
     public void BeginJournal(long end) => Mark = new JournalMark(Mark.Journal + "-anew", 0);
+
+    public void ForgetLost() => Table.ForgetLost();
+
+    public void Reclaim() => Table.Reclaim(CancellationToken.None);
 }

@@ -18,7 +18,14 @@ internal static class DurableEntries
         var newest = new Dictionary<Key, Entry>(SimulatedState.FileOf(disk).Durable.Content.Rows);
         foreach (var entry in SimulatedTable.FileOf(disk).Durable.Rows.Values.Concat(
             journal.PersistenceIds.SelectMany(id => EventsOf(journal, id))))
-            newest[entry.Key] = Entry.Merge(entry, newest.GetValueOrDefault(entry.Key))!;
+        {
+            var winner = Entry.Merge(entry, newest.GetValueOrDefault(entry.Key))!;
+            if (winner.IsPurge)
+                newest.Remove(entry.Key);
+            else
+                newest[entry.Key] = winner;
+        }
+
         return newest.Values;
     }
 

@@ -38,6 +38,8 @@ internal sealed class SimulatedState : IDirectTable
 
     public IReadOnlyList<FlushMark> Marks => [];
 
+    public bool CanPurge => true;
+
     public JournalMark Mark => _content.Mark;
 
     public Version Highest => _content.Highest;

@@ -30,6 +30,8 @@ internal sealed class SimulatedTable : IEntryTable
 
     public IReadOnlyList<FlushMark> Marks { get; }
 
+    public bool CanPurge => true;
+
     /// <summary>The file of a disk that holds the table.</summary>
     public static SimulatedFile<TableState> FileOf(SimulatedDisk disk) =>
         disk.Open("entries", static () => new TableState(), TableState.Copy);
@@ -92,6 +94,13 @@ internal sealed class SimulatedTable : IEntryTable
             table._disk.Perform(DiskOperation.Write);
             IReadOnlyList<Entry> batch = [.. entries];
             table._file.Write(state => state.Merge(batch));
+        }
+
+        public void Purge(IReadOnlyList<Key> keys)
+        {
+            table._disk.Perform(DiskOperation.Write);
+            List<Key> batch = [.. keys];
+            table._file.Write(state => batch.ForEach(key => state.Rows.Remove(key)));
         }
 
         public void Sync()

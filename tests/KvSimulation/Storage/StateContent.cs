@@ -29,7 +29,10 @@ internal sealed record StateContent(JournalMark Mark)
                 expiring.Remove((former, entry.Key));
             if (entry.ExpiresAt is { } expiresAt)
                 expiring.Add((expiresAt, entry.Key));
-            rows[entry.Key] = entry;
+            if (entry.IsPurge)
+                rows.Remove(entry.Key);
+            else
+                rows[entry.Key] = entry;
             highest = entry.Version > highest ? entry.Version : highest;
         }
 

@@ -5,13 +5,24 @@ namespace KvNode.Storage.Buffered;
 /// <summary>Merges table rows with buffered entries. If both have a key, the newer entry wins.</summary>
 /// <param name="buffered">Sorted by key.</param>
 /// <param name="rows">Disposed with this cursor.</param>
-internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows) : IEntryCursor
+/// <param name="wasPurged">See <see cref="EntryBuffer.WasPurged"/>.</param>
+internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows, Func<Key, bool> wasPurged) : IEntryCursor
 {
     private int _next;
     private Entry? _row;
     private bool _hasRow;
 
     public Entry? Next()
+    {
+        var entry = NextOrPurge();
+        while (entry is { IsPurge: true })
+            entry = NextOrPurge();
+        return entry;
+    }
+
+    public void Dispose() => rows.Dispose();
+
+    private Entry? NextOrPurge()
     {
         // If this throws, the next call continues after the damaged row.
         var row = PeekRow();
@@ -30,11 +41,9 @@ internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows) : IEnt
         {
             < 0 => entry,
             > 0 => row,
-            _ => Entry.Merge(entry, row),
+            _ => wasPurged(entry!.Key) ? entry : Entry.Merge(entry, row),
         };
     }
-
-    public void Dispose() => rows.Dispose();
 
     private Entry? PeekRow()
     {

@@ -18,7 +18,8 @@ internal sealed class BufferedReader(Func<Buffers> buffers, IEntryReader reader)
         var rows = new Entry?[missing.Length];
         if (missing.Length > 0)
             reader.Find([.. missing.Select(i => keys[i])], rows);
-        buffered.CopyTo(found, 0);
+        for (var i = 0; i < buffered.Length; i++)
+            found[i] = buffered[i] is { IsPurge: true } ? null : buffered[i];
         for (var i = 0; i < missing.Length; i++)
             found[missing[i]] = rows[i];
     }
@@ -28,7 +29,8 @@ internal sealed class BufferedReader(Func<Buffers> buffers, IEntryReader reader)
         var now = buffers();
         var filling = now.Filling.Range(from, to);
         var flushing = now.Flushing?.Range(from, to) ?? [];
-        return new BufferedCursor(filling, new BufferedCursor(flushing, reader.Scan(from, to)));
+        var older = new BufferedCursor(flushing, reader.Scan(from, to), key => now.Flushing!.WasPurged(key));
+        return new BufferedCursor(filling, older, now.Filling.WasPurged);
     }
 
     public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit)

@@ -1,6 +1,8 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
+using KvNode.Storage.Scrub;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Storage.Buffered;
 
@@ -30,6 +32,18 @@ internal sealed class BufferedState(
     /// </summary>
     private long _gathered;
 
+    private StampIndex? _index;
+
+    /// <summary>A failed sync in <see cref="Reclaim"/>. The next flush reports it, which stops the node.</summary>
+    private TableStoppedException? _stopped;
+
+    /// <summary>Ends <see cref="Reclaim"/>.</summary>
+    public CancellationToken Stopping { get; init; }
+
+    public IEntryIndex Index => Stamps;
+
+    public bool CanPurge => table.CanPurge;
+
     public IEntryTable Table => new BufferedTable(table, () => Buffers);
 
     public JournalMark Mark => new(_journal, Volatile.Read(ref _sequenceNr));
@@ -48,11 +62,17 @@ internal sealed class BufferedState(
 
     private Buffers Buffers => Volatile.Read(ref _buffers);
 
+    private StampIndex Stamps => Volatile.Read(ref _index) ?? OpenIndex();
+
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
         entry = Buffers.Find(key);
         if (entry is not null)
+        {
+            entry = entry.IsPurge ? null : entry;
             return true;
+        }
+
         // Read the ceiling after the buffers: a flush raises it before the flushed entries leave them.
         var ceiling = marks.CeilingOf(key.Partition);
         return above > ceiling || ceiling == Version.None || rows.TryFind(key, out entry);
@@ -66,6 +86,7 @@ internal sealed class BufferedState(
         lock (_filling)
         {
             _buffers.Filling.Put(entries);
+            Stamps.Enqueue(entries);
             foreach (var entry in entries)
             {
                 _gathered += EntryBuffer.SizeOf(entry);
@@ -80,6 +101,8 @@ internal sealed class BufferedState(
     {
         lock (_flushing)
         {
+            if (_stopped is not null)
+                throw _stopped;
             Volatile.Write(ref _gathered, 0);
             // First write the older buffer that a failed flush may have left.
             WriteBuffer();
@@ -91,6 +114,33 @@ internal sealed class BufferedState(
 
     /// <summary>Continues the journal's numbering. The table stores no event numbers, so reuse is safe.</summary>
     public void BeginJournal(long end) => Volatile.Write(ref _sequenceNr, end);
+
+    public void ForgetLost() => table.ForgetLost();
+
+    public void Reclaim()
+    {
+        lock (_flushing)
+        {
+            try
+            {
+                Flush();
+            }
+            catch (TableStoppedException e)
+            {
+                _stopped = e;
+                throw;
+            }
+        }
+
+        table.Reclaim(Stopping);
+    }
+
+    private StampIndex OpenIndex()
+    {
+        var scanned = new BufferedTable((table as GuardedTable)?.Unguarded ?? table, () => Buffers);
+        lock (_filling)
+            return _index ??= new StampIndex(table.OpenStamps(), scanned);
+    }
 
     /// <returns>The sequence number of the last event applied before the swap.</returns>
     private long ExchangeBuffer()
@@ -111,6 +161,8 @@ internal sealed class BufferedState(
         try
         {
             flush.Run(buffer);
+            // Once the journal is trimmed, no replay can bring these entries to the index.
+            Stamps.CatchUp();
         }
         catch (Exception e) when (e is not EntryTableException)
         {

@@ -13,7 +13,8 @@ internal static class BufferedStateStartup
     /// <param name="damage">Where the table is known to be damaged: a row that is not found there may exist.</param>
     /// <param name="syncJournal">See <see cref="INodeStorage.SyncJournal"/>.</param>
     public static BufferedState Start(
-        ActorSystem system, IEntryTable table, KnownDamage damage, StorageSettings settings, Action syncJournal)
+        ActorSystem system, IEntryTable table, KnownDamage damage, StorageSettings settings, Action syncJournal,
+        CancellationToken stopping = default)
     {
         var (marks, guarded) = (new FlushMarks(table), new GuardedTable(table, damage));
         return new BufferedState(
@@ -22,7 +23,10 @@ internal static class BufferedStateStartup
             marks,
             new TableFlush(table, marks, settings, syncJournal),
             new RowCache(settings.PageCache),
-            StartLoaders(system, guarded, settings));
+            StartLoaders(system, guarded, settings))
+        {
+            Stopping = stopping,
+        };
     }
 
     private static RowLoaders StartLoaders(ActorSystem system, IEntryTable table, StorageSettings settings)

@@ -33,6 +33,9 @@ internal sealed class CachedRow(Key key)
             _found = new Found(entry);
     }
 
+    /// <summary>Takes the outcome of a purge, which may be older than the known entry.</summary>
+    public void Replace(Entry entry) => _found = new Found(entry.IsPurge ? null : entry);
+
     /// <param name="Entry">Null if the table has no row for the key.</param>
     internal sealed record Found(Entry? Entry);
 }

@@ -6,7 +6,7 @@ namespace KvNode.Storage.Buffered;
 
 /// <summary>
 /// The newest entry of each key written since the last flush. One thread writes; any thread may read. Keys are sorted
-/// only on demand, so a PUT or GET never pays for sorting.
+/// only on demand, so a PUT or GET never pays for sorting. A purge stays as an entry that hides the key's row.
 /// </summary>
 internal sealed class EntryBuffer
 {
@@ -17,6 +17,8 @@ internal sealed class EntryBuffer
     private const int Overhead = 216;
 
     private readonly ConcurrentDictionary<Key, Entry> _entries = new(concurrencyLevel: 1, capacity: 1_000);
+
+    private readonly ConcurrentDictionary<Key, bool> _purged = new(concurrencyLevel: 1, capacity: 0);
 
     /// <summary>Guards writes and the two sorted views.</summary>
     private readonly Lock _gate = new();
@@ -39,7 +41,10 @@ internal sealed class EntryBuffer
 
     public Entry? Find(Key key) => _entries.GetValueOrDefault(key);
 
-    /// <summary>Stores each entry that supersedes the buffered entry of its key.</summary>
+    /// <summary>Whether the key's former row is void, even if it is newer than the buffered entry.</summary>
+    public bool WasPurged(Key key) => _purged.ContainsKey(key);
+
+    /// <summary>Stores each entry that supersedes the buffered entry of its key, or follows a purge.</summary>
     public void Put(IReadOnlyList<Entry> entries)
     {
         lock (_gate)
@@ -89,8 +94,10 @@ internal sealed class EntryBuffer
     private void Put(Entry entry)
     {
         var held = _entries.GetValueOrDefault(entry.Key);
-        if (!entry.Supersedes(held))
+        if (held is { IsPurge: false } && !entry.Supersedes(held))
             return;
+        if (entry.IsPurge)
+            _purged[entry.Key] = true;
         _entries[entry.Key] = entry;
         if (held?.ExpiresAt is not null)
             _expiring.Remove(held);

@@ -51,7 +51,11 @@ internal sealed class RowCache(long limit)
     public void Fill(CachedRow row, Entry? entry)
     {
         lock (_gate)
-            row.Learn(entry);
+        {
+            // Flushes keep a known row current, and this lookup may have begun before a purge.
+            if (row.Known is null)
+                row.Learn(entry);
+        }
     }
 
     /// <summary>Unpins the row after its request has been served or has failed.</summary>
@@ -87,7 +91,10 @@ internal sealed class RowCache(long limit)
             {
                 if (flushed.Find(key) is not { } entry)
                     continue;
-                row.Learn(entry);
+                if (flushed.WasPurged(key))
+                    row.Replace(entry);
+                else
+                    row.Learn(entry);
                 if (row.Size > 0)
                     Charge(row);
             }

@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using Akka.Event;
 using KvMessages;
+using KvMessages.Repair;
 
 namespace KvNode.Storage.Buffered;
 
@@ -105,7 +106,10 @@ internal sealed class RowLoader : UntypedActor
 
         if (fault is EntryDamagedException && _damaged.Count < MaxReports && _damaged.Add(request.Key))
             _log.Error(StorageEvents.LookupFailed, fault.Message);
-        request.Fail(fault.Message);
+        if (fault is EntryDamagedException && request.Request is RepairReplica)
+            request.ReturnDamaged();
+        else
+            request.Fail(fault.Message);
     }
 
     /// <summary>Reads the keys' rows into <c>_rows</c>, or returns the failure.</summary>

@@ -23,6 +23,16 @@ internal sealed class RowRequest(RowCache rows, ReplicaRequest request, IActorRe
     /// <summary>Whether the row is already cached, for example by another request.</summary>
     public bool IsKnown => _row.Known is not null;
 
+    /// <summary>Whether the request returns without its row, because that is damaged.</summary>
+    public bool IsDamaged { get; private set; }
+
+    /// <summary>Sends back a request that may overwrite a damaged row. Nothing is cached.</summary>
+    public void ReturnDamaged()
+    {
+        IsDamaged = true;
+        Return();
+    }
+
     /// <summary>Sends the request back to the replica.</summary>
     public void Return() => replica.Tell(this, asker);
 

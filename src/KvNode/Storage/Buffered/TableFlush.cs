@@ -19,8 +19,10 @@ internal sealed class TableFlush(IEntryTable table, FlushMarks marks, StorageSet
         writer.Mark(raised);
         // Publish before writing rows or dropping the buffer: a lookup that misses the buffer trusts the ceilings.
         marks.Set(raised);
+        foreach (var keys in entries.Select(entry => entry.Key).Where(buffer.WasPurged).Chunk(settings.FlushBatch))
+            writer.Purge(keys);
         var batches = new EntryBatches(writer, settings);
-        foreach (var entry in entries)
+        foreach (var entry in entries.Where(entry => !entry.IsPurge))
             batches.Add(entry);
         batches.End();
 

@@ -64,7 +64,7 @@ internal sealed class CacheShard(int size)
         var key = entry.Key.Utf8.Span;
         var (tag, length) = ((uint)entry.Key.Hash, key.Length + EntryCodec.SizeOf(entry));
         ref var slot = ref SlotOf(entry.Key);
-        if (length > Math.Min(EntryCache.Largest, _log.Length))
+        if (entry.IsPurge || length > Math.Min(EntryCache.Largest, _log.Length))
         {
             // The key's former entry must go. No key is empty, so this slot matches none.
             if (slot.Tag == tag)

@@ -31,7 +31,7 @@ internal sealed class EntryCache
     /// </summary>
     public void Keep(Entry read, long seen) => ShardOf(read.Key).Keep(read, seen);
 
-    /// <summary>The entry is the newest one of its key from now on.</summary>
+    /// <summary>The entry is the newest one of its key from now on. A purge removes the key.</summary>
     public void Put(Entry written) => ShardOf(written.Key).Put(written);
 
     /// <summary>The top bits of the hash choose the key's nodes, and the low half its place in a shard.</summary>

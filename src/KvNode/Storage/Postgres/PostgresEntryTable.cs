@@ -36,9 +36,28 @@ public sealed class PostgresEntryTable : IEntryTable
 
     public TableSize Size => _size;
 
+    public bool CanPurge => true;
+
     public IEntryReader OpenReader() => new PostgresEntryReader(_settings);
 
     public IEntryWriter OpenWriter() => new PostgresEntryWriter(_settings, size => _size = size);
+
+    /// <summary>Makes the space reusable. <c>VACUUM FULL</c> would shrink the files, but block all reads.</summary>
+    public void Reclaim(CancellationToken stop)
+    {
+        using var session = new PostgresSession(_settings);
+        using var command = session.Command("VACUUM entry");
+        command.CommandTimeout = 0;
+        try
+        {
+            PostgresFailure.Wrap(Place, () => command.ExecuteNonQueryAsync(stop).GetAwaiter().GetResult());
+            _size = PostgresFailure.Wrap(Place, () => PostgresSchema.Measure(session));
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // The server's autovacuum does the rest.
+        }
+    }
 
     /// <summary>Does nothing: readers and writers own their connections.</summary>
     public void Dispose()

@@ -80,6 +80,14 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         return true;
     });
 
+    public void Purge(IReadOnlyList<Key> keys) => PostgresFailure.Wrap(_session.Place, () =>
+    {
+        using var command = _session.Command(
+            "DELETE FROM entry WHERE key = ANY($1)",
+            Column([.. keys.Select(key => key.Utf8.ToArray())], NpgsqlDbType.Bytea));
+        return command.ExecuteNonQuery();
+    });
+
     /// <summary>Makes one synchronous commit. The server has one log, so this syncs all earlier commits too.</summary>
     public void Sync() => PostgresFailure.Wrap(_session.Place, () =>
     {

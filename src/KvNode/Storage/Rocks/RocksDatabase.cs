@@ -101,6 +101,21 @@ internal sealed class RocksDatabase : IDisposable
         },
         Refusal);
 
+    /// <summary>Rewrites the files without their deleted rows.</summary>
+    /// <param name="stop">Ends this compaction and all later ones of its kind.</param>
+    /// <exception cref="EntryTableException">The files cannot be written.</exception>
+    public void Compact(CancellationToken stop)
+    {
+        Flush();
+        Work(
+            db =>
+            {
+                using var ending = stop.Register(() => Native.Instance.rocksdb_disable_manual_compaction(db.Handle));
+                db.CompactRange((byte[]?)null, null, Entries);
+            },
+            Refusal);
+    }
+
     /// <summary>Verifies the checksum of every block in every file.</summary>
     /// <returns>False if a block is damaged.</returns>
     /// <exception cref="EntryTableException">The files cannot be read.</exception>

@@ -49,7 +49,7 @@ internal sealed class RocksMeta
     public string Id { get; }
 
     /// <summary>The ranges that have lost rows to damage, in key order.</summary>
-    public IReadOnlyList<DamagedRange> Lost { get; } = [];
+    public IReadOnlyList<DamagedRange> Lost { get; private set; } = [];
 
     public JournalMark Mark => new(Volatile.Read(ref _journal), Volatile.Read(ref _sequenceNr));
 
@@ -78,6 +78,18 @@ internal sealed class RocksMeta
     {
         using var batch = new WriteBatch();
         BeginJournal(batch);
+    }
+
+    /// <inheritdoc cref="IEntryTable.ForgetLost"/>
+    public void ForgetLost()
+    {
+        if (Lost.Count == 0)
+            return;
+        using var batch = new WriteBatch();
+        batch.Delete(LostKey, _database.Meta);
+        _database.Write(batch);
+        _database.Flush();
+        Lost = [];
     }
 
     /// <summary>Copies the metadata, with the given lost ranges, to the state that replaces this one.</summary>

@@ -83,6 +83,12 @@ internal sealed class RocksTable : IDirectTable
 
     public int LostRanges => Lost.Count;
 
+    public bool CanPurge => true;
+
+    public void ForgetLost() => _meta.ForgetLost();
+
+    public void Reclaim(CancellationToken stop) => _database.Compact(stop);
+
     /// <inheritdoc cref="RocksDatabase.Save"/>
     public void Save(string folder) => _database.Save(folder);
 
@@ -144,7 +150,10 @@ internal sealed class RocksTable : IDirectTable
         var highest = Highest;
         foreach (var entry in entries)
         {
-            batch.Put(entry.Key.Utf8.Span, EntryCodec.ToBytes(entry), _database.Entries);
+            if (entry.IsPurge)
+                batch.Delete(entry.Key.Utf8.Span, _database.Entries);
+            else
+                batch.Put(entry.Key.Utf8.Span, EntryCodec.ToBytes(entry), _database.Entries);
             ExpiryIndex.Add(batch, _database.Expiry, entry);
             if (entry.Version > highest)
                 highest = entry.Version;

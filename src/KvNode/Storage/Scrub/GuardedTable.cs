@@ -1,3 +1,5 @@
+using KvNode.Storage.Trees;
+
 namespace KvNode.Storage.Scrub;
 
 /// <summary>
@@ -5,6 +7,9 @@ namespace KvNode.Storage.Scrub;
 /// </summary>
 internal sealed class GuardedTable(IEntryTable table, KnownDamage damage) : IEntryTable
 {
+    /// <summary>The wrapped table, whose scans continue past damaged rows.</summary>
+    public IEntryTable Unguarded => table;
+
     public string Id => table.Id;
 
     public string Place => table.Place;
@@ -13,6 +18,8 @@ internal sealed class GuardedTable(IEntryTable table, KnownDamage damage) : IEnt
 
     public TableSize Size => table.Size;
 
+    public bool CanPurge => table.CanPurge;
+
     public IEntryReader OpenReader() => new GuardedReader(table.OpenReader(), damage, Place);
 
     public IEntryReader OpenMainReader() => new GuardedReader(table.OpenMainReader(), damage, Place);
@@ -20,6 +27,12 @@ internal sealed class GuardedTable(IEntryTable table, KnownDamage damage) : IEnt
     public IEntryReader OpenScanner() => new GuardedReader(table.OpenScanner(), damage, Place);
 
     public IEntryWriter OpenWriter() => table.OpenWriter();
+
+    public void ForgetLost() => table.ForgetLost();
+
+    public void Reclaim(CancellationToken stop) => table.Reclaim(stop);
+
+    public IStampStore OpenStamps() => table.OpenStamps();
 
     public void Dispose() => table.Dispose();
 }

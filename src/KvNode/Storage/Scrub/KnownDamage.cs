@@ -19,7 +19,7 @@ internal sealed class KnownDamage
     public long Rows => Volatile.Read(ref _rows) + Volatile.Read(ref _met).Count;
 
     /// <summary>The number of key ranges that had lost rows before the node started.</summary>
-    public int Lost { get; init; }
+    public int Lost { get; set; }
 
     /// <summary>A single figure for reports. A range counts as damage even if its rows cannot be counted.</summary>
     public long Count => Math.Max(Lost, Math.Max(Rows, Ranges.Count));

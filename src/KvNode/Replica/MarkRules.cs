@@ -1,0 +1,31 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+
+namespace KvNode.Replica;
+
+/// <summary>Keeps a late message from bringing back an entry whose tombstone may have been dropped.</summary>
+internal static class MarkRules
+{
+    /// <summary>Whether a rule may apply to this version, so that <see cref="Judge"/> needs the held entry.</summary>
+    public static bool Concern(RepairMark mark, Version version) => version < mark.Floor || version < mark.Settled;
+
+    /// <summary>Judges an entry that would otherwise be journaled.</summary>
+    /// <param name="version">The version of the request's entry.</param>
+    /// <returns>The answer to give instead of storing the entry; null to store it.</returns>
+    public static ReplicaReply? Judge(RepairMark mark, ReplicaRequest request, Version version, Entry? held) =>
+        request switch
+        {
+            // An expired value becomes a tombstone of the same version, at any age.
+            _ when held?.Version == version => null,
+            // A repair may bring any entry, unless tombstones may have been dropped since it read that entry.
+            RepairReplica repair => version < mark.Settled && repair.Settled < mark.Settled
+                ? new ReplicaFailed($"the repair is out of date: settled is {mark.Settled}, not {repair.Settled}")
+                : null,
+            // A read has found an entry elsewhere that this replica would hold unless the key had been deleted.
+            WriteReplica { IsWriteBack: true, Ring: not 0 } =>
+                version < mark.Settled && held is null ? new Journaled(version) : null,
+            // A client's write, a replacement or a hint.
+            _ => version < mark.Floor ? new Superseded(mark.Floor, MayHaveBeenShown: true) : null,
+        };
+}

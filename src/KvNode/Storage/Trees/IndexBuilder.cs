@@ -1,0 +1,55 @@
+using Akka.Actor;
+using Akka.Event;
+using KvNode.Settings;
+
+namespace KvNode.Storage.Trees;
+
+/// <summary>Completes an index page by page, and then stops. It blocks on the disk, so it has its own thread.</summary>
+internal sealed class IndexBuilder(StampIndex index, StorageSettings settings) : UntypedActor, IWithTimers
+{
+    public const string Name = "index-builder";
+
+    private const int Page = 16_384;
+
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private readonly Backoff _backoff = settings.NewBackoff();
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    public static Props Props(StampIndex index, StorageSettings settings) =>
+        Akka.Actor.Props.Create(() => new IndexBuilder(index, settings)).WithDispatcher(StorageDispatchers.Blocking);
+
+    protected override void PreStart() => Self.Tell(Step.Instance, Self);
+
+    protected override void OnReceive(object message)
+    {
+        if (message is Step)
+            TakeStep();
+        else
+            Unhandled(message);
+    }
+
+    private void TakeStep()
+    {
+        try
+        {
+            if (index.Build(Page))
+                Context.Stop(Self);
+            else
+                Self.Tell(Step.Instance, Self);
+            _backoff.Reset();
+        }
+        catch (Exception e)
+        {
+            // A custom table may throw anything, and a restart of this actor would retry without a pause.
+            var pause = _backoff.Next();
+            _log.Warning(StorageEvents.IndexFailed, pause.TotalMilliseconds, e.Message);
+            Timers.StartSingleTimer(Name, Step.Instance, pause);
+        }
+    }
+
+    private sealed record Step : INoSerializationVerificationNeeded
+    {
+        public static Step Instance { get; } = new();
+    }
+}

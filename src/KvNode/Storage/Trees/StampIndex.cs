@@ -1,0 +1,118 @@
+using KvMessages;
+using KvMessages.Repair;
+
+namespace KvNode.Storage.Trees;
+
+/// <summary>
+/// A state's index; read this file first. Applying an entry only queues its stamp. Each flush and each question folds
+/// the queue into the stored stamps and trees, in hash order. A fold compares with the stored stamps, so repeating it
+/// after a failure or a crash is safe.
+/// </summary>
+/// <param name="table">Scanned by the build. It has every entry before that is queued.</param>
+internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryIndex
+{
+    public static readonly Key FirstKey = Key.FromUtf8([0]);
+
+    /// <summary>Guards the store and the trees. The journal never takes it.</summary>
+    private readonly Lock _gate = new();
+
+    /// <summary>Null until first used, and after a failed write, whose outcome only the store knows.</summary>
+    private HashTrees? _trees;
+
+    private volatile bool _isBuilt;
+
+    /// <summary>Lets questions fail at once, instead of waiting for a page of the build.</summary>
+    private volatile bool _isBuilding;
+
+    private HashTrees Trees => _trees ??= new HashTrees(store.ReadBranches());
+
+    public TreeRoot Root(int partition) => Answer(() => Trees.Root(partition));
+
+    public ulong[] Leaves(int partition) => Answer(() => Trees.Leaves(partition));
+
+    public IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit) =>
+        Answer(() =>
+        {
+            var page = new List<EntryStamp>();
+            foreach (var range in StampRange.Of(partition, buckets, after).TakeWhile(_ => page.Count < limit))
+                page.AddRange(store.List(range, limit - page.Count));
+            return page;
+        });
+
+    /// <inheritdoc cref="IStampStore.Enqueue"/>
+    public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
+
+    /// <summary>Folds everything that is queued.</summary>
+    /// <exception cref="EntryTableException">The rest stays queued.</exception>
+    public void CatchUp()
+    {
+        lock (_gate)
+            store.Drain(Fold);
+    }
+
+    /// <summary>
+    /// Indexes the next page of the table. No fold runs meanwhile, so a write that the scan misses is folded later.
+    /// </summary>
+    /// <returns>True if the index is complete.</returns>
+    /// <exception cref="EntryTableException">The page has to be tried again.</exception>
+    public bool Build(int rows)
+    {
+        lock (_gate)
+        {
+            if (store.ReadPosition() is not { } from)
+            {
+                _isBuilding = false;
+                return true;
+            }
+
+            var (stamps, next) = StampScan.Read(table, from, rows);
+            Fold(stamps);
+            store.WritePosition(next);
+            _isBuilding = next is not null;
+            return next is null;
+        }
+    }
+
+    private T Answer<T>(Func<T> read)
+    {
+        if (_isBuilding)
+            throw NotBuilt();
+        lock (_gate)
+        {
+            _isBuilt = _isBuilt || store.ReadPosition() is null;
+            if (!_isBuilt)
+                throw NotBuilt();
+            store.Drain(Fold);
+            return read();
+        }
+    }
+
+    private EntryTableException NotBuilt() => new($"the hash trees of {table.Place} are still being built");
+
+    private void Fold(ArraySegment<EntryStamp> stamps)
+    {
+        stamps.AsSpan().Sort(static (left, right) => left.Key.Hash.CompareTo(right.Key.Hash));
+        for (var start = 0; start < stamps.Count; start += store.BatchSize)
+            FoldBatch(stamps.Slice(start, Math.Min(store.BatchSize, stamps.Count - start)));
+    }
+
+    private void FoldBatch(ArraySegment<EntryStamp> stamps)
+    {
+        var (trees, former) = (Trees, store.Find(stamps));
+        var (changed, branches) = (new List<EntryStamp>(stamps.Count), new List<TreeBranch>());
+        _trees = null;
+        for (var i = 0; i < stamps.Count; i++)
+        {
+            if (former[i] == stamps[i])
+                continue;
+            changed.Add(stamps[i]);
+            var branch = trees.Replace(former[i], stamps[i]);
+            if (branches.Count == 0 || branches[^1] != branch)
+                branches.Add(branch);
+        }
+
+        if (changed.Count > 0)
+            store.Write(changed, branches);
+        _trees = trees;
+    }
+}

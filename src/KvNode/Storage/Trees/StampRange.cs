@@ -1,0 +1,35 @@
+using KvMessages;
+using KvMessages.Repair;
+
+namespace KvNode.Storage.Trees;
+
+/// <summary>The keys of adjacent buckets that a listing has yet to return.</summary>
+/// <param name="First">The lowest hash.</param>
+/// <param name="After">If not null, a key with the lowest hash: the range begins after it.</param>
+/// <param name="Last">The highest hash.</param>
+internal readonly record struct StampRange(ulong First, Key? After, ulong Last)
+{
+    private const int BitsInBucket = 48;
+
+    /// <inheritdoc cref="IEntryIndex.List" path="/param"/>
+    public static IEnumerable<StampRange> Of(int partition, IReadOnlyList<int> buckets, Key? after)
+    {
+        for (var i = 0; i < buckets.Count; i++)
+        {
+            var first = StartOf(partition, buckets[i]);
+            while (i + 1 < buckets.Count && buckets[i + 1] == buckets[i] + 1)
+                i++;
+            var last = StartOf(partition, buckets[i]) | ((1UL << BitsInBucket) - 1);
+            if (after is null || after.Hash < first)
+                yield return new StampRange(first, null, last);
+            else if (after.Hash <= last)
+                yield return new StampRange(after.Hash, after, last);
+        }
+    }
+
+    public bool Contains(Key key) =>
+        key.Hash >= First && key.Hash <= Last && (After is null || EntryStamp.Order.Compare(key, After) > 0);
+
+    private static ulong StartOf(int partition, int bucket) =>
+        (ulong)(partition * EntryStamp.Buckets + bucket) << BitsInBucket;
+}

@@ -1,0 +1,44 @@
+using KvMessages;
+using KvMessages.Repair;
+
+namespace KvNode.Storage.Trees;
+
+/// <summary>Reads one page of a table for the build of its index. Damaged rows count as absent.</summary>
+internal static class StampScan
+{
+    /// <summary>A page is bounded in bytes too, because a flush or a stop may be waiting for it.</summary>
+    private const long MaxBytes = 16 << 20;
+
+    /// <returns>The page, and the first key of the next one; null at the end.</returns>
+    /// <exception cref="EntryTableException">The table cannot be read.</exception>
+    public static (EntryStamp[] Stamps, Key? Next) Read(IEntryTable table, Key from, int limit)
+    {
+        var (stamps, bytes) = (new List<EntryStamp>(), 0L);
+        using var reader = table.OpenScanner();
+        using var rows = reader.Scan(from, to: null);
+        while (NextReadable(rows) is { } entry)
+        {
+            if (stamps.Count == limit || bytes >= MaxBytes)
+                return ([.. stamps], entry.Key);
+            stamps.Add(EntryStamp.Of(entry));
+            bytes += entry.Key.Utf8.Length + entry.Value.Length;
+        }
+
+        return ([.. stamps], null);
+    }
+
+    private static Entry? NextReadable(IEntryCursor rows)
+    {
+        while (true)
+        {
+            try
+            {
+                return rows.Next();
+            }
+            catch (EntryDamagedException)
+            {
+                // The scrub reports the row, and a repair replaces it.
+            }
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using System.Buffers.Binary;
+using KvMessages;
+using KvMessages.Repair;
+
+namespace KvNode.Storage.Trees;
+
+/// <summary>
+/// Sixteen adjacent leaves of a hash tree, with the counts of their entries. Trees are stored by branches: a row per
+/// leaf would double the writes of a large batch, and a row per tree would cost a single entry 2 KiB.
+/// </summary>
+/// <param name="number">The top 12 bits of its keys' hashes.</param>
+/// <param name="row">The stored form: the leaves, then the three counts; 8 bytes each, little-endian.</param>
+internal sealed class TreeBranch(int number, byte[] row)
+{
+    public const int Leaves = 16;
+    public const int PerTree = EntryStamp.Buckets / Leaves;
+    public const int Size = (Bytes + 1) * sizeof(long);
+
+    private const int Entries = Leaves;
+    private const int Tombstones = Leaves + 1;
+    private const int Bytes = Leaves + 2;
+
+    public int Number => number;
+
+    public byte[] Row => row;
+
+    private long this[int field]
+    {
+        get => BinaryPrimitives.ReadInt64LittleEndian(row.AsSpan(field * sizeof(long)));
+        set => BinaryPrimitives.WriteInt64LittleEndian(row.AsSpan(field * sizeof(long)), value);
+    }
+
+    public static int NumberOf(ulong hash) => (int)(hash >> 52);
+
+    public ulong Leaf(int leaf) => (ulong)this[leaf];
+
+    public TreeRoot AddTo(TreeRoot root)
+    {
+        var hash = root.Hash;
+        for (var leaf = 0; leaf < Leaves; leaf++)
+            hash ^= Leaf(leaf);
+        return new TreeRoot(
+            hash, root.Entries + this[Entries], root.Tombstones + this[Tombstones], root.Bytes + this[Bytes]);
+    }
+
+    public void Replace(EntryStamp former, EntryStamp stamp)
+    {
+        Count(former, -1);
+        Count(stamp, 1);
+    }
+
+    private void Count(EntryStamp stamp, long sign)
+    {
+        if (stamp.Version == Version.None)
+            return;
+        this[EntryStamp.BucketOf(stamp.Key) % Leaves] ^= (long)StampRow.HashOf(stamp);
+        this[Entries] += sign;
+        this[Tombstones] += stamp.IsTombstone ? sign : 0;
+        this[Bytes] += sign * ((long)stamp.Key.Utf8.Length + stamp.Size);
+    }
+}
