@@ -13,6 +13,7 @@ public sealed class HostLogger : UntypedActor
 {
     private readonly Dictionary<string, ILogger> _loggers = [];
     private readonly RemotingLines _remoting = new();
+    private readonly ClusterLines _cluster = new(Context.System.Settings.Config);
     private readonly List<LogEvent> _early = [];
     private ILoggerFactory? _target;
 
@@ -59,7 +60,7 @@ public sealed class HostLogger : UntypedActor
 
     private void Write(LogEvent logged)
     {
-        var level = _remoting.TryAdmit(logged) ? LevelOf(logged) : LogLevel.Debug;
+        var level = !_cluster.IsRoutine(logged) && _remoting.TryAdmit(logged) ? LevelOf(logged) : LogLevel.Debug;
         var logger = LoggerOf(CategoryOf(logged));
         if (!logger.IsEnabled(level))
             return;

@@ -3,8 +3,10 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Event;
+using Akka.Remote;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
+using KvNode.Membership.Sharding;
 using KvNode.Peers;
 
 namespace KvNode.Membership;
@@ -14,8 +16,10 @@ namespace KvNode.Membership;
 /// waits for it. It finds the others through the ring, so no seed nodes are configured.
 /// </summary>
 /// <param name="akka">The configuration that the node's own actor system was made from.</param>
-internal sealed class ClusterKeeper(NodeContext node, MembershipSettings settings, Config akka, PeerTable peers)
-    : UntypedActor, IWithTimers
+/// <param name="keepers">The <see cref="KeeperHost"/>.</param>
+internal sealed class ClusterKeeper(
+    NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, IActorRef keepers,
+    KeeperRegion region) : UntypedActor, IWithTimers
 {
     public const string Name = "cluster";
 
@@ -36,6 +40,11 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
 
     public ITimerScheduler Timers { get; set; } = null!;
 
+    private bool IsInRing => peers.Ring.Find(node.Remoting.Address) is not null;
+
+    /// <summary>A ring of one needs no cluster.</summary>
+    private bool WantsCluster => _leaver is null && IsInRing && peers.Ring.Members.Length > 1;
+
     protected override void PreStart() =>
         Timers.StartPeriodicTimer(Name, Due.Instance, settings.StartDelay, settings.LookInterval);
 
@@ -43,9 +52,12 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
     {
         switch (message)
         {
-            // A ring of one needs no cluster.
-            case Due when _leaver is null && !peers.Others.IsEmpty:
+            case Due when WantsCluster:
                 Look();
+                break;
+            case Due:
+                _heard.Clear();
+                _system?.Leave();
                 break;
             case PeerCluster said:
                 Hear(said);
@@ -54,23 +66,29 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
                 foreach (var peer in news.Member.Roles)
                     _monitor.Tell(new LookAtPeer(peer), Self);
                 break;
-            case ClusterEvent.IMemberEvent:
-                _system?.DownFormerMembers();
+            case ClusterEvent.IMemberEvent news:
+                Note(news);
+                break;
+            case ThisActorSystemQuarantinedEvent refused:
+                Quarantined(refused.RemoteAddress);
+                break;
+            case RegionStarted started:
+                Use(started);
+                break;
+            case KeeperCount.Get:
+                keepers.Forward(message);
                 break;
             case ClusterView.Get:
                 Sender.Tell(new ClusterView(_system?.Cluster, WhyWithoutCluster()), Self);
                 break;
             case SystemEnded:
-                _system = null;
-                _leaver?.Tell(Done.Instance, Self);
+                Ended();
                 break;
             case Leave:
                 _leaver = Sender;
                 if (_system is null)
                     Sender.Tell(Done.Instance, Self);
                 _system?.Leave();
-                break;
-            case Due:
                 break;
             default:
                 Unhandled(message);
@@ -83,14 +101,9 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
     private void Look()
     {
         _look++;
-        if (_system is null)
-        {
-            var self = Self;
-            _system = ClusterSystem.Start(node, settings, akka, () => self.Tell(new SystemEnded(), ActorRefs.NoSender));
-            _system.Subscribe(Self);
-            (_joining, _alone, _doubts) = (null, 0, 0);
-        }
-
+        _system ??= StartSystem();
+        if (_system.IsEnding)
+            return;
         var own = _system.Look();
         _alone = own.Own.Members == 0 ? _alone + 1 : 0;
         var step = Step(own);
@@ -106,16 +119,78 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
         }
     }
 
+    private ClusterSystem StartSystem()
+    {
+        var self = Self;
+        var system = ClusterSystem.Start(node, settings, akka, () => self.Tell(new SystemEnded(), ActorRefs.NoSender));
+        system.Subscribe(self);
+        (_joining, _alone, _doubts) = (null, 0, 0);
+        if (settings.Sharding)
+        {
+            region.StartAsync(system.Cluster).PipeTo(
+                self, success: started => new RegionStarted(system, started, null),
+                failure: cause => new RegionStarted(system, null, cause));
+        }
+
+        return system;
+    }
+
+    private void Use(RegionStarted started)
+    {
+        if (started.System.IsEnding)
+            return;
+        started.System.Region = started.Region;
+        keepers.Tell(new KeeperHost.RegionChanged(started.Region), Self);
+        if (started.Failure is { } failure)
+            _log.Error(failure, ClusterEvents.KeepersNotPlaced, failure.Message);
+    }
+
+    private void Note(ClusterEvent.IMemberEvent news)
+    {
+        if (_system is not { IsEnding: false })
+            return;
+        _system.DownFormerMembers();
+        if (news is ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down }
+            && !news.Member.HasRole(node.Remoting.Address))
+        {
+            _log.Info(ClusterEvents.MemberDowned, ClusterSystem.NodeOf(news.Member));
+        }
+    }
+
+    /// <summary>A quarantine is final. One by a former member does no harm.</summary>
+    private void Quarantined(Address by)
+    {
+        if (_system is not { IsEnding: false }
+            || _system.Cluster.State.Members.FirstOrDefault(member => member.Address == by) is not { } refuser)
+        {
+            return;
+        }
+
+        _log.Warning(ClusterEvents.ClusterQuarantined, ClusterSystem.NodeOf(refuser));
+        _system.Abandon();
+    }
+
+    private void Ended()
+    {
+        _system = null;
+        keepers.Tell(new KeeperHost.RegionChanged(null), Self);
+        _leaver?.Tell(Done.Instance, Self);
+        if (WantsCluster)
+            _log.Info(ClusterEvents.ClusterRenewed);
+    }
+
     private void Hear(PeerCluster said)
     {
+        if (peers.Ring.Find(said.Node) is null)
+            return;
         _heard[said.Node] = (said, _look);
-        if (_system is null)
+        if (_system is not { IsEnding: false })
             return;
         var own = _system.Look();
         if (said.WantsAnswer)
             Sender.Tell(Say(own, said.Node, wantsAnswer: false), Self);
         // Join an existing cluster at once. Forming a new one is left to the next check.
-        if (_leaver is null && Step(own) is Join(var address) && address != _joining)
+        if (Step(own) is Join(var address) && address != _joining)
         {
             _joining = address;
             _system.Join(address);
@@ -126,7 +201,9 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
     {
         if (_system is { IsMember: true })
             return null;
-        return peers.Others.IsEmpty
+        if (!IsInRing)
+            return "this node is no member of the ring, and in no cluster";
+        return peers.Ring.Members.Length == 1
             ? "this node is alone in its ring, and in no cluster"
             : "this node is in no cluster yet: it looks for one "
                 + $"{settings.StartDelay.TotalSeconds} s after its start";
@@ -153,6 +230,9 @@ internal sealed class ClusterKeeper(NodeContext node, MembershipSettings setting
     {
         public static readonly Leave Instance = new();
     }
+
+    private sealed record RegionStarted(ClusterSystem System, IActorRef? Region, Exception? Failure)
+        : INoSerializationVerificationNeeded;
 
     private sealed record SystemEnded : INoSerializationVerificationNeeded;
 

@@ -2,24 +2,31 @@ using Akka;
 using Akka.Actor;
 using Akka.Configuration;
 using KvNode.Lifecycle;
+using KvNode.Membership.Sharding;
 using KvNode.Peers;
 
 namespace KvNode.Membership;
 
 /// <summary>
-/// Puts the node into an Akka.Cluster. Requests neither wait for that nor need it. Read <see cref="ClusterKeeper"/>
-/// next.
+/// Puts the node into an Akka.Cluster, and runs its partition keepers. Requests wait for neither. Read
+/// <see cref="ClusterKeeper"/> and <see cref="KeeperHost"/> next.
 /// </summary>
 internal static class ClusterStartup
 {
     /// <returns>The <see cref="ClusterKeeper"/>; null when the node is to be in no cluster.</returns>
     /// <param name="akka">The configuration that the node's own actor system was made from.</param>
-    public static IActorRef? Start(NodeContext node, MembershipSettings settings, Config akka, PeerTable peers)
+    /// <param name="keeperOf">A partition's keeper, which gets <see cref="WakeKeeper"/>. Called on any thread.</param>
+    public static IActorRef? Start(
+        NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, Func<int, Props>? keeperOf = null)
     {
+        keeperOf ??= _ => Props.Empty;
+        var host = node.System.ActorOf(
+            Props.Create<KeeperHost>(peers, settings.LookInterval, keeperOf), KeeperHost.Name);
         if (!settings.Enabled)
             return null;
+        var region = new KeeperRegion(host, peers, settings.MoveAtOnce, keeperOf);
         var keeper = node.System.ActorOf(
-            Props.Create(() => new ClusterKeeper(node, settings, akka, peers)), ClusterKeeper.Name);
+            Props.Create(() => new ClusterKeeper(node, settings, akka, peers, host, region)), ClusterKeeper.Name);
         // Leave while the requests in flight drain: the peers need not hear of it first.
         node.Stop.Add(
             StopPhase.Drain, "leave-cluster", settings.LeaveTimeout,

@@ -2,6 +2,7 @@ using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
+using Akka.Remote;
 using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Remoting;
@@ -32,6 +33,14 @@ internal sealed class ClusterSystem
 
     public string Address => Cluster.SelfAddress.ToString();
 
+    /// <summary>The shard region of the keepers, once it runs.</summary>
+    public IActorRef? Region { get; set; }
+
+    public bool IsEnding => Cluster.IsTerminated || CoordinatedShutdown.Get(_system).ShutdownReason is not null;
+
+    /// <summary>The member's address in the ring.</summary>
+    public static string NodeOf(Member member) => member.Roles.FirstOrDefault() ?? member.Address.ToString();
+
     /// <summary>Starts the system, with the node's ring address as its cluster role.</summary>
     /// <param name="ended">Called when the system terminates, for whatever reason.</param>
     public static ClusterSystem Start(NodeContext node, MembershipSettings settings, Config akka, Action ended)
@@ -45,6 +54,7 @@ internal sealed class ClusterSystem
               remote {
                 untrusted-mode = off
                 retry-gate-closed-for = 1s
+                flush-wait-on-shutdown = {{leaveTimeout}}
                 # A silent connection is made anew: after a long cut, TCP itself waits as long again.
                 transport-failure-detector.acceptable-heartbeat-pause = 10s
               }
@@ -57,6 +67,7 @@ internal sealed class ClusterSystem
                 terminate-actor-system = on
                 run-by-actor-system-terminate = on
                 phases {
+                  cluster-sharding-shutdown-region.timeout = {{leaveTimeout}}
                   cluster-leave.timeout = {{leaveTimeout}}
                   cluster-exiting.timeout = {{leaveTimeout}}
                   cluster-exiting-done.timeout = {{leaveTimeout}}
@@ -82,10 +93,14 @@ internal sealed class ClusterSystem
 
     public void Join(string address) => Cluster.Join(Akka.Actor.Address.Parse(address));
 
-    /// <summary>The subscriber gets an event for each member that is lost, found, or changes its status.</summary>
-    public void Subscribe(IActorRef subscriber) => Cluster.Subscribe(
-        subscriber, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents,
-        typeof(ClusterEvent.IReachabilityEvent), typeof(ClusterEvent.IMemberEvent));
+    /// <summary>The subscriber gets quarantines, and members that are lost, found, or change status.</summary>
+    public void Subscribe(IActorRef subscriber)
+    {
+        _system.EventStream.Subscribe(subscriber, typeof(ThisActorSystemQuarantinedEvent));
+        Cluster.Subscribe(
+            subscriber, ClusterEvent.SubscriptionInitialStateMode.InitialStateAsEvents,
+            typeof(ClusterEvent.IReachabilityEvent), typeof(ClusterEvent.IMemberEvent));
+    }
 
     /// <summary>
     /// Downs the members left behind by crashed runs of this node. Only this node knows they are dead.
@@ -105,6 +120,9 @@ internal sealed class ClusterSystem
     /// </summary>
     public void Leave()
     {
+        // Stop the region and its sibling, the coordinator: they would wait for a handover that keepers do not need.
+        if (Region is not null)
+            _system.ActorSelection($"{Region.Path.ToStringWithoutAddress()}*").Tell(PoisonPill.Instance);
         if (Cluster.State.Unreachable.IsEmpty)
             _system.Terminate();
         else

@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Settings;
 
 namespace KvNode.Membership;
@@ -10,10 +11,20 @@ namespace KvNode.Membership;
 public sealed record MembershipSettings(
     bool Enabled, int Port, TimeSpan StartDelay, TimeSpan LookInterval, TimeSpan LeaveTimeout)
 {
+    /// <summary>Whether partition keepers are sharded entities, rather than local actors.</summary>
+    public bool Sharding { get; init; } = true;
+
+    /// <summary>The most keepers that move between members at a time.</summary>
+    public int MoveAtOnce { get; init; } = 128;
+
     internal static MembershipSettings Read(SettingsReader reader) => new(
         reader.Switch("kv.cluster.enabled"),
         reader.Number("kv.cluster.port", 0, ushort.MaxValue),
         reader.Duration("kv.cluster.start-delay", TimeSpan.Zero),
         reader.Duration("kv.cluster.look-interval", TimeSpan.FromMilliseconds(10)),
-        reader.Duration("kv.cluster.leave-timeout", TimeSpan.FromMilliseconds(1)));
+        reader.Duration("kv.cluster.leave-timeout", TimeSpan.FromMilliseconds(1)))
+    {
+        Sharding = reader.Switch("kv.cluster.sharding"),
+        MoveAtOnce = reader.Number("kv.cluster.move-at-once", 1, Key.Partitions),
+    };
 }

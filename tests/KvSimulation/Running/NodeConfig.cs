@@ -33,6 +33,8 @@ internal sealed class NodeConfig(IReadOnlyList<string> ring, IReadOnlyList<strin
             kv {
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
               ring.nodes = "{{string.Join(",", ring)}}"
+              # The assemblies of sharding are not woven: they would read the real clock.
+              cluster.sharding = off
               http.enabled = off
               pbm.enabled = off
               range.idle-timeout = 5s

@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Akka.Actor;
 using Akka.Cluster;
 using KvNode.Membership;
+using KvNode.Membership.Sharding;
 using KvNode.Peers;
 using KvNode.Ring;
 
@@ -28,6 +29,7 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
             missing => RingText.Status(peers, missing), end)),
         new NodeCommand("leader", "Shows the address of the leader", (_, end) => TellAsync(
             cluster => ClusterText.Leader(cluster.State), missing => $"none: {missing}", end)),
+        new NodeCommand("keepers", "Shows how many partition keepers run where", (_, end) => CountAsync(end)),
         new NodeCommand("join", "Makes this node join the cluster of a member", JoinAsync) { _member },
         new NodeCommand("leave", "Makes a member leave gracefully", LeaveAsync) { _memberOrSelf },
         new NodeCommand("down", "Declares a member dead", async (given, end) =>
@@ -49,14 +51,23 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
             : string.Join('\n', members.Select(member => $"{member} is declared dead").Order()));
     }
 
+    /// <summary>By its address in the cluster or in the ring. Of two runs of a node, the unreachable one.</summary>
     private static Address Find(Cluster cluster, string address) =>
         cluster.State.Members.FirstOrDefault(known => IsSame(known.Address, address))?.Address
+            ?? cluster.State.Unreachable.Concat(cluster.State.Members)
+                .FirstOrDefault(known => known.HasRole(NodeAddress.Canonical(address.Trim())))?.Address
             ?? throw new CommandFailedException($"no member has the address {address}; see `cluster show`");
 
     private static bool IsSame(Address member, string text) =>
         Address.TryParse(text.Trim(), out var given) && given.Protocol == member.Protocol
         && given.System == member.System
         && NodeAddress.Canonical($"{given.Host}:{given.Port}") == NodeAddress.Canonical($"{member.Host}:{member.Port}");
+
+    private async Task<Answer> CountAsync(CancellationToken end)
+    {
+        var own = await keeper.Ask<KeeperCount>(new KeeperCount.Get(), Patience, end);
+        return new Answer(await ClusterKeepers.ShowAsync(await ViewAsync(end), own, Patience / 2, end));
+    }
 
     private async Task<Answer> JoinAsync(ParseResult given, CancellationToken end)
     {

@@ -1,0 +1,47 @@
+using Akka.Actor;
+using Akka.Cluster;
+using Akka.Cluster.Sharding;
+using KvMessages;
+using KvNode.Membership;
+using KvNode.Membership.Sharding;
+
+namespace KvNode.Admin.Commands.Palettes;
+
+/// <summary>The command <c>cluster keepers</c>.</summary>
+internal static class ClusterKeepers
+{
+    /// <param name="patience">For the answers of the other members.</param>
+    public static async Task<string> ShowAsync(
+        ClusterView view, KeeperCount own, TimeSpan patience, CancellationToken end)
+    {
+        var others = (view.Missing, own.Region) switch
+        {
+            ({ } missing, _) => $"Count: unknown; {missing}",
+            (_, null) => "Count: unknown; sharding does not run on this node",
+            (_, { } region) => await CountAsync(view.Cluster!, region, patience, end)
+                ?? "Count: unknown; a member does not answer, or the cluster is changing",
+        };
+        return $"{others}\nThis node: {own.Sharded} sharded, {own.Local} local";
+    }
+
+    private static async Task<string?> CountAsync(
+        Cluster cluster, IActorRef region, TimeSpan patience, CancellationToken end)
+    {
+        try
+        {
+            var stats = await region.Ask<ClusterShardingStats>(new GetClusterShardingStats(patience), patience, end);
+            if (stats.Regions.Count == 0)
+                return null;
+            var counts = cluster.State.Members.Select(member => (
+                Node: ClusterSystem.NodeOf(member),
+                Keepers: stats.Regions.GetValueOrDefault(member.Address)?.Stats.Values.Sum() ?? 0)).ToList();
+            return string.Join('\n', counts.Select(count => $"{count.Node} | {count.Keepers}")
+                .Order(StringComparer.Ordinal)
+                .Append($"Count: {counts.Sum(count => count.Keepers)} of {Key.Partitions} keepers are sharded"));
+        }
+        catch (AskTimeoutException)
+        {
+            return null;
+        }
+    }
+}

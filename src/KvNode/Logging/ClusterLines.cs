@@ -1,0 +1,17 @@
+using Akka.Configuration;
+using Akka.Event;
+
+namespace KvNode.Logging;
+
+/// <summary>
+/// Quiets the cluster's actor system, where Akka.NET logs dozens of lines for each member that comes or goes. Its
+/// errors and the node's own events stay. <c>akka.cluster.log-info = on</c> keeps every line.
+/// </summary>
+internal sealed class ClusterLines(Config config)
+{
+    private readonly bool _isQuiet =
+        config.GetString("akka.actor.provider", "") == "cluster" && !config.GetBoolean("akka.cluster.log-info", false);
+
+    /// <summary>Whether the line belongs at debug level.</summary>
+    public bool IsRoutine(LogEvent line) => _isQuiet && line is not Error && LogEvents.Of(line).Id.Id == 0;
+}

@@ -1,0 +1,86 @@
+using Akka.Actor;
+using KvNode.Peers;
+using KvNode.Peers.Health;
+
+namespace KvNode.Membership.Sharding;
+
+/// <summary>
+/// Wakes the keepers of the partitions whose first reachable node is this one. Where sharding has not placed a keeper
+/// here, it asks for one and runs a local keeper meanwhile: sharding stands still while a cluster forms or a member is
+/// unreachable. Read <see cref="KeeperRegion"/> next.
+/// </summary>
+internal sealed class KeeperHost(PeerTable peers, TimeSpan interval, Func<int, Props> keeperOf)
+    : UntypedActor, IWithTimers
+{
+    public const string Name = "keepers";
+
+    private readonly Dictionary<int, IActorRef> _sharded = [];
+    private readonly Dictionary<int, IActorRef> _local = [];
+    private IActorRef? _region;
+    private long _started;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart() => Timers.StartPeriodicTimer(Name, new Due(), interval);
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case Due:
+                Wake();
+                break;
+            case RegionChanged changed:
+                _region = changed.Region;
+                break;
+            case EntityStarted started:
+                _sharded[started.Partition] = started.Keeper;
+                StopLocal(started.Partition);
+                break;
+            case EntityStopped stopped:
+                if (stopped.Keeper.Equals(_sharded.GetValueOrDefault(stopped.Partition)))
+                    _sharded.Remove(stopped.Partition);
+                break;
+            case KeeperCount.Get:
+                Sender.Tell(new KeeperCount(_sharded.Count, _local.Count, _region), Self);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    private void Wake()
+    {
+        var reachable = peers.Others.Where(peer => peer.State != HealthState.Open).Append(peers.Self);
+        var own = new KeeperPlacement(peers.Ring, reachable.Select(peer => peer.Member.Address).ToHashSet())
+            .PartitionsOf(peers.Self.Member.Address).ToList();
+        _local.Keys.Except(own).ToList().ForEach(StopLocal);
+        foreach (var partition in own.Where(partition => !_sharded.ContainsKey(partition)))
+        {
+            // The number keeps the name apart from that of a keeper that is still stopping.
+            if (!_local.ContainsKey(partition))
+                _local[partition] = Context.ActorOf(keeperOf(partition), $"keeper-{partition}-{_started++}");
+            if (_region is not null)
+                KeeperRegion.Request(_region, partition);
+        }
+
+        foreach (var partition in own)
+            (_sharded.GetValueOrDefault(partition) ?? _local[partition]).Tell(new WakeKeeper(partition), Self);
+    }
+
+    private void StopLocal(int partition)
+    {
+        if (_local.Remove(partition, out var keeper))
+            Context.Stop(keeper);
+    }
+
+    /// <param name="Region">This node's shard region; null = it has none now.</param>
+    internal sealed record RegionChanged(IActorRef? Region) : INoSerializationVerificationNeeded;
+
+    internal sealed record EntityStarted(int Partition, IActorRef Keeper) : INoSerializationVerificationNeeded;
+
+    internal sealed record EntityStopped(int Partition, IActorRef Keeper) : INoSerializationVerificationNeeded;
+
+    private sealed record Due : INoSerializationVerificationNeeded;
+}

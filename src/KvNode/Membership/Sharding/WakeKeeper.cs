@@ -1,0 +1,6 @@
+using Akka.Actor;
+
+namespace KvNode.Membership.Sharding;
+
+/// <summary>Tells a partition's keeper to see whether work is due. It never leaves the process.</summary>
+internal sealed record WakeKeeper(int Partition) : INoSerializationVerificationNeeded;
