@@ -87,7 +87,7 @@ public sealed class RingSpecs : IAsyncLifetime
         await Agreed("all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
         var stale = _cluster[0];
         var obstacle = Directory.CreateDirectory(Path.Combine(stale.DataFolder, "ring.new"));
-        var version = await _cluster[1].Change(new Renew());
+        var version = await _cluster[1].Change(Undone(_cluster[1].Address));
         await _cluster.Nodes.Skip(1).Agree("two know it", ring => ring.Version == version);
 
         Assert.Equal(504, (int?)(await stale.Client.Put("k", "refused", "timeout=300")).Status);
@@ -118,11 +118,14 @@ public sealed class RingSpecs : IAsyncLifetime
         }).ToList();
 
         for (var i = 0; i < 30; i++)
-            await _cluster[i % 3].Change(new Renew());
+            await _cluster[i % 3].Change(Undone(_cluster[i % 3].Address));
         await over.CancelAsync();
 
         Assert.All(await Task.WhenAll(clients), count => Assert.True(count > 0));
     }
+
+    /// <summary>Gives the ring another version, and moves nothing.</summary>
+    private static Together Undone(string address) => new([new TakeOut(address), new CancelMove()]);
 
     private bool Lost(RingState ring, int node) => ring.Find(_cluster[node].Address)!.HasLostData;
 

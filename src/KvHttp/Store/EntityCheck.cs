@@ -2,6 +2,7 @@ using KvHttp.Queries;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Traffic;
+using KvMessages;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
@@ -41,7 +42,8 @@ internal sealed class EntityCheck(HttpSettings settings)
             return Problems.BadParameter(unfit);
 
         var timeout = query.Timeout == 0 ? settings.DefaultTimeout : TimeSpan.FromMilliseconds(query.Timeout);
-        options = new EntityOptions(operation, query.Key, quorum, timeout, ExpiryOf(operation, query.Ttl));
+        options = new EntityOptions(
+            operation, query.Key, quorum, timeout, ExpiryOf(operation, query.Ttl), new Quorum(query.Ack, query.From));
         return null;
     }
 

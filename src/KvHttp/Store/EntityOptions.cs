@@ -6,12 +6,12 @@ namespace KvHttp.Store;
 
 /// <summary>A validated entity request, without its body.</summary>
 internal readonly record struct EntityOptions(
-    Operation Operation, Key Key, Quorum Quorum, TimeSpan Timeout, long? ExpiresAt)
+    Operation Operation, Key Key, Quorum Quorum, TimeSpan Timeout, long? ExpiresAt, Quorum Given)
 {
     public ClientRequest ToRequest(ReadOnlyMemory<byte> value) => Operation switch
     {
-        Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt),
-        Operation.Delete => new DeleteEntity(Key, Quorum, Timeout),
-        _ => new GetEntity(Key, Quorum, Timeout),
+        Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt) { Given = Given },
+        Operation.Delete => new DeleteEntity(Key, Quorum, Timeout) { Given = Given },
+        _ => new GetEntity(Key, Quorum, Timeout) { Given = Given },
     };
 }

@@ -28,7 +28,10 @@ internal sealed class RangeCheck(HttpSettings settings)
         // A HEAD response has no body, so one entry is enough.
         var limit = context.Request.Method is "HEAD" ? 1 : query.Limit;
         request = new RangeEntities(
-            query.Start!, query.End, limit, query.IsCluster, quorum, settings.RangePageTimeout);
+            query.Start!, query.End, limit, query.IsCluster, quorum, settings.RangePageTimeout)
+        {
+            Given = query.IsCluster ? new Quorum(0, 0) : null,
+        };
         return null;
     }
 }

@@ -13,6 +13,12 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
 {
     /// <summary>The span of the HTTP request; null = it is not traced.</summary>
     public Activity? Span { get; init; }
+
+    /// <summary>
+    /// <c>ack</c> and <c>from</c> as the client gave them, each 0 if it did not. Defaults follow the ring's size, which
+    /// may change during the request. Null = as in <see cref="Quorum"/>.
+    /// </summary>
+    public Quorum? Given { get; init; }
 }
 
 /// <param name="ExpiresAt">When the value expires, in milliseconds since the Unix epoch; null = never.</param>

@@ -44,6 +44,12 @@ internal static class CommandLine
         HelpName = "host:remote-port,...",
     };
 
+    private static readonly Option<string> Join = new("--join")
+    {
+        Description = "members of a running ring that this node joins; one is enough",
+        HelpName = "host:remote-port,...",
+    };
+
     private static readonly Option<string> Restore = new("--restore")
     {
         Description = "folder of a backup that the node starts from; its data folder must be empty",
@@ -76,7 +82,7 @@ internal static class CommandLine
     {
         var command = new Command("run", "Runs one node")
         {
-            Config, Set, Host, HttpPort, RemotePort, PbmPort, Data, Peers, Restore, Stdin,
+            Config, Set, Host, HttpPort, RemotePort, PbmPort, Data, Peers, Join, Restore, Stdin,
         };
         command.SetAction(parsed => RunCommand.RunAsync(
             parsed.GetValue(Config) ?? [],
@@ -127,5 +133,7 @@ internal static class CommandLine
             yield return $"kv.node.data={ConfigLayers.Quote(data)}";
         if (parsed.CommandResult.Command.Options.Contains(Peers) && parsed.GetValue(Peers) is { } peers)
             yield return $"kv.ring.nodes={ConfigLayers.Quote(peers)}";
+        if (parsed.CommandResult.Command.Options.Contains(Join) && parsed.GetValue(Join) is { } join)
+            yield return $"kv.ring.join={ConfigLayers.Quote(join)}";
     }
 }

@@ -9,6 +9,7 @@ internal sealed record FolderFiles(string Folder)
     public const string ClockName = "clock";
     public const string LoneName = "lone";
     public const string RingName = "ring";
+    public const string RepairsName = "repairs";
     public const string FormatName = "format";
     public const string LockName = "lock";
     public const string AddressName = "address";
@@ -36,6 +37,9 @@ internal sealed record FolderFiles(string Folder)
 
     /// <summary>The members of the ring.</summary>
     public string Ring => At(RingName);
+
+    /// <summary>How far each partition is repaired.</summary>
+    public string Repairs => At(RepairsName);
 
     /// <summary>The version of the folder's format.</summary>
     public string Format => At(FormatName);

@@ -102,9 +102,9 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
     private void Count(ReplicaAnswer answer)
     {
         _unanswered.Remove(answer.Replica);
-        if (answer.Reply is ReplicaFailed or NotAsked)
+        if (answer.Fault is { } fault)
         {
-            _fault = (answer.Reply as ReplicaFailed)?.Reason ?? ((NotAsked)answer.Reply).Reason;
+            _fault = fault;
             _failed.Add(_page.Hints[answer.Replica]);
         }
 

@@ -49,8 +49,9 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
         await done.Task;
     }
 
-    private static bool IsReplica(HashRing ring, string peer, Hint hint) => ring.Find(peer) is { } member
-        && ring.Replicas(hint.Entry.Key, Math.Min(hint.From, ring.Members.Length)).Contains(member);
+    private static bool IsReplica(HashRing ring, string peer, Hint hint) =>
+        (ring.Find(peer) is { } member && ring.Owners(hint.Entry.Key.Partition, hint.From).Contains(member))
+        || (ring.Next is { } next && IsReplica(next, peer, hint));
 
     /// <summary>Runs when the node stops, once no coordinator adds hints any more.</summary>
     private async Task HandOverAsync()

@@ -2,6 +2,7 @@ using Akka.Event;
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Hints;
+using KvNode.Repair.Marks;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -57,6 +58,8 @@ internal sealed class FolderStorage : INodeStorage
     public ILoneStore OpenLone() => new LoneFile(_folder.Files.Lone);
 
     public IRingStore OpenRing() => new RingFile(_folder.Files.Ring);
+
+    public IMarkStore OpenMarks() => new MarkFile(_folder.Files.Repairs);
 
     public IEntryTable OpenTable()
     {

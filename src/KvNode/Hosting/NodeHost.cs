@@ -42,6 +42,9 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Done when the node has ended, for whatever reason.</summary>
     public Task WhenEnded => NodeStop.Of(System).Ended;
 
+    /// <summary>The node has ended to take its place in a ring: start it again with the same settings.</summary>
+    public bool WantsRestart => NodeStop.Of(System).IsRestart;
+
     /// <summary>Starts a node; when the task is done it serves.</summary>
     /// <exception cref="IOException">The data folder, a port or the journal is unusable; the message says
     /// which.</exception>

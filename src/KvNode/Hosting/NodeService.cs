@@ -23,7 +23,7 @@ internal sealed class NodeService(
     {
         _node = await NodeHost.StartAsync(settings, loggers, time).WaitAsync(cancellationToken);
         NodeLog.Ready(log, string.Join(", ", _node.Urls));
-        _ = _node.WhenEnded.ContinueWith(_ => application.StopApplication(), TaskScheduler.Default);
+        _ = WatchAsync(_node);
     }
 
     public async Task StopAsync(CancellationToken cancellationToken)
@@ -38,5 +38,25 @@ internal sealed class NodeService(
         await _node.StopAsync();
         if (!HasFailed)
             NodeLog.Stopped(log);
+    }
+
+    private async Task WatchAsync(NodeHost node)
+    {
+        await node.WhenEnded;
+        try
+        {
+            if (node.WantsRestart && !signal.WasGiven)
+            {
+                await node.StopAsync();
+                await StartAsync(CancellationToken.None);
+                return;
+            }
+        }
+        catch (Exception e)
+        {
+            NodeLog.Failed(log, e, StartFault.CauseOf(e).Message);
+        }
+
+        application.StopApplication();
     }
 }

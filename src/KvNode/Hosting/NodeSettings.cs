@@ -2,6 +2,7 @@ using Akka.Configuration;
 using KvNode.Clock;
 using KvNode.Hosting;
 using KvNode.Membership;
+using KvNode.Repair;
 
 namespace KvNode.Settings;
 
@@ -34,6 +35,8 @@ public sealed record NodeSettings
     public required PeerSettings Peers { get; init; }
 
     public required HintSettings Hints { get; init; }
+
+    public RepairSettings Repair { get; init; } = new();
 
     public required MembershipSettings Membership { get; init; }
 
@@ -82,7 +85,11 @@ public sealed record NodeSettings
             RemotePort = reader.Number("kv.node.remote-port", 0, ushort.MaxValue),
             DataFolder = reader.Folder(DataKey) is { Length: > 0 } folder ? Path.GetFullPath(folder) : "",
             Ring = RingAddresses.Members(reader),
-            RingKeeping = RingSettings.Read(reader),
+            RingKeeping = RingSettings.Read(reader) with
+            {
+                Join = RingAddresses.Members(reader, RingAddresses.JoinKey),
+            },
+            Repair = RepairSettings.Read(reader),
             Http = ListenerSettings.Read(reader),
             Replication = ReplicationSettings.Read(reader),
             Peers = PeerSettings.Read(reader),

@@ -8,6 +8,8 @@ using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Ranges;
 using KvNode.Remoting;
+using KvNode.Repair;
+using KvNode.Repair.Marks;
 using KvNode.Replica;
 using KvNode.Requests;
 using KvNode.Settings;
@@ -32,11 +34,10 @@ internal static class NodeStartup
         var admin = new AdminStartup(node, settings.Admin);
 
         // The ring, the clock and the peers.
-        var ring = RingStartup.Load(storage.OpenRing(), settings.Ring, node.Remoting.Address, time, system.Log);
-        storage.Remember(node.Remoting.Address);
+        var ring = await LoadRingAsync(node, settings, storage);
         var clock = ClockStartup.Start(
             node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
-            ring.Ring.Members.Length);
+            ring.Ring.Members.Union([ring.Self]).Count());
         var peers = new PeerStartup(node, settings.Replication.Health, ring.Ring, ring.Self, clock);
         var shared = new Replication(peers.Table, clock, settings.Replication, time);
         var ringKeeper = ring.Start(
@@ -46,18 +47,25 @@ internal static class NodeStartup
         // The local data.
         var table = await NodeStorage.OpenTableAsync(node, settings.Storage, storage, peers.Table);
         var store = await ReplicaStartup.RecoverAsync(node, settings.Storage, table, storage.SyncJournal);
+        var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
+        store = store with { Marks = marks.Of };
+        ring.HasData = () => store.State.Highest > Version.None;
+        var repair = new RepairStartup(new RepairContext(node, settings.Repair, shared, store.State, marks));
+        await repair.AdmitDamageAsync(store, ringKeeper);
         var partitions = ReplicaStartup.Start(node, settings.Storage, store, clock, shared.Lone, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
-        peers.Serve(ringKeeper, partitions, ranges.Pages);
+        peers.Serve(ringKeeper, partitions, ranges.Pages, repair.Trees, marks.Refusal);
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints(), settings.Http.MaxValueSize);
         shared = shared with { Hints = hints };
         var reporter = admin.StartReporter(shared, store, hints?.Counters);
         await peers.GreetAsync(settings.Peers, settings.Replication.SlowAfter);
         await handoff.CatchUpAsync();
-        var cluster = ClusterStartup.Start(node, settings.Membership, AkkaLayer.For(settings), peers.Table);
+        await repair.StartAsync(ringKeeper, settings.Hints.CatchUpTimeout);
+        var cluster = ClusterStartup.Start(
+            node, settings.Membership, AkkaLayer.For(settings), peers.Table, repair.KeeperOf);
 
         // Clients and operators.
         TelemetryStartup.Start(node, settings.Telemetry, shared, store, hints?.Counters, settings.Storage.MemtableSize);
@@ -68,5 +76,14 @@ internal static class NodeStartup
             settings.Pbm, peers.Table, store.Journal, cluster, new LiveBackup(node, settings, table).Take);
         http.Announce(listener);
         return new NodeHost(system, front, listener, shared);
+    }
+
+    private static async Task<RingStartup> LoadRingAsync(NodeContext node, NodeSettings settings, INodeStorage storage)
+    {
+        var store = storage.OpenRing();
+        await RingJoin.RunAsync(node, settings.RingKeeping, store);
+        var ring = RingStartup.Load(store, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
+        storage.Remember(node.Remoting.Address);
+        return ring;
     }
 }

@@ -10,6 +10,8 @@ namespace KvNode.Hosting;
 /// </summary>
 internal static partial class RingAddresses
 {
+    public const string JoinKey = "kv.ring.join";
+
     private const string HostKey = "kv.node.host";
     private const string NodesKey = "kv.ring.nodes";
     private const string Form = "write it as 10.0.0.1:4053 or [2001:db8::1]:4053";
@@ -27,21 +29,21 @@ internal static partial class RingAddresses
         return host;
     }
 
-    public static IReadOnlyList<string> Members(SettingsReader reader)
+    public static IReadOnlyList<string> Members(SettingsReader reader, string key = NodesKey)
     {
         var members = new List<string>();
-        foreach (var text in reader.List(NodesKey))
+        foreach (var text in reader.List(key))
         {
             if (NodeAddress.Parse(text) is not { } member)
-                reader.Fault(NodesKey, $"{NodesKey}: '{text}' is not host:port; {WhyNot(text)}");
+                reader.Fault(key, $"{key}: '{text}' is not host:port; {WhyNot(text)}");
             else if (members.Contains(member))
-                reader.Fault(NodesKey, $"{NodesKey}: {member} is there twice");
+                reader.Fault(key, $"{key}: {member} is there twice");
             else
                 members.Add(member);
         }
 
         if (members.Count > HashRing.MaxMembers)
-            reader.Fault(NodesKey, $"{NodesKey} has {members.Count} members, {HashRing.MaxMembers} are the most");
+            reader.Fault(key, $"{key} has {members.Count} members, {HashRing.MaxMembers} are the most");
         return members;
     }
 
@@ -54,6 +56,11 @@ internal static partial class RingAddresses
                 NodesKey,
                 $"{NodesKey} does not name this node, {settings.Address} ({HostKey} and kv.node.remote-port)");
         }
+
+        if (settings.RingKeeping.Join.Count > 0 && settings.RemotePort == 0)
+            reader.Fault(JoinKey, $"{JoinKey} needs a fixed kv.node.remote-port, which is part of the node's name");
+        if (settings.RingKeeping.Join is [var only] && only == settings.Address)
+            reader.Fault(JoinKey, $"{JoinKey} names only this node: name a member of the ring that it is to join");
     }
 
     private static string WhyNot(string text)

@@ -30,6 +30,9 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public bool IsReady => State == Ready;
 
+    /// <summary>The start is over, and the stop has not begun.</summary>
+    public bool HasStarted => _state == Ready;
+
     public bool IsStopping => _state == Stopping;
 
     /// <summary>The reasons of all obstacles; null when there are none.</summary>

@@ -49,6 +49,9 @@ internal sealed class NodeStop : IExtension
     /// </summary>
     public Task Ended { get; }
 
+    /// <summary>The node stops in order to be started again.</summary>
+    public bool IsRestart { get; private set; }
+
     /// <summary>The first call must precede every <c>RegisterOnTermination</c>.</summary>
     public static NodeStop Of(ActorSystem system) => system.WithExtension<NodeStop, Provider>();
 
@@ -57,6 +60,13 @@ internal sealed class NodeStop : IExtension
     {
         lock (_lock)
             _steps.Add(new Step(phase, name, limit, run));
+    }
+
+    /// <summary>Stops the node gracefully, and asks its host to start it again.</summary>
+    public void Restart(TimeProvider time)
+    {
+        IsRestart = true;
+        _ = RunAsync(time);
     }
 
     /// <summary>Ends the actors without any of the steps: the node cannot go on.</summary>

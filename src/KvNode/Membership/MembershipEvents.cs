@@ -23,14 +23,24 @@ internal static class MembershipEvents
 
     [LogEvent(2205, "peer", "reason")]
     public const string RingIsOther =
-        "{0} belongs to another ring, and the two are never merged: {1}. If {0} is to be here, stop it, delete the "
-        + "file 'ring' in its data folder, and start it with the same kv.ring.nodes as the others";
+        "{0} belongs to another ring, and the two are never merged: {1}. If {0} is to be here, start it with "
+        + "--join and this node's address";
 
     [LogEvent(2206, "reason")]
     public const string RingApart = "this node is not ready, and refuses all requests: {0}";
 
     [LogEvent(2207)]
     public const string RingShared = "this node shares its ring again, and serves";
+
+    [LogEvent(2208)]
+    public const string RestartsToJoin = "a ring has taken this node in: it restarts as a part of that ring";
+
+    [LogEvent(2209, "reason")]
+    public const string JoinFailed = "a ring has taken this node in, but that ring cannot be saved: {0}";
+
+    [LogEvent(2210, "peer")]
+    public const string JoinerHasRing =
+        "{0} is to join, and still has a ring of its own. If it has data, start it with --join and this node's address";
 
     [LogEvent(2601, "members")]
     public const string ClusterGivenUp = "this node's cluster of {0} has met a stronger one: it goes over";

@@ -12,8 +12,7 @@ namespace KvNode.Membership;
 internal sealed class RingAgreement(
     string self, IReadOnlyList<string> configured, TimeSpan memory, TimeProvider time)
 {
-    private const string WayOut =
-        "stop this node, delete the file 'ring' in its data folder, and start it with the same kv.ring.nodes as those";
+    private const string WayOut = "start this node with --join and the address of one of those";
 
     private readonly Dictionary<string, Stranger> _strangers = [];
 

@@ -1,11 +1,14 @@
+using System.Text;
 using Akka.Actor;
+using KvMessages;
 using KvNode.Ring;
 
 namespace KvNode.Membership;
 
 /// <summary>
 /// Asks a <see cref="RingKeeper"/> to change the ring. The answer is <see cref="RingChanged"/> once the change is
-/// saved, or a <see cref="Status.Failure"/>, in which case no node uses it. A change moves no data.
+/// saved, or a <see cref="Status.Failure"/>, in which case no node uses it. The nodes then move the data
+/// by themselves.
 /// </summary>
 internal abstract record RingChange : INoSerializationVerificationNeeded
 {
@@ -14,40 +17,93 @@ internal abstract record RingChange : INoSerializationVerificationNeeded
     /// <param name="now">Milliseconds since the Unix epoch.</param>
     /// <exception cref="InvalidOperationException">This cannot be done, or not by this node.</exception>
     public abstract RingState ApplyTo(RingState ring, RingNode self, long now);
+
+    /// <summary>Changes every record of an address, but leaves the ring at least one node.</summary>
+    protected static RingState Change(RingState ring, string address, Func<RingNode, RingNode> change)
+    {
+        var found = ring.Find(address) ?? throw new InvalidOperationException($"{address} is not in the ring");
+        var changed = ring.WithEach(
+            node => node.Address == found.Address && node.Status != RingStatus.Removed ? change(node) : node);
+        return changed.Present.Any(node => node.IsWanted)
+            ? changed
+            : throw new InvalidOperationException($"{found.Address} is the last node of the ring");
+    }
 }
 
-/// <summary>Takes a node into the ring.</summary>
+/// <summary>Takes a node into the ring, or keeps one that was to leave.</summary>
 internal sealed record TakeIn(string Address) : RingChange
 {
-    public override RingState ApplyTo(RingState ring, RingNode self, long now)
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) => ApplyTo(ring);
+
+    /// <exception cref="InvalidOperationException">The node cannot join.</exception>
+    public RingState ApplyTo(RingState ring)
     {
-        if (ring.Find(Address) is not null)
-            return ring;
         var address = NodeAddress.Parse(Address)
             ?? throw new InvalidOperationException($"'{Address}' is no host:port, and so no node");
-        if (self.HasLostData)
-            throw new InvalidOperationException(
-                $"{self.Address} has lost its data folder, and with it which ordinals it has given: ask another node");
-        var taken = ring.Nodes.Select(node => node.Ordinal);
-        // Ordinal 0 belongs to a first member and is never given out, so here it means none.
-        var ordinal = Ordinals.GivenBy(self.Ordinal, ring.Founders).Except(taken).FirstOrDefault();
-        return ordinal > 0
-            ? ring.With(new RingNode(ordinal, address, RingStatus.Up, First: 0, Incarnation: 0))
-            : throw new InvalidOperationException($"{self.Address} has no ordinal left to give: ask another node");
+        return ring.Find(address) switch
+        {
+            null => ring.With(new RingNode(FreeOrdinal(ring, address), address, RingStatus.Joining, 0, 0)),
+            { IsDead: true } or { Status: RingStatus.Departing } =>
+                throw new InvalidOperationException($"{address} can join again once it has left the ring"),
+            _ => Change(ring, address, node => node.Turn(isWanted: true)),
+        };
+    }
+
+    /// <summary>Starts at the address's hash, so that nodes that join at once rarely pick the same ordinal.</summary>
+    private static int FreeOrdinal(RingState ring, string address)
+    {
+        var start = (int)(XxHash64.Hash(Encoding.UTF8.GetBytes(address)) % HashRing.MaxMembers);
+        var free = Enumerable.Range(start, HashRing.MaxMembers).Select(ordinal => ordinal % HashRing.MaxMembers)
+            .Except(ring.Nodes.Select(node => node.Ordinal)).FirstOrDefault(-1);
+        return free >= 0
+            ? free
+            : throw new InvalidOperationException($"the ring has had {HashRing.MaxMembers} nodes, which is the most");
     }
 }
 
-/// <summary>Takes a node out of the ring, for ever: if it comes back, it has another ordinal.</summary>
+/// <summary>Has a node hand over its data and leave. If it comes back, it has another ordinal.</summary>
 internal sealed record TakeOut(string Address) : RingChange
+{
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
+        Change(ring, Address, node => node.Turn(isWanted: false));
+}
+
+/// <summary>Takes a node out without its help: nothing waits for it any more. This cannot be undone.</summary>
+internal sealed record DeclareDead(string Address) : RingChange
+{
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
+        NodeAddress.Canonical(Address) == self.Address
+            ? throw new InvalidOperationException($"{self.Address} is this node, and so not dead")
+            : Change(ring, Address, node => node with { IsDead = true });
+}
+
+/// <summary>Withdraws the joins and leaves that have not switched yet.</summary>
+internal sealed record CancelMove : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now)
     {
-        var address = NodeAddress.Canonical(Address);
-        if (ring.Members is [var last] && last.Address == address)
-            throw new InvalidOperationException($"{address} is the last node of the ring");
-        return ring.Nodes.Where(node => node.Address == address)
-            .Aggregate(ring, (state, node) => state.With(node with { Status = RingStatus.Removed }));
+        var changed = ring.WithEach(node => node.IsDead || node.Status > RingStatus.Up
+            ? node
+            : node.Turn(isWanted: node.Status != RingStatus.Joining));
+        return changed.Version != ring.Version
+            ? changed
+            : throw new InvalidOperationException(
+                "nothing can be cancelled: a move that has switched, and the removal of a dead node, run to their end");
     }
+}
+
+/// <summary>Several changes as one move.</summary>
+internal sealed record Together(IReadOnlyList<RingChange> Changes) : RingChange
+{
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
+        Changes.Aggregate(ring, (state, change) => change.ApplyTo(state, self, now));
+}
+
+/// <summary>Ends a stage of a move, unless the ring has changed since all nodes finished it.</summary>
+internal sealed record EndStage(ulong Finished) : RingChange
+{
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
+        ring.Version == Finished ? RingMove.Advance(ring) : ring;
 }
 
 /// <summary>Gives the node that is asked a new incarnation, as if it had begun with a new data folder.</summary>

@@ -22,9 +22,10 @@ internal sealed class RingKeeper(
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly string _address = start.Self.Address;
+    private readonly OwnPlace _place = new(node, start, Context.GetLogger());
 
     /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
-    private readonly Dictionary<Peer, long> _told = [];
+    private readonly Dictionary<string, long> _told = [];
 
     /// <summary>The saved state, which this node uses and gossips.</summary>
     private RingState _ring = start.State;
@@ -59,6 +60,8 @@ internal sealed class RingKeeper(
 
     protected override void OnReceive(object message)
     {
+        if (_place.IsRestarting)
+            return;
         switch (message)
         {
             case RingDigest digest when digest.Ring != _ring.Version:
@@ -75,7 +78,8 @@ internal sealed class RingKeeper(
                 Change(change);
                 break;
             case MetOtherRing met:
-                TellAtOnce($"{met.Address.Host}:{met.Address.Port}");
+                if (met.Address.HasGlobalScope)
+                    TellAtOnce($"{met.Address.Host}:{met.Address.Port}");
                 break;
             case Tick:
                 TellNext(1, Digest);
@@ -118,23 +122,36 @@ internal sealed class RingKeeper(
 
         if (_known.WhyForeign(other) is { } reason)
         {
-            var isNews = agreement.RecordOtherRing(news.Node, hasSelf: other.Find(_address) is not null);
-            Judge();
-            // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
-            if (isNews && _whyApart is null)
-                _log.Warning(MembershipEvents.RingIsOther, news.Node, reason);
-            // Answer, or a node whose ring lacks this one would never hear of the difference.
-            if (!news.IsAnswer)
-                Sender.Tell(News with { IsAnswer = true }, Self);
+            if (!_place.TryAccept(_known, other))
+                HearForeign(news, other, reason);
             return;
         }
 
         agreement.RecordSameRing(news.Node);
-        _known = WithOwnIncarnation(_known.Merge(other));
+        if (!IsDead(news.Node, other))
+            _known = WithOwnIncarnation(_known.Merge(other));
         Save();
         if (!news.IsAnswer && !other.Includes(_ring))
             Sender.Tell(News with { IsAnswer = true }, Self);
     }
+
+    private void HearForeign(RingNews news, RingState other, string reason)
+    {
+        var isNews = agreement.RecordOtherRing(news.Node, hasSelf: other.Find(_address) is not null);
+        Judge();
+        if (isNews && _known.Find(news.Node) is { Status: RingStatus.Joining })
+            _log.Info(MembershipEvents.JoinerHasRing, news.Node);
+        // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
+        else if (isNews && _whyApart is null)
+            _log.Warning(MembershipEvents.RingIsOther, news.Node, reason);
+        // Answer, or a node whose ring lacks this one would never hear of the difference.
+        if (!news.IsAnswer)
+            Sender.Tell(News with { IsAnswer = true }, Self);
+    }
+
+    /// <summary>Moves go on without a node that was declared dead, so what it has decided no longer counts.</summary>
+    private bool IsDead(string sender, RingState its) => _known.Nodes.Any(known =>
+        known.IsDead && known.Address == sender && (its.Find(sender) ?? known).Ordinal == known.Ordinal);
 
     /// <summary>Keeps this node's incarnation above that of any lost data folder that the peers remember.</summary>
     private RingState WithOwnIncarnation(RingState ring)
@@ -150,7 +167,9 @@ internal sealed class RingKeeper(
     {
         try
         {
-            var self = _known.Find(_address) ?? throw new InvalidOperationException($"{_address} has left the ring");
+            var self = _known.Find(_address) is { IsDead: false } own
+                ? own
+                : throw new InvalidOperationException($"{_address} has left the ring");
             var changed = change.ApplyTo(_known, self, node.Time.GetUtcNow().ToUnixTimeMilliseconds());
             start.Store.Save(changed.ToString());
             _incarnation = changed.Find(_address)?.Incarnation ?? _incarnation;
@@ -190,8 +209,8 @@ internal sealed class RingKeeper(
         foreach (var difference in RingDifference.Between(_ring, ring))
             _log.Info(MembershipEvents.RingChanged, difference);
         _ring = ring;
-        Judge();
         peers.Follow(HashRing.Of(ring, peers.Ring));
+        Judge();
         TellNext(settings.FanOut, News);
     }
 
@@ -201,11 +220,10 @@ internal sealed class RingKeeper(
     /// </summary>
     private void TellAtOnce(string address)
     {
-        if (peers.FindOther(address) is not { } peer
-            || (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter))
+        if (_told.TryGetValue(address, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
             return;
-        _told[peer] = node.Time.GetTimestamp();
-        KeeperOf(peer.Member).Tell(News, Self);
+        _told[address] = node.Time.GetTimestamp();
+        node.Remoting.Resolve(address, Name).Tell(News, Self);
     }
 
     /// <summary>Sends the message to the next peers, round-robin.</summary>
@@ -219,6 +237,7 @@ internal sealed class RingKeeper(
     /// <summary>Updates whether the node may serve. Logs each change, and rare reminders while it may not.</summary>
     private void Judge()
     {
+        _place.Follow(_ring);
         var reason = agreement.WhyApart(_ring);
         if (reason == _whyApart && (reason is null
             || node.Time.GetElapsedTime(_toldAt) < settings.RemindInterval))

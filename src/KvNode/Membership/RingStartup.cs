@@ -22,7 +22,10 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
 
     public HashRing Ring { get; } = HashRing.Of(state);
 
-    public RingMember Self => Ring.Find(address)!;
+    public RingMember Self { get; } = state.Find(address)!.Member;
+
+    /// <summary>Whether the node has ever stored an entry; true until its state is open.</summary>
+    public Func<bool> HasData { get; set; } = static () => true;
 
     /// <param name="store">Where the ring is kept.</param>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
@@ -36,11 +39,13 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         if (Read(store) is not { } stored || IsAlone(stored, first))
             return Begin(store, first, address, time);
 
+        if (stored.Find(address) is null && stored.Nodes.Any(node => node.Address == address))
+            throw new IOException($"{address} has left the ring. To add it again, give it an empty folder and --join");
         if (stored.Find(address) is null)
             throw new IOException(
                 $"{address} is not in the ring {Names(stored)}, which the data folder belongs to. A node that moves to "
                 + "another address is another node: start it with an empty data folder");
-        if (!AddressesOf(stored).ToHashSet().SetEquals(AddressesOf(first)))
+        if (!stored.HasChanged && !AddressesOf(stored).ToHashSet().SetEquals(AddressesOf(first)))
             log.Warning(MembershipEvents.RingConfiguredOtherwise, Names(first), Names(stored));
         return new RingStartup(store, stored, address);
     }
@@ -57,11 +62,12 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
         // Before the keeper runs: a node with a wrong ring must not be ready even for a moment.
         RingKeeper.SetApart(node.Status, agreement.WhyApart(State));
+        new OwnPlace(node, this, node.System.Log).Follow(State);
         var keeper = Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, askAgainAfter, backoff));
         return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingKeeper.Name);
     }
 
-    private static RingState? Read(IRingStore store)
+    internal static RingState? Read(IRingStore store)
     {
         try
         {

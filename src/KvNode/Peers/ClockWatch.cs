@@ -69,14 +69,17 @@ internal sealed class ClockWatch
     /// <summary>Compares the clocks as they are now.</summary>
     public void Look()
     {
-        var (members, own) = (_peers.Ring.Members.Length, WallClock - _clock.Steady);
+        var ring = _peers.Ring;
+        var voters = _peers.Others.Where(peer => ring.Members.Contains(peer.Member) && !ring.IsDead(peer.Member))
+            .ToList();
+        var (members, own) = (voters.Count + 1, WallClock - _clock.Steady);
         // Only answers count: a peer's own hellos also arrive over a link that works one way only.
         var heardSince = _clock.Steady - (long)_silentAfter.TotalMilliseconds;
-        var known = _peers.Others.Where(_readings.ContainsKey).Select(peer => new PeerClock(
+        var known = voters.Where(_readings.ContainsKey).Select(peer => new PeerClock(
             peer.Member.Address, _readings[peer].Reading,
             IsHeard: peer.State != HealthState.Open && _readings[peer].At >= heardSince,
             _readings[peer].RingTime)).ToList();
-        _isAnswered |= _peers.Others.IsEmpty;
+        _isAnswered |= voters.Count == 0;
         var comparison = ClockComparison.Of(members, own, known, _clock.MaxDrift, _isAnswered);
         _clock.Comparison = _holdover.Apply(comparison, members, own, known);
         Tell(_clock.Comparison, _clock.Refusal);

@@ -25,6 +25,7 @@ public sealed class Peer
     private readonly KeyValuePair<string, object?> _tag;
     private IActorRef? _replicas;
     private long _heardAt;
+    private int _breaks;
 
     /// <param name="resolve">Finds <see cref="Replicas"/> by the address, when it is first needed.</param>
     public Peer(RingMember member, HealthSettings settings, TimeProvider time, Func<string, IActorRef> resolve)
@@ -73,6 +74,9 @@ public sealed class Peer
                 return (_health.State, _health.Reason, _health.InFlight);
         }
     }
+
+    /// <summary>Grows when the peer is lost or has started: what it was asked before gets no answer.</summary>
+    internal int Breaks => Volatile.Read(ref _breaks);
 
     /// <summary>How long nothing was heard from the peer.</summary>
     public TimeSpan Silence => _time.GetElapsedTime(Volatile.Read(ref _heardAt));
@@ -152,6 +156,7 @@ public sealed class Peer
         {
             news = _health.State != HealthState.Open;
             _health.Lost(reason);
+            _breaks++;
             while ((_reads.Oldest ?? _others.Oldest) is { } question)
             {
                 Remove(question);
@@ -184,6 +189,7 @@ public sealed class Peer
         lock (_lock)
         {
             _health.Restored();
+            _breaks++;
             _speed.Forget();
         }
     }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Admin;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Coordination;
@@ -38,10 +39,21 @@ internal sealed class PeerStartup
     /// <param name="ringKeeper">Is told of nodes that work with another ring.</param>
     /// <param name="partitions">Finds the actor that answers for a partition.</param>
     /// <param name="pages">Answers for ranges.</param>
-    public void Serve(IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages) =>
-        _links.Serve(new RingGuard(
-            Table, ringKeeper, () => _clock.IsApart,
-            question => question is ScanPage ? pages : partitions(question.Key.Partition)));
+    /// <param name="trees">Answers for hash trees.</param>
+    /// <param name="refusal">See <see cref="RingGuard.Refusal"/>.</param>
+    public void Serve(
+        IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees,
+        Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
+    {
+        _links.Serve(new RingGuard(Table, ringKeeper, () => _clock.IsApart, ServerOf) { Refusal = refusal });
+
+        IActorRef ServerOf(ReplicaRequest question) => question switch
+        {
+            ScanPage => pages,
+            TreeRequest => trees,
+            _ => partitions(question.Key.Partition),
+        };
+    }
 
     /// <summary>
     /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.

@@ -29,6 +29,7 @@ public sealed class PeerTable
 
     public HashRing Ring => _current.Ring;
 
+    /// <summary>Includes the nodes that are joining or departing.</summary>
     public ImmutableArray<Peer> Others => _current.Others;
 
     public Peer this[RingMember member] => _byOrdinal[member.Ordinal]!;
@@ -52,9 +53,10 @@ public sealed class PeerTable
 
     private Table TableOf(HashRing ring)
     {
-        foreach (var member in ring.Members)
-            _byOrdinal[member.Ordinal] ??= _peers(member);
-        var others = ring.Members.Where(member => member.Address != Self.Member.Address);
+        // Two joining nodes may have picked the same ordinal, and one has lost it.
+        foreach (var member in ring.Nodes.Where(node => _byOrdinal[node.Ordinal]?.Member.Address != node.Address))
+            _byOrdinal[member.Ordinal] = _peers(member);
+        var others = ring.Nodes.Where(member => member.Address != Self.Member.Address);
         return new Table(ring, [.. others.Select(member => this[member])]);
     }
 

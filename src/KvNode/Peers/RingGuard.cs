@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Replica;
+using KvNode.Ring;
 
 namespace KvNode.Peers;
 
@@ -15,6 +16,9 @@ internal sealed class RingGuard(
 {
     private static readonly ReplicaFailed TooEarly = new("has just started, and serves no other node yet");
 
+    /// <summary>Why this node must not count in the quorum that asks; null = it may.</summary>
+    public Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; } = static (_, _) => null;
+
     public override ActorPath Path { get; } = keeper.Path / "guard";
 
     public override IActorRefProvider Provider => ((IInternalActorRef)keeper).Provider;
@@ -27,9 +31,16 @@ internal sealed class RingGuard(
             // An asker that names a ring asks again a little later.
             asker.Tell(request.Ring == 0 ? TooEarly : new OtherRing(ring.Version, ring.Id), this);
         }
-        else if (request.Ring == ring.Version || request.Ring == 0)
+        else if (request.Ring == 0)
         {
             serverOf(request).Tell(request, asker);
+        }
+        else if (request.Ring == ring.Version)
+        {
+            if (Refusal(ring, request) is { } refusal)
+                asker.Tell(refusal, this);
+            else
+                serverOf(request).Tell(request, new FencedAsker(asker, peers, ring));
         }
         else
         {

@@ -17,19 +17,23 @@ internal sealed class RangeCoordinator : UntypedActor
     /// <summary>The fewest entries to request in a page, however small the limit: many may be tombstones.</summary>
     private const int LeastPage = 256;
 
-    private readonly RangePlan _plan;
+    private RangePlan _plan;
     private readonly RangeEntities _request;
     private readonly int _chunkSize;
-    private readonly RangeMerge _merge;
+    private RangeMerge _merge;
     private readonly long _now;
 
     /// <summary>The open question at each node.</summary>
-    private readonly IActorRef?[] _asks;
+    private IActorRef?[] _asks = [];
 
     /// <summary>Why each node is left out; null = it is scanned.</summary>
-    private readonly string?[] _faults;
+    private string?[] _faults = [];
 
     private IActorRef[] _targets = [];
+
+    /// <summary>The last key that was handed out.</summary>
+    private Key? _last;
+
     private int _outstanding;
     private int _round;
     private TimeSpan _pagesUntil;
@@ -45,8 +49,6 @@ internal sealed class RangeCoordinator : UntypedActor
         _chunkSize = plan.Own.Settings.ChunkSize;
         _now = plan.Shared.Now;
         _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now);
-        _asks = new IActorRef?[plan.Sources.Length];
-        _faults = new string?[plan.Sources.Length];
         _asker = plan.ReplyTo;
     }
 
@@ -55,17 +57,17 @@ internal sealed class RangeCoordinator : UntypedActor
 
     protected override void PreStart()
     {
-        _targets = _request.IsCluster
-            ? [.. _plan.Sources.Select(peer => peer.Replicas)]
-            : [Context.ActorOf(RangeReader.Props(_plan.Own, keepsSnapshot: true), "reader")];
         Context.SetReceiveTimeout(_plan.Own.Settings.IdleTimeout);
-        AskForPages();
+        Begin();
     }
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
+            case ReplicaAnswer { IsMoved: true } moved when moved.Round == _round && _outstanding > 0:
+                Move();
+                break;
             case ReplicaAnswer answer:
                 OnAnswer(answer);
                 break;
@@ -89,6 +91,26 @@ internal sealed class RangeCoordinator : UntypedActor
     }
 
     protected override void PostStop() => _timer?.Cancel();
+
+    private void Begin()
+    {
+        (_asks, _faults) = (new IActorRef?[_plan.Sources.Length], new string?[_plan.Sources.Length]);
+        _targets = _request.IsCluster
+            ? [.. _plan.Sources.Select(peer => peer.Replicas)]
+            : [Context.ActorOf(RangeReader.Props(_plan.Own, keepsSnapshot: true), "reader")];
+        AskForPages();
+    }
+
+    /// <summary>The ring's members have changed: goes on with the new ones, behind what was handed out.</summary>
+    private void Move()
+    {
+        _timer?.Cancel();
+        foreach (var ask in _asks.OfType<IActorRef>())
+            Context.Stop(ask);
+        (_plan, _outstanding) = (_plan.Renewed(), 0);
+        _merge = new RangeMerge(_plan.Sources.Length, _merge.Left, _now);
+        Begin();
+    }
 
     /// <summary>Hands out the merged entries, or asks for more pages if there are none.</summary>
     private void Proceed()
@@ -116,7 +138,7 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void Ask(int source)
     {
-        var position = _merge.PositionOf(source);
+        var position = _merge.PositionOf(source) ?? _last;
         var page = new ScanPage(
             position ?? _request.Start, AfterStart: position is not null, _request.End,
             LiveAt: _request.IsCluster ? null : _now, MaxEntries(), _chunkSize)
@@ -146,19 +168,10 @@ internal sealed class RangeCoordinator : UntypedActor
             return;
         _asks[answer.Replica] = null;
         _outstanding--;
-        switch (answer.Reply)
-        {
-            case ScannedPage page:
-                _merge.Add(answer.Replica, page);
-                break;
-            case ReplicaFailed failed:
-                LeaveOut(answer.Replica, failed.Reason);
-                break;
-            case NotAsked notAsked:
-                LeaveOut(answer.Replica, notAsked.Reason);
-                break;
-        }
-
+        if (answer.Reply is ScannedPage page)
+            _merge.Add(answer.Replica, page);
+        else
+            LeaveOut(answer.Replica, answer.Fault!);
         OnPages();
     }
 
@@ -204,7 +217,14 @@ internal sealed class RangeCoordinator : UntypedActor
             return null;
         if (!_request.IsCluster)
             return new Unavailable($"this node cannot read the range: {_faults[0]}", RetryAfter);
-        var lacking = RangeCoverage.Lacking(_plan.Ring, _request.Quorum, IsScanned);
+        var lacking = RangeCoverage.Lacking(_plan.Ring, _plan.Quorum, IsScanned);
+        if (_plan.Ring.Former is { } former)
+        {
+            lacking ??= RangeCoverage.Lacking(
+                former, partition => FormerQuorums.Of(_plan.Ring, partition, _plan.Quorum, _plan.Shared.Settings),
+                IsScanned);
+        }
+
         return lacking is { } found ? NotEnough(found) : null;
     }
 
@@ -214,7 +234,7 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private NotEnoughReplicas NotEnough(RangeCoverage lacking)
     {
-        var (needed, from) = _request.Quorum;
+        var (needed, from) = _plan.Quorum;
         var faults = _plan.Sources.Select((source, i) => (source.Member.Address, Fault: _faults[i]))
             .Where(source => source.Fault is not null).Select(source => $"{source.Address} {source.Fault}");
         return new NotEnoughReplicas(
@@ -225,6 +245,7 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void HandOut(List<Entry> entries)
     {
+        _last = entries.Count > 0 ? entries[^1].Key : _last;
         var isLast = _merge.IsDone;
         var nodes = _request.IsCluster ? _plan.Sources.Length : 0;
         var scanned = _request.IsCluster ? _faults.Count(static fault => fault is null) : 0;

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Client;
 using KvNode.Peers;
 using KvNode.Requests;
@@ -25,11 +26,15 @@ internal sealed class RangePlan(
 
     /// <summary>The nodes to scan: the whole ring for a cluster range, else only this node.</summary>
     public Peer[] Sources { get; } = request.IsCluster
-        ? [.. ring.Members.Select(member => shared.Peers[member])]
+        ? [.. ring.Members.Union(ring.Former?.Members ?? []).Select(member => shared.Peers[member])]
         : [shared.Peers.Self];
 
-    /// <summary>The sources are in the order of the ring's members.</summary>
-    public int SourceOf(RingMember member) => ring.Members.IndexOf(member);
+    public Quorum Quorum => shared.Settings.QuorumOf(request, ring);
+
+    public int SourceOf(RingMember member) => Array.IndexOf(Sources, shared.Peers[member]);
+
+    /// <summary>The same request on the current ring.</summary>
+    public RangePlan Renewed() => new(request, replyTo, shared, own, shared.Ring);
 
     public ActorBase Produce() => new RangeCoordinator(this);
 }

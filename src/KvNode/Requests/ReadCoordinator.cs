@@ -32,9 +32,9 @@ internal sealed class ReadCoordinator : UntypedActor
     {
         _plan = plan;
         _shared = plan.Shared;
-        _asks = new ReplicaAsks(_shared.Peers);
+        _asks = new ReplicaAsks(_shared, plan.Request);
         _until = Context.System.Scheduler.MonotonicClock + plan.Request.Timeout;
-        _quorum = new ReadQuorum(plan.Request.Quorum);
+        _quorum = new ReadQuorum(plan.Quorum);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.read", ActivityKind.Internal);
     }
 
@@ -43,7 +43,7 @@ internal sealed class ReadCoordinator : UntypedActor
 
     protected override void PreStart()
     {
-        _shared.Extra.Earn(_plan.Request.Quorum.Ack);
+        _shared.Extra.Earn(_plan.Quorum.Ack);
         _question = new ReadReplica(_plan.Request.Key) { Ring = _plan.Ring.Version, Deadline = _until };
         Proceed();
         ScheduleHedge();
@@ -55,7 +55,7 @@ internal sealed class ReadCoordinator : UntypedActor
         {
             case ReplicaAnswer answer when answer.Round != _round:
                 return;
-            case ReplicaAnswer answer when !_answered && ReferenceEquals(answer.Reply, NotAsked.Moved):
+            case ReplicaAnswer answer when !_answered && answer.IsMoved:
                 Move();
                 break;
             case ReplicaAnswer answer:
@@ -101,7 +101,7 @@ internal sealed class ReadCoordinator : UntypedActor
     {
         _plan = _plan.Renewed();
         _question = _question! with { Ring = _plan.Ring.Version };
-        _quorum = new ReadQuorum(_plan.Request.Quorum);
+        _quorum = new ReadQuorum(_plan.Quorum);
         _round++;
     }
 

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Client;
 using KvNode.Peers;
 using KvNode.Ring;
@@ -18,9 +19,11 @@ internal sealed class ReadPlan(GetEntity request, IActorRef replyTo, Replication
     /// <summary>The ring from which the replicas were chosen.</summary>
     public HashRing Ring { get; } = ring;
 
+    public Quorum Quorum { get; } = shared.Settings.QuorumOf(request, ring);
+
     /// <summary>The nodes to ask, in order; fewer than requested if the ring has shrunk.</summary>
     public Peer[] Replicas { get; } = ReadOrder.Of(
-        ring.Replicas(request.Key, Math.Min(request.Quorum.From, ring.Members.Length)), shared.Peers);
+        ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From), shared.Peers);
 
     /// <summary>The same request on the current ring.</summary>
     public ReadPlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring);

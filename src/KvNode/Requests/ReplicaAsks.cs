@@ -1,17 +1,26 @@
 using Akka.Actor;
+using KvMessages.Client;
 using KvNode.Peers;
+using KvNode.Ring;
 
 namespace KvNode.Requests;
 
 /// <summary>The questions of one coordinator; each is answered by a <see cref="ReplicaAnswer"/>.</summary>
-internal sealed class ReplicaAsks(PeerTable peers)
+internal sealed class ReplicaAsks(Replication shared, ClientRequest request)
 {
     private readonly List<OwnAsk> _own = [];
+    private (HashRing Ring, IActorRef Actor)? _handover;
 
     /// <param name="context">The coordinator's context.</param>
     public void Ask(IActorContext context, ReplicaQuestion question)
     {
-        if (question.Peer != peers.Self)
+        if (question.Ring is { Former: not null } switched)
+        {
+            HandoverIn(context, switched, question.Request.Deadline).Tell(question, context.Self);
+            return;
+        }
+
+        if (question.Peer != shared.Peers.Self)
         {
             AskByActor(context, question);
             return;
@@ -27,4 +36,15 @@ internal sealed class ReplicaAsks(PeerTable peers)
 
     /// <summary>Abandons the questions to the local replica when the coordinator stops.</summary>
     public void GiveUp() => _own.ForEach(ask => ask.GiveUp());
+
+    private IActorRef HandoverIn(IActorContext context, HashRing ring, TimeSpan deadline)
+    {
+        if (_handover?.Ring != ring)
+        {
+            var props = KeyHandover.Props(shared, request, ring, deadline);
+            _handover = (ring, RequestActors.Of(context.System).Start(context, props));
+        }
+
+        return _handover.Value.Actor;
+    }
 }

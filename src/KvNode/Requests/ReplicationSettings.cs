@@ -1,3 +1,5 @@
+using KvMessages;
+using KvMessages.Client;
 using KvNode.Coordination;
 
 namespace KvNode.Settings;
@@ -17,7 +19,18 @@ public sealed record ReplicationSettings(
     public TimeSpan AskAgainAfter { get; init; } = TimeSpan.FromMilliseconds(5);
 
     /// <summary>The number of replicas of a key when the request names none.</summary>
-    internal int ReplicasIn(Ring.HashRing ring) => Math.Min(DefaultFrom ?? ring.Members.Length, ring.Members.Length);
+    internal int ReplicasIn(Ring.HashRing ring) => Math.Min(Copies, ring.Members.Length);
+
+    /// <summary>The replicas of each key that repairs and moves keep complete, if the ring has as many nodes.</summary>
+    internal int Copies => DefaultFrom ?? Ring.HashRing.MaxMembers;
+
+    /// <summary>The request's quorum, with the defaults of this ring.</summary>
+    internal Quorum QuorumOf(ClientRequest request, Ring.HashRing ring) => request.Given switch
+    {
+        { From: 0, Ack: 0 } => Quorum.Majority(ReplicasIn(ring)),
+        { From: 0, Ack: var ack } => new Quorum(ack, Math.Max(ack, ReplicasIn(ring))),
+        _ => request.Quorum,
+    };
 
     internal static ReplicationSettings Read(SettingsReader reader) => new(
         reader.NumberOr("all", "kv.replication.default-from", 1, Ring.HashRing.MaxMembers),

@@ -5,6 +5,7 @@ using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Peers;
+using KvNode.Ring;
 
 namespace KvNode.Requests;
 
@@ -40,8 +41,8 @@ internal sealed class WriteCoordinator : UntypedActor
     {
         _plan = plan;
         _shared = plan.Shared;
-        _asks = new ReplicaAsks(_shared.Peers);
-        _quorum = new WriteQuorum(plan.Request.Quorum);
+        _asks = new ReplicaAsks(_shared, plan.Request);
+        _quorum = new WriteQuorum(plan.Quorum);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.write", ActivityKind.Internal);
     }
 
@@ -50,7 +51,7 @@ internal sealed class WriteCoordinator : UntypedActor
 
     protected override void PreStart()
     {
-        var (ack, from) = _plan.Request.Quorum;
+        var (ack, from) = _plan.Quorum;
         if (ack > 1 && !_shared.Clock.Comparison.IsMade)
         {
             // Nobody else can be asked yet, and this node alone is not enough.
@@ -113,6 +114,20 @@ internal sealed class WriteCoordinator : UntypedActor
             if (replica < _plan.Replicas.Count)
                 hints.Add(_plan.Replicas[replica], _entry, _quorum.Quorum.From);
         }
+
+        if (_shared.Ring.Next is { } next && _quorum.Verdict == WriteVerdict.Acknowledged)
+            HintNewOwners(hints, next);
+    }
+
+    /// <summary>Keeps a move's copy fresh, so that little is left to catch up on after the switch.</summary>
+    private void HintNewOwners(IHintSink hints, HashRing next)
+    {
+        var copies = _shared.Settings.ReplicasIn(next);
+        foreach (var owner in next.Replicas(_entry!.Key, copies).AsSpan())
+        {
+            if (!_plan.Replicas.Contains(owner))
+                hints.Add(owner, _entry, copies);
+        }
     }
 
     /// <summary>Answers the client and stops without writing anything.</summary>
@@ -125,7 +140,7 @@ internal sealed class WriteCoordinator : UntypedActor
     private void AskAll()
     {
         var request = new WriteReplica(_entry!) { Ring = _shared.VersionOf(_plan.Ring), Deadline = _until };
-        for (var replica = 0; replica < _plan.Request.Quorum.From; replica++)
+        for (var replica = 0; replica < _plan.Quorum.From; replica++)
         {
             if (_quorum.IsToBeAsked(replica))
                 Ask(replica, request);
@@ -149,7 +164,7 @@ internal sealed class WriteCoordinator : UntypedActor
     }
 
     /// <summary>A write that is replacing its version waits for the outcome in the old ring instead.</summary>
-    private bool IsReasonToMove(ReplicaAnswer answer) => !_answered && ReferenceEquals(answer.Reply, NotAsked.Moved)
+    private bool IsReasonToMove(ReplicaAnswer answer) => !_answered && answer.IsMoved
         && answer.Round == _quorum.Round && (_replacement is null || _replacement == _entry);
 
     /// <summary>
@@ -159,7 +174,7 @@ internal sealed class WriteCoordinator : UntypedActor
     private void Move()
     {
         _plan = _plan.Renewed();
-        _quorum = _quorum.NextRound();
+        _quorum = _quorum.Moved(_plan.Quorum);
         _keepsVersion = _quorum.WasSentBefore;
         AskAll();
     }

@@ -18,9 +18,11 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
     /// <summary>The ring from which the replicas were chosen.</summary>
     public HashRing Ring { get; } = ring;
 
+    public Quorum Quorum { get; } = shared.Settings.QuorumOf(request, ring);
+
     /// <summary>The nodes that get the entry; fewer than requested if the ring has shrunk.</summary>
     public PreferenceList Replicas { get; } =
-        ring.Replicas(request.Key, Math.Min(request.Quorum.From, ring.Members.Length));
+        ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From);
 
     public Entry Stamp(Version version) => Request is PutEntity put
         ? Entry.Put(put.Key, version, put.Value, put.ExpiresAt)

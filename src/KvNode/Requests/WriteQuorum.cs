@@ -141,6 +141,10 @@ public readonly struct WriteQuorum
         return new WriteQuorum(Quorum, Round + 1, WasSentBefore || MayBeHeld, answers);
     }
 
+    /// <summary>Begins a round with the replicas of another ring.</summary>
+    public WriteQuorum Moved(Quorum quorum) =>
+        new(quorum, Round + 1, WasSentBefore || MayBeHeld, new ReplicaReply?[quorum.From]);
+
     /// <summary>Whether a replica has to be asked in this round.</summary>
     public bool IsToBeAsked(int replica) => _answers[replica] is null;
 

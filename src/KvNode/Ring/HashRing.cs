@@ -32,6 +32,26 @@ public sealed class HashRing
     /// <summary>The version of the state that it is made of; 0 when it is made of addresses alone.</summary>
     public ulong Version { get; private init; }
 
+    /// <summary>The placement to come, while nodes copy their future shares (<see cref="RingMove"/>).</summary>
+    internal HashRing? Next { get; private init; }
+
+    /// <summary>The placement before the switch, while the new owners catch up.</summary>
+    internal HashRing? Former { get; private init; }
+
+    internal bool IsMoving => Next is not null || Former is not null;
+
+    /// <summary>The members, followed by the nodes that are joining or departing.</summary>
+    internal IEnumerable<RingMember> Nodes => Members.Union((Next ?? Former)?.Members ?? []);
+
+    /// <summary>The state that it is made of; null when it is made of addresses alone.</summary>
+    internal RingState? State { get; private init; }
+
+    /// <inheritdoc cref="RingState.Era"/>
+    internal long Era { get; private init; }
+
+    /// <summary>The records of the nodes that are dead or have lost their data, by ordinal.</summary>
+    private Dictionary<int, RingNode> Harmed { get; init; } = [];
+
     /// <summary>A ring made from addresses alone, without an id or a version.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than <see cref="MaxMembers"/>.</exception>
     public static HashRing Of(params IEnumerable<string> addresses)
@@ -44,9 +64,17 @@ public sealed class HashRing
     /// <param name="former">A ring whose placement is taken over if it has the same members.</param>
     public static HashRing Of(RingState state, HashRing? former = null)
     {
-        var members = state.Members;
-        var lists = former is not null && former.Members.SequenceEqual(members) ? former._lists : Lists(members);
-        return new HashRing(members, lists) { Id = state.Id, Version = state.Version };
+        var placed = Place(state.Members, former)!;
+        return new HashRing(placed.Members, placed._lists)
+        {
+            Id = state.Id,
+            Version = state.Version,
+            State = state,
+            Era = state.Era,
+            Next = Place(RingMove.Next(state), former),
+            Former = Place(RingMove.Former(state), former),
+            Harmed = state.Nodes.Where(node => node.IsDead || node.HasLostData).ToDictionary(node => node.Ordinal),
+        };
     }
 
     /// <summary>Sorts the addresses, and gives each its index as its ordinal.</summary>
@@ -83,8 +111,27 @@ public sealed class HashRing
         return NodeAddress.Canonical(address) is var canonical && canonical != address ? Find(canonical) : null;
     }
 
-    /// <summary>True when every key has the same replicas in both.</summary>
-    public bool HasPlacesOf(HashRing other) => _lists == other._lists || Members.SequenceEqual(other.Members);
+    /// <summary>True when every key has the same replicas in both, and none lost its data in between.</summary>
+    public bool HasPlacesOf(HashRing other) =>
+        Era == other.Era && (_lists == other._lists || Members.SequenceEqual(other.Members));
+
+    /// <summary>The first nodes of a preference list; all of them if the ring has fewer.</summary>
+    internal PreferenceList Owners(int partition, int copies) =>
+        new(_lists[partition], Math.Min(copies, Members.Length));
+
+    internal bool IsDead(RingMember node) => Harmed.TryGetValue(node.Ordinal, out var harmed) && harmed.IsDead;
+
+    /// <summary>The incarnation with which the node last lost its data; 0 = it never has.</summary>
+    internal long LossOf(RingMember node) =>
+        Harmed.TryGetValue(node.Ordinal, out var harmed) && harmed.HasLostData ? harmed.Incarnation : 0;
+
+    /// <param name="known">Its placements are reused, since computing one is slow.</param>
+    private static HashRing? Place(ImmutableArray<RingMember> members, HashRing? known)
+    {
+        HashRing?[] placed = [known, known?.Next, known?.Former];
+        var same = Array.Find(placed, ring => ring?.Members.SequenceEqual(members) == true);
+        return members.IsEmpty ? null : new HashRing(members, same?._lists ?? Lists(members));
+    }
 
     private static RingMember[][] Lists(ImmutableArray<RingMember> members)
     {

@@ -11,12 +11,23 @@ internal static class RingDifference
     /// <returns>Null when nothing worth a line has happened.</returns>
     private static string? Describe(RingNode? former, RingNode node)
     {
-        if (node.Status == RingStatus.Removed)
-            return former?.Status == RingStatus.Removed ? null : $"{node.Address} has left the ring";
-        if (former is null)
-            return $"{node.Address} is in the ring from now on, as number {node.Ordinal}";
+        if (node.Status != former?.Status)
+            return $"{node.Address} {Step(node)}";
+        if (node.IsDead != former.IsDead)
+            return $"{node.Address} was declared dead";
+        if (node.IsWanted != former.IsWanted)
+            return $"{node.Address} is to be {(node.IsWanted ? "in" : "outside")} the ring";
         return node.HasLostData && node.Incarnation != former.Incarnation
-            ? $"{node.Address} has begun with a new data folder: what it held before is on its other replicas alone"
+            ? $"{node.Address} has begun with a new data folder: it counts in no quorum until it is refilled"
             : null;
     }
+
+    private static string Step(RingNode node) => node.Status switch
+    {
+        RingStatus.Joining => "is joining, and copies its share",
+        RingStatus.Arriving => "serves its share, and catches up",
+        RingStatus.Up => $"is in the ring from now on, as number {node.Ordinal}",
+        RingStatus.Departing => "serves its share no more",
+        _ => "has left the ring",
+    };
 }

@@ -14,9 +14,36 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
     /// <summary>The node has started with a new data folder since its first start in the ring.</summary>
     public bool HasLostData => Incarnation != First;
 
-    /// <summary>Merges two views of the same node: commutative, associative, idempotent.</summary>
-    public RingNode Merge(RingNode other) => this with
+    /// <summary>How often an operator has turned the node towards or away from the ring.</summary>
+    public int Turns { get; init; }
+
+    /// <summary>An operator has declared that the node will never answer again.</summary>
+    public bool IsDead { get; init; }
+
+    /// <summary>Whether the node is to be a member once all moves are over.</summary>
+    public bool IsWanted => Turns % 2 == 0 && !IsDead && Status < RingStatus.Departing;
+
+    internal RingMember Member => new(Address, Ordinal) { PlacedAs = PlacedAs };
+
+    /// <summary>Merges two records of one ordinal: commutative, associative, idempotent.</summary>
+    public RingNode Merge(RingNode other)
     {
+        if (Address == other.Address)
+            return MergeSame(other);
+        // Two nodes have picked one ordinal. At most one of them is past joining, which takes all nodes' consent.
+        return (Status == other.Status ? IsBefore(Address, other.Address) : Status > other.Status) ? this : other;
+    }
+
+    /// <summary>The node has begun with a new data folder.</summary>
+    public RingNode Renew(long incarnation) =>
+        this with { First = First == 0 ? incarnation : First, Incarnation = incarnation };
+
+    public RingNode Turn(bool isWanted) => (Turns % 2 == 0) == isWanted ? this : this with { Turns = Turns + 1 };
+
+    private RingNode MergeSame(RingNode other) => this with
+    {
+        Turns = Math.Max(Turns, other.Turns),
+        IsDead = IsDead || other.IsDead,
         Status = Status > other.Status ? Status : other.Status,
         First = First == 0 || other.First == 0 ? Math.Max(First, other.First) : Math.Min(First, other.First),
         Incarnation = Math.Max(Incarnation, other.Incarnation),
@@ -24,10 +51,6 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
             ? other.PlacedAs
             : PlacedAs,
     };
-
-    /// <summary>The node has begun with a new data folder.</summary>
-    public RingNode Renew(long incarnation) =>
-        this with { First = First == 0 ? incarnation : First, Incarnation = incarnation };
 
     private static bool IsBefore(string one, string other) => string.CompareOrdinal(one, other) < 0;
 }

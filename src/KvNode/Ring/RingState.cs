@@ -30,30 +30,36 @@ public sealed class RingState
     /// <summary>By ordinal.</summary>
     public ImmutableArray<RingNode> Nodes { get; }
 
-    /// <summary>Whether members were added or removed since the ring began.</summary>
-    public bool HasChanged => Nodes.Length > Founders || Nodes.Any(node => node.Status == RingStatus.Removed);
+    /// <summary>Whether anybody has asked to add or remove a member since the ring began.</summary>
+    public bool HasChanged => Changes > 0;
+
+    /// <summary>Grows with every step of a change of the members.</summary>
+    public long Changes => Nodes.Sum(node => (long)node.Turns + (node.IsDead ? 1 : 0)
+        + (node.Ordinal < Founders ? node.Status - RingStatus.Up : (int)node.Status + 1));
+
+    /// <summary>
+    /// Grows whenever replicas' earlier answers stop counting: when requests switch to other members, and when a node
+    /// has lost its data.
+    /// </summary>
+    public long Era => Nodes.Where(node => node.Status != RingStatus.Joining).Sum(node =>
+        (node.Ordinal < Founders ? 0 : 1) + (node.Status > RingStatus.Up ? 1 : 0)
+        + (node.HasLostData ? node.Incarnation : 0));
 
     /// <summary>The hash of the whole state; never 0.</summary>
     public ulong Version { get; }
 
     /// <summary>
-    /// Sorted by address. A node that two members added concurrently owns both ordinals, and appears with the lower
-    /// one. If every node was removed, the one with the lowest ordinal remains.
+    /// The nodes that serve requests, sorted by address. If all were removed, the lowest ordinal remains.
     /// </summary>
-    public ImmutableArray<RingMember> Members
-    {
-        get
-        {
-            var nodes = Nodes.Any(node => node.Status == RingStatus.Up)
-                ? Nodes.Where(node => node.Status == RingStatus.Up)
-                : Nodes.Take(1);
-            return
-            [
-                .. nodes.DistinctBy(node => node.Address).OrderBy(node => node.PlacedAs, StringComparer.Ordinal)
-                    .Select(node => new RingMember(node.Address, node.Ordinal) { PlacedAs = node.PlacedAs }),
-            ];
-        }
-    }
+    public ImmutableArray<RingMember> Members =>
+        MembersWhere(node => node.Status is RingStatus.Arriving or RingStatus.Up) is { IsEmpty: false } members
+            ? members
+            : [Nodes[0].Member];
+
+    /// <summary>One record for each address that is not gone for good.</summary>
+    internal IEnumerable<RingNode> Present => Nodes
+        .Where(node => node is not ({ Status: RingStatus.Removed } or { Status: RingStatus.Joining, IsDead: true }))
+        .OrderByDescending(node => node.Status).DistinctBy(node => node.Address);
 
     /// <summary>The ring of its first members; the order does not matter.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than
@@ -66,16 +72,11 @@ public sealed class RingState
             [.. members.Select(member => new RingNode(member.Ordinal, member.Address, RingStatus.Up, 0, 0))]);
     }
 
-    /// <summary>The record of the member at this address; null when there is no such member.</summary>
+    /// <summary>The record of the node at this address, even a joining one; null when there is none.</summary>
     public RingNode? Find(string address)
     {
-        foreach (var member in Members)
-        {
-            if (member.Address == address)
-                return Nodes.First(node => node.Ordinal == member.Ordinal);
-        }
-
-        return NodeAddress.Canonical(address) is var canonical && canonical != address ? Find(canonical) : null;
+        var canonical = NodeAddress.Canonical(address);
+        return Present.FirstOrDefault(node => node.Address == canonical);
     }
 
     /// <summary>Why this state and another one must not be merged; null when they may.</summary>
@@ -86,6 +87,7 @@ public sealed class RingState
         return Nodes.Join(
             other.Nodes, node => node.Ordinal, node => node.Ordinal,
             (mine, its) => mine.Address == its.Address
+                    || mine.Status == RingStatus.Joining || its.Status == RingStatus.Joining
                 ? null
                 : $"its ring has {its.Address} as number {its.Ordinal}, this node's has {mine.Address}")
             .FirstOrDefault(reason => reason is not null);
@@ -109,6 +111,14 @@ public sealed class RingState
     /// <summary>The id of the ring that began with these nodes.</summary>
     internal static ulong IdOf(IEnumerable<string> founders) =>
         HashOf(string.Join('\n', founders.Order(StringComparer.Ordinal)));
+
+    internal ImmutableArray<RingMember> MembersWhere(Func<RingNode, bool> condition) =>
+    [
+        .. Present.Where(condition).OrderBy(node => node.PlacedAs, StringComparer.Ordinal).Select(node => node.Member),
+    ];
+
+    /// <summary>A copy in which every record is changed.</summary>
+    internal RingState WithEach(Func<RingNode, RingNode> change) => With(Nodes.Select(change));
 
     private static string Beginning(RingState state) =>
         string.Join(", ", state.Nodes.Take(state.Founders).Select(node => node.Address));

@@ -6,11 +6,13 @@ namespace KvNode.Ring;
 /// <summary>
 /// A <see cref="RingState"/> as text, for gossip and for the file <c>ring</c>. Its hash is the ring's version. The
 /// first line holds the ring's id and the number of its first members. Each further line is a node: ordinal, status,
-/// first and present incarnation, address.
+/// first and present incarnation, address. The status may be followed by <c>,turns=N</c> and <c>,dead</c>.
 /// </summary>
 internal static class RingText
 {
     private const string Head = "ring";
+    private const string Turns = "turns=";
+    private const string Dead = "dead";
     private const int WordsOfHead = 3;
     private const int WordsOfNode = 5;
 
@@ -19,7 +21,9 @@ internal static class RingText
         var text = new StringBuilder(FormattableString.Invariant($"{Head} {id:x16} {founders}\n"));
         foreach (var node in nodes)
         {
-            var status = node.Status.ToString().ToLowerInvariant();
+            var status = node.Status.ToString().ToLowerInvariant()
+                + (node.Turns > 0 ? FormattableString.Invariant($",{Turns}{node.Turns}") : "")
+                + (node.IsDead ? $",{Dead}" : "");
             text.Append(CultureInfo.InvariantCulture, $"{node.Ordinal} {status} {node.First} {node.Incarnation} ")
                 .Append(node.PlacedAs).Append('\n');
         }
@@ -54,14 +58,18 @@ internal static class RingText
     private static RingNode NodeIn(string line)
     {
         var words = line.Split(' ', WordsOfNode);
-        if (words.Length != WordsOfNode || !Enum.TryParse<RingStatus>(words[1], ignoreCase: true, out var status)
-            || !Enum.IsDefined(status))
+        string[] flags = words.Length == WordsOfNode ? words[1].Split(',') : [""];
+        if (!Enum.TryParse<RingStatus>(flags[0], ignoreCase: true, out var status) || !Enum.IsDefined(status))
             throw new FormatException($"no node of a ring: '{line}'");
         var ordinal = NumberIn(words[0], 0, HashRing.MaxMembers - 1);
         return new RingNode(
             ordinal, NodeAddress.Canonical(words[4]), status, TimeIn(words[2]), TimeIn(words[3]))
         {
             PlacedAs = words[4],
+            Turns = flags is [_, var turns, ..] && turns.StartsWith(Turns, StringComparison.Ordinal)
+                ? NumberIn(turns[Turns.Length..], 1, int.MaxValue)
+                : 0,
+            IsDead = flags[^1] == Dead,
         };
     }
 

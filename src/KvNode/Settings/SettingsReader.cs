@@ -37,12 +37,13 @@ internal sealed class SettingsReader(Config config)
     public double Number(string path, double least, double most) =>
         Within(path, Read(path, "a number", value => value.GetDouble(), least), least, most);
 
-    public TimeSpan Duration(string path, TimeSpan least) =>
-        Within(path, Read(path, DurationAt(path), Quantity.Duration, least), least, TimeSpan.FromDays(1));
+    /// <param name="most">A day, unless given.</param>
+    public TimeSpan Duration(string path, TimeSpan least, TimeSpan? most = null) =>
+        Within(path, Read(path, DurationAt(path), Quantity.Duration, least), least, most ?? TimeSpan.FromDays(1));
 
     /// <summary>Null when the value is <paramref name="word"/>.</summary>
-    public TimeSpan? DurationOr(string word, string path, TimeSpan least) =>
-        IsWord(word, path) ? null : Duration(path, least);
+    public TimeSpan? DurationOr(string word, string path, TimeSpan least, TimeSpan? most = null) =>
+        IsWord(word, path) ? null : Duration(path, least, most);
 
     /// <summary>Null when the value is <paramref name="word"/>.</summary>
     public int? NumberOr(string word, string path, int least, int most) =>

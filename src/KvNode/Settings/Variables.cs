@@ -15,6 +15,7 @@ internal static class Variables
         ["KV_REMOTE_PORT"] = "kv.node.remote-port",
         ["KV_DATA"] = DataKey,
         ["KV_PEERS"] = "kv.ring.nodes",
+        ["KV_JOIN"] = "kv.ring.join",
         ["KV_HTTP_HOST"] = "kv.http.host",
         ["KV_HTTP_PORT"] = "kv.http.port",
         ["KV_DEFAULT_FROM"] = "kv.replication.default-from",

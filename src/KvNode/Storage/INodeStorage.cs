@@ -27,6 +27,12 @@ public interface INodeStorage : IDisposable
     /// <summary>Called once.</summary>
     IRingStore OpenRing();
 
+    /// <summary>
+    /// Called once. Without a store, the ring keeps its tombstones, and a node that has once lost its data is compared
+    /// with its peers at every start.
+    /// </summary>
+    IMarkStore? OpenMarks() => null;
+
     /// <summary>Called once. The caller disposes the table.</summary>
     /// <exception cref="EntryTableException">The table is unusable, or belongs to another node.</exception>
     IEntryTable OpenTable();

@@ -43,6 +43,16 @@ internal sealed class TestCluster : IAsyncDisposable
         return (await cluster.StartAll(), network);
     }
 
+    /// <summary>A cluster without nodes yet.</summary>
+    public static TestCluster Empty() => new();
+
+    /// <summary>Makes one more node, and does not start it.</summary>
+    public TestNode Add()
+    {
+        Nodes = [.. Nodes, NodeOf(Nodes.Count, TimeSpan.Zero, relay: null)];
+        return Nodes[^1];
+    }
+
     /// <summary>Each node is given the ring in another order: itself first.</summary>
     public Task Start(TestNode node, params string[] more)
     {

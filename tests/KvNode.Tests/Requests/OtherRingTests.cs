@@ -4,6 +4,7 @@ using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Membership;
 using KvNode.Ring;
+using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Requests;
 
@@ -19,14 +20,7 @@ public sealed class OtherRingTests : ActorTest
     private static RingState Renewed => Stage.First.With(Stage.First.Nodes[1].Renew(100));
 
     /// <summary>With <c>d:1</c> in the place of <c>c:1</c>.</summary>
-    private static RingState Moved
-    {
-        get
-        {
-            var self = Stage.First.Nodes[0];
-            return new TakeIn("d:1").ApplyTo(new TakeOut("c:1").ApplyTo(Stage.First, self, now: 5), self, now: 5);
-        }
-    }
+    private static RingState Moved => Stage.First.Moved(new TakeIn("d:1"), new TakeOut("c:1"));
 
     [Fact]
     public void A_replica_with_another_ring_is_asked_again_until_it_agrees_and_the_write_keeps_its_version()
@@ -138,7 +132,7 @@ public sealed class OtherRingTests : ActorTest
     [Fact]
     public void A_ring_that_has_become_smaller_than_the_quorum_fails_a_request_with_the_reason()
     {
-        _stage.Peers.Follow(HashRing.Of(new TakeOut("c:1").ApplyTo(Stage.First, Stage.First.Nodes[0], now: 5)));
+        _stage.Peers.Follow(HashRing.Of(Stage.First.Moved(new TakeOut("c:1"))));
 
         _stage.Put(new Quorum(3, 3));
         Assert.Contains("the ring has fewer nodes by now", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);

@@ -60,13 +60,13 @@ public sealed class RingStateTests
     [Fact]
     public void Who_has_left_is_no_member_and_keeps_its_ordinal()
     {
-        var without = new TakeOut("b:1").ApplyTo(Three, Three.Find("a:1")!, now: 5);
+        var without = Three.Moved(new TakeOut("b:1"));
 
         Assert.Equal([new RingMember("a:1", 0), new RingMember("c:1", 2)], without.Members.ToArray());
         Assert.Null(without.Find("b:1"));
         Assert.Equal(without.ToString(), Three.Merge(without).ToString());
         var back = new TakeIn("b:1").ApplyTo(without, without.Find("a:1")!, now: 5);
-        Assert.Equal(3, back.Find("b:1")!.Ordinal);
+        Assert.InRange(back.Find("b:1")!.Ordinal, 3, HashRing.MaxMembers - 1);
     }
 
     [Fact]
@@ -76,20 +76,19 @@ public sealed class RingStateTests
         var one = new TakeOut("b:1").ApplyTo(two, two.Nodes[0], now: 5);
         var other = new TakeOut("a:1").ApplyTo(two, two.Nodes[1], now: 5);
 
-        Assert.Equal([new RingMember("a:1", 0)], one.Merge(other).Members.ToArray());
+        Assert.Equal(two.Members.ToArray(), one.Merge(other).Moved().Members.ToArray());
         Assert.Throws<InvalidOperationException>(() => new TakeOut("a:1").ApplyTo(one, one.Nodes[0], 5));
     }
 
     [Fact]
-    public void A_node_that_two_take_in_at_the_same_time_is_one_member_with_two_ordinals_of_its_own()
+    public void A_node_that_two_take_in_at_the_same_time_is_one_member()
     {
         var one = new TakeIn("d:1").ApplyTo(Three, Three.Nodes[0], 5);
         var other = new TakeIn("d:1").ApplyTo(Three, Three.Nodes[1], 5);
 
-        var both = one.Merge(other);
+        var both = one.Merge(other).Moved();
 
-        Assert.Equal([3, 4], both.Nodes.Where(node => node.Address == "d:1").Select(node => node.Ordinal));
-        Assert.Equal(new RingMember("d:1", 3), both.Members[^1]);
+        Assert.Single(both.Nodes, node => node.Address == "d:1");
         Assert.Equal(4, both.Members.Length);
     }
 
@@ -118,11 +117,13 @@ public sealed class RingStateTests
         get
         {
             var times = Gen.Choose(0, 4);
-            var node = Gen.Choose(0, 5).SelectMany(ordinal => Gen.Choose(0, 1).SelectMany(status =>
+            var node = Gen.Choose(0, 5).SelectMany(ordinal => Gen.Choose(0, 4).SelectMany(status =>
                 times.SelectMany(one => times.Select(other => new RingNode(
                     ordinal, $"{(char)('a' + ordinal)}:1", (RingStatus)status,
                     one == 0 || other == 0 ? Math.Max(one, other) : Math.Min(one, other), Math.Max(one, other))
                 {
+                    Turns = one,
+                    IsDead = other == 2,
                     PlacedAs = $"{(char)((one == 1 ? 'A' : 'a') + ordinal)}:{(other == 1 ? "01" : "1")}",
                 }))));
             return Gen.ListOf(node)

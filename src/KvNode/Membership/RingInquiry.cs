@@ -1,0 +1,35 @@
+using Akka.Actor;
+using KvMessages.Peer;
+using KvNode.Lifecycle;
+
+namespace KvNode.Membership;
+
+/// <summary>Asks members for their ring, again and again, until one answers or the time is up.</summary>
+internal sealed class RingInquiry(
+    NodeContext node, string[] members, TimeSpan interval, TimeSpan limit, TaskCompletionSource<RingNews?> answer)
+    : UntypedActor, IWithTimers
+{
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart()
+    {
+        // No ring has the version 0, so whoever gets this answers with its own.
+        Timers.StartPeriodicTimer("ask", new RingDigest(node.Remoting.Address, 0), TimeSpan.Zero, interval);
+        Timers.StartSingleTimer("end", new TimeUp(), limit);
+    }
+
+    protected override void OnReceive(object message)
+    {
+        if (message is RingDigest question)
+        {
+            foreach (var member in members)
+                node.Remoting.Resolve(member, RingKeeper.Name).Tell(question, Self);
+            return;
+        }
+
+        answer.TrySetResult(message as RingNews);
+        Context.Stop(Self);
+    }
+
+    private sealed record TimeUp : INoSerializationVerificationNeeded;
+}

@@ -1,0 +1,73 @@
+using Akka.Actor;
+using KvMessages.Peer;
+using KvNode.Lifecycle;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Membership;
+
+/// <summary>Gives a starting node the ring of the members that <c>kv.ring.join</c> names.</summary>
+internal static class RingJoin
+{
+    /// <summary>Saves their ring with this node in it, unless the data folder has that ring already.</summary>
+    /// <exception cref="IOException">The node cannot join; the message says why.</exception>
+    public static async Task RunAsync(NodeContext node, RingSettings settings, IRingStore store)
+    {
+        var (address, stored) = (node.Remoting.Address, RingStartup.Read(store));
+        string[] members = [.. settings.Join.Where(member => member != address)];
+        // A node that knows those members may have joined long ago, and has to start while they are down.
+        var knowsThem = stored?.Nodes.Any(known => members.Contains(known.Address)) == true;
+        if (members.Length == 0 || (knowsThem && stored!.HasChanged))
+            return;
+        var ring = await FetchAsync(node, members, settings, knowsThem ? TimeSpan.Zero : settings.JoinTimeout);
+        if (ring is null && stored is not { Nodes.Length: > 1 })
+            throw new IOException($"kv.ring.join: no answer from {string.Join(", ", members)}. Is it a remote port?");
+        if (ring is null || (stored is not null && stored.WhyForeign(ring) is null))
+            return;
+        if (stored is { Nodes.Length: > 1 } && ring.Find(address) is null)
+        {
+            throw new IOException(
+                "kv.ring.join: this node's data folder belongs to another ring. To bring the node over with its data, "
+                + $"first run 'pbm kv join {address}' on a member of the ring that it is to join");
+        }
+
+        store.Save(Enter(ring, address, node.Time, hasData: stored is not null).ToString());
+    }
+
+    /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
+    /// <param name="hasData">Then it counts as having lost its data: it has that of another ring instead.</param>
+    /// <exception cref="IOException">The ring has no room for it.</exception>
+    public static RingState Enter(RingState ring, string address, TimeProvider time, bool hasData)
+    {
+        try
+        {
+            if (ring.Find(address) is null or { Status: RingStatus.Joining } or { IsDead: true })
+                ring = new TakeIn(address).ApplyTo(ring);
+        }
+        catch (InvalidOperationException e)
+        {
+            throw new IOException($"this node cannot join: {e.Message}", e);
+        }
+
+        var self = ring.Find(address)!;
+        self = self.Renew(Math.Max(time.GetUtcNow().ToUnixTimeMilliseconds(), self.Incarnation + 1));
+        return ring.With(hasData ? self.Renew(self.Incarnation + 1) : self);
+    }
+
+    /// <summary>Asks at least once. Null when nobody has answered.</summary>
+    private static async Task<RingState?> FetchAsync(
+        NodeContext node, string[] members, RingSettings settings, TimeSpan patience)
+    {
+        var answer = new TaskCompletionSource<RingNews?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var limit = patience + node.Remoting.LongestDial;
+        node.System.ActorOf(Props.Create(() => new RingInquiry(node, members, settings.GossipInterval, limit, answer)));
+        try
+        {
+            return await answer.Task is { } news ? RingText.Read(news.State) : null;
+        }
+        catch (FormatException e)
+        {
+            throw new IOException($"kv.ring.join: that ring runs a later release: {e.Message}", e);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+using Akka.Actor;
+using KvMessages.Replica;
+using KvNode.Ring;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// Passes a replica's answer on, unless the key's replicas have changed since the <see cref="RingGuard"/> admitted the
+/// question. So whoever reads this node with the new ring sees every write that it acknowledged with the old one.
+/// </summary>
+internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing admitted) : MinimalActorRef
+{
+    /// <summary>Replaces the answer. A write may have been stored.</summary>
+    public static readonly ReplicaFailed Overtaken = new("the ring has changed meanwhile");
+
+    public override ActorPath Path => asker.Path;
+
+    public override IActorRefProvider Provider => ((IInternalActorRef)asker).Provider;
+
+    protected override void TellInternal(object message, IActorRef? sender) =>
+        asker.Tell(peers.Ring.HasPlacesOf(admitted) ? message : Overtaken, sender);
+}

@@ -1,0 +1,74 @@
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Peers.Health;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Exchange;
+
+/// <summary>
+/// Sends the questions of one repair, all with the same ring. They share the links with clients' requests, but not the
+/// circuit breakers: a slow listing must not make a node look sick.
+/// </summary>
+internal sealed class Caller(RepairContext repair, HashRing ring)
+{
+    /// <summary>Nodes that have let a question time out, and are not waited for again.</summary>
+    private readonly HashSet<RingMember> _silent = [];
+
+    public HashRing Ring => ring;
+
+    /// <summary>The ring has changed, so every further call fails.</summary>
+    public bool IsOver => repair.Ring.Version != ring.Version;
+
+    /// <summary>Completes when each call has its answer or has failed.</summary>
+    public async Task<Call[]> CallAsync(IEnumerable<Call> questions)
+    {
+        Call[] calls = [.. questions];
+        var clock = repair.Node.System.Scheduler;
+        var deadline = clock.MonotonicClock + repair.Settings.Timeout;
+        foreach (var call in calls)
+            Send(call, deadline);
+
+        var answered = Task.WhenAll(calls.Select(call => call.Reply));
+        while (!answered.IsCompleted)
+        {
+            await Task.WhenAny(answered, Task.Delay(repair.Settings.LookInterval, repair.Node.Time));
+            foreach (var call in calls.Where(call => !call.Reply.IsCompleted && !MustEnd(call)))
+            {
+                if (clock.MonotonicClock >= deadline)
+                    _silent.Add(call.Node);
+                if ((WhyNot(call.Node) ?? (call.IsCutOff ? "was away meanwhile" : null)) is { } reason)
+                    call.Fail(reason);
+            }
+        }
+
+        return calls;
+    }
+
+    /// <exception cref="RepairException">One of the calls has failed.</exception>
+    public async Task<T[]> AskAsync<T>(IEnumerable<Call> questions)
+        where T : ReplicaReply => Array.ConvertAll(await CallAsync(questions), call => call.Answer<T>());
+
+    private void Send(Call call, TimeSpan deadline)
+    {
+        // A read that names a ring belongs to a quorum, and a node that is being refilled would refuse it.
+        var version = call.Request is ReadReplica ? 0 : ring.Version;
+        if (WhyNot(call.Node) is { } reason)
+            call.Fail(reason);
+        else
+            call.Send(repair.Shared.Peers[call.Node], version, MustEnd(call) ? TimeSpan.MaxValue : deadline);
+    }
+
+    /// <summary>A purge that was given up could still remove a row that the next move has counted on.</summary>
+    private bool MustEnd(Call call) => call.Request is PurgeReplica && call.Node == repair.Self;
+
+    private string? WhyNot(RingMember node)
+    {
+        if (IsOver)
+            return NotAsked.Moved.Reason;
+        if (_silent.Contains(node))
+            return Deadline.Explain(repair.Settings.Timeout);
+        var peer = repair.Shared.Peers[node];
+        return peer.Condition is (HealthState.Open, var reason, _) ? reason ?? "is down" : peer.Obstacle();
+    }
+}

@@ -1,0 +1,67 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Exchange;
+
+/// <summary>Carries out <see cref="KeyRepair"/>s through the replicas' ordinary read and write paths.</summary>
+internal sealed class EntryCopier(RepairContext repair, Caller caller)
+{
+    /// <summary>Entries that were written to a replica.</summary>
+    public long Copied { get; private set; }
+
+    /// <returns>The bytes that were copied.</returns>
+    /// <exception cref="RepairException">Any part of the work may have been done.</exception>
+    public async Task<long> RunAsync(List<KeyRepair> batch)
+    {
+        var read = await ReadAsync(batch.FindAll(key => key.Receivers.Length > 0));
+        // Superseded is a success too: the receiver has something newer by now.
+        var written = await caller.AskAsync<ReplicaReply>(read.SelectMany(one => one.Key.Receivers.Select(
+            party => new Call(party.Node, new RepairReplica(one.Entry, party.Summary.Mark.Settled)))));
+        var bytes = read.Sum(
+            one => (long)one.Key.Receivers.Length * (one.Entry.Key.Utf8.Length + one.Entry.Value.Length));
+        Copied += written.Length;
+        repair.Status.CountCopied(written.Length, bytes);
+
+        await PurgeAsync(batch.SelectMany(key => key.Purges.Select(
+            row => new Call(row.Party.Node, new PurgeReplica(key.Newest.Key, row.Version)))));
+        return bytes;
+    }
+
+    /// <exception cref="RepairException">Some of the rows may be left.</exception>
+    public async Task PurgeAsync(IEnumerable<Call> purges) =>
+        repair.Status.CountPurged((await caller.AskAsync<ReplicaReply>(purges)).Count(reply => reply is Journaled));
+
+    /// <summary>Reads each key from one of its holders, and from the next if that one fails.</summary>
+    private async Task<List<(KeyRepair Key, Entry Entry)>> ReadAsync(List<KeyRepair> keys)
+    {
+        var read = new List<(KeyRepair, Entry)>();
+        for (var attempt = 0; keys.Count > 0; attempt++)
+        {
+            var calls = await caller.CallAsync(
+                keys.Select(key => new Call(Holder(key, attempt), new ReadReplica(key.Newest.Key))));
+            var again = new List<KeyRepair>();
+            foreach (var (key, call) in keys.Zip(calls))
+            {
+                if (await call.Reply is Held { Entry: { } entry } && !key.Newest.Supersedes(EntryStamp.Of(entry)))
+                    read.Add((key, entry));
+                else if (attempt + 1 < key.Holders.Length)
+                    again.Add(key);
+                else
+                    throw new RepairException(call.Fault ?? $"{call.Node}: has dropped an entry that it had listed");
+            }
+
+            keys = again;
+        }
+
+        return read;
+    }
+
+    /// <summary>This node if it can; else the partitions spread over the holders.</summary>
+    private RingMember Holder(KeyRepair key, int attempt)
+    {
+        var own = Array.FindIndex(key.Holders, party => party.Node == repair.Self);
+        return key.Holders[((own >= 0 ? own : key.Newest.Key.Partition) + attempt) % key.Holders.Length].Node;
+    }
+}

@@ -1,0 +1,65 @@
+using KvMessages.Repair;
+
+namespace KvNode.Repair.Exchange;
+
+/// <summary>
+/// Compares the copies of a partition from the root down, lists the buckets that differ, and has the entries copied.
+/// Afterwards each target holds, for every key, at least what any party held when its root was read. Repairs, refills
+/// and moves all use it, with different <see cref="Role"/>s. <see cref="ExchangeRules"/> makes the decisions.
+/// </summary>
+/// <param name="rate">Bytes a second.</param>
+internal sealed class PartitionExchange(RepairContext repair, Caller caller, long rate)
+{
+    private readonly Throttle _throttle = new(rate, repair.Settings.TimeShare, repair.Node.Time);
+
+    public EntryCopier Copier { get; } = new(repair, caller);
+
+    /// <exception cref="RepairException">The targets may still lack entries.</exception>
+    public async Task RunAsync(int partition, Party[] parties)
+    {
+        // An empty copy has nothing to give. An owner's still shows what was deleted.
+        parties = [.. parties.Where(party => party.IsOwner || party.Summary.Root.Hash != 0 || IsSubject(party))];
+        var rules = new ExchangeRules(parties);
+        if (!rules.Differ(Array.ConvertAll(parties, party => party.Summary.Root.Hash)))
+            return;
+        var leaves = await caller.AskAsync<Leaves>(
+            parties.Select(party => new Call(party.Node, new ReadLeaves(partition))));
+        await _throttle.PayAsync(leaves.Sum(tree => tree.Hashes.Count(hash => hash != 0)) * sizeof(ulong));
+        int[] buckets =
+        [
+            .. Enumerable.Range(0, EntryStamp.Buckets)
+                .Where(bucket => rules.Differ(Array.ConvertAll(leaves, tree => tree.Hashes[bucket]))),
+        ];
+
+        var merge = new StampMerge(parties.Length);
+        while (buckets.Length > 0 && merge.Dry is { Length: > 0 } dry)
+        {
+            var pages = await caller.AskAsync<Stamps>(dry.Select(party =>
+                new Call(parties[party].Node, new ReadStamps(partition, buckets, merge.PositionOf(party)))));
+            foreach (var (party, page) in dry.Zip(pages))
+                merge.Add(party, page);
+            await _throttle.PayAsync(pages.Sum(page => page.Entries.Sum(Throttle.SizeOf)));
+            foreach (var batch in Batches(merge.Take().Select(rules.Judge).OfType<KeyRepair>()))
+                await _throttle.PayAsync(await Copier.RunAsync(batch));
+        }
+    }
+
+    private static bool IsSubject(Party party) => party.Role is Role.Target or Role.Shedder;
+
+    private IEnumerable<List<KeyRepair>> Batches(IEnumerable<KeyRepair> keys)
+    {
+        var (batch, size) = (new List<KeyRepair>(), 0L);
+        foreach (var key in keys)
+        {
+            batch.Add(key);
+            size += key.Receivers.Length > 0 ? key.Newest.Size : 0;
+            if (batch.Count < repair.Settings.Batch && size < Math.Min(repair.Settings.BatchSize, _throttle.Rate))
+                continue;
+            yield return batch;
+            (batch, size) = ([], 0);
+        }
+
+        if (batch.Count > 0)
+            yield return batch;
+    }
+}

@@ -1,0 +1,62 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Ring;
+using KvNode.Storage;
+
+namespace KvNode.Repair.Marks;
+
+/// <summary>This node's <see cref="MarkSheet"/>. A change counts once it is saved. Thread-safe.</summary>
+/// <param name="store">Null = the marks last only for this run.</param>
+internal sealed class RepairMarks(IMarkStore? store, ulong ringId, RingMember self)
+{
+    private static readonly ReplicaFailed Refilling = new("has lost its data, and is being refilled");
+    private static readonly ReplicaFailed Dead = new("was declared dead");
+
+    private readonly Lock _saving = new();
+    private volatile MarkSheet _sheet = MarkSheet.Read(store?.Load(), ringId);
+
+    public MarkSheet Sheet => _sheet;
+
+    /// <summary>Without a store there is no floor, since the node would forget its promise.</summary>
+    public RepairMark Of(int partition) => _sheet.Marks[partition] is var mark && store is null
+        ? new RepairMark(mark.RepairedAt, Version.None, Version.None)
+        : mark;
+
+    public bool IsWhole(HashRing ring, int partition) =>
+        ring.LossOf(self) is var loss && (loss == 0 || _sheet.Refilled[partition] == loss);
+
+    /// <summary>The partitions that wait for their refill.</summary>
+    public int[] Lost(HashRing ring) => ring.LossOf(self) == 0
+        ? []
+        : [.. Enumerable.Range(0, Key.Partitions).Where(partition => !IsWhole(ring, partition))];
+
+    /// <inheritdoc cref="Peers.RingGuard.Refusal"/>
+    public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) => ring.IsDead(self) ? Dead : request switch
+    {
+        ReadReplica or WriteReplica or ReplaceReplica when !IsWhole(ring, request.Key.Partition) => Refilling,
+        ScanPage when Lost(ring).Length > 0 => Refilling,
+        _ => null,
+    };
+
+    /// <summary>Blocks until the change is on the disk.</summary>
+    /// <exception cref="IOException">Nothing has changed.</exception>
+    public void Change(Func<MarkSheet, MarkSheet> change)
+    {
+        lock (_saving)
+        {
+            var changed = change(_sheet);
+            try
+            {
+                if (changed.ToString() is var text && text != _sheet.ToString())
+                    store?.Save(text);
+            }
+            catch (UnauthorizedAccessException e)
+            {
+                throw new IOException(e.Message, e);
+            }
+
+            _sheet = changed;
+        }
+    }
+}

@@ -1,0 +1,135 @@
+using Akka.Actor;
+using Akka.Event;
+using KvMessages;
+using KvNode.Membership;
+using KvNode.Repair.Exchange;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Moves;
+
+/// <summary>
+/// Brings this node's data in line with the ring: refills it after a loss, fetches its share in each stage of a move,
+/// and sheds what it no longer owns. Nobody directs a move. Whichever node first sees that all have finished a stage
+/// ends it. It blocks on the disk, so it has its own thread.
+/// </summary>
+internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : UntypedActor, IWithTimers
+{
+    public const string Name = "mover";
+
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private Transfer? _transfer;
+    private long _era = repair.Ring.Era;
+
+    /// <summary>When the work last went on, or the log said why it does not.</summary>
+    private long _toldAt;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart() => LookAgain();
+
+    protected override void OnReceive(object message)
+    {
+        if (message is Status.Failure notSaved)
+            Wait(notSaved.Cause.Message);
+        else if (message is Look look)
+            RunTask(() => LookAsync(look));
+        else if (message is not RingChanged)
+            Unhandled(message);
+    }
+
+    private void LookAgain() => Timers.StartSingleTimer(Name, new Look(), repair.Settings.LookInterval);
+
+    private async Task LookAsync(Look look)
+    {
+        try
+        {
+            if (Choose(repair.Ring) is { } transfer)
+            {
+                await transfer.RunAsync();
+                await EndAsync(transfer);
+                _toldAt = repair.Node.Time.GetTimestamp();
+            }
+        }
+        catch (IOException e)
+        {
+            Wait(e.Message);
+        }
+
+        look.Done?.TrySetResult();
+        LookAgain();
+    }
+
+    private Transfer? Choose(HashRing ring)
+    {
+        if (ring.Era != _era)
+            (_era, repair.Status.ChangedAt) = (ring.Era, repair.Shared.Clock.Now);
+        if (StageIn(ring) is not { } stage)
+        {
+            repair.Status.Transfer = null;
+            return _transfer = null;
+        }
+
+        if (_transfer?.Stage == stage && _transfer.Ring.Version == ring.Version)
+            return _transfer;
+        _toldAt = repair.Node.Time.GetTimestamp();
+        var partitions =
+            stage == TransferStage.Refilling ? repair.Marks.Lost(ring) : Enumerable.Range(0, Key.Partitions);
+        _transfer = new Transfer(repair, ring, stage, partitions);
+        _transfer.Meter.Wait(null);
+        return _transfer;
+    }
+
+    private TransferStage? StageIn(HashRing ring)
+    {
+        if (ring.IsDead(repair.Self))
+            return null;
+        if (repair.Marks.Lost(ring).Length > 0)
+            return TransferStage.Refilling;
+        if (!ring.IsMoving && repair.State.CanPurge && ring.State!.Changes != repair.Marks.Sheet.ShedAt)
+            return TransferStage.Shedding;
+        if (!ring.IsMoving || !ring.Nodes.Contains(repair.Self))
+            return null;
+        return ring.Former is null ? TransferStage.Copying : TransferStage.CatchingUp;
+    }
+
+    private async Task EndAsync(Transfer transfer)
+    {
+        var (ring, done) = (transfer.Ring, transfer.Meter.Progress);
+        if (transfer.Stage == TransferStage.Refilling)
+        {
+            _log.Info(RepairEvents.Refilled, done.BytesDone);
+        }
+        else if (transfer.Stage == TransferStage.Shedding)
+        {
+            // What was purged before a crash counts as 0 bytes here, and still takes space.
+            if (done.Partitions > 0)
+                repair.State.Reclaim();
+            repair.Marks.Change(sheet => sheet with { ShedAt = ring.State!.Changes });
+            _log.Info(RepairEvents.Shed, done.BytesDone);
+        }
+        else
+        {
+            repair.Status.MovedFor = ring.Version;
+            var survey = await Survey.TakeAsync(new Caller(repair, ring), ring.Nodes, []);
+            if (survey.Absence is { } absence)
+                throw new RepairException(absence);
+            var busy = survey.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
+            if (busy.Count == 0)
+                ringKeeper.Tell(new EndStage(ring.Version), Self);
+            else
+                transfer.Meter.Wait($"{string.Join(", ", busy)}: not finished yet");
+        }
+    }
+
+    private void Wait(string reason)
+    {
+        _transfer?.Meter.Wait(reason);
+        if (repair.Node.Time.GetElapsedTime(_toldAt) < repair.Settings.RetryAfter)
+            return;
+        _toldAt = repair.Node.Time.GetTimestamp();
+        _log.Warning(RepairEvents.TransferWaits, reason);
+    }
+
+    /// <param name="Done">Completes after one attempt at the work that is due.</param>
+    internal sealed record Look(TaskCompletionSource? Done = null) : INoSerializationVerificationNeeded;
+}

@@ -1,0 +1,62 @@
+using KvMessages;
+using KvNode.Repair.Exchange;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Moves;
+
+/// <summary>Decides which partitions a node fetches or sheds, and whom it needs for that.</summary>
+internal static class TransferRules
+{
+    /// <summary>Whether the stage has work for the node in this partition.</summary>
+    public static bool Concerns(TransferStage stage, Survey survey, RingMember self, int partition) => stage switch
+    {
+        TransferStage.Copying =>
+            !survey.IsOwner(self, partition) && survey.Ring.Next!.Owners(partition, survey.Copies).Contains(self),
+        TransferStage.CatchingUp => survey.Ring.Owners(partition, survey.Copies).Contains(self),
+        TransferStage.Shedding => !survey.IsOwner(self, partition),
+        _ => true,
+    };
+
+    public static Party[] Parties(TransferStage stage, Survey survey, RingMember self, int partition)
+    {
+        if (stage == TransferStage.Shedding)
+        {
+            return Array.FindAll(
+                survey.Parties(partition, node => node == self ? Role.Shedder : Role.Target),
+                party => party.IsOwner || party.Node == self);
+        }
+
+        var own = stage == TransferStage.Copying || survey.IsOwner(self, partition) ? Role.Target : Role.Stray;
+        return survey.Parties(partition, node => node == self ? own : Role.Source);
+    }
+
+    /// <summary>
+    /// Whether the parties hold every write that a quorum with this node has acknowledged, whatever its <c>from</c>.
+    /// If all other replicas are there, nothing better can be had.
+    /// </summary>
+    public static bool CanRefill(Survey survey, RingMember self, int partition, Party[] parties) =>
+        new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>().All(placement =>
+        {
+            var (from, whole, isAnyAbsent, isReplica) = (0, 0, false, false);
+            foreach (var node in placement.Owners(partition, survey.Copies).AsSpan())
+            {
+                var party = Array.Find(parties, one => one.Node == node);
+                from++;
+                isReplica |= node == self;
+                isAnyAbsent |= party is null && !survey.Ring.IsDead(node);
+                whole += party is { Summary.IsWhole: true } ? 1 : 0;
+                if (isReplica && isAnyAbsent && whole <= from - Quorum.Majority(from).Ack)
+                    return false;
+            }
+
+            return true;
+        });
+
+    /// <summary>Estimates the bytes to fetch or shed.</summary>
+    public static long Bytes(Party[] parties, RingMember self) => parties.First(party => party.Node == self) switch
+    {
+        { Role: Role.Shedder } own => own.Summary.Root.Bytes,
+        { Role: Role.Target } own => parties.Max(party => party.Summary.Root.Bytes) - own.Summary.Root.Bytes,
+        _ => 0,
+    };
+}

@@ -1,0 +1,27 @@
+using KvNode.Logging;
+
+[assembly: LogsEvents(typeof(KvNode.Repair.RepairEvents))]
+
+namespace KvNode.Repair;
+
+/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+internal static class RepairEvents
+{
+    [LogEvent(2701, "partitions", "entries")]
+    public const string Repaired = "a repair of {0} partitions has copied {1} entries";
+
+    [LogEvent(2702, "partitions", "reason")]
+    public const string RepairIncomplete = "{0} partitions were not repaired with all nodes: {1}";
+
+    [LogEvent(2703, "reason")]
+    public const string TombstonesStay = "old tombstones are removed later: {0}";
+
+    [LogEvent(2711, "bytes")]
+    public const string Refilled = "this node is refilled with {0} bytes, and counts in all its quorums again";
+
+    [LogEvent(2712, "bytes")]
+    public const string Shed = "this node holds only its share again, and has shed {0} bytes";
+
+    [LogEvent(2713, "reason")]
+    public const string TransferWaits = "a move or a refill waits for {0}";
+}

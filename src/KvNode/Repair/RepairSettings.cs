@@ -1,0 +1,55 @@
+using KvNode.Settings;
+
+namespace KvNode.Repair;
+
+/// <summary>The sections <c>kv.repair</c> and <c>kv.tombstones</c>.</summary>
+public sealed record RepairSettings
+{
+    /// <summary>The time between two repairs of a partition; null = only on command and after a ring change.</summary>
+    public TimeSpan? Interval { get; init; } = TimeSpan.FromMinutes(10);
+
+    /// <summary>The pause after a repair that not all nodes took part in, unless the interval is shorter.</summary>
+    public TimeSpan RetryAfter { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>Bytes a second that this node's repairs may move.</summary>
+    public long Rate { get; init; } = 8 << 20;
+
+    /// <summary>Bytes a second that this node may fetch in a move or a refill.</summary>
+    public long MoveRate { get; init; } = 32 << 20;
+
+    /// <summary>The share of the time in which a repair or a move has questions open; it pauses for the rest.</summary>
+    public double TimeShare { get; init; } = 0.5;
+
+    /// <summary>The most entries that are copied at once.</summary>
+    public int Batch { get; init; } = 128;
+
+    /// <summary>The most bytes that are copied at once; a single entry may exceed it.</summary>
+    public int BatchSize { get; init; } = 512 << 10;
+
+    /// <summary>How long a node may take to answer.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How often a node looks for work in a move or a refill.</summary>
+    public TimeSpan LookInterval { get; init; } = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>How long a tombstone stays at least; null = for ever.</summary>
+    public TimeSpan? Grace { get; init; } = TimeSpan.FromDays(10);
+
+    internal static RepairSettings Read(SettingsReader reader)
+    {
+        var (least, most) = (TimeSpan.FromMilliseconds(10), TimeSpan.FromDays(3650));
+        return new RepairSettings
+        {
+            Interval = reader.DurationOr("off", "kv.repair.interval", least, most),
+            RetryAfter = reader.Duration("kv.repair.retry-after", least),
+            Rate = reader.LargeSize("kv.repair.rate", 1024, long.MaxValue),
+            MoveRate = reader.LargeSize("kv.repair.move-rate", 1024, long.MaxValue),
+            TimeShare = reader.Number("kv.repair.time-share", 0.01, 1),
+            Batch = reader.Number("kv.repair.batch", 1, 100_000),
+            BatchSize = reader.Size("kv.repair.batch-size", 1, int.MaxValue),
+            Timeout = reader.Duration("kv.repair.timeout", least),
+            LookInterval = reader.Duration("kv.repair.look-interval", least),
+            Grace = reader.DurationOr("off", "kv.tombstones.gc-grace", TimeSpan.FromSeconds(1), most),
+        };
+    }
+}

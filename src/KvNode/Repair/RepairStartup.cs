@@ -1,0 +1,56 @@
+using Akka.Actor;
+using KvNode.Membership;
+using KvNode.Repair.Exchange;
+using KvNode.Repair.Moves;
+using KvNode.Repair.Rounds;
+using KvNode.Replica;
+using KvNode.Storage;
+
+namespace KvNode.Repair;
+
+/// <summary>
+/// Starts what keeps the replicas complete: anti-entropy, the removal of tombstones, refills and moves. Read
+/// <see cref="PartitionExchange"/> next, then <see cref="RepairRound"/> and <see cref="Mover"/>.
+/// </summary>
+internal sealed class RepairStartup(RepairContext repair)
+{
+    public RepairContext Context { get; } = repair;
+
+    /// <summary>The <see cref="TreeServer"/>.</summary>
+    public IActorRef Trees { get; } = repair.Node.System.ActorOf(
+        Props.Create<TreeServer>(repair).WithDispatcher(StorageDispatchers.Blocking), TreeServer.Name);
+
+    /// <summary>The <see cref="Repairer"/>.</summary>
+    public IActorRef Rounds { get; } = repair.Node.System.ActorOf(Props.Create<Repairer>(repair), Repairer.Name);
+
+    public Props KeeperOf(int partition) => Props.Create<PartitionKeeper>(partition, Context, Rounds);
+
+    /// <summary>
+    /// Treats a state that has lost rows to damage like a lost data folder, if other nodes hold copies. Call it before
+    /// the node serves.
+    /// </summary>
+    /// <exception cref="IOException">The ring or the state cannot be written.</exception>
+    public async Task AdmitDamageAsync(LocalReplica store, IActorRef ringKeeper)
+    {
+        if (store.Damage.Lost == 0 || Context.Shared.Settings.ReplicasIn(Context.Ring) == 1)
+            return;
+        await ringKeeper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
+        store.ForgetLost();
+    }
+
+    /// <summary>Starts the background work. Call it after greeting the peers.</summary>
+    /// <param name="patience">How long to wait for a refill, so that a small store is whole when it is ready.</param>
+    public async Task StartAsync(IActorRef ringKeeper, TimeSpan patience)
+    {
+        var system = Context.Node.System;
+        if (Context.Settings.Grace is { } grace && Context.State.CanPurge)
+            system.ActorOf(Props.Create<TombstoneCollector>(Context, grace), TombstoneCollector.Name);
+        var mover = system.ActorOf(
+            Props.Create<Mover>(Context, ringKeeper).WithDispatcher(StorageDispatchers.Blocking), Mover.Name);
+        if (Context.Marks.Lost(Context.Ring).Length == 0)
+            return;
+        var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        mover.Tell(new Mover.Look(looked), ActorRefs.NoSender);
+        await Task.WhenAny(looked.Task, Task.Delay(patience, Context.Node.Time));
+    }
+}

@@ -1,0 +1,38 @@
+namespace KvNode.Repair;
+
+/// <summary>What this node's repairs and moves are doing, and have done since its start. Thread-safe.</summary>
+internal sealed class RepairStatus
+{
+    private volatile TransferProgress? _transfer;
+    private ulong _movedFor;
+    private long _changedAt;
+    private long _copied;
+    private long _bytes;
+    private long _purged;
+
+    /// <summary>The node's part in a move or a refill; null = it has none.</summary>
+    public TransferProgress? Transfer { get => _transfer; set => _transfer = value; }
+
+    /// <summary>The version of the ring with which the node has finished a stage of a move.</summary>
+    public ulong MovedFor { get => Volatile.Read(ref _movedFor); set => Volatile.Write(ref _movedFor, value); }
+
+    /// <summary>When the replicas last changed in this run, in Unix milliseconds; 0 = they have not.</summary>
+    public long ChangedAt { get => Volatile.Read(ref _changedAt); set => Volatile.Write(ref _changedAt, value); }
+
+    /// <summary>Entries that this node has had copied to a replica.</summary>
+    public long Copied => Volatile.Read(ref _copied);
+
+    /// <summary>The size of their keys and values.</summary>
+    public long Bytes => Volatile.Read(ref _bytes);
+
+    /// <summary>Rows that it has had removed: old tombstones, deleted values, and copies that were shed.</summary>
+    public long Purged => Volatile.Read(ref _purged);
+
+    public void CountCopied(long entries, long bytes)
+    {
+        Interlocked.Add(ref _copied, entries);
+        Interlocked.Add(ref _bytes, bytes);
+    }
+
+    public void CountPurged(long rows) => Interlocked.Add(ref _purged, rows);
+}

@@ -1,0 +1,71 @@
+using KvMessages.Repair;
+using KvNode.Repair.Exchange;
+
+namespace KvNode.Repair.Rounds;
+
+/// <summary>
+/// Repairs some partitions among the nodes that answer. Only if all have taken part does it raise their marks, which
+/// lets tombstones go.
+/// </summary>
+internal sealed class RepairRound(RepairContext repair)
+{
+    private const string Moving = "the members of the ring are changing";
+
+    private readonly Caller _caller = new(repair, repair.Ring);
+    private readonly long _began = repair.Shared.Clock.Now;
+
+    /// <param name="partitions">Ascending.</param>
+    public async Task<RepairOutcome> RunAsync(int[] partitions)
+    {
+        var ring = _caller.Ring;
+        if (ring.Former is not null)
+            return new RepairOutcome(partitions.Length, 0, 0, Moving);
+        var survey = await Survey.TakeAsync(_caller, ring.Members, partitions);
+        var exchange = new PartitionExchange(repair, _caller, repair.Settings.Rate);
+        var repaired = new SortedDictionary<int, Party[]>();
+        string? fault = null;
+        foreach (var partition in partitions)
+        {
+            var parties = survey.Parties(partition, node => survey.IsOwner(node, partition) ? Role.Target : Role.Stray);
+            if (await ExchangeAsync(exchange, partition, parties) is { } reason)
+                fault ??= reason;
+            else
+                repaired[partition] = parties;
+        }
+
+        var unmarked = survey.Absence ?? (ring.IsMoving ? Moving : await MarkAsync(survey, repaired));
+        return new RepairOutcome(
+            partitions.Length, unmarked is null ? repaired.Count : 0, exchange.Copier.Copied, unmarked ?? fault);
+    }
+
+    /// <returns>Why a party may still lack entries; null = none does.</returns>
+    private static async Task<string?> ExchangeAsync(PartitionExchange exchange, int partition, Party[] parties)
+    {
+        try
+        {
+            // A node that has lost its data fetches it by itself.
+            await exchange.RunAsync(partition, Array.FindAll(parties, party => party.Summary.IsWhole));
+            return Array.Find(parties, party => !party.Summary.IsWhole) is { } lost
+                ? $"{lost.Node}: is being refilled"
+                : null;
+        }
+        catch (RepairException e)
+        {
+            return e.Message;
+        }
+    }
+
+    /// <returns>Why a node may have kept its old marks; null = none has.</returns>
+    private async Task<string?> MarkAsync(Survey survey, SortedDictionary<int, Party[]> repaired)
+    {
+        var highest = survey.Answers.Max(answer => answer.Roots.Highest);
+        var grace = repair.Shared.Clock.Refusal is null ? repair.Settings.Grace : null;
+        var floor = Horizon.Floor(_began, grace, highest);
+        var calls = await _caller.CallAsync(survey.Answers.Select((answer, party) => new Call(
+            answer.Node,
+            new RaiseMarks(
+                [.. repaired.Keys],
+                [.. repaired.Values.Select(all => new RepairMark(_began, floor, Horizon.Settled(all, all[party])))]))));
+        return calls.Select(call => call.Fault).FirstOrDefault(fault => fault is not null);
+    }
+}

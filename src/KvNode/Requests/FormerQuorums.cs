@@ -1,0 +1,30 @@
+using KvMessages;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Requests;
+
+/// <summary>The replicas from before a switch that must be read, so that a request misses no earlier write.</summary>
+internal static class FormerQuorums
+{
+    /// <param name="quorum">The request's quorum in the switched ring.</param>
+    /// <returns>Quorums of the former preference list, all of which are needed; the widest is last.</returns>
+    public static Quorum[] Of(HashRing ring, int partition, Quorum quorum, ReplicationSettings settings)
+    {
+        var former = ring.Former!;
+        var same = Over(Math.Min(quorum.From, former.Members.Length));
+        // In a ring that has shrunk, the default may have stood for more replicas than it does now.
+        return quorum.From == settings.ReplicasIn(ring) && settings.ReplicasIn(former) > same.From
+            ? [same, Over(settings.ReplicasIn(former))]
+            : [same];
+
+        Quorum Over(int from)
+        {
+            var ack = from != quorum.From && quorum.IsMajority ? Quorum.Majority(from).Ack : quorum.Ack;
+            var alive = from;
+            foreach (var node in former.Owners(partition, from).AsSpan())
+                alive -= ring.IsDead(node) ? 1 : 0;
+            return new Quorum(Math.Min(ack, alive), from);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+using System.Collections.Immutable;
+
+namespace KvNode.Ring;
+
+/// <summary>
+/// The two stages of a change of the members. While nodes <em>copy</em>, requests use the old members. Once the ring is
+/// <em>switched</em> they use the new ones, which catch up. docs/moves.md explains why this is safe.
+/// </summary>
+internal static class RingMove
+{
+    /// <summary>The members to come, while nodes copy; else empty.</summary>
+    public static ImmutableArray<RingMember> Next(RingState ring) =>
+        !IsSwitched(ring) && ring.MembersWhere(node => node.IsWanted) is var next && !next.SequenceEqual(ring.Members)
+            ? next
+            : [];
+
+    /// <summary>The members before the switch, while nodes catch up; else empty.</summary>
+    public static ImmutableArray<RingMember> Former(RingState ring) =>
+        IsSwitched(ring) ? ring.MembersWhere(node => node.Status is RingStatus.Up or RingStatus.Departing) : [];
+
+    /// <summary>Ends the present stage. Every live node must have finished it with exactly this state.</summary>
+    public static RingState Advance(RingState ring)
+    {
+        if (IsSwitched(ring))
+            return ring.WithEach(node => IsInTransit(node) ? Step(node) : node);
+        var next = Next(ring);
+        return next.IsEmpty ? ring : ring.WithEach(node =>
+            node.Status == (next.Contains(node.Member) ? RingStatus.Joining : RingStatus.Up) ? Step(node) : node);
+    }
+
+    private static bool IsSwitched(RingState ring) => ring.Nodes.Any(IsInTransit);
+
+    private static bool IsInTransit(RingNode node) => node.Status is RingStatus.Arriving or RingStatus.Departing;
+
+    private static RingNode Step(RingNode node) => node with { Status = node.Status + 1 };
+}

@@ -1,0 +1,54 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Repair;
+using KvNode.Repair.Rounds;
+using KvNode.Settings;
+
+namespace KvNode.MultiNode.Support;
+
+/// <summary>Fills nodes, has them repaired, and counts what they hold.</summary>
+internal static class Repairs
+{
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
+
+    public static string[] Quick { get; } =
+    [
+        "kv.repair.look-interval=20ms", "kv.repair.time-share=1", "kv.ring.gossip-interval=100ms",
+        "kv.replication.deadline=4s", "kv.peers.silent-after=5s", "kv.cluster.enabled=off",
+    ];
+
+    public static Task Join(this TestNode node, TestNode member, params string[] more) =>
+        node.Start([], [.. Quick, $"kv.ring.join={ConfigLayers.Quote(member.Address)}", .. more]);
+
+    /// <summary>Writes <c>key0</c>, <c>key1</c>, ..., each with its number as its value.</summary>
+    public static Task Fill(this TestNode node, int keys, string quorum = "") => Parallel.ForAsync(
+        0, keys, async (i, _) => Assert.Equal(201, (int?)(await node.Client.Put($"key{i}", $"{i}", quorum)).Status));
+
+    public static Task AssertFilled(this TestNode node, int keys, string quorum = "") => Parallel.ForAsync(
+        0, keys, async (i, _) => Assert.Equal($"{i}", (await node.Client.Get($"key{i}", quorum)).Body));
+
+    public static Task<RepairOutcome> Repair(this TestNode node) =>
+        node.Host.System.ActorSelection($"/user/{Repairer.Name}").Ask<RepairOutcome>(new Repairer.Now(), Patience);
+
+    /// <summary>Returns when the nodes together hold so many values and tombstones.</summary>
+    public static Task Hold(this IEnumerable<TestNode> nodes, long rows) => Eventually.Holds(
+        async () => (await Task.WhenAll(nodes.Select(Rows))).Sum(), sum => sum == rows, $"{rows} rows", Patience);
+
+    /// <summary>Returns when these nodes are the members, and no move is under way.</summary>
+    public static Task AreTheRing(params TestNode[] nodes) => Eventually.Holds(
+        () => Task.FromResult(nodes.Select(node => node.Host.Replication.Ring)),
+        rings => rings.All(ring => !ring.IsMoving && ring.Members.Length == nodes.Length
+            && nodes.All(node => ring.Find(node.Address) is not null)),
+        "the move has ended",
+        Patience);
+
+    /// <summary>Far below 0 while the node builds its trees.</summary>
+    private static async Task<long> Rows(TestNode node)
+    {
+        var reply = await node.Host.System.ActorSelection($"/user/{TreeServer.Name}")
+            .Ask<ReplicaReply>(new ReadRoots([.. Enumerable.Range(0, Key.Partitions)]), Patience);
+        return (reply as Roots)?.Partitions.Sum(partition => partition.Root.Entries) ?? int.MinValue;
+    }
+}
