@@ -51,6 +51,8 @@ internal sealed class RepairStartup(RepairContext repair)
             return;
         var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         mover.Tell(new Mover.Look(looked), ActorRefs.NoSender);
-        await Task.WhenAny(looked.Task, Task.Delay(patience, Context.Node.Time));
+        using var timer = Context.Node.Time.CreateTimer(
+            _ => looked.TrySetResult(), null, patience, Timeout.InfiniteTimeSpan);
+        await looked.Task;
     }
 }

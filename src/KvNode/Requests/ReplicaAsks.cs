@@ -1,6 +1,5 @@
 using Akka.Actor;
 using KvMessages.Client;
-using KvNode.Peers;
 using KvNode.Ring;
 
 namespace KvNode.Requests;

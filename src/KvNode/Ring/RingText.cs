@@ -58,7 +58,7 @@ internal static class RingText
     private static RingNode NodeIn(string line)
     {
         var words = line.Split(' ', WordsOfNode);
-        string[] flags = words.Length == WordsOfNode ? words[1].Split(',') : [""];
+        var flags = words.Length == WordsOfNode ? words[1].Split(',') : [""];
         if (!Enum.TryParse<RingStatus>(flags[0], ignoreCase: true, out var status) || !Enum.IsDefined(status))
             throw new FormatException($"no node of a ring: '{line}'");
         var ordinal = NumberIn(words[0], 0, HashRing.MaxMembers - 1);

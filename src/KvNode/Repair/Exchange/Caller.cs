@@ -32,7 +32,7 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
         var answered = Task.WhenAll(calls.Select(call => call.Reply));
         while (!answered.IsCompleted)
         {
-            await Task.WhenAny(answered, Task.Delay(repair.Settings.LookInterval, repair.Node.Time));
+            await Task.WhenAny(answered, Pause.For(repair.Settings.LookInterval, repair.Node));
             foreach (var call in calls.Where(call => !call.Reply.IsCompleted && !MustEnd(call)))
             {
                 if (clock.MonotonicClock >= deadline)

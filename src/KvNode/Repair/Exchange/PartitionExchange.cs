@@ -10,7 +10,7 @@ namespace KvNode.Repair.Exchange;
 /// <param name="rate">Bytes a second.</param>
 internal sealed class PartitionExchange(RepairContext repair, Caller caller, long rate)
 {
-    private readonly Throttle _throttle = new(rate, repair.Settings.TimeShare, repair.Node.Time);
+    private readonly Throttle _throttle = new(rate, repair.Settings.TimeShare, repair.Node);
 
     public EntryCopier Copier { get; } = new(repair, caller);
 

@@ -1,18 +1,19 @@
 using KvMessages.Repair;
+using KvNode.Lifecycle;
 
 namespace KvNode.Repair.Exchange;
 
 /// <summary>Holds a repair to a rate of bytes, and to a share of the time, so that clients come first.</summary>
 /// <param name="rate">Bytes a second.</param>
-internal sealed class Throttle(long rate, double share, TimeProvider time)
+internal sealed class Throttle(long rate, double share, NodeContext node)
 {
     /// <summary>The most bytes that a stamp takes on the wire beside its key.</summary>
     private const int StampOverhead = 24;
 
     /// <summary>Timers are too coarse for shorter pauses, which add up instead.</summary>
-    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(4);
+    private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(10);
 
-    private long _since = time.GetTimestamp();
+    private long _since = node.Time.GetTimestamp();
     private TimeSpan _owed;
 
     public long Rate => rate;
@@ -22,14 +23,16 @@ internal sealed class Throttle(long rate, double share, TimeProvider time)
     /// <summary>Pauses for the work that was done since the last call.</summary>
     public async Task PayAsync(long bytes)
     {
-        var worked = time.GetElapsedTime(_since);
+        var worked = node.Time.GetElapsedTime(_since);
         _owed += TimeSpan.FromSeconds(Math.Max((double)bytes / rate, worked.TotalSeconds / share)) - worked;
         if (_owed >= Shortest)
         {
-            await Task.Delay(_owed, time);
-            _owed = TimeSpan.Zero;
+            await Pause.For(_owed, node);
+            // A late timer shortens the next pause, but saves up no burst.
+            var late = node.Time.GetElapsedTime(_since) - worked - _owed;
+            _owed = late < Shortest ? -late : -Shortest;
         }
 
-        _since = time.GetTimestamp();
+        _since = node.Time.GetTimestamp();
     }
 }

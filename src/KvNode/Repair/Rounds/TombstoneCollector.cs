@@ -49,7 +49,7 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         if (partitions.Length == 0)
             return;
         var caller = new Caller(repair, repair.Ring);
-        var throttle = new Throttle(long.MaxValue, repair.Settings.TimeShare, repair.Node.Time);
+        var throttle = new Throttle(long.MaxValue, repair.Settings.TimeShare, repair.Node);
         var roots = await caller.AskAsync<Roots>([new Call(repair.Self, new ReadRoots(partitions))]);
         foreach (var (partition, summary) in partitions.Zip(roots[0].Partitions))
         {
