@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvCluster.Tests.Crash;
 
 /// <summary>How long the crash tests run: a quick version in the suite, a long one by environment variables.</summary>
@@ -16,13 +14,8 @@ internal static class CrashSettings
     ];
 
     /// <summary>The fewest kills of a run; <c>KV_CRASH_KILLS</c>.</summary>
-    public static int Kills { get; } = Number("KV_CRASH_KILLS", 12);
+    public static int Kills { get; } = Variable.Number("KV_CRASH_KILLS", 12);
 
     /// <summary>What the moments of the kills follow from; <c>KV_CRASH_SEED</c>.</summary>
-    public static int Seed { get; } = Number("KV_CRASH_SEED", Environment.TickCount & 0xFFFF);
-
-    private static int Number(string variable, int standard) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text
-            ? int.Parse(text, CultureInfo.InvariantCulture)
-            : standard;
+    public static int Seed { get; } = Variable.Number("KV_CRASH_SEED", Environment.TickCount & 0xFFFF);
 }

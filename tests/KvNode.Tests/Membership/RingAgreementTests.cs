@@ -35,7 +35,7 @@ public sealed class RingAgreementTests
         var reason = Agreement("a:1", "c:1", "b:1").WhyApart(RingState.Of("a:1"));
 
         Assert.Contains("the ring of this node's data folder is a:1, without b:1, c:1", reason);
-        Assert.Contains("delete the file 'ring' in its data folder", reason);
+        Assert.Contains("start this node with --join", reason);
     }
 
     [Fact]

@@ -65,7 +65,7 @@ public sealed class RingStartupTests : ActorTest
     [Fact]
     public void A_state_of_a_later_release_is_refused()
     {
-        _store.Save("ring 0000000000000001 1\n0 joining 0 0 a:1\n");
+        _store.Save("ring 0000000000000001 1\n0 resting 0 0 a:1\n");
 
         Assert.Contains("written by a later release", Assert.Throws<IOException>(() => Load([], "a:1")).Message);
     }

@@ -54,7 +54,7 @@ public sealed class RingTextTests
     [InlineData("ring xyz 1\n0 up 0 0 a:1\n", "its id is 'xyz'")]
     [InlineData("ring 0000000000000001 0\n0 up 0 0 a:1\n", "'0' is no number from 1 to 1024")]
     [InlineData("ring 0000000000000001 1\n1024 up 0 0 a:1\n", "'1024' is no number from 0 to 1023")]
-    [InlineData("ring 0000000000000001 1\n0 joining 0 0 a:1\n", "no node of a ring: '0 joining 0 0 a:1'")]
+    [InlineData("ring 0000000000000001 1\n0 resting 0 0 a:1\n", "no node of a ring: '0 resting 0 0 a:1'")]
     [InlineData("ring 0000000000000001 1\n0 7 0 0 a:1\n", "no node of a ring: '0 7 0 0 a:1'")]
     [InlineData("ring 0000000000000001 1\n0 up 0 -1 a:1\n", "'-1' is no incarnation")]
     [InlineData("ring 0000000000000001 1\n0 up 0 0\n", "no node of a ring")]

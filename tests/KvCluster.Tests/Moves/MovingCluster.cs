@@ -1,0 +1,97 @@
+using System.Net.Http.Json;
+using System.Text.Json;
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Moves;
+
+/// <summary>Three nodes that keep three copies, and two spare ones, driven as an operator would.</summary>
+internal sealed class MovingCluster : IDisposable
+{
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(Variable.Number("KV_MOVE_MINUTES", 3));
+
+    private readonly Cluster _cluster = Cluster.Of(5);
+    private readonly HttpClient _http = new();
+
+    public IReadOnlyList<Node> Nodes => _cluster.Nodes;
+
+    /// <summary>The nodes that are in the ring, or on their way in or out.</summary>
+    public List<Node> Running { get; } = [];
+
+    public string Output => string.Join('\n', Running.Select(node => $"--- {AddressOf(node)}\n{LogOf(node)}"));
+
+    public static string AddressOf(Node node) => $"127.0.0.1:{node.RemotePort}";
+
+    /// <summary>The size of the files with a node's entries.</summary>
+    public static long SpaceOf(Node node) => new DirectoryInfo(Path.Combine(node.DataFolder, "state"))
+        .GetFiles("*.sst").Sum(file => file.Exists ? file.Length : 0);
+
+    public Task Found()
+    {
+        Running.AddRange(Nodes.Take(3));
+        Running.ForEach(node => Launch(node, string.Join(',', Running.Select(AddressOf))));
+        return Task.WhenAll(Running.Select(node => node.WaitUntilReady()));
+    }
+
+    /// <summary>Starts a node with <c>--join</c>, whether it is new or not.</summary>
+    public void Join(Node node)
+    {
+        Running.Remove(node);
+        Launch(node, "", "--join", string.Join(',', Running.Select(AddressOf)));
+        Running.Add(node);
+    }
+
+    /// <summary>Kills a node and deletes its data.</summary>
+    public async Task Destroy(Node node)
+    {
+        await node.Kill();
+        Running.Remove(node);
+        Directory.Delete(node.DataFolder, recursive: true);
+    }
+
+    public async Task Command(params string[] words)
+    {
+        using var pbm = new ChildProcess([KvNodeBinary.Pbm, $"127.0.0.1:{Running[0].PbmPort}", "kv", .. words]);
+        await pbm.WaitForExit(Limit);
+        Assert.True(pbm.ExitCode == 0, pbm.Output);
+    }
+
+    /// <summary>Returns when every running node sees a ring of so many members, in which nothing moves.</summary>
+    public async Task Settle(int members)
+    {
+        foreach (var node in Running)
+            await Sees(node, (IsMoving: false, members));
+    }
+
+    public Task Moves() => Eventually.Holds(() => Look(Running[0]), seen => seen?.IsMoving == true, "a move", Limit);
+
+    public void Dispose()
+    {
+        _http.Dispose();
+        _cluster.Dispose();
+    }
+
+    private static void Launch(Node node, string peers, params string[] more) =>
+        node.Launch(peers, ["--set", "kv.replication.default-from=3", .. more]);
+
+    private static string LogOf(Node node) => string.Join('\n', node.Process.Output.Split('\n').TakeLast(40));
+
+    private async Task Sees(Node node, (bool IsMoving, int Members) expected) =>
+        await Eventually.Holds(() => Look(node), seen => seen == expected, $"{AddressOf(node)} sees {expected}", Limit);
+
+    /// <summary>Null while the node does not listen.</summary>
+    private async Task<(bool IsMoving, int Members)?> Look(Node node)
+    {
+        Assert.True(node.IsRunning, $"{AddressOf(node)} has ended");
+        // A report asks every node: polling at full speed would slow the move down.
+        await Task.Delay(100);
+        try
+        {
+            var report = await _http.GetFromJsonAsync<JsonElement>(new Uri(node.Url, "/v0/cluster"));
+            return (report.GetProperty("moving").GetBoolean(), report.GetProperty("members").GetArrayLength());
+        }
+        catch (HttpRequestException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,29 @@
+using KvMessages.Repair;
+using KvNode.Repair.Marks;
+
+namespace KvNode.Tests.Repair;
+
+public sealed class MarkSheetTests
+{
+    private static readonly RepairMark Mark = new(5, new Version(ulong.MaxValue), new Version(3));
+
+    private readonly MarkSheet _sheet = MarkSheet.Read(null, ring: 7).Raise(255, Mark) with { ShedAt = 4 };
+
+    [Fact]
+    public void A_sheet_is_read_as_it_was_written_but_not_in_another_ring()
+    {
+        var read = MarkSheet.Read(_sheet.ToString(), ring: 7);
+
+        Assert.Equal((4, Mark), (read.ShedAt, read.Marks[255]));
+        Assert.Equal(default, MarkSheet.Read(_sheet.ToString(), ring: 8).Marks[255]);
+    }
+
+    [Fact]
+    public void A_late_message_lowers_no_mark() => Assert.Equal(Mark, _sheet.Raise(255, default).Marks[255]);
+
+    [Theory]
+    [InlineData("0 0 0 0\n")]
+    [InlineData("more\n")]
+    public void What_a_later_release_adds_is_refused(string more) =>
+        Assert.Throws<IOException>(() => MarkSheet.Read(_sheet + more, ring: 7));
+}

@@ -1,0 +1,33 @@
+using KvMessages.Repair;
+using KvNode.Repair;
+using KvNode.Repair.Exchange;
+using KvNode.Repair.Moves;
+using KvNode.Ring;
+
+namespace KvNode.Tests.Repair;
+
+public sealed class TransferRulesTests
+{
+    /// <param name="list">The preference list: S = the emptied node, w = whole, e = emptied too, - = down.</param>
+    [Theory]
+    [InlineData("S", true)]
+    [InlineData("Sww", true)]
+    [InlineData("Sw-", false)]
+    [InlineData("Swe", true)]
+    [InlineData("Swww-", true)]
+    [InlineData("Swew-", false)]
+    [InlineData("Sw-ww", false)]
+    [InlineData("-wwwS", true)]
+    public void A_refill_needs_a_witness_of_every_quorum_or_all_other_replicas(string list, bool isEnough)
+    {
+        var ring = HashRing.Of(list.Select((_, i) => $"n{i}:1"));
+        var nodes = ring.PreferenceList(0);
+        var answers = list.Index().Where(node => node.Item != '-').Select(node => (nodes[node.Index], new Roots(
+            [new PartitionSummary(default, default, node.Item == 'w')], list.Length, Version.None, HasMoved: false)));
+        var (survey, self) = (new Survey(ring, [0], [.. answers], null), nodes[list.IndexOf('S')]);
+
+        var parties = TransferRules.Parties(TransferStage.Refilling, survey, self, 0);
+
+        Assert.Equal(isEnough, TransferRules.CanRefill(survey, self, 0, parties));
+    }
+}
