@@ -15,4 +15,18 @@ internal sealed record RepairContext(
     public HashRing Ring => Shared.Ring;
 
     public RingMember Self => Shared.Peers.Self.Member;
+
+    /// <summary>The work that this node has to do with that ring, begun or not; null = none.</summary>
+    public TransferStage? StageIn(HashRing ring)
+    {
+        if (ring.IsDead(Self))
+            return null;
+        if (Marks.Lost(ring).Length > 0)
+            return TransferStage.Refilling;
+        if (!ring.IsMoving && State.CanPurge && (ring.State?.Changes ?? 0) != Marks.Sheet.ShedAt)
+            return TransferStage.Shedding;
+        if (!ring.IsMoving || !ring.Nodes.Contains(Self))
+            return null;
+        return ring.Former is null ? TransferStage.Copying : TransferStage.CatchingUp;
+    }
 }

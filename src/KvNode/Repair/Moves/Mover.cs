@@ -63,7 +63,7 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
     {
         if (ring.Era != _era)
             (_era, repair.Status.ChangedAt) = (ring.Era, repair.Shared.Clock.Now);
-        if (StageIn(ring) is not { } stage)
+        if (repair.StageIn(ring) is not { } stage)
         {
             repair.Status.Transfer = null;
             return _transfer = null;
@@ -77,19 +77,6 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
         _transfer = new Transfer(repair, ring, stage, partitions);
         _transfer.Meter.Wait(null);
         return _transfer;
-    }
-
-    private TransferStage? StageIn(HashRing ring)
-    {
-        if (ring.IsDead(repair.Self))
-            return null;
-        if (repair.Marks.Lost(ring).Length > 0)
-            return TransferStage.Refilling;
-        if (!ring.IsMoving && repair.State.CanPurge && ring.State!.Changes != repair.Marks.Sheet.ShedAt)
-            return TransferStage.Shedding;
-        if (!ring.IsMoving || !ring.Nodes.Contains(repair.Self))
-            return null;
-        return ring.Former is null ? TransferStage.Copying : TransferStage.CatchingUp;
     }
 
     private async Task EndAsync(Transfer transfer)
