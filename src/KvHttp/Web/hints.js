@@ -6,11 +6,14 @@ import { bytes, count, counted, span } from './format.js';
 const totals = [
     ['Hints stored', report => report.hints.stored, 'writes that a replica missed, kept for it'],
     ['Hints delivered', report => report.hints.delivered, 'the replica has them now'],
-    ['Hints dropped', report => report.hints.dropped, 'too old or too many: reads mend these'],
+    ['Hints dropped', report => report.hints.dropped, 'too old or too many: repairs mend these'],
     ['Write-backs', report => report.repairs.writeBacks, 'stale replicas that a read has brought up to date'],
     ['Hedges', report => report.repairs.hedges, 'a further replica asked, since one was slow'],
     ['Comparisons', report => report.repairs.comparisons, 'further replicas asked afterwards, to find stale ones'],
     ['Late requests', report => report.repairs.lateRequests, 'dropped by a replica, since nobody waited any more'],
+    ['Entries copied', report => report.antiEntropy?.copiedEntries ?? 0, 'by repairs, refills and moves'],
+    ['Data copied', report => report.antiEntropy?.copiedBytes ?? 0, 'the keys and values of those entries', bytes],
+    ['Rows purged', report => report.antiEntropy?.purgedRows ?? 0, 'old tombstones, and copies shed after a move'],
 ];
 
 export function hints({ members }) {
@@ -20,9 +23,9 @@ export function hints({ members }) {
         pending.length === 0
             ? h('p', null, 'No node waits for a write that it has missed.')
             : h('ul', null, pending.map(([report, hint]) => h('li', null, line(report, hint)))),
-        h('dl', { class: 'totals' }, totals.map(([name, value, meaning]) => h('div', null,
+        h('dl', { class: 'totals' }, totals.map(([name, value, meaning, format = count]) => h('div', null,
             h('dt', null, name),
-            h('dd', null, count(reports.reduce((sum, report) => sum + value(report), 0))),
+            h('dd', null, format(reports.reduce((sum, report) => sum + value(report), 0))),
             h('dd', { class: 'quiet' }, meaning)))),
         h('p', { class: 'quiet' }, reports.length === members.length
             ? 'Totals of all nodes, each since its start.'

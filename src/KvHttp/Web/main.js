@@ -3,6 +3,7 @@
 import { h, render } from './dom.js';
 import { count, counted, rate, time } from './format.js';
 import { hints, pendingHints } from './hints.js';
+import { moves } from './moves.js';
 import { clusterReport, keyReport, NoAnswer } from './node.js';
 import { nodes } from './nodes.js';
 import { replicas } from './replicas.js';
@@ -56,7 +57,7 @@ function reasonOf(error) {
 
 function show() {
     render(byId('place'), `Seen from ${report.node} at ${time(report.time)}`);
-    render(byId('summary'), summary(report.members));
+    render(byId('summary'), summary(report.members), moves(report));
     render(byId('figures'), figures(report.members));
     render(byId('ring'), ring(report, partition));
     render(byId('nodes'), nodes(report));

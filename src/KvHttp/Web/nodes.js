@@ -3,6 +3,7 @@
 import { bars, latencies, period } from './chart.js';
 import { h } from './dom.js';
 import { bytes, count, counted, milliseconds, rate, span } from './format.js';
+import { transfer } from './moves.js';
 
 const signs = { ready: '●', starting: '◐', 'not-ready': '◌', stopping: '◑', unreachable: '✕' };
 
@@ -16,6 +17,7 @@ export function nodes(report) {
     return report.members.map((member, index) => h('li', null,
         heading(member, index, report.node),
         reasons(report.members, member),
+        member.report && transfer(member.report),
         member.report && traffic(member.report, top),
         member.report && facts(member, firstOf(report.ring.owners, index))));
 }
@@ -25,12 +27,13 @@ const firstOf = (owners, node) => owners.filter(list => list[0] === node).length
 
 const recent = report => report?.traffic.recent.filter(sample => report.time - sample.at <= period) ?? [];
 
-function heading({ address, isReachable, report }, index, here) {
+function heading({ address, isReachable, place, report }, index, here) {
     const state = isReachable ? report.state : 'unreachable';
     return h('h3', null,
         h('span', { class: 'number', 'aria-hidden': 'true' }, index + 1), ' ',
         address, ' ',
         h('span', { class: `state ${state}` }, h('span', { 'aria-hidden': 'true' }, `${signs[state]} `), state),
+        place !== 'member' && [' ', h('span', { class: 'place' }, place)],
         address === here && h('span', { class: 'quiet' }, ' (this page)'));
 }
 
@@ -66,7 +69,7 @@ function traffic(report, top) {
 const scale = (top, format) => top > 0 ? `10 min, up to ${format(top)}` : 'no request in 10 min';
 
 function facts({ clockSkewMs, report }, first) {
-    const { storage } = report;
+    const { storage, antiEntropy } = report;
     const list = [
         ['First replica of', counted(first, 'partition')],
         ['Entries', count(storage.entries)],
@@ -75,6 +78,8 @@ function facts({ clockSkewMs, report }, first) {
         ['Clock', clockSkewMs === undefined ? 'not compared' : skew(clockSkewMs)],
         ['Up', span(report.time - report.startedAt)],
     ];
+    if (antiEntropy)
+        list.push(['Fully repaired', ago(report.time, antiEntropy.repairedAt)]);
     if (storage.damagedRows > 0)
         list.push(['Damaged rows', count(storage.damagedRows)]);
     return [
@@ -83,5 +88,7 @@ function facts({ clockSkewMs, report }, first) {
             h('span', { class: 'quiet' }, `release ${report.version}`)),
     ];
 }
+
+const ago = (now, then) => then === undefined ? 'not yet' : `${span(now - then)} ago`;
 
 const skew = ms => Math.abs(ms) < 1 ? 'in time' : `${milliseconds(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;
