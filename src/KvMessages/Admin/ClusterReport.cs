@@ -3,14 +3,23 @@ namespace KvMessages.Admin;
 /// <summary>The whole cluster, as one node sees it.</summary>
 /// <param name="Node">The node that made the report.</param>
 /// <param name="Time">That node's wall clock, in milliseconds since the Unix epoch.</param>
-public sealed record ClusterReport(string Node, long Time, RingReport Ring, IReadOnlyList<MemberReport> Members);
+/// <param name="Members">The ring's members, then the nodes that join or depart, and the reporting one.</param>
+public sealed record ClusterReport(string Node, long Time, RingReport Ring, IReadOnlyList<MemberReport> Members)
+{
+    /// <summary>The members are changing, or a node that has answered has a refill or shedding left.</summary>
+    public bool Moving { get; init; }
+}
 
 /// <summary>Where the keys are.</summary>
 /// <param name="Id">Which ring it is, in 16 hex digits.</param>
 /// <param name="Version">In 16 hex digits.</param>
 /// <param name="Owners">A preference list for each partition: places in <see cref="ClusterReport.Members"/>, the first
 /// replica first.</param>
-public sealed record RingReport(string Id, string Version, IReadOnlyList<IReadOnlyList<int>> Owners);
+public sealed record RingReport(string Id, string Version, IReadOnlyList<IReadOnlyList<int>> Owners)
+{
+    /// <summary><c>copying</c> or <c>catching-up</c>; null while the members are not changing.</summary>
+    public string? Stage { get; init; }
+}
 
 /// <summary>A node of the ring.</summary>
 /// <param name="Address">Its name in the ring.</param>
@@ -19,4 +28,11 @@ public sealed record RingReport(string Id, string Version, IReadOnlyList<IReadOn
 /// <param name="ClockSkewMs">How far its clock is ahead, give or take half the time that it took to answer.</param>
 /// <param name="Report">What it tells of itself; null when it has not answered.</param>
 public sealed record MemberReport(
-    string Address, bool IsReachable, string? Reason, double? ClockSkewMs, NodeReport? Report);
+    string Address, bool IsReachable, string? Reason, double? ClockSkewMs, NodeReport? Report)
+{
+    /// <summary>
+    /// In the reporting node's ring: <c>joining</c>, <c>cancelled</c>, <c>arriving</c>, <c>member</c>, <c>leaving</c>,
+    /// <c>departing</c>, <c>dead</c> or <c>left</c>.
+    /// </summary>
+    public string? Place { get; init; }
+}

@@ -29,6 +29,12 @@ public sealed record NodeReport
     /// <summary>The version of the node's ring, in 16 hex digits.</summary>
     public required string RingVersion { get; init; }
 
+    /// <summary>Which ring that is, as <see cref="RingReport.Id"/>.</summary>
+    public string? RingId { get; init; }
+
+    /// <summary>The node's <c>kv.replication.default-from</c>; null = all.</summary>
+    public int? DefaultFrom { get; init; }
+
     public required StorageReport Storage { get; init; }
 
     public required TrafficReport Traffic { get; init; }
@@ -36,6 +42,11 @@ public sealed record NodeReport
     public required HintReport Hints { get; init; }
 
     public required RepairReport Repairs { get; init; }
+
+    public AntiEntropyReport? AntiEntropy { get; init; }
+
+    /// <summary>The node's part in a move or a refill, begun or not; null = it has none.</summary>
+    public TransferReport? Transfer { get; init; }
 
     /// <summary>The other nodes of the ring, as this one sees them.</summary>
     public required IReadOnlyList<PeerReport> Peers { get; init; }

@@ -4,9 +4,8 @@ using KvNode.Admin.Commands;
 using KvNode.Admin.Commands.Palettes;
 using KvNode.Hints;
 using KvNode.Lifecycle;
-using KvNode.Peers;
+using KvNode.Repair;
 using KvNode.Replica;
-using KvNode.Requests;
 using KvNode.Settings;
 
 namespace KvNode.Admin;
@@ -21,16 +20,17 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
     private readonly IActorRef _connections = node.System.ActorOf(RemoteConnections.Props(), RemoteConnections.Name);
 
     /// <param name="hints">Null when the node keeps none.</param>
-    public IActorRef StartReporter(Replication shared, LocalReplica store, HintCounters? hints)
+    public IActorRef StartReporter(RepairContext repair, LocalReplica store, HintCounters? hints)
     {
-        var self = new NodeDescription(node.Status, shared, store, hints);
+        var (shared, self) = (repair.Shared, new NodeDescription(repair, store, hints));
         return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
     }
 
     /// <param name="cluster">The actor that manages cluster membership; null when that is turned off.</param>
     /// <param name="backUp">Copies the node's data to a folder; it may block.</param>
     public async Task StartCommandsAsync(
-        PbmSettings pbm, PeerTable peers, IActorRef journal, IActorRef? cluster, Func<string, Answer> backUp)
+        PbmSettings pbm, RepairStartup repair, IActorRef ringKeeper, IActorRef journal, IActorRef? cluster,
+        Func<string, Answer> backUp)
     {
         if (!pbm.Enabled)
             return;
@@ -43,11 +43,13 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
                 node.System.ActorOf(BackupWorker.Props(backUp)).Ask<Answer>(folder, Timeout.InfiniteTimeSpan),
             Settings = settings,
             Time = node.Time,
-        });
-        List<Command> palettes =
-            [store.Create(), new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
+        }).Create();
+        var moves = new MoveSources(repair, ringKeeper, settings);
+        foreach (var command in new MemberCommands(moves).Create().Concat(new MoveCommands(moves).Create()))
+            store.Add(command);
+        List<Command> palettes = [store, new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
         if (cluster is not null)
-            palettes.Add(new ClusterPalette(cluster, peers).Create());
+            palettes.Add(new ClusterPalette(cluster, repair.Context.Shared.Peers).Create());
         var server = await CommandServer.StartAsync(pbm, palettes, node.Loggers, node.Time);
         if (server is not null)
             node.Stop.Add(StopPhase.Drain, "pbm", CommandServer.StopTimeout, server.StopAsync);

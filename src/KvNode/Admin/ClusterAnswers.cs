@@ -1,19 +1,28 @@
 using KvMessages;
 using KvMessages.Admin;
 using KvNode.Ring;
+using KvNode.Telemetry;
 
 namespace KvNode.Admin;
 
 /// <summary>The node reports collected so far for one cluster report.</summary>
-internal sealed class ClusterAnswers(HashRing ring)
+/// <param name="self">The reporting node, which is listed even if it is not in the ring.</param>
+internal sealed class ClusterAnswers(HashRing ring, RingMember self)
 {
     private readonly Dictionary<string, MemberReport> _members = new(StringComparer.Ordinal);
 
+    /// <summary>The members come first: the owners of partitions are indexes into both lists.</summary>
+    private readonly RingMember[] _nodes =
+    [
+        .. ring.Nodes.Concat(ring.State?.MembersWhere(node => node.IsWanted) ?? []).Append(self)
+            .DistinctBy(node => node.Address),
+    ];
+
     public HashRing Ring => ring;
 
-    /// <summary>The members that have neither answered nor failed.</summary>
+    /// <summary>The nodes that have neither answered nor failed.</summary>
     public IReadOnlyList<RingMember> Missing =>
-        [.. ring.Members.Where(member => !_members.ContainsKey(member.Address))];
+        [.. _nodes.Where(member => !_members.ContainsKey(member.Address))];
 
     /// <summary>How far a clock is ahead of this one, in milliseconds.</summary>
     /// <param name="theirs">The other clock's reading, in milliseconds since the Unix epoch.</param>
@@ -30,12 +39,15 @@ internal sealed class ClusterAnswers(HashRing ring)
     public void Fail(string member, string reason) => _members.TryAdd(
         member, new MemberReport(member, IsReachable: false, reason, ClockSkewMs: null, Report: null));
 
-    /// <param name="node">The reporting node.</param>
-    /// <param name="now">By its clock, in milliseconds since the Unix epoch.</param>
+    /// <param name="now">By the reporting node's clock, in milliseconds since the Unix epoch.</param>
     /// <param name="from">The number of replicas per key.</param>
-    public ClusterReport Report(string node, long now, int from) => new(
-        node, now, new RingReport(Hex(ring.Id), Hex(ring.Version), Owners(from)),
-        [.. ring.Members.Select(member => _members[member.Address])]);
+    public ClusterReport Report(long now, int from) => new(
+        self.Address, now,
+        new RingReport(Hex(ring.Id), Hex(ring.Version), Owners(from)) { Stage = RepairReadings.StageOf(ring) },
+        [.. _nodes.Select(node => _members[node.Address] with { Place = Places.Of(ring, node.Address) })])
+    {
+        Moving = ring.IsMoving || _members.Values.Any(member => member.Report?.Transfer is not null),
+    };
 
     private IReadOnlyList<int>[] Owners(int from)
     {

@@ -14,15 +14,15 @@ namespace KvNode.Admin;
 /// </summary>
 internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication shared) : UntypedActor
 {
-    private readonly ClusterAnswers _answers = new(shared.Ring);
+    private readonly ClusterAnswers _answers = new(shared.Ring, shared.Peers.Self.Member);
     private readonly long _began = shared.Time.GetTimestamp();
     private ICancelable? _deadline;
 
     protected override void PreStart()
     {
-        foreach (var member in _answers.Ring.Members)
+        foreach (var member in _answers.Missing)
         {
-            if (ReasonNotToAsk(shared.Peers[member]) is { } reason)
+            if (ReasonNotToAsk(shared.Peers.FindOther(member.Address)) is { } reason)
                 _answers.Fail(member.Address, reason);
             else
                 remoting.Resolve(member.Address, Reporter.Name).Tell(DescribeNode.Instance, Self);
@@ -41,7 +41,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
                 break;
             case Deadline:
                 foreach (var member in _answers.Missing)
-                    _answers.Fail(member.Address, ReasonOfSilence(shared.Peers[member]));
+                    _answers.Fail(member.Address, ReasonOfSilence(shared.Peers.FindOther(member.Address)));
                 break;
             default:
                 Unhandled(message);
@@ -50,8 +50,10 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
 
         if (_answers.Missing.Count > 0)
             return;
-        var from = shared.Settings.ReplicasIn(_answers.Ring);
-        Context.Parent.Tell(_answers.Report(shared.Peers.Self.Member.Address, shared.Now, from), Self);
+        var cluster = _answers.Report(shared.Now, shared.Settings.ReplicasIn(_answers.Ring));
+        // Whoever has begun a move meanwhile shares this report, and must not read that the move is over.
+        var hasChanged = shared.Ring.State?.Changes != _answers.Ring.State?.Changes;
+        Context.Parent.Tell(hasChanged ? cluster with { Moving = true } : cluster, Self);
         Context.Stop(Self);
     }
 
@@ -66,9 +68,9 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
     /// Skips a peer that is both down and silent, since it would delay the report until the deadline. A peer that is
     /// marked down only for being slow can still answer.
     /// </summary>
-    private string? ReasonNotToAsk(Peer peer) => peer.Silence >= settings.ReportTimeout
+    private string? ReasonNotToAsk(Peer? peer) => peer?.Silence >= settings.ReportTimeout
         && peer.Condition is { State: HealthState.Open, Reason: var reason } ? reason : null;
 
-    private string ReasonOfSilence(Peer peer) =>
-        peer.Condition.Reason ?? Deadline.Explain(settings.ReportTimeout);
+    private string ReasonOfSilence(Peer? peer) =>
+        peer?.Condition.Reason ?? Deadline.Explain(settings.ReportTimeout);
 }

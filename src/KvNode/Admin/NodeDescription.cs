@@ -3,17 +3,18 @@ using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
+using KvNode.Repair;
 using KvNode.Replica;
-using KvNode.Requests;
+using KvNode.Telemetry;
 
 namespace KvNode.Admin;
 
 /// <summary>Builds this node's report from existing counters, without sending any message.</summary>
-internal sealed class NodeDescription(NodeStatus status, Replication shared, LocalReplica store, HintCounters? hints)
+internal sealed class NodeDescription(RepairContext repair, LocalReplica store, HintCounters? hints)
 {
     public NodeReport Now()
     {
-        var peers = shared.Peers;
+        var (status, shared, peers) = (repair.Node.Status, repair.Shared, repair.Shared.Peers);
         return new NodeReport
         {
             Address = peers.Self.Member.Address,
@@ -24,10 +25,14 @@ internal sealed class NodeDescription(NodeStatus status, Replication shared, Loc
             StartedAt = status.StartedAt.ToUnixTimeMilliseconds(),
             Time = shared.Now,
             RingVersion = shared.Ring.Version.ToString("x16", null),
+            RingId = shared.Ring.Id.ToString("x16", null),
+            DefaultFrom = shared.Settings.DefaultFrom,
             Storage = Storage(),
             Traffic = status.Traffic.Report(),
             Hints = HintsOf(hints),
             Repairs = Repairs(),
+            AntiEntropy = RepairReadings.AntiEntropy(repair),
+            Transfer = RepairReadings.Transfer(repair),
             Peers = [.. peers.Others.Select(PeerOf)],
         };
     }
@@ -68,7 +73,7 @@ internal sealed class NodeDescription(NodeStatus status, Replication shared, Loc
 
     private RepairReport Repairs()
     {
-        var extra = shared.Extra;
+        var extra = repair.Shared.Extra;
         return new RepairReport(extra.WriteBacks, extra.Hedges, extra.Comparisons, store.Late.Dropped);
     }
 }

@@ -30,10 +30,10 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
             case DescribeNode:
                 Sender.Tell(self.Now(), Self);
                 break;
-            case DescribeCluster when _last is not null && Age < settings.ShareReportFor:
+            case DescribeCluster when IsLastFresh:
                 Sender.Tell(_last, Self);
                 break;
-            case DescribeCluster:
+            case DescribeCluster or DescribeAnew:
                 _askers.Add(Sender);
                 _inquiry ??= Context.Watch(
                     Context.ActorOf(Props.Create(() => new ClusterInquiry(node.Remoting, settings, shared))));
@@ -60,7 +60,8 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
     /// <summary>Stops a failed inquiry, since a restart would lose the replies it has collected.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
 
-    private TimeSpan Age => shared.Time.GetElapsedTime(_lastAt);
+    private bool IsLastFresh => _last?.Ring.Version == shared.Ring.Version.ToString("x16", null)
+        && shared.Time.GetElapsedTime(_lastAt) < settings.ShareReportFor;
 
     private void Share(ClusterReport report)
     {
@@ -70,4 +71,7 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
         _askers.Clear();
         _inquiry = null;
     }
+
+    /// <summary>Like <see cref="DescribeCluster"/>, but never answered from the cache.</summary>
+    internal sealed record DescribeAnew : INoSerializationVerificationNeeded;
 }

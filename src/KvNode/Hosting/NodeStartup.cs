@@ -28,21 +28,12 @@ internal static class NodeStartup
         ActorSystem system, NodeSettings settings, INodeStorage storage, ILoggerFactory loggers, TimeProvider time)
     {
         var traffic = new TrafficRecorder(time);
-        var node = new NodeContext(
-            system, new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic),
-            TelemetryStartup.CreateMeter(system), time, loggers);
+        var node = ContextOf(system, settings, traffic, loggers, time);
         var admin = new AdminStartup(node, settings.Admin);
 
         // The ring, the clock and the peers.
         var ring = await LoadRingAsync(node, settings, storage);
-        var clock = ClockStartup.Start(
-            node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
-            ring.Ring.Members.Union([ring.Self]).Count());
-        var peers = new PeerStartup(node, settings.Replication.Health, ring.Ring, ring.Self, clock);
-        var shared = new Replication(peers.Table, clock, settings.Replication, time);
-        var ringKeeper = ring.Start(
-            node, settings.RingKeeping, settings.Ring, peers.Table, settings.Replication.AskAgainAfter,
-            settings.Storage.NewBackoff());
+        var (peers, shared, ringKeeper) = FollowRing(node, settings, storage, ring);
 
         // The local data.
         var table = await NodeStorage.OpenTableAsync(node, settings.Storage, storage, peers.Table);
@@ -52,7 +43,8 @@ internal static class NodeStartup
         ring.HasData = () => store.State.Highest > Version.None;
         var repair = new RepairStartup(new RepairContext(node, settings.Repair, shared, store.State, marks));
         await repair.AdmitDamageAsync(store, ringKeeper);
-        var partitions = ReplicaStartup.Start(node, settings.Storage, store, clock, shared.Lone, settings.FlushTimeout);
+        var partitions =
+            ReplicaStartup.Start(node, settings.Storage, store, shared.Clock, shared.Lone, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
@@ -60,7 +52,7 @@ internal static class NodeStartup
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints(), settings.Http.MaxValueSize);
         shared = shared with { Hints = hints };
-        var reporter = admin.StartReporter(shared, store, hints?.Counters);
+        var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
         await peers.GreetAsync(settings.Peers, settings.Replication.SlowAfter);
         await handoff.CatchUpAsync();
         await repair.StartAsync(ringKeeper, settings.Hints.CatchUpTimeout);
@@ -68,14 +60,22 @@ internal static class NodeStartup
             node, settings.Membership, AkkaLayer.For(settings), peers.Table, repair.KeeperOf);
 
         // Clients and operators.
-        TelemetryStartup.Start(node, settings.Telemetry, shared, store, hints?.Counters, settings.Storage.MemtableSize);
+        TelemetryStartup.Start(
+            node, settings.Telemetry, repair.Context, store, hints?.Counters, settings.Storage.MemtableSize);
         var http = new HttpStartup(node, settings, shared);
         var front = http.StartFront(ranges.Source);
         var listener = await http.ListenAsync(front, reporter, traffic);
         await admin.StartCommandsAsync(
-            settings.Pbm, peers.Table, store.Journal, cluster, new LiveBackup(node, settings, table).Take);
+            settings.Pbm, repair, ringKeeper, store.Journal, cluster, new LiveBackup(node, settings, table).Take);
         http.Announce(listener);
         return new NodeHost(system, front, listener, shared);
+    }
+
+    private static NodeContext ContextOf(
+        ActorSystem system, NodeSettings settings, TrafficRecorder traffic, ILoggerFactory loggers, TimeProvider time)
+    {
+        var (remoting, status) = (new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic));
+        return new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers);
     }
 
     private static async Task<RingStartup> LoadRingAsync(NodeContext node, NodeSettings settings, INodeStorage storage)
@@ -85,5 +85,20 @@ internal static class NodeStartup
         var ring = RingStartup.Load(store, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
         storage.Remember(node.Remoting.Address);
         return ring;
+    }
+
+    /// <summary>Starts the clock, the table of the peers, and the keeper that updates it as the ring changes.</summary>
+    private static (PeerStartup Peers, Replication Shared, IActorRef RingKeeper) FollowRing(
+        NodeContext node, NodeSettings settings, INodeStorage storage, RingStartup ring)
+    {
+        var clock = ClockStartup.Start(
+            node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
+            ring.Ring.Members.Union([ring.Self]).Count());
+        var peers = new PeerStartup(node, settings.Replication.Health, ring.Ring, ring.Self, clock);
+        var shared = new Replication(peers.Table, clock, settings.Replication, node.Time);
+        var ringKeeper = ring.Start(
+            node, settings.RingKeeping, settings.Ring, peers.Table, settings.Replication.AskAgainAfter,
+            settings.Storage.NewBackoff());
+        return (peers, shared, ringKeeper);
     }
 }

@@ -10,7 +10,7 @@ internal static class RingMetrics
     public static void AddTo(Meter meter, Replication shared)
     {
         meter.CreateObservableUpDownCounter(
-            "kv.ring.members", () => shared.Ring.Members.Length, "{node}", "Nodes of the ring, this one included.");
+            "kv.ring.members", () => shared.Ring.Members.Length, "{node}", "Nodes of the ring that serve requests.");
         meter.CreateObservableGauge(
             "kv.ring.info",
             () => Info(shared.Ring.Version.ToString("x16", null)),

@@ -2,8 +2,8 @@ using System.Diagnostics.Metrics;
 using Akka.Actor;
 using KvNode.Hints;
 using KvNode.Lifecycle;
+using KvNode.Repair;
 using KvNode.Replica;
-using KvNode.Requests;
 using KvNode.Settings;
 
 namespace KvNode.Telemetry;
@@ -26,14 +26,17 @@ internal static class TelemetryStartup
     /// <param name="hints">Null when the node keeps none.</param>
     /// <param name="memoryLimit">Bytes that may be in memory and not flushed.</param>
     public static void Start(
-        NodeContext node, TelemetrySettings settings, Replication shared, LocalReplica store, HintCounters? hints,
+        NodeContext node, TelemetrySettings settings, RepairContext repair, LocalReplica store, HintCounters? hints,
         long memoryLimit)
     {
+        var shared = repair.Shared;
         ProcessMetrics.AddTo(node.Meter);
         PeerMetrics.AddTo(node.Meter, shared.Peers);
         RingMetrics.AddTo(node.Meter, shared);
         StorageMetrics.AddTo(node.Meter, store, memoryLimit);
         RepairMetrics.AddTo(node.Meter, shared.Extra, store.Late);
+        AntiEntropyMetrics.AddTo(node.Meter, repair);
+        MoveMetrics.AddTo(node.Meter, repair);
         if (hints is not null)
             HintMetrics.AddTo(node.Meter, hints, node.Time);
         if (settings.OtlpEndpoint is { } collector)

@@ -7,7 +7,7 @@ namespace KvNode.Tests.Admin;
 
 public sealed class ClusterAnswersTests
 {
-    private readonly ClusterAnswers _answers = new(HashRing.Of("b:1", "a:1", "c:1"));
+    private readonly ClusterAnswers _answers = new(HashRing.Of("b:1", "a:1", "c:1"), new RingMember("b:1", 1));
 
     [Fact]
     public void Members_come_in_the_order_of_the_ring_with_what_they_told_or_why_they_did_not()
@@ -17,7 +17,7 @@ public sealed class ClusterAnswersTests
         Assert.Equal(["b:1"], _answers.Missing.Select(member => member.Address));
         _answers.Add(ReportOf("b:1"), 0);
 
-        var report = _answers.Report("b:1", now: 7, from: 3);
+        var report = _answers.Report(now: 7, from: 3);
 
         Assert.Empty(_answers.Missing);
         Assert.Equal(("b:1", 7L), (report.Node, report.Time));
@@ -35,7 +35,7 @@ public sealed class ClusterAnswersTests
         _answers.Fail("b:1", "");
         _answers.Fail("c:1", "");
 
-        Assert.False(_answers.Report("a:1", 0, 1).Members[0].IsReachable);
+        Assert.False(_answers.Report(0, 1).Members[0].IsReachable);
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public sealed class ClusterAnswersTests
         foreach (var member in _answers.Missing)
             _answers.Fail(member.Address, "");
 
-        var report = _answers.Report("a:1", 0, from);
+        var report = _answers.Report(0, from);
 
         Assert.Equal(Key.Partitions, report.Ring.Owners.Count);
         for (var partition = 0; partition < Key.Partitions; partition++)

@@ -13,6 +13,8 @@ public sealed class CommandTableTests
         Storage = new StorageReport(Entries: 42, TableBytes: 2048, MemtableBytes: 1024, 0, 0),
         Hints = new HintReport(
             9, 5, 1, [new PendingHints("b:1", 3, 2048, 40_000), new PendingHints("c:1", 1, 10, null)]),
+        AntiEntropy = new AntiEntropyReport(7, 1024, 2, RepairedAt: 40_000),
+        Transfer = new TransferReport("copying", 1, 4, 1024, 4096) { TimeLeftMs = 2_500 },
         Peers =
         [
             new PeerReport("b:1", "down", "it is gone", 5_000, 0.5, 1.25, 0),
@@ -23,9 +25,9 @@ public sealed class CommandTableTests
     private static readonly ClusterReport Cluster = new(
         "a:1", 0, new RingReport("01", "02", [[0, 1], [2, 0], [0, 2], [1, 2]]),
         [
-            new MemberReport("a:1", true, null, 0, Node),
-            new MemberReport("b:1", false, "it is gone", null, null),
-            new MemberReport("c:1", true, null, -1.5, ClusterAnswersTests.ReportOf("c:1")),
+            new MemberReport("a:1", true, null, 0, Node) { Place = "member" },
+            new MemberReport("b:1", false, "it is gone", null, null) { Place = "dead" },
+            new MemberReport("c:1", true, null, -1.5, ClusterAnswersTests.ReportOf("c:1")) { Place = "leaving" },
         ]);
 
     private static readonly KeyReport Key = new("k", 7,
@@ -38,10 +40,11 @@ public sealed class CommandTableTests
     [Fact]
     public void Status_has_a_line_a_node_with_the_reason_of_one_that_is_silent() => Assert.Equal(
         """
-        NODE  STATE  REACHABLE  PARTITIONS  ENTRIES  SIZE   HINTS  CLOCK    RING  REASON
-        a:1   ready  yes        3           42       3 KiB  4      0 ms     02
-        b:1   -      no         2           -        -      -      -        -     it is gone
-        c:1   ready  yes        3           0        0 B    0      -1.5 ms  0
+        NODE  STATE  REACHABLE  PARTITIONS  ENTRIES  SIZE   HINTS  CLOCK    RING  PLACE    REPAIRED  TRANSFER                 REASON
+        a:1   ready  yes        3           42       3 KiB  4      0 ms     02    member   60 s ago  copying, 25 %, 3 s left
+        b:1   -      no         2           -        -      -      -        -     dead     -         -                        it is gone
+        c:1   ready  yes        3           0        0 B    0      -1.5 ms  0     leaving  -         -
+        Repairs and moves since these nodes started: 7 entries copied (1 KiB), 2 rows purged
         """,
         ClusterTables.Status(Cluster));
 

@@ -11,7 +11,10 @@ internal static class ClusterTables
 
     /// <summary>One row per node, with the reason if it did not answer.</summary>
     public static string Status(ClusterReport cluster) => TextTable.Of(
-        ["NODE", "STATE", "REACHABLE", "PARTITIONS", "ENTRIES", "SIZE", "HINTS", "CLOCK", "RING", "REASON"],
+        [
+            "NODE", "STATE", "REACHABLE", "PARTITIONS", "ENTRIES", "SIZE", "HINTS", "CLOCK", "RING", "PLACE",
+            "REPAIRED", "TRANSFER", "REASON",
+        ],
         cluster.Members.Select((member, index) => (string[])
         [
             member.Address, member.Report?.State ?? Unknown, member.IsReachable ? "yes" : "no",
@@ -21,8 +24,9 @@ internal static class ClusterTables
             member.ClockSkewMs is { } skew
                 ? skew.ToString("+0.0 ms;-0.0 ms;0 ms", CultureInfo.InvariantCulture)
                 : Unknown,
-            member.Report?.RingVersion ?? Unknown, member.Reason ?? member.Report?.Reason ?? "",
-        ]));
+            member.Report?.RingVersion ?? Unknown, member.Place ?? Unknown, RepairAge(member.Report),
+            MoveTables.Brief(member.Report?.Transfer), member.Reason ?? member.Report?.Reason ?? "",
+        ])) + RepairTotals(cluster);
 
     /// <summary>How many partitions each node is the first replica of, and how many it holds.</summary>
     public static string Ring(ClusterReport cluster)
@@ -81,6 +85,24 @@ internal static class ClusterTables
             pending.OldestAt is { } at ? Quantity.Duration(TimeSpan.FromMilliseconds(report.Time - at)) : Unknown,
             pending.Peer,
         ]);
+    }
+
+    private static string RepairAge(NodeReport? report) => report?.AntiEntropy switch
+    {
+        null => Unknown,
+        { RepairedAt: { } at } => $"{Milliseconds(Math.Max(0, report.Time - at))} ago",
+        _ => "not yet",
+    };
+
+    /// <summary>A further line; empty while there is nothing to count.</summary>
+    private static string RepairTotals(ClusterReport cluster)
+    {
+        var all = cluster.Members.Select(member => member.Report?.AntiEntropy).OfType<AntiEntropyReport>().ToList();
+        var (copied, purged) = (all.Sum(one => one.CopiedEntries), all.Sum(one => one.PurgedRows));
+        return copied + purged == 0
+            ? ""
+            : $"\nRepairs and moves since these nodes started: {copied} entries copied "
+                + $"({Quantity.Bytes(all.Sum(one => one.CopiedBytes))}), {purged} rows purged";
     }
 
     private static string SizeOf(StorageReport? storage) =>

@@ -1,0 +1,83 @@
+using KvMessages.Admin;
+using KvNode.Admin.Moves;
+
+namespace KvNode.Admin.Commands;
+
+/// <summary>What the palette <c>kv</c> shows of moves and refills.</summary>
+internal static class MoveTables
+{
+    private const string None = "-";
+
+    public static string Moves(ClusterReport cluster) => TextTable.Of(
+        ["NODE", "PLACE", "STAGE", "PARTITIONS", "BYTES", "TIME LEFT", "WAITS FOR"],
+        cluster.Members.Select(member => (string[])[member.Address, member.Place ?? None, .. CellsOf(member)]))
+        + $"\n{Summary(cluster)}";
+
+    /// <summary>The stage, and the progress of all nodes together, in one line.</summary>
+    /// <param name="withTime">False gives a text that changes only with the progress.</param>
+    public static string Summary(ClusterReport cluster, bool withTime = true)
+    {
+        TransferReport[] all = [.. cluster.Members.Select(member => member.Report?.Transfer).OfType<TransferReport>()];
+        string[] silent = [.. cluster.Members.Where(member => !member.IsReachable).Select(member => member.Address)];
+        var stages = string.Join(" and ", all.Select(transfer => transfer.Stage).Distinct());
+        var head = cluster switch
+        {
+            { Moving: false } => "No move, refill or shedding is under way",
+            { Ring.Stage: { } stage } => $"The ring is moving: {stage}",
+            _ => all.Length > 0 ? $"Nodes are {stages}" : "The ring has just changed",
+        };
+        return head + Progress(all, withTime)
+            + (silent.Length > 0 ? $"; no answer from {string.Join(", ", silent)}" : "");
+    }
+
+    /// <summary>One node's stage and progress, for a single cell.</summary>
+    public static string Brief(TransferReport? transfer) => transfer is null
+        ? None
+        : transfer.Stage + Progress([transfer], withTime: true) + (transfer.WaitsFor is null ? "" : ", waits");
+
+    public static string Plan(MovePlan plan) => string.Join('\n', (string[])
+    [
+        TextTable.Of(
+            ["NODE", "PARTITIONS", "GAINS", "SHEDS"],
+            plan.Nodes.Select(node => (string[])
+            [
+                node.Node, $"{node.Before} -> {node.After}", Share(node.Gains, node.GainsBytes),
+                Share(node.Sheds, node.ShedsBytes),
+            ])),
+        $"Copies of each key: {plan.CopiesBefore} -> {plan.CopiesAfter}",
+        plan.Nodes.All(node => node.Gains + node.Sheds == 0)
+            ? "Nothing moves. Try a change with --join <address> or --leave <address>"
+            : $"To copy: about {Quantity.Bytes(plan.Nodes.Sum(node => node.GainsBytes))}, in at least "
+                + $"{Quantity.Duration(TimeSpan.FromSeconds(plan.LeastSeconds))} at "
+                + $"{Quantity.Bytes(plan.MoveRate)}/s for each node (kv.repair.move-rate)",
+        .. plan.Warnings.Select(Warning),
+    ]);
+
+    public static string Warning(string text) => $"Warning: {text}";
+
+    private static string[] CellsOf(MemberReport member) => member.Report switch
+    {
+        null => ["unknown", None, None, None, $"(does not answer: {member.Reason})"],
+        { Transfer: { Partitions: > 0 } now } =>
+        [
+            now.Stage, $"{now.PartitionsDone} of {now.Partitions}",
+            $"{Quantity.Bytes(now.BytesDone)} of {Quantity.Bytes(now.Bytes)}", TimeOf(now.TimeLeftMs) ?? None,
+            now.WaitsFor ?? "",
+        ],
+        { Transfer: var idle } => [idle?.Stage ?? None, None, None, None, idle?.WaitsFor ?? ""],
+    };
+
+    private static string Progress(TransferReport[] all, bool withTime)
+    {
+        var (partitions, left) = (all.Sum(one => one.Partitions), TimeOf(all.Max(one => one.TimeLeftMs)));
+        return (partitions > 0 ? $", {100 * all.Sum(one => one.PartitionsDone) / partitions} %" : "")
+            + (withTime && left is not null ? $", {left} left" : "");
+    }
+
+    /// <summary>Rounds up to seconds: the estimate is no better.</summary>
+    private static string? TimeOf(long? milliseconds) =>
+        milliseconds > 0 ? Quantity.Duration(TimeSpan.FromSeconds(Math.Ceiling(milliseconds.Value / 1000.0))) : null;
+
+    private static string Share(int partitions, long bytes) =>
+        partitions == 0 ? None : $"{partitions} ({Quantity.Bytes(bytes)})";
+}

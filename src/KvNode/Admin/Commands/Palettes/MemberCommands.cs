@@ -1,0 +1,98 @@
+using System.CommandLine;
+using KvMessages.Admin;
+using KvNode.Admin.Moves;
+using KvNode.Membership;
+using KvNode.Ring;
+
+namespace KvNode.Admin.Commands.Palettes;
+
+/// <summary>
+/// The commands of the palette <c>kv</c> that change the members. Each asks the <see cref="MoveGuards"/>, and returns
+/// once the change is saved; the data moves afterwards.
+/// </summary>
+internal sealed class MemberCommands(MoveSources sources)
+{
+    private readonly Argument<string[]> _joiners =
+        Addresses.Argument("address", "host:remote-port of each new node", ArgumentArity.OneOrMore);
+
+    private readonly Argument<string[]> _leavers =
+        Addresses.Argument("address", "host:remote-port of each node [default: this one]", ArgumentArity.ZeroOrMore);
+
+    private readonly Argument<string[]> _dead =
+        Addresses.Argument("address", "host:remote-port of the dead node", ArgumentArity.ExactlyOne);
+
+    private readonly Argument<string[]> _old =
+        Addresses.Argument("old", "the node that goes; declared dead if nobody reaches it", ArgumentArity.ExactlyOne);
+
+    private readonly Argument<string[]> _new =
+        Addresses.Argument("new", "the node that comes, as host:remote-port", ArgumentArity.ExactlyOne);
+
+    private readonly Option<bool> _force = new("--force")
+    {
+        Description = "declares it dead even if the ring may split, or writes may be lost",
+        Arity = ArgumentArity.Zero,
+    };
+
+    public Command[] Create() =>
+    [
+        new NodeCommand("join", "Adds nodes to the ring, and moves their share to them", JoinAsync) { _joiners },
+        new NodeCommand("leave", "Has nodes hand over their data and leave the ring", LeaveAsync) { _leavers },
+        new NodeCommand("remove", "Takes a dead node out of the ring, for good", RemoveAsync) { _dead, _force },
+        new NodeCommand("replace", "Takes a node out and another in, in one move", ReplaceAsync) { _old, _new, _force },
+        new NodeCommand("cancel", "Withdraws the joins and leaves that are still copying",
+            (_, end) => ChangeAsync([], [], (_, _) => new CancelMove(), end)),
+    ];
+
+    private Task<Answer> JoinAsync(ParseResult given, CancellationToken end)
+    {
+        var nodes = given.GetRequiredValue(_joiners);
+        return ChangeAsync(nodes, [], (_, _) => new Together([.. nodes.Select(node => new TakeIn(node))]), end);
+    }
+
+    private Task<Answer> LeaveAsync(ParseResult given, CancellationToken end)
+    {
+        var nodes = given.GetValue(_leavers) is { Length: > 0 } named ? named : [sources.Context.Self.Address];
+        return ChangeAsync([], nodes, (guards, _) =>
+            new Together([.. nodes.Select(node => Unless(guards.WhyNotLeave(node), new TakeOut(node)))]), end);
+    }
+
+    private Task<Answer> RemoveAsync(ParseResult given, CancellationToken end)
+    {
+        var node = given.GetRequiredValue(_dead)[0];
+        return ChangeAsync([], [node], (guards, _) =>
+            Unless(guards.WhyNotRemove(node, given.GetValue(_force)), new DeclareDead(node)), end);
+    }
+
+    private Task<Answer> ReplaceAsync(ParseResult given, CancellationToken end)
+    {
+        var (old, successor) = (given.GetRequiredValue(_old)[0], given.GetRequiredValue(_new)[0]);
+        return ChangeAsync([successor], [old], Decide, end);
+
+        RingChange Decide(MoveGuards guards, ClusterReport cluster)
+        {
+            RingChange exit = cluster.ReportOf(old) is null ? new DeclareDead(old) : new TakeOut(old);
+            var refusal = guards.WhyNotReplace(old, successor, given.GetValue(_force));
+            return Unless(refusal, new Together([new TakeIn(successor), exit]));
+        }
+    }
+
+    private async Task<Answer> ChangeAsync(
+        string[] coming, string[] going, Func<MoveGuards, ClusterReport, RingChange> decide, CancellationToken end)
+    {
+        var joiners = await sources.ProbeAsync(coming, end);
+        var cluster = await sources.DescribeAsync(end);
+        var (ring, settings) = (sources.Context.Ring, sources.Context.Shared.Settings);
+        var change = decide(new MoveGuards(ring, cluster, settings.Copies), cluster);
+        var after = sources.Preview(ring.State!, change);
+        await sources.ChangeAsync(change, end);
+
+        var notes = new MoveNotes(ring.State!, after, cluster, settings.DefaultFrom);
+        var lines = notes.Effects([.. coming, .. going]).Concat(notes.Warnings(joiners).Select(MoveTables.Warning));
+        if (RingMove.Advance(after).Version != after.Version)
+            lines = lines.Append("Follow the move with 'pbm kv moves --wait'");
+        return new Answer(string.Join('\n', lines));
+    }
+
+    private static RingChange Unless(string? refusal, RingChange change) =>
+        refusal is null ? change : throw new CommandFailedException(refusal);
+}

@@ -1,0 +1,93 @@
+using System.CommandLine;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using KvMessages;
+using KvMessages.Admin;
+using KvNode.Admin.Moves;
+using KvNode.Membership;
+using KvNode.Repair.Exchange;
+using KvNode.Ring;
+
+namespace KvNode.Admin.Commands.Palettes;
+
+/// <summary>The commands of the palette <c>kv</c> that plan and watch moves, and run a repair.</summary>
+internal sealed class MoveCommands(MoveSources sources)
+{
+    private readonly Option<string[]> _join = Addresses.Option("--join", "as if these nodes joined");
+    private readonly Option<string[]> _leave = Addresses.Option("--leave", "as if these nodes left, or were removed");
+    private readonly Option<bool> _wait = new("--wait")
+    {
+        Description = "returns when no move, refill or shedding is left",
+        Arity = ArgumentArity.Zero,
+    };
+
+    public Command[] Create() =>
+    [
+        new NodeCommand("plan", "Shows what a change would move, or the one under way; changes nothing", PlanAsync)
+            { _join, _leave },
+        new NodeCommand("moves", "Shows each node's progress in a move or a refill", WatchAsync) { _wait },
+        new NodeCommand("repair", "Compares all replicas now, and copies what they lack", (_, end) => RepairAsync(end)),
+    ];
+
+    private async Task<Answer> PlanAsync(ParseResult given, CancellationToken end)
+    {
+        var (context, ring) = (sources.Context, sources.Context.Ring);
+        RingChange[] changes =
+        [
+            .. (given.GetValue(_join) ?? []).Select(node => new TakeIn(node)),
+            .. (given.GetValue(_leave) ?? []).Select(node => new TakeOut(node)),
+        ];
+        var (before, state) = changes.Length == 0
+            ? (ring.Former ?? ring, ring.State!)
+            : (ring, sources.Preview(ring.State!, new Together(changes)));
+        var survey = await sources.SurveyAsync(ring);
+        if (survey.Answers.Count == 0)
+            throw new CommandFailedException($"no member has told the sizes of its partitions: {survey.Absence}");
+
+        var notes =
+            new MoveNotes(ring.State!, state, await sources.DescribeAsync(end), context.Shared.Settings.DefaultFrom);
+        var warnings = notes.Warnings(new Dictionary<string, NodeReport?>());
+        if (survey.Absence is { } absence)
+            warnings = warnings.Append($"the sizes may be too low, since they lack {absence}");
+        var after = HashRing.Of(MovePlan.EndOf(state), ring);
+        var plan = MovePlan.Between(before, after, survey.Copies, SizesIn(survey), context.Settings.MoveRate);
+        plan = plan with { Warnings = [.. warnings] };
+        return new Answer(MoveTables.Plan(plan), JsonSerializer.Serialize(plan, JsonSerializerOptions.Web));
+    }
+
+    private static long[] SizesIn(Survey survey) =>
+    [
+        .. Enumerable.Range(0, Key.Partitions)
+            .Select(partition => survey.Answers.Max(answer => answer.Roots.Partitions[partition].Root.Bytes)),
+    ];
+
+    private async IAsyncEnumerable<Answer> WatchAsync(ParseResult given, [EnumeratorCancellation] CancellationToken end)
+    {
+        var (cluster, told) = (await sources.DescribeAsync(end), "");
+        while (given.GetValue(_wait) && !cluster.IsAtRest())
+        {
+            var progress = MoveTables.Summary(cluster, withTime: false);
+            if (progress != told && NodeCommand.JsonIn(given) is null)
+                yield return new Answer(MoveTables.Summary(cluster));
+            await sources.PauseAsync(end);
+            (cluster, told) = (await sources.DescribeAsync(end), progress);
+        }
+
+        yield return new Answer(
+            MoveTables.Moves(cluster), JsonSerializer.Serialize(cluster, AdminJson.Default.ClusterReport));
+    }
+
+    private async Task<Answer> RepairAsync(CancellationToken end)
+    {
+        var time = sources.Context.Node.Time;
+        var began = time.GetTimestamp();
+        var (partitions, repaired, copied, fault) = await sources.RepairAsync(end);
+        var took = time.GetElapsedTime(began);
+        var text = $"{repaired} of {partitions} partitions were repaired with all nodes in {Quantity.Duration(took)}; "
+            + $"entries copied: {copied}";
+        var json = JsonSerializer.Serialize(new { partitions, copied, milliseconds = took.TotalMilliseconds });
+        return fault is null
+            ? new Answer(text, json)
+            : throw new CommandFailedException($"the repair is incomplete: {fault}\n{text}");
+    }
+}

@@ -1,0 +1,100 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Admin;
+using KvNode.Membership;
+using KvNode.Repair;
+using KvNode.Repair.Exchange;
+using KvNode.Repair.Rounds;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Admin.Commands.Palettes;
+
+/// <summary>
+/// The calls into the node that <see cref="MemberCommands"/> and <see cref="MoveCommands"/> make. Failures are
+/// <see cref="CommandFailedException"/>s.
+/// </summary>
+internal sealed class MoveSources(RepairStartup repair, IActorRef ringKeeper, AdminSettings settings)
+{
+    public RepairContext Context => repair.Context;
+
+    /// <summary>A node that moves data is busy, so it gets as long as in a repair.</summary>
+    private TimeSpan Patience => settings.ReportTimeout + Context.Settings.Timeout;
+
+    /// <summary>A report that does not come from the cache.</summary>
+    public async Task<ClusterReport> DescribeAsync(CancellationToken end) =>
+        await AskAsync<ClusterReport>(Context.Self.Address, new Reporter.DescribeAnew(), Patience, end)
+        ?? throw new CommandFailedException(
+            $"the node has made no report within {Quantity.Duration(Patience)}: it has too much to do, or stops");
+
+    /// <summary>The reports of those of the nodes that are no members; null for each that does not answer.</summary>
+    public async Task<Dictionary<string, NodeReport?>> ProbeAsync(string[] nodes, CancellationToken end)
+    {
+        var limit = settings.ReportTimeout + Context.Node.Remoting.LongestDial;
+        var asked = nodes.Where(node => Context.Ring.Find(node) is null)
+            .Select(async node => (node, await AskAsync<NodeReport>(node, DescribeNode.Instance, limit, end)));
+        return (await Task.WhenAll(asked)).ToDictionary();
+    }
+
+    public async Task<Survey> SurveyAsync(HashRing ring)
+    {
+        var survey =
+            await Survey.TakeAsync(new Caller(Context, ring), ring.Members, [.. Enumerable.Range(0, Key.Partitions)]);
+        // The last answer resumes this method on the thread of a link, which has requests to carry.
+        await Task.Yield();
+        return survey;
+    }
+
+    /// <summary>What a change would make of a state.</summary>
+    public RingState Preview(RingState ring, RingChange change)
+    {
+        if (ring.Find(Context.Self.Address) is not { IsDead: false } self)
+            throw new CommandFailedException($"this node has left the ring; ask {ring.Members[0]} or another member");
+        try
+        {
+            return change.ApplyTo(ring, self, Context.Shared.Now);
+        }
+        catch (InvalidOperationException refusal)
+        {
+            throw new CommandFailedException(refusal.Message);
+        }
+    }
+
+    public async Task ChangeAsync(RingChange change, CancellationToken end)
+    {
+        try
+        {
+            await ringKeeper.Ask<RingChanged>(change, Patience, end);
+        }
+        catch (AskTimeoutException)
+        {
+            throw new CommandFailedException(
+                $"the ring was not saved within {Quantity.Duration(Patience)}; it may yet be, see 'pbm kv moves'");
+        }
+        catch (Exception e) when (e is InvalidOperationException or IOException or UnauthorizedAccessException)
+        {
+            throw new CommandFailedException($"the ring was not changed: {e.Message}");
+        }
+    }
+
+    /// <summary>Has no timeout, since the time depends on the data. Cancelling ends only the wait.</summary>
+    public Task<RepairOutcome> RepairAsync(CancellationToken end) =>
+        repair.Rounds.Ask<RepairOutcome>(new Repairer.Now(), Timeout.InfiniteTimeSpan, end);
+
+    /// <summary>Spaces the reports of a watching command like those of the web page.</summary>
+    public Task PauseAsync(CancellationToken end) => Task.Delay(
+        new[] { settings.ShareReportFor, Context.Settings.LookInterval }.Max(), Context.Node.Time, end);
+
+    private async Task<T?> AskAsync<T>(string node, object question, TimeSpan limit, CancellationToken end)
+        where T : class
+    {
+        try
+        {
+            return await Context.Node.Remoting.Resolve(node, Reporter.Name).Ask<T>(question, limit, end);
+        }
+        catch (AskTimeoutException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using KvMessages;
+using KvMessages.Admin;
+using KvNode.Repair;
+using KvNode.Ring;
+using KvNode.Telemetry;
+
+namespace KvNode.Admin.Moves;
+
+/// <summary>
+/// Refuses changes of the ring that would hang, split it or lose data. Each method returns the reason, or null if the
+/// change may go ahead. Addresses are canonical. Read <see cref="MoveNotes"/> next, for what is only worth a warning.
+/// </summary>
+/// <param name="cluster">Who answers now, and whom they reach.</param>
+/// <param name="copies">Of each key, if the ring has that many nodes.</param>
+internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copies)
+{
+    public string? WhyNotLeave(string address) => ring.State!.Find(address) switch
+    {
+        null => Unknown(address),
+        // Neither of these has anything to hand over.
+        { Status: RingStatus.Joining } or { IsDead: true } => null,
+        _ when cluster.ReportOf(address) is not null => null,
+        _ => $"{address} does not answer, so it cannot hand over its data. Bring it back, or if it is gone for good, "
+            + $"run 'pbm kv remove {address}'",
+    };
+
+    /// <param name="isForced">The operator accepts the risks. A node that is alive is refused even then.</param>
+    public string? WhyNotRemove(string address, bool isForced)
+    {
+        if (ring.State!.Find(address) is not { } node)
+            return Unknown(address);
+        if (node.IsDead)
+            return null;
+        if (cluster.ReportOf(address) is not null)
+            return $"{address} answers, so it is not dead. To take it out with its data, run 'pbm kv leave {address}'";
+        if (cluster.WhoReaches(address) is { Length: > 0 } witnesses)
+        {
+            return $"{address} can still be reached by {string.Join(", ", witnesses)}, so it may be alive. If it has "
+                + "only just stopped, try again in a few seconds";
+        }
+
+        string[] risks = [.. new[] { RiskOfSplit(), RiskOfLoss(node.Member) }.OfType<string>()];
+        return isForced || risks.Length == 0
+            ? null
+            : $"{address} was not removed: {string.Join("; and ", risks)}. If it is gone for good, add --force";
+    }
+
+    public string? WhyNotReplace(string old, string successor, bool isForced)
+    {
+        if (old == successor)
+            return $"a node that keeps its address needs no command: start {old} with an empty folder and --join";
+        if (ring.Find(successor) is not null)
+            return $"{successor} is a member already, so it cannot replace another one";
+        return cluster.ReportOf(old) is null ? WhyNotRemove(old, isForced) : WhyNotLeave(old);
+    }
+
+    private string? RiskOfSplit()
+    {
+        var answering = ring.Members.Count(node => !ring.IsDead(node) && cluster.ReportOf(node.Address) is not null);
+        return IsMajority(answering, ring.Members.Length)
+            ? null
+            : $"the members that answer are no majority ({answering} of {ring.Members.Length}), so the others may be "
+                + "alive behind a cut link, and the ring would split in two";
+    }
+
+    /// <summary>After a switch, a write may still be only on the former owners.</summary>
+    private string? RiskOfLoss(RingMember removed)
+    {
+        var harmed = Enumerable.Range(0, Key.Partitions).Count(partition =>
+            LosesMajority(ring, partition, removed) || LosesMajority(ring.Former ?? ring, partition, removed));
+        return harmed == 0
+            ? null
+            : $"{harmed} of {Key.Partitions} partitions would lose a majority of their owners, and so possibly "
+                + "acknowledged writes";
+    }
+
+    private bool LosesMajority(HashRing placement, int partition, RingMember removed)
+    {
+        var owners = placement.Owners(partition, copies).AsSpan().ToArray();
+        return owners.Contains(removed)
+            && IsMajority(owners.Count(owner => owner == removed || HasLostData(owner)), owners.Length);
+    }
+
+    private bool HasLostData(RingMember node) => ring.IsDead(node)
+        || cluster.ReportOf(node.Address)?.Transfer?.Stage == RepairReadings.NameOf(TransferStage.Refilling);
+
+    private static bool IsMajority(int part, int whole) => part * 2 > whole;
+
+    private string Unknown(string address) =>
+        $"{address} is not in the ring. Its nodes are: {string.Join(", ", ring.Nodes)}";
+}

@@ -1,0 +1,70 @@
+using KvMessages.Admin;
+using KvNode.Ring;
+using KvNode.Telemetry;
+
+namespace KvNode.Admin.Moves;
+
+/// <summary>Tells the operator what a change of the ring does, and what they may not expect of it.</summary>
+/// <param name="cluster">From just before the change.</param>
+/// <param name="defaultFrom">Null = all.</param>
+internal sealed class MoveNotes(RingState before, RingState after, ClusterReport cluster, int? defaultFrom)
+{
+    private const int UsualCopies = 3;
+    private const string Setting = "kv.replication.default-from";
+
+    /// <param name="named">The nodes that the command names.</param>
+    public IEnumerable<string> Effects(IEnumerable<string> named) => named
+        .Union(before.Present.Select(node => node.Address).Where(HasChanged))
+        .Select(address => $"{address} {EffectOn(address)}");
+
+    /// <param name="joiners">The report of each node that is to join; null if it does not answer.</param>
+    public IEnumerable<string> Warnings(IReadOnlyDictionary<string, NodeReport?> joiners) => joiners
+        .SelectMany(joiner => new[] { OnEntry(joiner.Key, joiner.Value), OnSetting(joiner.Value) })
+        .Concat(cluster.Members.Where(member => !joiners.ContainsKey(member.Address)).Select(OnAbsence))
+        .Append(OnCopies()).OfType<string>();
+
+    private bool HasChanged(string address) => Places.Of(before, address) != Places.Of(after, address);
+
+    private string EffectOn(string address) => after.Find(address) switch
+    {
+        null or { IsDead: true } => "is declared dead. Do not start it again with its data folder",
+        { Status: RingStatus.Joining, IsWanted: true } => "joins the ring",
+        { Status: RingStatus.Joining } => "does not join",
+        { IsWanted: false } => "leaves the ring. Keep it running until the move has ended",
+        _ => HasChanged(address) ? "stays in the ring" : "is a member already",
+    };
+
+    private string? OnEntry(string address, NodeReport? report) => report switch
+    {
+        null => $"{address} does not answer yet, and the move waits for it. Start it, or if that is not its "
+            + "host:remote-port, run 'pbm kv cancel'",
+        _ when report.RingId == cluster.Ring.Id => null,
+        { Peers.Count: 0, Storage.Entries: 0 } => null,
+        _ => $"{address} has data or peers of another ring, and the move waits for it. To bring it over with its "
+            + $"data, restart it with --join {cluster.Node}",
+    };
+
+    private string? OnSetting(NodeReport? report) => report is null || report.DefaultFrom == defaultFrom
+        ? null
+        : $"{report.Address} has {Setting} = {TextOf(report.DefaultFrom)}, this node has {TextOf(defaultFrom)}. The "
+            + "ring keeps the greater number of copies; give all nodes the same";
+
+    private string? OnAbsence(MemberReport member) =>
+        !member.IsReachable && RingMove.Advance(after).Version != after.Version
+        && after.Find(member.Address) is { IsWanted: true } or { IsDead: false, Status: > RingStatus.Joining }
+            ? $"{member.Address} does not answer, and the move waits until it is back or removed"
+            : null;
+
+    private string? OnCopies()
+    {
+        var (had, nodes) = (before.Present.Count(node => node.IsWanted), after.Present.Count(node => node.IsWanted));
+        if (nodes < before.Members.Length && nodes < defaultFrom)
+            return $"fewer nodes remain ({nodes}) than {Setting} = {defaultFrom}, so each key has fewer copies";
+        return defaultFrom is null && nodes > Math.Max(had, before.Members.Length) && nodes > UsualCopies
+            ? $"{Setting} = all makes the ring keep {nodes} copies of each key, so more nodes add no capacity. "
+                + $"To spread the keys, set it to {UsualCopies} on all nodes first"
+            : null;
+    }
+
+    private static string TextOf(int? from) => from is null ? "all" : $"{from}";
+}

@@ -1,0 +1,39 @@
+using KvMessages;
+using KvNode.Ring;
+
+namespace KvNode.Admin.Moves;
+
+/// <summary>The data that has to move between two placements.</summary>
+/// <param name="MoveRate">Bytes a second that each node may fetch.</param>
+internal sealed record MovePlan(IReadOnlyList<NodeShare> Nodes, int CopiesBefore, int CopiesAfter, long MoveRate)
+{
+    /// <summary>Nodes fetch side by side, so the one that gains most decides.</summary>
+    public double LeastSeconds => (double)Nodes.Max(node => node.GainsBytes) / MoveRate;
+
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <param name="copies">Of each key, if the ring has that many nodes.</param>
+    /// <param name="sizes">The bytes of each partition.</param>
+    public static MovePlan Between(HashRing before, HashRing after, int copies, long[] sizes, long moveRate)
+    {
+        return new MovePlan(
+            [.. before.Members.Union(after.Members).Select(ShareOf)],
+            before.Owners(0, copies).Count, after.Owners(0, copies).Count, moveRate);
+
+        NodeShare ShareOf(RingMember node)
+        {
+            var (had, has) = (Owned(before, node), Owned(after, node));
+            var (gains, sheds) = (has.Except(had).ToArray(), had.Except(has).ToArray());
+            return new NodeShare(node.Address, had.Length, gains.Length, SizeOf(gains), sheds.Length, SizeOf(sheds));
+        }
+
+        int[] Owned(HashRing ring, RingMember node) =>
+            [.. Enumerable.Range(0, Key.Partitions).Where(partition => ring.Owners(partition, copies).Contains(node))];
+
+        long SizeOf(int[] partitions) => partitions.Sum(partition => sizes[partition]);
+    }
+
+    /// <summary>The state once the move under way, and the one that waits behind it, have ended.</summary>
+    public static RingState EndOf(RingState ring) =>
+        RingMove.Advance(ring) is var next && next.Version != ring.Version ? EndOf(next) : ring;
+}

@@ -1,0 +1,23 @@
+using KvMessages.Admin;
+
+namespace KvNode.Admin.Moves;
+
+/// <summary>What a cluster report says about whether a node is alive.</summary>
+internal static class Sightings
+{
+    /// <summary>Null when the node has not answered, or was not asked.</summary>
+    public static NodeReport? ReportOf(this ClusterReport cluster, string address) =>
+        cluster.Members.FirstOrDefault(member => member.Address == address)?.Report;
+
+    /// <summary>The answering nodes that do not take this one for down.</summary>
+    public static string[] WhoReaches(this ClusterReport cluster, string address) =>
+    [
+        .. cluster.Members
+            .Where(member => member.Report?.Peers.Any(peer => peer.Address == address && peer.State != "down") == true)
+            .Select(member => member.Address),
+    ];
+
+    /// <summary>No move, refill or shedding is left. A live node that was too busy to answer may have one.</summary>
+    public static bool IsAtRest(this ClusterReport cluster) => !cluster.Moving
+        && cluster.Members.All(member => member.IsReachable || cluster.WhoReaches(member.Address).Length == 0);
+}

@@ -1,0 +1,39 @@
+using System.Diagnostics.Metrics;
+using KvMessages.Admin;
+using KvNode.Repair;
+
+namespace KvNode.Telemetry;
+
+/// <summary>This node's place in the ring, and its progress in a move or a refill.</summary>
+internal static class MoveMetrics
+{
+    public static void AddTo(Meter meter, RepairContext repair)
+    {
+        meter.CreateObservableGauge(
+            "kv.ring.moving", () => repair.Ring.IsMoving ? 1 : 0, unit: null, "1 = the members are changing.");
+        meter.CreateObservableGauge(
+            "kv.ring.place", () => Tagged(1, "place", Places.Of(repair.Ring, repair.Self.Address)), unit: null,
+            "Always 1; this node's place in the ring.");
+        meter.CreateObservableGauge(
+            "kv.transfer.active", () => Stages(RepairReadings.Transfer(repair)), unit: null,
+            "1 = this node is in that stage of a move, or in a refill.");
+        Add("kv.transfer.remaining_partitions", now => now.Partitions - now.PartitionsDone, "{partition}",
+            "Partitions that are left in this stage.");
+        Add("kv.transfer.remaining", now => now.Bytes - now.BytesDone, "By",
+            "An estimate of the keys and values that are left in this stage.");
+        Add("kv.transfer.time_left", now => (now.TimeLeftMs ?? 0) / 1000.0, "s",
+            "How long this stage will take at its pace so far; 0 without an estimate.");
+        Add("kv.transfer.waiting", now => now.WaitsFor is null ? 0 : 1, unit: null,
+            "1 = this node's move or refill waits, usually for another node.");
+
+        void Add(string name, Func<TransferReport, double> read, string? unit, string description) =>
+            meter.CreateObservableGauge(
+                name, () => RepairReadings.Transfer(repair) is { } now ? read(now) : 0, unit, description);
+    }
+
+    private static IEnumerable<Measurement<int>> Stages(TransferReport? now) => Enum.GetValues<TransferStage>()
+        .Select(RepairReadings.NameOf).Select(stage => Tagged(stage == now?.Stage ? 1 : 0, "stage", stage));
+
+    private static Measurement<int> Tagged(int value, string tag, string text) =>
+        new(value, new KeyValuePair<string, object?>(tag, text));
+}
