@@ -20,13 +20,13 @@ internal sealed class AdminRoute(HttpSettings settings, IActorRef reporter, INod
     /// <summary>The reporter replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
-    public ValueTask ClusterAsync(HttpContext context) => health.Ready
+    public ValueTask ClusterAsync(HttpContext context) => health.Reports
         ? AnswerAsync(context, DescribeCluster.Instance, AdminJson.Default.ClusterReport)
         : RefuseAsync(context);
 
     public ValueTask ReplicasAsync(HttpContext context)
     {
-        if (!health.Ready)
+        if (!health.Reports)
             return RefuseAsync(context);
         return EntityQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed
             ? context.RefuseAsync(Problems.BadParameter(malformed))

@@ -11,6 +11,9 @@ public interface INodeHealth
     /// <summary>True while the node serves: joined, recovered, caught up, not stopping.</summary>
     bool Ready { get; }
 
+    /// <summary>True from the end of the start until the stop, even if the node serves no clients.</summary>
+    bool Reports => Ready;
+
     /// <summary>Why the node is not live or not ready, for a person; of no meaning otherwise.</summary>
     string Reason { get; }
 }

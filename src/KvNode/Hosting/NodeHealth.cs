@@ -11,5 +11,7 @@ internal sealed class NodeHealth(NodeStatus status) : INodeHealth
 
     public bool Ready => status.IsReady;
 
+    public bool Reports => status.HasStarted;
+
     public string Reason => status.Reason ?? $"the node is {status.State}";
 }
