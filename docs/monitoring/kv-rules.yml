@@ -98,3 +98,22 @@ groups:
         annotations:
           summary: "The nodes work with {{ $value }} different rings"
           description: "Nodes tell each other of changes within seconds, unless they cannot reach each other. See docs/ring.md."
+
+      # The hour suits the default kv.repair.interval of 10 minutes.
+      - alert: KvRepairOverdue
+        expr: kv_repair_oldest_age_seconds > 3600 and on (instance) kv_ring_place{place="member"} and on (instance) kv_ring_members > 1 and on (instance) kv_ring_moving == 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has had no complete repair for {{ $value | humanizeDuration }}"
+          description: "Replicas may differ, and tombstones stay. 'pbm kv repair' says which node is missing."
+
+      - alert: KvMoveStalled
+        expr: sum(kv_transfer_waiting) > 0 and sum(kv_transfer_waiting) == sum(kv_transfer_active)
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A move or a refill makes no progress"
+          description: "'pbm kv moves' says which node it waits for. Bring that back, or remove it."
