@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using static Microsoft.Playwright.Assertions;
 
 namespace KvWeb.Tests;
@@ -85,6 +86,29 @@ public sealed class PageTests(WebCluster cluster) : IClassFixture<WebCluster>
         await Expect(open.Status).ToContainTextAsync("404 Not Found");
         await Expect(open.Replicas).ToHaveCountAsync(3);
         Assert.Equal(360, await open.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+    }
+
+    [Fact]
+    public async Task A_move_is_shown_with_each_node_s_place_and_progress()
+    {
+        using var client = new HttpClient();
+        var report = JsonNode.Parse(await client.GetStringAsync(new Uri(cluster.Nodes[0].Url, "/v0/cluster")))!;
+        var own = report["members"]!.AsArray().First(member => $"{member!["address"]}" == $"{report["node"]}")!;
+        own["place"] = "leaving";
+        own["report"]!["transfer"] = JsonNode.Parse(
+            """
+            {"stage": "copying", "partitionsDone": 1, "partitions": 4, "bytesDone": 1024, "bytes": 4096,
+             "timeLeftMs": 3000, "waitsFor": "<b>x</b>"}
+            """);
+        await using var open = await cluster.Open();
+
+        await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = $"{report}" }));
+
+        var node = open.NodeAt(cluster.Nodes[0]);
+        await Expect(node).ToContainTextAsync("Copying 1 of 4 partitions, 1 KiB of 4 KiB, about 3 s left");
+        await Expect(node).ToContainTextAsync("waits for <b>x</b>");
+        await Expect(open.Page.Locator(".place")).ToHaveTextAsync("leaving");
+        await Expect(open.Page.Locator("#summary")).ToContainTextAsync("The members are changing");
     }
 
     [Fact]

@@ -6,14 +6,14 @@ namespace KvNode.Telemetry;
 internal static class Places
 {
     public const string Member = "member";
-    public const string Left = "left";
+    public const string Dead = "dead";
 
     public static string Of(HashRing ring, string address) => ring.State is null ? Member : Of(ring.State, address);
 
     public static string Of(RingState ring, string address) => ring.Find(address) switch
     {
-        null => Left,
-        { IsDead: true } => "dead",
+        null => "left",
+        { IsDead: true } => Dead,
         { Status: RingStatus.Joining, IsWanted: true } => "joining",
         { Status: RingStatus.Joining } => "cancelled",
         { Status: RingStatus.Departing } => "departing",

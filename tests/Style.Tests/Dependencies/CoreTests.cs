@@ -14,6 +14,7 @@ public sealed class CoreTests
     [
         "BoundedPlacement", "Entry", "HashRing", "Key", "LatencyEstimate", "PreferenceList", "Quorum", "ReadQuorum",
         "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
+        "MoveGuards", "MoveNotes", "MovePlan",
     ];
 
     [Theory]

@@ -1,5 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
+using KvNode.Telemetry;
 
 namespace KvNode.Admin.Commands;
 
@@ -18,7 +19,8 @@ internal static class MoveTables
     public static string Summary(ClusterReport cluster, bool withTime = true)
     {
         TransferReport[] all = [.. cluster.Members.Select(member => member.Report?.Transfer).OfType<TransferReport>()];
-        string[] silent = [.. cluster.Members.Where(member => !member.IsReachable).Select(member => member.Address)];
+        var silent = cluster.Members.Where(member => !member.IsReachable && member.Place != Places.Dead)
+            .Select(member => member.Address).ToArray();
         var stages = string.Join(" and ", all.Select(transfer => transfer.Stage).Distinct());
         var head = cluster switch
         {
@@ -27,7 +29,7 @@ internal static class MoveTables
             _ => all.Length > 0 ? $"Nodes are {stages}" : "The ring has just changed",
         };
         return head + Progress(all, withTime)
-            + (silent.Length > 0 ? $"; no answer from {string.Join(", ", silent)}" : "");
+            + (silent.Length > 0 ? $"; no answer from {string.Join(", ", silent)}" : Standstill(all));
     }
 
     /// <summary>One node's stage and progress, for a single cell.</summary>
@@ -73,6 +75,11 @@ internal static class MoveTables
         return (partitions > 0 ? $", {100 * all.Sum(one => one.PartitionsDone) / partitions} %" : "")
             + (withTime && left is not null ? $", {left} left" : "");
     }
+
+    /// <summary>When all nodes wait, the one with the most work left knows the cause.</summary>
+    private static string Standstill(TransferReport[] all) => all.Length > 0 && all.All(one => one.WaitsFor is not null)
+        ? $"; waits for {all.MaxBy(one => one.Partitions - one.PartitionsDone)!.WaitsFor}"
+        : "";
 
     /// <summary>Rounds up to seconds: the estimate is no better.</summary>
     private static string? TimeOf(long? milliseconds) =>

@@ -54,6 +54,8 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         return cluster.ReportOf(old) is null ? WhyNotRemove(old, isForced) : WhyNotLeave(old);
     }
 
+    public string? WhyNotCancel() => ring.IsMoving ? null : "nothing can be cancelled: no node is joining or leaving";
+
     private string? RiskOfSplit()
     {
         var answering = ring.Members.Count(node => !ring.IsDead(node) && cluster.ReportOf(node.Address) is not null);

@@ -40,7 +40,7 @@ internal sealed class MemberCommands(MoveSources sources)
         new NodeCommand("remove", "Takes a dead node out of the ring, for good", RemoveAsync) { _dead, _force },
         new NodeCommand("replace", "Takes a node out and another in, in one move", ReplaceAsync) { _old, _new, _force },
         new NodeCommand("cancel", "Withdraws the joins and leaves that are still copying",
-            (_, end) => ChangeAsync([], [], (_, _) => new CancelMove(), end)),
+            (_, end) => ChangeAsync([], [], (guards, _) => Unless(guards.WhyNotCancel(), new CancelMove()), end)),
     ];
 
     private Task<Answer> JoinAsync(ParseResult given, CancellationToken end)

@@ -41,13 +41,13 @@ internal sealed class MoveCommands(MoveSources sources)
             ? (ring.Former ?? ring, ring.State!)
             : (ring, sources.Preview(ring.State!, new Together(changes)));
         var survey = await sources.SurveyAsync(ring);
-        if (survey.Answers.Count == 0)
+        if (!survey.Answers.Any(answer => ring.Members.Contains(answer.Node)))
             throw new CommandFailedException($"no member has told the sizes of its partitions: {survey.Absence}");
 
         var notes =
             new MoveNotes(ring.State!, state, await sources.DescribeAsync(end), context.Shared.Settings.DefaultFrom);
         var warnings = notes.Warnings(new Dictionary<string, NodeReport?>());
-        if (survey.Absence is { } absence)
+        if (survey.Absence is { } absence && ring.Members.Except(survey.Answers.Select(one => one.Node)).Any())
             warnings = warnings.Append($"the sizes may be too low, since they lack {absence}");
         var after = HashRing.Of(MovePlan.EndOf(state), ring);
         var plan = MovePlan.Between(before, after, survey.Copies, SizesIn(survey), context.Settings.MoveRate);

@@ -39,7 +39,7 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef ringKeeper, Ad
     public async Task<Survey> SurveyAsync(HashRing ring)
     {
         var survey =
-            await Survey.TakeAsync(new Caller(Context, ring), ring.Members, [.. Enumerable.Range(0, Key.Partitions)]);
+            await Survey.TakeAsync(new Caller(Context, ring), ring.Nodes, [.. Enumerable.Range(0, Key.Partitions)]);
         // The last answer resumes this method on the thread of a link, which has requests to carry.
         await Task.Yield();
         return survey;

@@ -1,0 +1,85 @@
+using System.Net.Http.Headers;
+using System.Net.Http.Json;
+using KvMessages.Admin;
+using KvNode.MultiNode.Support;
+
+namespace KvNode.MultiNode;
+
+/// <summary>An operator changes a ring of two through the commands of its first node.</summary>
+public sealed class MoveCommandSpecs : IAsyncLifetime
+{
+    private const int Keys = 10;
+
+    private readonly TestCluster _cluster = TestCluster.Empty();
+    private readonly HttpClient _client = new() { Timeout = Repairs.Patience };
+    private readonly int _port = FreePorts.Next();
+
+    private TestNode First => _cluster[0];
+
+    private TestNode Second => _cluster[1];
+
+    public async Task InitializeAsync()
+    {
+        await _cluster.Add().Start([], [.. Repairs.Quick, "kv.pbm.enabled=on", $"petabridge.cmd.port={_port}"]);
+        await First.Fill(Keys);
+        await _cluster.Add().Join(First);
+        await Repairs.AreTheRing(First, Second);
+    }
+
+    public async Task DisposeAsync()
+    {
+        _client.Dispose();
+        await _cluster.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_node_leaves_as_planned_and_still_reports_afterwards()
+    {
+        await Run("join nowhere", 2, "host:remote-port");
+        await Run("repair", 0, "256 of 256");
+        await Run($"plan --leave {First.Address}", 0, "256 (50 B)");
+        await Run("cancel", 1, "no node is joining or leaving");
+
+        await Run("leave", 0, $"{First.Address} leaves");
+        await Run("moves --wait", 0, "No move");
+
+        var cluster = (await _client.GetFromJsonAsync(
+            new Uri($"{First.Host.Urls[0]}/v0/cluster"), AdminJson.Default.ClusterReport))!;
+        Assert.False(cluster.Moving);
+        Assert.Equal(["member", "left"], cluster.Members.Select(member => member.Place));
+        using var metrics = new MetricsClient();
+        var samples = (await metrics.Read(First)).Samples;
+        Assert.Equal(1, samples["kv_ring_place{place=\"left\"}"]);
+        Assert.Equal(Keys, samples["kv_repair_purged_rows_total"]);
+    }
+
+    [Fact]
+    public async Task A_node_is_removed_only_when_it_is_dead_and_by_half_of_the_ring_only_with_force()
+    {
+        await Run($"remove {Second.Address} --force", 1, "pbm kv leave");
+        await Second.Stop();
+        await Run("repair", 1, "incomplete");
+        await Eventually.Holds(
+            () => Send($"remove {Second.Address}"), answer => answer.Contains("no majority"), "it is seen down",
+            Repairs.Patience);
+
+        await Run($"remove {Second.Address} --force", 0, "is declared dead");
+
+        await Run("moves --wait", 0, "No move");
+        await First.AssertFilled(Keys);
+    }
+
+    private async Task Run(string command, int exitCode, string text)
+    {
+        var answer = await Send(command);
+        Assert.True(answer.Contains(text) && answer.Contains($"\"exitCode\":{exitCode}"), $"kv {command}: {answer}");
+    }
+
+    /// <returns>The last reply, as JSON.</returns>
+    private async Task<string> Send(string command)
+    {
+        using var words = JsonContent.Create($"kv {command}".Split(' '), new MediaTypeHeaderValue("application/json"));
+        using var answer = await _client.PostAsync(new Uri($"http://127.0.0.1:{_port}/commands"), words);
+        return (await answer.Content.ReadAsStringAsync()).TrimEnd().Split('\n')[^1];
+    }
+}

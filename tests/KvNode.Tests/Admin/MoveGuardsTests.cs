@@ -1,0 +1,93 @@
+using KvMessages.Admin;
+using KvNode.Admin.Moves;
+using KvNode.Membership;
+using KvNode.Ring;
+using KvNode.Tests.Ring;
+
+namespace KvNode.Tests.Admin;
+
+public sealed class MoveGuardsTests
+{
+    private const string Loss = "would lose a majority of their owners";
+
+    private static readonly RingState Three = Reports.RingOf(3);
+    private static readonly RingState Five = Reports.RingOf(5);
+
+    [Fact]
+    public void A_node_that_answers_is_not_removed_even_by_force() =>
+        Assert.Contains("pbm kv leave c:1", Guards(Three).WhyNotRemove("c:1", isForced: true));
+
+    [Theory]
+    [InlineData("up")]
+    [InlineData("slow")]
+    public void A_node_that_another_one_reaches_is_neither_removed_nor_replaced_even_by_force(string state)
+    {
+        var guards = Guards(Three, Three.Report("c:1").Seeing("b:1", "c:1", state));
+
+        Assert.Contains("reached by b:1", guards.WhyNotRemove("c:1", isForced: true));
+        Assert.Contains("reached by b:1", guards.WhyNotReplace("c:1", "x:1", isForced: true));
+    }
+
+    [Fact]
+    public void One_of_three_that_nobody_reaches_is_removed() =>
+        Assert.Null(Guards(Three, Three.Report("c:1").Seeing("b:1", "c:1", "down")).WhyNotRemove("c:1", false));
+
+    [Fact]
+    public void Half_of_the_members_need_force_even_with_a_joining_node_on_their_side()
+    {
+        var guards = Guards(Reports.RingOf(4).Copying(new TakeIn("x:1")), "c:1", "d:1");
+
+        Assert.Contains("no majority (2 of 4)", guards.WhyNotRemove("c:1", isForced: false));
+        Assert.Null(guards.WhyNotRemove("c:1", isForced: true));
+    }
+
+    [Fact]
+    public void The_second_of_two_dead_owners_needs_force_until_the_move_of_the_first_has_ended()
+    {
+        var first = new DeclareDead("e:1");
+
+        Assert.Null(Guards(Five, "d:1", "e:1").WhyNotRemove("e:1", isForced: false));
+        Assert.Contains(Loss, Guards(Five.Copying(first), "d:1", "e:1").WhyNotRemove("d:1", isForced: false));
+        Assert.Contains(Loss, Guards(Five.Switched(first), "d:1", "e:1").WhyNotRemove("d:1", isForced: false));
+        Assert.Null(Guards(Five.Copying(first), "d:1", "e:1").WhyNotRemove("d:1", isForced: true));
+        Assert.Null(Guards(Five.Moved(first), "d:1").WhyNotRemove("d:1", isForced: false));
+    }
+
+    [Fact]
+    public void The_owner_of_the_only_copy_needs_force() =>
+        Assert.Contains(Loss, Guards(Three, Three.Report("c:1"), copies: 1).WhyNotRemove("c:1", isForced: false));
+
+    [Fact]
+    public void An_owner_that_is_being_refilled_counts_as_lost()
+    {
+        var cluster = Three.Report("c:1").Doing("b:1", new TransferReport("refilling", 0, 256, 0, 0));
+
+        Assert.Contains($"256 of 256 partitions {Loss}", Guards(Three, cluster).WhyNotRemove("c:1", isForced: false));
+    }
+
+    [Fact]
+    public void A_silent_member_cannot_leave_but_a_silent_joiner_can()
+    {
+        var guards = Guards(Three.Copying(new TakeIn("x:1")), "c:1", "x:1");
+
+        Assert.Contains("pbm kv remove c:1", guards.WhyNotLeave("c:1"));
+        Assert.Null(guards.WhyNotLeave("x:1"));
+        Assert.Null(guards.WhyNotLeave("b:1"));
+    }
+
+    [Fact]
+    public void Only_a_known_node_is_replaced_and_only_by_a_new_one()
+    {
+        var guards = Guards(Three);
+
+        Assert.Null(guards.WhyNotReplace("c:1", "x:1", isForced: false));
+        Assert.Contains("Its nodes are: a:1, b:1, c:1", guards.WhyNotReplace("y:1", "x:1", isForced: false));
+        Assert.Contains("a member already", guards.WhyNotReplace("c:1", "b:1", isForced: false));
+        Assert.Contains("empty folder", guards.WhyNotReplace("c:1", "c:1", isForced: false));
+    }
+
+    private static MoveGuards Guards(RingState ring, params string[] silent) => Guards(ring, ring.Report(silent));
+
+    private static MoveGuards Guards(RingState ring, ClusterReport cluster, int copies = 3) =>
+        new(HashRing.Of(ring), cluster, copies);
+}

@@ -1,0 +1,33 @@
+using KvMessages.Admin;
+using KvNode.Admin;
+using KvNode.Ring;
+
+namespace KvNode.Tests.Admin;
+
+/// <summary>Cluster reports as the first node of a ring would make them.</summary>
+internal static class Reports
+{
+    public static RingState RingOf(int nodes) => RingState.Of("abcde"[..nodes].Select(name => $"{name}:1"));
+
+    public static ClusterReport Report(this RingState ring, params string[] silent)
+    {
+        var answers = new ClusterAnswers(HashRing.Of(ring), ring.Nodes[0].Member);
+        foreach (var node in silent)
+            answers.Fail(node, "it is gone");
+        foreach (var node in answers.Missing)
+            answers.Add(ClusterAnswersTests.ReportOf(node.Address), skew: 0);
+        return answers.Report(now: 0, from: 1);
+    }
+
+    public static ClusterReport Seeing(this ClusterReport cluster, string node, string peer, string state) =>
+        cluster.With(node, report => report with { Peers = [new PeerReport(peer, state, null, 0, 0, 0, 0)] });
+
+    public static ClusterReport Doing(this ClusterReport cluster, string node, TransferReport transfer) =>
+        cluster.With(node, report => report with { Transfer = transfer });
+
+    private static ClusterReport With(this ClusterReport cluster, string node, Func<NodeReport, NodeReport> change)
+    {
+        var all = cluster.Members.Select(one => one.Address == node ? one with { Report = change(one.Report!) } : one);
+        return cluster with { Members = [.. all] };
+    }
+}
