@@ -2,6 +2,7 @@ using System.Runtime.Serialization;
 using Google.Protobuf;
 using KvMessages.Client;
 using KvMessages.Peer;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using Proto = KvMessages.Wire.Proto;
@@ -36,6 +37,16 @@ public sealed class MessageFormatTests
         ["DN"] = Proto.DescribeNode.Parser,
         ["NR"] = Proto.NodeReport.Parser,
         ["PL"] = Proto.Parcel.Parser,
+        ["RP"] = Proto.RepairReplica.Parser,
+        ["PU"] = Proto.PurgeReplica.Parser,
+        ["TR"] = Proto.ReadRoots.Parser,
+        ["TL"] = Proto.ReadLeaves.Parser,
+        ["TS"] = Proto.ReadStamps.Parser,
+        ["TM"] = Proto.RaiseMarks.Parser,
+        ["RO"] = Proto.Roots.Parser,
+        ["LE"] = Proto.Leaves.Parser,
+        ["ST"] = Proto.Stamps.Parser,
+        ["MR"] = Proto.MarksRaised.Parser,
     };
 
     /// <summary>Fields 19 (number), 16 (text), 17 (8 bytes), 18 (4 bytes), as a later release may add them.</summary>
@@ -127,6 +138,15 @@ public sealed class MessageFormatTests
     [InlineData("SP", "0A016B2801308080808008", "a page's limit is 2147483648")]
     [InlineData("PG", "1201FF", "a key is no valid UTF-8")]
     [InlineData("NR", "0A046E756C6C", "a NodeReport that is null")]
+    [InlineData("RP", "", "a RepairReplica without entry")]
+    [InlineData("W", "0A0E0A016B1209000000000000000105", "unknown flags 0x05 in a stored entry")]
+    [InlineData("TL", "088002", "partitions and buckets are numbered 0 to 255, not 256")]
+    [InlineData("TS", "12020202", "a list of buckets is not ascending")]
+    [InlineData("TM", "0A0107", "the field marks has the length 0, not 3")]
+    [InlineData("RO", "220101", "the field is_whole has the length 1, not 0")]
+    [InlineData("LE", "0A0107", "the field hashes has the length 0, not 1")]
+    [InlineData("ST", "0A016B", "the field keys has the length 1, not 0")]
+    [InlineData("ST", "", "a page of stamps is empty, but not the last one")]
     [InlineData("X", "", "unknown manifest 'X': was this written by a newer release?")]
     [InlineData("", "", "unknown manifest '': was this written by a newer release?")]
     public void Damaged_bytes_are_refused_with_a_reason(string manifest, string hex, string error)
@@ -141,6 +161,25 @@ public sealed class MessageFormatTests
         var entries = Enumerable.Repeat(Entry.Tombstone(Key.Of("k"), new Version(1)), 5_000).ToList();
         Samples.AssertSame(new EntryGroup(entries), RoundTrip(new EntryGroup(entries)));
         Samples.AssertSame(new ScannedPage(entries, null), RoundTrip(new ScannedPage(entries, null)));
+    }
+
+    [Fact]
+    public void The_largest_answers_about_trees_are_compact()
+    {
+        var mark = new RepairMark(1_700_000_000_000, new Version(ulong.MaxValue), new Version(1UL << 60));
+        var summary = new PartitionSummary(new TreeRoot(ulong.MaxValue, 4_000, 100, 400_000), mark, IsWhole: true);
+        var stamps = Enumerable.Range(0, 1_000).Select(i => Key.Of($"key{i:d7}")).Order(EntryStamp.Order)
+            .Select(key => new EntryStamp(key, mark.Floor, IsTombstone: false, Size: 100));
+
+        Fits(new Roots([.. Enumerable.Repeat(summary, 256)], 3, mark.Floor, HasMoved: true), 4_700);
+        Fits(new Leaves([.. Enumerable.Repeat(1UL, 256)]), 2_051);
+        Fits(new Stamps([.. stamps], IsLast: false), 20_020);
+
+        static void Fits(TreeReply reply, int bytes)
+        {
+            Samples.AssertSame(reply, RoundTrip(reply));
+            Assert.InRange(MessageFormat.Write(reply).Length, 1, bytes);
+        }
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using KvMessages.Admin;
 using KvMessages.Peer;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvMessages.Wire;
 
@@ -21,6 +22,9 @@ internal static class Samples
     private static readonly Entry Tombstone = Entry.Tombstone(Key, Version);
     private static readonly Entry Big =
         Entry.Put(Key, new Version(ulong.MaxValue), Enumerable.Range(0, 300).Select(i => (byte)i).ToArray());
+
+    private static readonly TimeSpan Soon = TimeSpan.FromSeconds(2);
+    private static readonly RepairMark Mark = new(1_700_000_000_000, Big.Version, Version);
 
     private static readonly NodeReport Report = new()
     {
@@ -84,6 +88,23 @@ internal static class Samples
         ["ReplicaFailed.no-reason"] = new ReplicaFailed(""),
         ["EntryGroup"] = new EntryGroup([Value, Empty, Tombstone, Expiring, Big]),
         ["EntryGroup.one"] = new EntryGroup([Value]),
+        ["EntryGroup.purge"] = new EntryGroup([Tombstone, Entry.Purge(Key, Version), Value]),
+        ["RepairReplica"] = new RepairReplica(Value, Version) { Ring = Ring, Deadline = Soon, Trace = Trace },
+        ["RepairReplica.unsettled"] = new RepairReplica(Tombstone, Version.None),
+        ["PurgeReplica"] = new PurgeReplica(Key, Version) { Ring = Ring, Deadline = Soon, Trace = Trace },
+        ["ReadRoots"] = new ReadRoots([255, 0, 7]) { Ring = Ring, Deadline = Soon },
+        ["ReadLeaves"] = new ReadLeaves(255) { Ring = Ring, Deadline = Soon },
+        ["ReadStamps"] = new ReadStamps(7, [0, 255], Key) { Ring = Ring, Deadline = Soon },
+        ["ReadStamps.first"] = new ReadStamps(0, [3], After: null),
+        ["RaiseMarks"] = new RaiseMarks([9, 0, 255], [Mark, Mark, default]) { Ring = Ring, Deadline = Soon },
+        ["MarksRaised"] = new MarksRaised(),
+        ["Roots"] = new Roots([new(new TreeRoot(Ring, 3, 2, 1), Mark, true), default], 1_024, Version, HasMoved: true),
+        ["Roots.nothing"] = new Roots([], 3, Version.None, HasMoved: false),
+        ["Leaves"] = new Leaves([Ring, .. new ulong[254], 1]),
+        ["Leaves.empty"] = new Leaves(new ulong[256]),
+        ["Stamps"] = new Stamps(
+            [.. new[] { Empty, Tombstone }.Select(EntryStamp.Of).OrderBy(stamp => stamp.Key.Hash)], IsLast: false),
+        ["Stamps.nothing"] = new Stamps([], IsLast: true),
         ["FlushedUpTo"] = new FlushedUpTo("0123456789abcdef"),
         ["EventRefused"] = new EventRefused(0x1122334455667788),
         ["ScanPage"] = new ScanPage(Key, AfterStart: false, End: null, LiveAt: null, MaxEntries: 1, MaxBytes: 1),
@@ -128,6 +149,8 @@ internal static class Samples
         }
         else if (expected is EntryGroup group)
             Assert.Equal(group.Entries, Assert.IsType<EntryGroup>(actual).Entries);
+        else if (expected is TreeRequest or TreeReply)
+            Assert.Equal(JsonSerializer.Serialize(expected), JsonSerializer.Serialize(actual));
         else if (expected is Parcel parcel)
             Assert.Equal(parcel.Bytes.ToArray(), Assert.IsType<Parcel>(actual).Bytes.ToArray());
         else if (expected is NodeReport report)
