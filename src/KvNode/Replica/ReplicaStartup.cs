@@ -27,7 +27,7 @@ internal static class ReplicaStartup
         var damage = new KnownDamage { Lost = table.LostRanges };
         if (damage.Lost > 0)
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
-        var stopping = StopSignal.Start(system);
+        var stopping = StartStopSignal(system);
         IEntryState state = table is IDirectTable direct
             // Half of the memory budget fills while the other half is flushed.
             ? new DirectState(direct, settings.MemtableSize / 2, settings.EntryCache) { Stopping = stopping }
@@ -35,7 +35,9 @@ internal static class ReplicaStartup
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var journal = system.ActorOf(Props.Create(() => new Journal(node, state, settings, recovered)), Journal.Name);
         await recovered.Task;
-        system.ActorOf(IndexBuilder.Props((StampIndex)state.Index, settings), IndexBuilder.Name);
+        var index = (StampIndex)state.Index;
+        damage.OnDamagedRow = index.Suspect;
+        system.ActorOf(IndexBuilder.Props(index, settings), IndexBuilder.Name);
         return new LocalReplica
         {
             State = state,
@@ -74,5 +76,12 @@ internal static class ReplicaStartup
 
         void StartBlocking(Props props, string name) =>
             system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), name);
+    }
+
+    private static CancellationToken StartStopSignal(ActorSystem system)
+    {
+        var source = new CancellationTokenSource();
+        system.ActorOf(Props.Create(() => new StopSignal(source)), StopSignal.Name);
+        return source.Token;
     }
 }

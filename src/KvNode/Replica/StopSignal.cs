@@ -8,12 +8,7 @@ namespace KvNode.Replica;
 /// </summary>
 internal sealed class StopSignal(CancellationTokenSource source) : UntypedActor
 {
-    public static CancellationToken Start(ActorSystem system)
-    {
-        var source = new CancellationTokenSource();
-        system.ActorOf(Props.Create(() => new StopSignal(source)), "stop-signal");
-        return source.Token;
-    }
+    public const string Name = "stop-signal";
 
     protected override void OnReceive(object message) => Unhandled(message);
 

@@ -38,6 +38,17 @@ public sealed class BackupRunTests : BackupTest
     }
 
     [Fact]
+    public void A_row_that_only_the_journal_has_purged_is_not_copied()
+    {
+        SmallFolder.Append(Data, 8, Samples.Purge("k1", 2));
+        SmallFolder.Append(Data, 9, Samples.Purge("k2", 3));
+        SmallFolder.Append(Data, 10, Samples.Put("k2", 1));
+
+        Assert.Equal(SmallFolder.Rows - 1, Backup().Entries);
+        Assert.Contains(Samples.Put("k2", 1), SmallFolder.Entries(Target));
+    }
+
+    [Fact]
     public void The_journal_can_be_trimmed_while_rows_are_copied()
     {
         SmallFolder.Append(Data, SmallFolder.Flushed + 1, Samples.Put("new", 500));

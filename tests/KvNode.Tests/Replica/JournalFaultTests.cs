@@ -187,6 +187,21 @@ public sealed class JournalFaultTests : ActorTest
         AwaitCondition(() => state.Flushed > 0);
     }
 
+    [Fact]
+    public void After_a_failure_a_purge_that_would_remove_a_newer_entry_is_refused()
+    {
+        var journal = Start();
+        _faults.WritesFail = true;
+        Write(journal, "a");
+        _faults.WritesFail = false;
+        UntilItWrites(journal);
+
+        journal.Tell(new JournalWrite(Samples.Purge("again", 1), TestActor, ActorRefs.Nobody), ActorRefs.NoSender);
+
+        ExpectMsg<JournalRefusal>(Limit);
+        Assert.NotNull(Held("again"));
+    }
+
     private IActorRef Start()
     {
         var journal = Open();

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica;
@@ -24,6 +25,8 @@ public abstract class PartitionTest : ActorTest
 
     internal MemoryState State { get; } = new();
 
+    protected RepairMark Mark { get; set; }
+
     protected IActorRef Journal { get; }
 
     /// <summary>The clock that deadlines belong to.</summary>
@@ -42,7 +45,7 @@ public abstract class PartitionTest : ActorTest
 
     internal IActorRef Start(IActorRef? journal = null)
     {
-        var store = TestStore.Of(State, journal ?? Journal, Late);
+        var store = TestStore.Of(State, journal ?? Journal, Late) with { Marks = _ => Mark };
         return Sys.ActorOf(PartitionReplica.Props(Clock, store, new ReplicaState(State.Highest)));
     }
 

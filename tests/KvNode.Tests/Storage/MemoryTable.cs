@@ -16,6 +16,8 @@ internal sealed class MemoryTable : IEntryTable
 
     public string Place => "memory";
 
+    public bool CanPurge => true;
+
     public IReadOnlyList<FlushMark> Marks
     {
         get
@@ -133,6 +135,12 @@ internal sealed class MemoryTable : IEntryTable
                 foreach (var entry in entries)
                     table._rows[entry.Key] = Entry.Merge(entry, table._rows.GetValueOrDefault(entry.Key))!;
             });
+
+        public void Purge(IReadOnlyList<Key> keys) => Do($"purge {string.Join(' ', keys)}", () =>
+        {
+            foreach (var key in keys)
+                table._rows.Remove(key);
+        });
 
         public void Sync() => Do("sync", () => { });
 

@@ -14,4 +14,6 @@ internal static class Samples
 
     public static Entry Tombstone(string key, int version) =>
         Entry.Tombstone(Key.Of(key), Version.Of(version, 0, 0));
+
+    public static Entry Purge(string key, int version) => Entry.Purge(Key.Of(key), Version.Of(version, 0, 0));
 }

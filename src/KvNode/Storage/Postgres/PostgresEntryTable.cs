@@ -1,10 +1,16 @@
+using KvNode.Storage.Trees;
+
 namespace KvNode.Storage.Postgres;
 
 /// <summary>The entry table in a PostgreSQL schema, which also holds the node's journal.</summary>
 public sealed class PostgresEntryTable : IEntryTable
 {
     private readonly PostgresTableSettings _settings;
+    private readonly bool _hasIndex;
     private volatile TableSize _size;
+
+    /// <summary>Null until a state keeps the index current.</summary>
+    private volatile PostgresLink? _indexLink;
 
     private PostgresEntryTable(PostgresTableSettings settings, PostgresSession session)
     {
@@ -12,6 +18,7 @@ public sealed class PostgresEntryTable : IEntryTable
         Place = session.Place;
         Id = PostgresSchema.ReadId(session);
         Marks = PostgresSchema.ReadMarks(session);
+        _hasIndex = PostgresIndexSchema.TryCreate(session);
         _size = PostgresSchema.Measure(session);
     }
 
@@ -40,13 +47,22 @@ public sealed class PostgresEntryTable : IEntryTable
 
     public IEntryReader OpenReader() => new PostgresEntryReader(_settings);
 
-    public IEntryWriter OpenWriter() => new PostgresEntryWriter(_settings, size => _size = size);
+    public IEntryWriter OpenWriter()
+    {
+        // These writes, such as those of a takeover, bypass the index.
+        if (_hasIndex && _indexLink is null)
+            PostgresIndexSchema.Reset(_settings);
+        return new PostgresEntryWriter(_settings, size => _size = size);
+    }
+
+    IStampStore IEntryTable.OpenStamps() =>
+        _hasIndex ? new PostgresStamps(_indexLink = new PostgresLink(_settings)) : new MemoryStamps();
 
     /// <summary>Makes the space reusable. <c>VACUUM FULL</c> would shrink the files, but block all reads.</summary>
     public void Reclaim(CancellationToken stop)
     {
         using var session = new PostgresSession(_settings);
-        using var command = session.Command("VACUUM entry");
+        using var command = session.Command(_hasIndex ? "VACUUM entry, entry_stamp" : "VACUUM entry");
         command.CommandTimeout = 0;
         try
         {
@@ -59,8 +75,6 @@ public sealed class PostgresEntryTable : IEntryTable
         }
     }
 
-    /// <summary>Does nothing: readers and writers own their connections.</summary>
-    public void Dispose()
-    {
-    }
+    /// <summary>Readers and writers own their connections.</summary>
+    public void Dispose() => _indexLink?.Dispose();
 }

@@ -17,6 +17,9 @@ internal sealed class RocksDatabase : IDisposable
     /// <summary>Counts the active users, plus one until the database is disposed.</summary>
     private readonly CountdownEvent _users = new(1);
 
+    /// <summary>Kept for the next flush, which then stops the node.</summary>
+    private volatile EntryTableException? _indexDamage;
+
     /// <exception cref="EntryTableException">It cannot be opened.</exception>
     public RocksDatabase(RocksSettings settings)
     {
@@ -59,6 +62,21 @@ internal sealed class RocksDatabase : IDisposable
     /// <summary>See <see cref="RocksMeta"/>.</summary>
     public ColumnFamilyHandle Meta { get; }
 
+    /// <summary>See <see cref="IndexRows"/>. A read-only database does not open it.</summary>
+    public ColumnFamilyHandle Index => _db.GetColumnFamily(RocksOptions.IndexName);
+
+    /// <summary>RocksDB's sequence number, which every write raises.</summary>
+    /// <exception cref="EntryTableException">The database is closed.</exception>
+    public ulong Writes
+    {
+        get
+        {
+            var writes = Enter().GetLatestSequenceNumber();
+            Leave();
+            return writes;
+        }
+    }
+
     /// <summary>Registers a user, which must call <see cref="Leave"/> soon because closing waits for it.</summary>
     /// <exception cref="EntryTableException">It is closed.</exception>
     public RocksDb Enter() =>
@@ -84,6 +102,15 @@ internal sealed class RocksDatabase : IDisposable
         }
     }
 
+    /// <summary>Reads the index. Damage there requests a rescue, after which the index is built anew.</summary>
+    /// <exception cref="EntryTableException">It cannot be read.</exception>
+    public void ReadIndex(Action<RocksDb> read)
+    {
+        if (_indexDamage is { } damage)
+            throw damage;
+        Work(read, e => RocksFailure.IsDamage(e) ? _indexDamage = Refusal(e) : RocksFailure.Of(Place, e));
+    }
+
     /// <summary>
     /// Writes a batch atomically. It is durable after the next <see cref="Flush"/>; the journal replaces RocksDB's WAL.
     /// </summary>
@@ -96,7 +123,7 @@ internal sealed class RocksDatabase : IDisposable
         db =>
         {
             // RocksDb.Flush would flush only the default column family.
-            IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle];
+            IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle, Index.Handle];
             Native.Instance.rocksdb_flush_cfs(db.Handle, _flush.Handle, families, families.Length);
         },
         Refusal);
@@ -112,6 +139,7 @@ internal sealed class RocksDatabase : IDisposable
             {
                 using var ending = stop.Register(() => Native.Instance.rocksdb_disable_manual_compaction(db.Handle));
                 db.CompactRange((byte[]?)null, null, Entries);
+                db.CompactRange((byte[]?)null, null, Index);
             },
             Refusal);
     }
@@ -148,13 +176,14 @@ internal sealed class RocksDatabase : IDisposable
     }
 
     /// <summary>Reads a numeric RocksDB property; 0 if the database is closed.</summary>
-    public long Number(string property)
+    /// <param name="family">Null = the entries.</param>
+    public long Number(string property, ColumnFamilyHandle? family = null)
     {
         if (!_users.TryAddCount())
             return 0;
         try
         {
-            return long.TryParse(_db.GetProperty(property, Entries), out var number) ? number : 0;
+            return long.TryParse(_db.GetProperty(property, family ?? Entries), out var number) ? number : 0;
         }
         finally
         {

@@ -7,6 +7,7 @@ internal static class RocksOptions
 {
     public const string ExpiryName = "expiry";
     public const string MetaName = "meta";
+    public const string IndexName = "index";
 
     private const int BloomBitsPerKey = 10;
 
@@ -28,6 +29,18 @@ internal static class RocksOptions
     private const int CacheShardBits = 1;
 
     private const int TwoLevelIndex = 2;
+
+    /// <summary>
+    /// The index's own block cache, in bytes. Folds and listings read in order, so they need little, and would only
+    /// evict entries from a shared one.
+    /// </summary>
+    private const long IndexCache = 1 << 20;
+
+    /// <summary>
+    /// The size of the index's first level, in bytes. Every flush covers all hashes, so each compaction rewrites that
+    /// whole level, which by default grows to 256 MiB.
+    /// </summary>
+    private const ulong IndexLevel = 16 << 20;
 
     public static DbOptions Of(RocksSettings settings)
     {
@@ -51,23 +64,42 @@ internal static class RocksOptions
 
     public static ColumnFamilies Families(RocksSettings settings)
     {
-        var table = new BlockBasedTableOptions()
-            .SetFilterPolicy(BloomFilterPolicy.Create(BloomBitsPerKey, false))
-            .SetCacheIndexAndFilterBlocks(true)
-            .SetPinL0FilterAndIndexBlocksInCache(true);
-        SetCache(table, settings.BlockCache);
-        // Partition indexes and filters: when the data far exceeds the cache, a lookup reads only a small part of them.
-        Native.Instance.rocksdb_block_based_options_set_index_type(table.Handle, TwoLevelIndex);
-        Native.Instance.rocksdb_block_based_options_set_partition_filters(table.Handle, 1);
-        Native.Instance.rocksdb_block_based_options_set_pin_top_level_index_and_filter(table.Handle, 1);
+        var table = Table(settings.BlockCache).SetPinL0FilterAndIndexBlocksInCache(true);
         // One half is filled while the other is flushed.
         var entries = Family(table, settings.WriteBuffer / 2).SetMemtablePrefixBloomSizeRatio(MemtableFilterShare);
         Native.Instance.rocksdb_options_set_memtable_whole_key_filtering(entries.Handle, 1);
-        return new ColumnFamilies(entries)
+        var families = new ColumnFamilies(entries)
         {
             { ExpiryName, Family(table, SmallBuffer) },
             { MetaName, Family(table, SmallBuffer) },
         };
+        // A reader may leave out families, and cannot create one that an older state lacks.
+        if (!settings.IsReadOnly)
+            families.Add(IndexName, IndexFamily(settings));
+        return families;
+    }
+
+    private static ColumnFamilyOptions IndexFamily(RocksSettings settings)
+    {
+        var index = Family(Table(IndexCache), settings.WriteBuffer / 2)
+            .SetMaxBytesForLevelBase(IndexLevel)
+            .SetTargetFileSizeBase(IndexLevel / 2)
+            .SetMemtablePrefixBloomSizeRatio(MemtableFilterShare / 2);
+        Native.Instance.rocksdb_options_set_memtable_whole_key_filtering(index.Handle, 1);
+        return index;
+    }
+
+    private static BlockBasedTableOptions Table(long cache)
+    {
+        var table = new BlockBasedTableOptions()
+            .SetFilterPolicy(BloomFilterPolicy.Create(BloomBitsPerKey, false))
+            .SetCacheIndexAndFilterBlocks(true);
+        SetCache(table, cache);
+        // Partition indexes and filters: when the data far exceeds the cache, a lookup reads only a small part of them.
+        Native.Instance.rocksdb_block_based_options_set_index_type(table.Handle, TwoLevelIndex);
+        Native.Instance.rocksdb_block_based_options_set_partition_filters(table.Handle, 1);
+        Native.Instance.rocksdb_block_based_options_set_pin_top_level_index_and_filter(table.Handle, 1);
+        return table;
     }
 
     private static void SetCache(BlockBasedTableOptions table, long size)

@@ -1,6 +1,7 @@
 using KvMessages;
 using KvMessages.Wire;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Trees;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
@@ -17,10 +18,15 @@ internal sealed class RocksTable : IDirectTable
     /// <summary>Allows one writer at a time.</summary>
     private readonly Lock _writing = new();
 
-    private RocksTable(RocksDatabase database)
+    /// <summary>Null while the state has no index, as in a takeover or a backup. The build finds those rows.</summary>
+    private RocksStampQueue? _queue;
+
+    private RocksTable(RocksDatabase database, bool isReadOnly)
     {
         _database = database;
         _meta = new RocksMeta(database);
+        if (!isReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
+            _queue = new RocksStampQueue(database);
     }
 
     public string Id => _meta.Id;
@@ -96,6 +102,12 @@ internal sealed class RocksTable : IDirectTable
 
     public IEntryWriter OpenWriter() => new RocksWriter(this);
 
+    public IStampStore OpenStamps()
+    {
+        lock (_writing)
+            return new RocksStamps(_database, _queue ??= new RocksStampQueue(_database));
+    }
+
     public void Dispose() => _database.Dispose();
 
     /// <summary>Like <see cref="Find"/>, but ignores lost ranges.</summary>
@@ -135,7 +147,7 @@ internal sealed class RocksTable : IDirectTable
         var database = new RocksDatabase(settings);
         try
         {
-            return new RocksTable(database);
+            return new RocksTable(database, settings.IsReadOnly);
         }
         catch
         {
@@ -159,6 +171,7 @@ internal sealed class RocksTable : IDirectTable
                 highest = entry.Version;
         }
 
+        _queue?.Add(batch, entries);
         _meta.Add(batch, sequenceNr, highest);
         _database.Write(batch);
         _meta.Applied(sequenceNr, highest);

@@ -21,6 +21,9 @@ internal sealed class KnownDamage
     /// <summary>The number of key ranges that had lost rows before the node started.</summary>
     public int Lost { get; set; }
 
+    /// <summary>Gets the key of each row that is found damaged, on any thread.</summary>
+    public Action<Key>? OnDamagedRow { get; set; }
+
     /// <summary>A single figure for reports. A range counts as damage even if its rows cannot be counted.</summary>
     public long Count => Math.Max(Lost, Math.Max(Rows, Ranges.Count));
 
@@ -34,6 +37,7 @@ internal sealed class KnownDamage
     /// <summary>Records that a lookup found this key's row damaged.</summary>
     public void Meet(Key key)
     {
+        OnDamagedRow?.Invoke(key);
         if (Around(key) is null)
             ImmutableInterlocked.Update(ref _met, met => met.Count < MaxMet ? met.Add(key) : met);
     }

@@ -8,7 +8,8 @@ namespace KvNode.Storage.Scrub;
 /// data bound a damaged range.
 /// </summary>
 /// <param name="maxBytes">The page size; a single row may exceed it.</param>
-internal sealed class ScrubRun(long maxBytes)
+/// <param name="onDamagedRow">Gets the key of each damaged row whose key is readable.</param>
+internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow = null)
 {
     /// <summary>The bytes counted for a damaged spot, whose real size is unknown.</summary>
     private const int DamageSize = 4096;
@@ -62,8 +63,10 @@ internal sealed class ScrubRun(long maxBytes)
             if (entry is not null)
                 Take(entry);
         }
-        catch (EntryDamagedException)
+        catch (EntryDamagedException e)
         {
+            if (e.Key is { } key)
+                onDamagedRow?.Invoke(key);
             TakeDamage();
         }
         catch (TableDamagedException)

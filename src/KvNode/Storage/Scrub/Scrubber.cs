@@ -66,7 +66,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
 
     private void Begin()
     {
-        _run = new ScrubRun(Page);
+        _run = new ScrubRun(Page, damage.OnDamagedRow);
         _before = damage.Ranges;
         _reported = 0;
         _beganAt = _restingSince = time.GetTimestamp();

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using KvMessages;
 using KvMessages.Repair;
 
@@ -12,6 +13,11 @@ namespace KvNode.Storage.Trees;
 internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryIndex
 {
     public static readonly Key FirstKey = Key.FromUtf8([0]);
+
+    /// <summary>The most damaged rows that wait to leave the index. The next scrub reports the others again.</summary>
+    private const int MaxSuspects = 10_000;
+
+    private readonly ConcurrentDictionary<Key, bool> _suspects = new();
 
     /// <summary>Guards the store and the trees. The journal never takes it.</summary>
     private readonly Lock _gate = new();
@@ -41,6 +47,13 @@ internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryI
 
     /// <inheritdoc cref="IStampStore.Enqueue"/>
     public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
+
+    /// <summary>Notes that a row was found damaged. If it still is at the next question, it counts as absent.</summary>
+    public void Suspect(Key key)
+    {
+        if (_suspects.Count < MaxSuspects)
+            _suspects[key] = true;
+    }
 
     /// <summary>Folds everything that is queued.</summary>
     /// <exception cref="EntryTableException">The rest stays queued.</exception>
@@ -83,8 +96,18 @@ internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryI
             if (!_isBuilt)
                 throw NotBuilt();
             store.Drain(Fold);
+            if (!_suspects.IsEmpty)
+                DropDamaged();
             return read();
         }
+    }
+
+    private void DropDamaged()
+    {
+        var keys = _suspects.Keys;
+        Fold(StampScan.Damaged(table, keys).Select(StampRow.Absent).ToArray());
+        foreach (var key in keys)
+            _suspects.TryRemove(key, out _);
     }
 
     private EntryTableException NotBuilt() => new($"the hash trees of {table.Place} are still being built");

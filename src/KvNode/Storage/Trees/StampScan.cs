@@ -3,7 +3,7 @@ using KvMessages.Repair;
 
 namespace KvNode.Storage.Trees;
 
-/// <summary>Reads one page of a table for the build of its index. Damaged rows count as absent.</summary>
+/// <summary>Reads a table for its index. Damaged rows count as absent.</summary>
 internal static class StampScan
 {
     /// <summary>A page is bounded in bytes too, because a flush or a stop may be waiting for it.</summary>
@@ -25,6 +25,27 @@ internal static class StampScan
         }
 
         return ([.. stamps], null);
+    }
+
+    /// <summary>Returns those of the keys whose rows are damaged.</summary>
+    /// <exception cref="EntryTableException">The table cannot be read.</exception>
+    public static List<Key> Damaged(IEntryTable table, IEnumerable<Key> keys)
+    {
+        var (damaged, found) = (new List<Key>(), new Entry?[1]);
+        using var reader = table.OpenReader();
+        foreach (var key in keys)
+        {
+            try
+            {
+                reader.Find([key], found);
+            }
+            catch (Exception e) when (e is EntryDamagedException or TableDamagedException)
+            {
+                damaged.Add(key);
+            }
+        }
+
+        return damaged;
     }
 
     private static Entry? NextReadable(IEntryCursor rows)

@@ -1,10 +1,11 @@
 using Akka.Actor;
 using KvNode.Settings;
+using KvNode.Storage;
 using KvNode.Storage.Buffered;
 
 namespace KvNode.Tests.Storage.Buffered;
 
-/// <summary>A <see cref="BufferedState"/> over a table in memory.</summary>
+/// <summary>A <see cref="BufferedState"/> without actors of its own.</summary>
 internal static class TestState
 {
     public static StorageSettings Settings { get; } = Samples.Settings with { MemtableSize = 10_000, FlushBatch = 2 };
@@ -12,7 +13,7 @@ internal static class TestState
     /// <param name="loader">Gets the requests whose rows have to be read.</param>
     /// <param name="syncJournal">Called by each flush.</param>
     public static BufferedState Of(
-        MemoryTable table, IActorRef? loader = null, Action? syncJournal = null, long cache = 1 << 20)
+        IEntryTable table, IActorRef? loader = null, Action? syncJournal = null, long cache = 1 << 20)
     {
         var marks = new FlushMarks(table);
         return new BufferedState(

@@ -1,3 +1,4 @@
+using System.Text;
 using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
@@ -17,6 +18,31 @@ internal sealed class RocksFolder : IDisposable
     public RocksTable Open(long checkBelow = 0, long writeBuffer = 1 << 20) =>
         RocksTable.Open(new RocksSettings(State, writeBuffer, BlockCache: 1 << 20, checkBelow));
 
+    /// <summary>Copies the files of the open state: what a kill would leave.</summary>
+    public RocksFolder Killed()
+    {
+        while (true)
+        {
+            var (copy, files) = (new RocksFolder(), Files());
+            Directory.CreateDirectory(copy.State);
+            try
+            {
+                files.ForEach(file => File.Copy(Path.Combine(State, file.Name), Path.Combine(copy.State, file.Name)));
+                if (files.SequenceEqual(Files()))
+                    return copy;
+            }
+            catch (FileNotFoundException)
+            {
+                // A compaction has replaced the file: begin again.
+            }
+
+            copy.Dispose();
+        }
+
+        List<(string Name, long Length)> Files() =>
+            [.. new DirectoryInfo(State).GetFiles().Where(file => file.Exists).Select(f => (f.Name, f.Length))];
+    }
+
     /// <summary>Writes rows in one file, each with its number as value.</summary>
     public void Fill(int rows, int valueSize = 100)
     {
@@ -35,8 +61,12 @@ internal sealed class RocksFolder : IDisposable
     }
 
     /// <summary>The largest file of rows.</summary>
-    public FileInfo Rows() =>
-        new DirectoryInfo(State).GetFiles("*.sst").OrderByDescending(file => file.Length).First();
+    public FileInfo Rows() => Largest(State, family: "default");
+
+    /// <summary>The largest file of a column family. Each names its own in the property "...family.name".</summary>
+    public static FileInfo Largest(string state, string family) => new DirectoryInfo(state).GetFiles("*.sst")
+        .OrderByDescending(file => file.Length)
+        .First(file => File.ReadAllText(file.FullName, Encoding.Latin1).Contains($"name{family}"));
 
     /// <summary>Flips a bit there.</summary>
     public static void Damage(FileInfo file, double place)

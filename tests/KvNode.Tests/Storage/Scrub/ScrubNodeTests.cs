@@ -20,7 +20,7 @@ public sealed class ScrubNodeTests : IDisposable
             await PreparedFolders.PutAll(client);
         }
 
-        var rows = new DirectoryInfo(Path.Combine(_folder, "state")).GetFiles("*.sst").MaxBy(file => file.Length)!;
+        var rows = RocksFolder.Largest(Path.Combine(_folder, "state"), family: "default");
         RocksFolder.Damage(rows, 0.5);
         await using (var node = await PreparedFolders.Start(_folder, "kv.storage.check-below=0B"))
         {

@@ -1,0 +1,54 @@
+using KvNode.Storage.Trees;
+using Npgsql;
+
+namespace KvNode.Storage.Postgres;
+
+/// <summary>
+/// The tables of <see cref="PostgresStamps"/>. A stamp's <c>place</c> is the key's hash (big-endian), then the key.
+/// The row 'index' of <c>meta</c> is the build's next key in hex, and empty once the index is complete.
+/// </summary>
+internal static class PostgresIndexSchema
+{
+    /// <summary>Creates the tables if either is missing.</summary>
+    /// <returns>False if the role may not do that.</returns>
+    public static bool TryCreate(PostgresSession session)
+    {
+        if (session.Text("SELECT num_nulls(to_regclass('entry_stamp'), to_regclass('entry_branch'))") == "0")
+            return true;
+        try
+        {
+            using var transaction = session.Begin();
+            session.Execute(Table("entry_stamp", "place BYTEA", StampRow.Size));
+            session.Execute(Table("entry_branch", "number INTEGER", TreeBranch.Size));
+            Empty(session);
+            transaction.Commit();
+            return true;
+        }
+        catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.InsufficientPrivilege)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Discards the index, so that it is built anew.</summary>
+    public static void Reset(PostgresTableSettings settings)
+    {
+        using var session = new PostgresSession(settings);
+        PostgresFailure.Wrap(session.Place, () =>
+        {
+            using var transaction = session.Begin();
+            Empty(session);
+            transaction.Commit();
+            return true;
+        });
+    }
+
+    private static void Empty(PostgresSession session)
+    {
+        session.Execute("TRUNCATE entry_branch, entry_stamp");
+        session.Execute("DELETE FROM meta WHERE name = 'index'");
+    }
+
+    private static string Table(string name, string key, int size) =>
+        $"CREATE TABLE IF NOT EXISTS {name} ({key} PRIMARY KEY, stored BYTEA NOT NULL CHECK (length(stored) = {size}))";
+}

@@ -1,0 +1,53 @@
+namespace KvNode.Storage.Postgres;
+
+/// <summary>The index's connection. It commits synchronously, and is opened on first use and after a failure.</summary>
+internal sealed class PostgresLink(PostgresTableSettings settings) : IDisposable
+{
+    private readonly Lock _gate = new();
+    private PostgresSession? _session;
+    private bool _isDisposed;
+
+    /// <exception cref="EntryTableException">The work has failed; a write may still have been committed.</exception>
+    public T Run<T>(Func<PostgresSession, T> work)
+    {
+        lock (_gate)
+        {
+            if (_isDisposed)
+                throw new EntryTableException($"the table in the schema {settings.Schema} is closed");
+            var isNew = _session is null;
+            var session = _session ??= new PostgresSession(settings);
+            try
+            {
+                return PostgresFailure.Wrap(session.Place, () =>
+                {
+                    if (isNew)
+                        Prepare(session);
+                    return work(session);
+                });
+            }
+            catch (EntryTableException)
+            {
+                _session = null;
+                session.Dispose();
+                throw;
+            }
+        }
+    }
+
+    public void Dispose()
+    {
+        lock (_gate)
+        {
+            _isDisposed = true;
+            _session?.Dispose();
+        }
+    }
+
+    private static void Prepare(PostgresSession session)
+    {
+        if (session.Text("SHOW synchronous_commit") == "off")
+            session.Execute("SET synchronous_commit = on");
+        // A plan that was prepared while the table was small would go on scanning all of it.
+        session.Execute("SET plan_cache_mode = force_custom_plan");
+    }
+}

@@ -1,0 +1,124 @@
+using System.Buffers.Binary;
+using KvMessages;
+using KvMessages.Repair;
+using KvNode.Storage.Trees;
+using Npgsql;
+using NpgsqlTypes;
+using static KvNode.Storage.Postgres.PostgresSession;
+
+namespace KvNode.Storage.Postgres;
+
+/// <summary>
+/// Keeps a state's index in the tables of <see cref="PostgresIndexSchema"/>. They may be ahead of the entry table or
+/// behind it, but only by events that the journal still has, and a start replays all of those.
+/// </summary>
+internal sealed class PostgresStamps(PostgresLink link) : IStampStore
+{
+    private const string Replace =
+        """
+        WITH removed AS (DELETE FROM entry_stamp WHERE place = ANY($1)),
+            written AS (INSERT INTO entry_stamp SELECT * FROM unnest($2, $3)
+                ON CONFLICT (place) DO UPDATE SET stored = excluded.stored)
+        INSERT INTO entry_branch SELECT * FROM unnest($4, $5)
+        ON CONFLICT (number) DO UPDATE SET stored = excluded.stored
+        """;
+
+    private readonly StampQueue _queue = new();
+
+    public int BatchSize => 2_000;
+
+    public void Enqueue(IReadOnlyList<Entry> entries) => _queue.Enqueue(entries);
+
+    public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold);
+
+    public Key? ReadPosition() => link.Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index'")) switch
+    {
+        null => StampIndex.FirstKey,
+        "" => null,
+        var hex => Key.FromUtf8(Convert.FromHexString(hex)),
+    };
+
+    public void WritePosition(Key? next) => Commit(
+        "INSERT INTO meta VALUES ('index', encode($1, 'hex')) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+        Value(next?.Utf8 ?? default));
+
+    public IReadOnlyList<TreeBranch> ReadBranches() => link.Run(static session =>
+    {
+        using var transaction = session.Begin();
+        // Wait for the write of a lost connection, which may yet commit.
+        session.Execute("LOCK TABLE entry_branch IN SHARE MODE");
+        using var command = session.Command("SELECT number, stored FROM entry_branch");
+        using var rows = command.ExecuteReader();
+        var branches = new List<TreeBranch>();
+        while (rows.Read())
+            branches.Add(new TreeBranch(rows.GetInt32(0), rows.GetFieldValue<byte[]>(1)));
+        return branches;
+    });
+
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps)
+    {
+        var found = Select("place = ANY($1)", PlacesOf(stamps)).ToDictionary(stamp => stamp.Key);
+        return [.. stamps.Select(stamp => found.GetValueOrDefault(stamp.Key, StampRow.Absent(stamp.Key)))];
+    }
+
+    public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
+    {
+        var present = stamps.Where(stamp => stamp.Version != Version.None).ToList();
+        Commit(
+            Replace,
+            PlacesOf(stamps.Where(stamp => stamp.Version == Version.None)),
+            PlacesOf(present),
+            Column([.. present.Select(RowOf)], NpgsqlDbType.Bytea),
+            Column([.. branches.Select(branch => branch.Number)], NpgsqlDbType.Integer),
+            Column([.. branches.Select(branch => branch.Row)], NpgsqlDbType.Bytea));
+    }
+
+    /// <remarks>No UTF-8 contains the byte 0xFF, so that sorts after every key.</remarks>
+    public IReadOnlyList<EntryStamp> List(StampRange range, int limit) => Select(
+        "place > $1 AND place < $2 ORDER BY place LIMIT $3",
+        Value(PlaceOf(range.First, range.After is { } after ? after.Utf8.Span : [])),
+        Value(PlaceOf(range.Last, [0xFF])),
+        Value(limit));
+
+    private List<EntryStamp> Select(string where, params NpgsqlParameter[] parameters) => link.Run(session =>
+    {
+        using var command = session.Command($"SELECT place, stored FROM entry_stamp WHERE {where}", parameters);
+        using var rows = command.ExecuteReader();
+        var stamps = new List<EntryStamp>();
+        while (rows.Read())
+        {
+            var key = EntryRow.ReadKey(session.Place, rows.GetFieldValue<byte[]>(0).AsSpan(sizeof(ulong)));
+            stamps.Add(StampRow.Read(key, rows.GetFieldValue<byte[]>(1)));
+        }
+
+        return stamps;
+    });
+
+    /// <summary>Commits in a second step, so that a statement delayed past its timeout changes nothing.</summary>
+    private void Commit(string sql, params NpgsqlParameter[] parameters) => link.Run(session =>
+    {
+        using var transaction = session.Begin();
+        using var command = session.Command(sql, parameters);
+        command.ExecuteNonQuery();
+        transaction.Commit();
+        return true;
+    });
+
+    private static NpgsqlParameter PlacesOf(IEnumerable<EntryStamp> stamps) =>
+        Column([.. stamps.Select(stamp => PlaceOf(stamp.Key.Hash, stamp.Key.Utf8.Span))], NpgsqlDbType.Bytea);
+
+    private static byte[] PlaceOf(ulong hash, ReadOnlySpan<byte> key)
+    {
+        var place = new byte[sizeof(ulong) + key.Length];
+        BinaryPrimitives.WriteUInt64BigEndian(place, hash);
+        key.CopyTo(place.AsSpan(sizeof(ulong)));
+        return place;
+    }
+
+    private static byte[] RowOf(EntryStamp stamp)
+    {
+        var row = new byte[StampRow.Size];
+        StampRow.Write(stamp, row);
+        return row;
+    }
+}

@@ -1,0 +1,87 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using KvMessages;
+using KvMessages.Repair;
+using KvNode.Storage.Trees;
+
+namespace KvNode.Storage.Rocks;
+
+/// <summary>
+/// A part of the queue of <see cref="RocksStamps"/>. It is sorted as bytes, in buffers that are reused, so that a fold
+/// leaves the garbage collector only short-lived objects. Each stamp is the key's length (2 bytes), the key and its
+/// <see cref="StampRow"/>.
+/// </summary>
+internal sealed class PackedStamps
+{
+    private const int Overhead = sizeof(ushort) + StampRow.Size;
+
+    /// <summary>Holds the default flush of 50,000 entries with short keys, and fits a buffer of 2 MiB.</summary>
+    private const int MaxBytes = 3 << 19;
+
+    private readonly ArrayBufferWriter<byte> _bytes = new();
+    private readonly List<(ulong Hash, int Offset)> _order = [];
+
+    public bool IsFull => _bytes.WrittenCount >= MaxBytes;
+
+    public static void Pack(IReadOnlyList<Entry> entries, ArrayBufferWriter<byte> row)
+    {
+        for (var i = 0; i < entries.Count; i++)
+        {
+            var key = entries[i].Key.Utf8.Span;
+            var packed = row.GetSpan(Overhead + key.Length);
+            BinaryPrimitives.WriteUInt16BigEndian(packed, (ushort)key.Length);
+            key.CopyTo(packed[sizeof(ushort)..]);
+            StampRow.Write(StampRow.After(entries[i]), packed[(sizeof(ushort) + key.Length)..]);
+            row.Advance(Overhead + key.Length);
+        }
+    }
+
+    public void Clear()
+    {
+        _bytes.ResetWrittenCount();
+        _order.Clear();
+    }
+
+    public void Add(ReadOnlySpan<byte> row)
+    {
+        var offset = _bytes.WrittenCount;
+        _bytes.Write(row);
+        for (; offset < _bytes.WrittenCount; offset += Overhead + KeyAt(offset).Length)
+            _order.Add((XxHash64.Hash(KeyAt(offset)), offset));
+    }
+
+    /// <summary>The last stamp of each key, in hash order.</summary>
+    public IEnumerable<EntryStamp> Sorted()
+    {
+        _order.Sort();
+        for (var i = 0; i < _order.Count; i++)
+        {
+            if (IsLastOfKey(i))
+                yield return StampAt(_order[i].Offset);
+        }
+    }
+
+    private bool IsLastOfKey(int index)
+    {
+        var (hash, offset) = _order[index];
+        for (var later = index + 1; later < _order.Count && _order[later].Hash == hash; later++)
+        {
+            if (KeyAt(_order[later].Offset).SequenceEqual(KeyAt(offset)))
+                return false;
+        }
+
+        return true;
+    }
+
+    private EntryStamp StampAt(int offset)
+    {
+        var key = KeyAt(offset);
+        return StampRow.Read(Key.FromUtf8(key), _bytes.WrittenSpan[(offset + sizeof(ushort) + key.Length)..]);
+    }
+
+    private ReadOnlySpan<byte> KeyAt(int offset)
+    {
+        var packed = _bytes.WrittenSpan[offset..];
+        return packed.Slice(sizeof(ushort), BinaryPrimitives.ReadUInt16BigEndian(packed));
+    }
+}

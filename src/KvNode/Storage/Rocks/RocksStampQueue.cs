@@ -1,0 +1,71 @@
+using System.Buffers;
+using KvMessages;
+using KvMessages.Repair;
+using RocksDbSharp;
+
+namespace KvNode.Storage.Rocks;
+
+/// <summary>
+/// The stamps that wait for a fold: one row per event, written in the event's own batch. RocksDB may flush at any
+/// moment, and a start does not replay what it has flushed, so a queue in memory would lose stamps in a crash.
+/// </summary>
+internal sealed class RocksStampQueue(RocksDatabase database)
+{
+    private readonly IndexRows _rows = new(database, 'q');
+    private readonly ArrayBufferWriter<byte> _packed = new();
+    private readonly PackedStamps _part = new();
+    private readonly List<ulong> _numbers = [];
+
+    /// <summary>All rows below this number are deleted.</summary>
+    private ulong _head;
+
+    /// <summary>The batch must be written, or given up, before the next call.</summary>
+    public void Add(WriteBatch batch, IReadOnlyList<Entry> entries)
+    {
+        if (entries.Count == 0)
+            return;
+        _packed.ResetWrittenCount();
+        PackedStamps.Pack(entries, _packed);
+        batch.Put(_rows.KeyOf(database.Writes).AsSpan(), _packed.WrittenSpan, database.Index);
+    }
+
+    /// <inheritdoc cref="Trees.IStampStore.Drain"/>
+    public void Drain(Action<ArraySegment<EntryStamp>> fold, int batchSize)
+    {
+        var last = database.Writes;
+        while (_head <= last && ReadPart(last))
+        {
+            foreach (var stamps in _part.Sorted().Chunk(batchSize))
+                fold(stamps);
+            foreach (var numbers in _numbers.Chunk(batchSize))
+                Delete(numbers);
+        }
+    }
+
+    private bool ReadPart(ulong last)
+    {
+        _part.Clear();
+        _numbers.Clear();
+        _rows.Scan(_head, last, (number, _, row) =>
+        {
+            _numbers.Add(number);
+            _part.Add(row);
+            return !_part.IsFull;
+        });
+        return _numbers.Count > 0;
+    }
+
+    private void Delete(ulong[] numbers)
+    {
+        using var batch = new WriteBatch();
+        foreach (var number in numbers)
+        {
+            // A single delete vanishes with its row, mostly before either is in a file. It needs a key written once.
+            Native.Instance.rocksdb_writebatch_singledelete_cf(
+                batch.Handle, database.Index.Handle, _rows.KeyOf(number), IndexRows.PrefixSize);
+        }
+
+        database.Write(batch);
+        _head = numbers[^1] + 1;
+    }
+}

@@ -1,0 +1,106 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvNode.Storage.Trees;
+using RocksDbSharp;
+
+namespace KvNode.Storage.Rocks;
+
+/// <summary>Keeps a state's index in a column family, which is flushed atomically with the entries.</summary>
+internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue) : IStampStore
+{
+    /// <summary>Its value is the next key to scan, or empty once the index is complete.</summary>
+    private static readonly byte[] PositionKey = "p"u8.ToArray();
+
+    private readonly IndexRows _branches = new(database, 'b');
+    private readonly IndexRows _stamps = new(database, 's');
+    private readonly byte[] _key = new byte[IndexRows.PrefixSize + Key.MaxBytes];
+
+    /// <summary>Small, because the journal's writes wait while a batch is written.</summary>
+    public int BatchSize => 512;
+
+    public void Enqueue(IReadOnlyList<Entry> entries)
+    {
+        // The table has queued them in the batch that holds the entries.
+    }
+
+    public void Drain(Action<ArraySegment<EntryStamp>> fold) => queue.Drain(fold, BatchSize);
+
+    public Key? ReadPosition()
+    {
+        byte[]? row = null;
+        database.ReadIndex(db => row = db.Get(PositionKey, database.Index));
+        return row switch
+        {
+            null => StampIndex.FirstKey,
+            [] => null,
+            _ => Key.FromUtf8(row),
+        };
+    }
+
+    public void WritePosition(Key? next)
+    {
+        using var batch = new WriteBatch();
+        batch.Put(PositionKey, next?.Utf8.ToArray() ?? [], database.Index);
+        database.Write(batch);
+    }
+
+    public IReadOnlyList<TreeBranch> ReadBranches()
+    {
+        var branches = new List<TreeBranch>();
+        _branches.Scan(0, ulong.MaxValue, (number, _, row) =>
+        {
+            branches.Add(new TreeBranch((int)number, row.ToArray()));
+            return true;
+        });
+        return branches;
+    }
+
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps)
+    {
+        var found = new EntryStamp[stamps.Count];
+        database.ReadIndex(db =>
+        {
+            var family = database.Index;
+            for (var i = 0; i < found.Length; i++)
+            {
+                var key = stamps[i].Key;
+                found[i] = db.Get(KeyOf(key), family) is { } row ? StampRow.Read(key, row) : StampRow.Absent(key);
+            }
+        });
+        return found;
+    }
+
+    public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
+    {
+        using var batch = new WriteBatch();
+        var family = database.Index;
+        foreach (var branch in branches)
+            batch.Put(_branches.KeyOf((ulong)branch.Number), branch.Row, family);
+        Span<byte> row = stackalloc byte[StampRow.Size];
+        foreach (var stamp in stamps)
+        {
+            StampRow.Write(stamp, row);
+            if (stamp.Version == Version.None)
+                batch.Delete(KeyOf(stamp.Key), family);
+            else
+                batch.Put(KeyOf(stamp.Key), row, family);
+        }
+
+        database.Write(batch);
+    }
+
+    public IReadOnlyList<EntryStamp> List(StampRange range, int limit)
+    {
+        var page = new List<EntryStamp>();
+        _stamps.Scan(range.First, range.Last, (_, utf8, row) =>
+        {
+            var key = Key.FromUtf8(utf8);
+            if (range.Contains(key))
+                page.Add(StampRow.Read(key, row));
+            return page.Count < limit;
+        });
+        return page;
+    }
+
+    private ReadOnlySpan<byte> KeyOf(Key key) => _stamps.KeyOf(key.Hash, key, _key);
+}

@@ -1,0 +1,70 @@
+using System.Diagnostics;
+using KvMessages;
+using KvNode.Storage;
+using KvNode.Storage.Rocks;
+using KvNode.Tests.Storage.Rocks;
+using Xunit.Abstractions;
+
+namespace KvNode.Tests.Storage.Trees;
+
+/// <summary>Prints what the index costs in RocksDB. Run it alone, with <c>KV_INDEX_ENTRIES=1000000</c>.</summary>
+public sealed class IndexCostTests(ITestOutputHelper output)
+{
+    private const int Group = 20;
+
+    private static readonly int Entries =
+        int.TryParse(Environment.GetEnvironmentVariable("KV_INDEX_ENTRIES"), out var n) ? n / Group * Group : 1_000;
+
+    [Fact]
+    public void New_keys_and_overwrites_are_all_counted()
+    {
+        foreach (var isIndexed in new[] { false, true, false, true })
+        {
+            using var folder = new RocksFolder();
+            using var table = RocksTable.Open(new RocksSettings(
+                folder.State, Samples.Settings.MemtableSize, Samples.Settings.PageCache, CheckBelow: 0));
+            var state = isIndexed ? IndexCheck.Built(new DirectState(table, long.MaxValue, cacheBytes: 0)) : null;
+            var (added, overwritten) = (Write(table, state, version: 1), Write(table, state, version: 2));
+            var files = new DirectoryInfo(folder.State).GetFiles("*.sst").Where(file => file.Exists);
+            output.WriteLine(
+                $"index {isIndexed}: new key {added}; overwrite {overwritten}; {Environment.WorkingSet >> 20} MiB of "
+                + $"memory, {files.Sum(file => file.Length) >> 20} MiB of files");
+            if (state is not null)
+                Ask(state);
+        }
+    }
+
+    private static string Write(RocksTable table, DirectState? state, int version)
+    {
+        var (began, applying) = (Environment.CpuUsage.TotalTime, new Stopwatch());
+        for (var first = 0; first < Entries; first += Group)
+        {
+            Entry[] group =
+            [
+                .. Enumerable.Range(first, Group).Select(i => Samples.Put(Scattered(i), version, size: 100)),
+            ];
+            applying.Start();
+            table.Apply(group, table.Mark.SequenceNr + 1);
+            applying.Stop();
+            if ((first + Group) % Samples.Settings.FlushAfterEvents == 0)
+                _ = state?.Flush() ?? table.Flush();
+        }
+
+        var used = Environment.CpuUsage.TotalTime - began;
+        return $"{used.TotalMicroseconds / Entries:F1} us of processor time "
+            + $"({applying.Elapsed.TotalMicroseconds / Entries:F1} us elapsed in Apply)";
+    }
+
+    private static string Scattered(int number) => $"key{(uint)number * 2_654_435_761u:d10}";
+
+    private void Ask(DirectState state)
+    {
+        var watch = Stopwatch.StartNew();
+        Assert.Equal(Entries, IndexCheck.Count(state));
+        var roots = watch.Elapsed;
+        var listed = state.Index.List(7, IndexCheck.AllBuckets, after: null, limit: 1_000).Count;
+        output.WriteLine(
+            $"all roots {roots.TotalMilliseconds:F1} ms; {listed} stamps "
+            + $"{(watch.Elapsed - roots).TotalMilliseconds:F1} ms");
+    }
+}

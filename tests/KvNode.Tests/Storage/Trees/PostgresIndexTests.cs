@@ -1,0 +1,105 @@
+using KvMessages;
+using KvNode.Storage;
+using KvNode.Storage.Buffered;
+using KvNode.Storage.Postgres;
+using KvNode.Tests.Storage.Buffered;
+using static KvNode.Tests.Storage.Samples;
+using static KvNode.Tests.Storage.Trees.IndexCheck;
+
+namespace KvNode.Tests.Storage.Trees;
+
+public sealed class PostgresIndexTests : IDisposable
+{
+    private readonly PostgresTableHome _home = new();
+    private IEntryTable _table;
+    private BufferedState _state;
+
+    public PostgresIndexTests()
+    {
+        _state = Built(TestState.Of(_table = _home.Open("entries")));
+        _state.Apply([Put("a", 1), Put("b", 2)], 1);
+        _state.Flush();
+    }
+
+    public void Dispose() => _table.Dispose();
+
+    [Fact]
+    public void A_start_needs_no_build()
+    {
+        Restart();
+
+        Assert.Equal(2, Count(_state));
+    }
+
+    [Fact]
+    public void A_flush_fails_until_its_stamps_are_written_and_counts_none_twice()
+    {
+        Execute("ALTER TABLE entry_branch ADD CONSTRAINT refuse CHECK (false) NOT VALID");
+        _state.Apply([Put("c", 3)], 2);
+        Assert.Throws<EntryTableException>(() => _state.Flush());
+
+        Execute("ALTER TABLE entry_branch DROP CONSTRAINT refuse");
+        _state.Flush();
+
+        Restart();
+        Assert.Equal(3, Count(_state));
+    }
+
+    [Fact]
+    public void Rows_that_bypass_the_state_cause_a_new_build()
+    {
+        Restart();
+        using (var writer = _table.OpenWriter())
+            writer.Merge([Put("c", 1)]);
+
+        Assert.Equal(3, Count(Built(_state)));
+    }
+
+    [Fact]
+    public void A_role_that_may_create_no_tables_gets_an_index_in_memory()
+    {
+        var (server, schema) = _home.Settings("entries");
+        Execute("DROP TABLE entry_stamp, entry_branch");
+        Execute($"CREATE ROLE {schema} LOGIN IN ROLE pg_read_all_data");
+
+        using var table = PostgresEntryTable.Open(new PostgresTableSettings($"{server};Username={schema}", schema));
+
+        Assert.Equal(2, Count(Built(TestState.Of(table))));
+    }
+
+    [Fact]
+    public void A_damaged_row_leaves_the_index_until_it_is_written_again()
+    {
+        Execute("UPDATE entry SET checksum = 0 WHERE key = 'b'");
+
+        IndexOf(_state).Suspect(Key.Of("a"));
+        IndexOf(_state).Suspect(Key.Of("b"));
+
+        Assert.Equal(1, Count(_state));
+        _state.Apply([Put("b", 2)], 2);
+        Assert.Equal(2, Count(_state));
+    }
+
+    [Fact]
+    public void Reclaiming_removes_the_purged_rows_first()
+    {
+        _state.Apply([Purge("a", 1)], 2);
+
+        _state.Reclaim();
+        _table.Reclaim(new CancellationToken(canceled: true));
+
+        Assert.Equal(1, _table.Size.Rows);
+    }
+
+    private void Restart()
+    {
+        _table.Dispose();
+        _state = TestState.Of(_table = _home.Open("entries"));
+    }
+
+    private void Execute(string sql)
+    {
+        using var session = new PostgresSession(_home.Settings("entries"));
+        session.Execute(sql);
+    }
+}
