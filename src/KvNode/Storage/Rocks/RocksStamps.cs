@@ -14,6 +14,7 @@ internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue)
     private readonly IndexRows _branches = new(database, 'b');
     private readonly IndexRows _stamps = new(database, 's');
     private readonly byte[] _key = new byte[IndexRows.PrefixSize + Key.MaxBytes];
+    private StampLookup? _lookup;
 
     /// <summary>Small, because the journal's writes wait while a batch is written.</summary>
     public int BatchSize => 512;
@@ -55,20 +56,8 @@ internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue)
         return branches;
     }
 
-    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps)
-    {
-        var found = new EntryStamp[stamps.Count];
-        database.ReadIndex(db =>
-        {
-            var family = database.Index;
-            for (var i = 0; i < found.Length; i++)
-            {
-                var key = stamps[i].Key;
-                found[i] = db.Get(KeyOf(key), family) is { } row ? StampRow.Read(key, row) : StampRow.Absent(key);
-            }
-        });
-        return found;
-    }
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps) =>
+        (_lookup ??= new StampLookup(database, _stamps)).Find(stamps);
 
     public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
     {

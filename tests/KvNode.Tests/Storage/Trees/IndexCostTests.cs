@@ -15,6 +15,9 @@ public sealed class IndexCostTests(ITestOutputHelper output)
     private static readonly int Entries =
         int.TryParse(Environment.GetEnvironmentVariable("KV_INDEX_ENTRIES"), out var n) ? n / Group * Group : 1_000;
 
+    /// <summary>Several rounds over a small state, so that its compactions count too.</summary>
+    private static readonly int Overwrites = Math.Min(5 * Entries, 1_000_000);
+
     [Fact]
     public void New_keys_and_overwrites_are_all_counted()
     {
@@ -24,7 +27,7 @@ public sealed class IndexCostTests(ITestOutputHelper output)
             using var table = RocksTable.Open(new RocksSettings(
                 folder.State, Samples.Settings.MemtableSize, Samples.Settings.PageCache, CheckBelow: 0));
             var state = isIndexed ? IndexCheck.Built(new DirectState(table, long.MaxValue, cacheBytes: 0)) : null;
-            var (added, overwritten) = (Write(table, state, version: 1), Write(table, state, version: 2));
+            var (added, overwritten) = (Write(table, state, 0, Entries), Write(table, state, Entries, Overwrites));
             var files = new DirectoryInfo(folder.State).GetFiles("*.sst").Where(file => file.Exists);
             output.WriteLine(
                 $"index {isIndexed}: new key {added}; overwrite {overwritten}; {Environment.WorkingSet >> 20} MiB of "
@@ -34,14 +37,14 @@ public sealed class IndexCostTests(ITestOutputHelper output)
         }
     }
 
-    private static string Write(RocksTable table, DirectState? state, int version)
+    private static string Write(RocksTable table, DirectState? state, int start, int count)
     {
         var (began, applying) = (Environment.CpuUsage.TotalTime, new Stopwatch());
-        for (var first = 0; first < Entries; first += Group)
+        for (var first = start; first < start + count; first += Group)
         {
             Entry[] group =
             [
-                .. Enumerable.Range(first, Group).Select(i => Samples.Put(Scattered(i), version, size: 100)),
+                .. Enumerable.Range(first, Group).Select(i => Samples.Put(Scattered(i % Entries), i + 1, size: 100)),
             ];
             applying.Start();
             table.Apply(group, table.Mark.SequenceNr + 1);
@@ -51,8 +54,8 @@ public sealed class IndexCostTests(ITestOutputHelper output)
         }
 
         var used = Environment.CpuUsage.TotalTime - began;
-        return $"{used.TotalMicroseconds / Entries:F1} us of processor time "
-            + $"({applying.Elapsed.TotalMicroseconds / Entries:F1} us elapsed in Apply)";
+        return $"{used.TotalMicroseconds / count:F1} us of processor time "
+            + $"({applying.Elapsed.TotalMicroseconds / count:F1} us elapsed in Apply)";
     }
 
     private static string Scattered(int number) => $"key{(uint)number * 2_654_435_761u:d10}";

@@ -101,6 +101,21 @@ public sealed class RocksIndexTests : IDisposable
         Assert.Equal((0, 1_000), (table.LostRanges, Count(Built(StateOf(table)))));
     }
 
+    [Fact]
+    public void A_fold_does_not_take_a_damaged_stamp_for_an_absent_one()
+    {
+        FillAndIndex(valueSize: 4);
+        // The stamps follow the branches.
+        RocksFolder.Damage(RocksFolder.Largest(_folder.State, RocksOptions.IndexName), 0.9);
+        using var table = _folder.Open();
+        var state = StateOf(table);
+        Assert.Equal(1_000, Count(state));
+
+        state.Apply([.. Enumerable.Range(0, 1_000).Select(i => Put(RocksFolder.KeyOf(i), 2_000))], 2);
+
+        Assert.Throws<TableStoppedException>(() => state.Flush());
+    }
+
     [Theory]
     [InlineData(false, 0, 0.2)]
     [InlineData(true, 1, 1.1)]
