@@ -13,7 +13,7 @@ internal static class ClientCalls
     {
         var planned = call.Planned;
         var key = Key.Of(planned.Key);
-        return planned.Kind switch
+        ClientRequest request = planned.Kind switch
         {
             OperationKind.Put => new PutEntity(
                 key, planned.Quorum, planned.Timeout, Encoding.ASCII.GetBytes(call.Value),
@@ -21,6 +21,8 @@ internal static class ClientCalls
             OperationKind.Delete => new DeleteEntity(key, planned.Quorum, planned.Timeout),
             _ => new GetEntity(key, planned.Quorum, planned.Timeout),
         };
+        var ack = planned.Quorum.IsMajority ? 0 : planned.Quorum.Ack;
+        return planned.UsesDefaults ? request with { Given = new Quorum(ack, 0) } : request;
     }
 
     public static Answer AnswerOf(int node, ClientReply reply) => reply switch

@@ -27,6 +27,9 @@ internal static class CommandLine
     private static readonly Option<int?> Nodes =
         new("--nodes") { Description = "nodes in the ring [default: drawn]" };
 
+    private static readonly Option<bool?> Members =
+        new("--change-members") { Description = "whether nodes come, go and lose their data [default: drawn]" };
+
     private static readonly Option<int?> Clients = new("--clients") { Description = "how many [default: drawn]" };
 
     private static readonly Option<int?> HotKeys =
@@ -74,7 +77,7 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Shrink, UntilObjection, Serve,
+            Members, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -112,7 +115,7 @@ internal static class CommandLine
     /// <summary>What was not asked for is drawn.</summary>
     private static RunOptions OptionsOf(ParseResult parsed, ulong seed)
     {
-        var drawn = Profile.Of(seed);
+        var drawn = parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed) ? MemberProfile.Of(seed) : Profile.Of(seed);
         return drawn with
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : Defaults.Length,

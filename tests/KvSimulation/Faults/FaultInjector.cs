@@ -6,7 +6,7 @@ using KvSimulation.Running;
 namespace KvSimulation.Faults;
 
 /// <summary>Lets planned faults happen, and mends each when its time is over.</summary>
-internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, History history)
+internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, History history, RingOperator members)
 {
     private readonly List<PlannedFault> _active = [];
     private readonly Dictionary<PlannedFault, RollingRestart> _restarts = [];
@@ -63,7 +63,10 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
                 _restarts[planned].Begin();
                 break;
             case RingChange change:
-                cluster.Machines[change.Node].RenewIncarnation();
+                cluster.Machines[change.Node].Change(new TurnTwice());
+                break;
+            case MemberChange change:
+                members.Begin(change, planned.For);
                 break;
             case Pause pause:
                 cluster.Machines[pause.Node].Hardware.Pause();

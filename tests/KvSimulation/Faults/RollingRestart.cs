@@ -14,16 +14,15 @@ internal sealed class RollingRestart(Cluster cluster, TimeSpan downFor)
 
     private void StopNext(int number)
     {
-        if (number == cluster.Machines.Count)
+        if (cluster.Machines.Skip(number).FirstOrDefault(next => next.IsInUse) is not { } machine)
             return;
-        var machine = cluster.Machines[number];
         machine.WhenServing(() =>
         {
             if (_isOver)
                 return;
             machine.Stop(downFor);
             // It still serves until the signal has reached it.
-            machine.WhenNextServing(() => StopNext(number + 1));
+            machine.WhenNextServing(() => StopNext(machine.Number + 1));
         });
     }
 }

@@ -36,7 +36,7 @@ internal sealed record Congestion(int One, int Other, long BytesPerSecond, TimeS
 
 internal sealed record RingChange(int Node) : Fault(FaultKinds.Ring)
 {
-    public override string ToString() => $"n{Node} has another incarnation";
+    public override string ToString() => $"n{Node} makes another version of the ring";
 }
 
 internal sealed record Crash(int Node) : Fault(FaultKinds.Crash)

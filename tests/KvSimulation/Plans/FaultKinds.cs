@@ -37,8 +37,8 @@ internal enum FaultKinds
     Congestion = 512,
 
     /// <summary>
-    /// No fault: a node begins another incarnation, which makes another ring. Until all know it, they refuse each
-    /// other's questions.
+    /// No fault: the ring gets another version, with the same members. Until all know it, they refuse each other's
+    /// questions.
     /// </summary>
     Ring = 1024,
 
@@ -47,11 +47,17 @@ internal enum FaultKinds
     /// </summary>
     FarClock = 2048,
 
+    /// <summary>Nodes join, leave and are replaced. Only with <see cref="RunOptions.Members"/>.</summary>
+    Move = 4096,
+
+    /// <summary>A node loses its data, or is gone for good. Only with <see cref="RunOptions.Members"/>.</summary>
+    Loss = 8192,
+
     /// <summary>What comes without a warning. These draw from a stream of their own.</summary>
     Sudden = Crash | Power | Pause | Partition | Network | Clock | Disk,
 
     /// <summary>The others, which are rarer.</summary>
     Gradual = Stop | Rolling | Congestion,
 
-    All = Sudden | Gradual | Ring | FarClock,
+    All = Sudden | Gradual | Ring | FarClock | Move | Loss,
 }

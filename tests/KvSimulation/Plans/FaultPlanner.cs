@@ -34,9 +34,12 @@ internal sealed class FaultPlanner(
     }
 
     /// <summary>A node alone has no network, and no clock that could be compared with its own.</summary>
-    private bool IsPossible(FaultKinds kind) =>
-        options.Nodes > 1
-        || kind is not (FaultKinds.Partition or FaultKinds.Network or FaultKinds.Congestion or FaultKinds.FarClock);
+    private bool IsPossible(FaultKinds kind) => kind switch
+    {
+        FaultKinds.FarClock => options is { Nodes: > 1, Members: null or { Fewest: > 2 } },
+        FaultKinds.Partition or FaultKinds.Network or FaultKinds.Congestion => options.Machines > 1,
+        _ => true,
+    };
 
     private TimeSpan NextPause() => interval * -Math.Log(1 - _chance.NextDouble());
 
@@ -74,7 +77,7 @@ internal sealed class FaultPlanner(
     private Cut DrawCut()
     {
         var one = AnyNode();
-        IReadOnlyList<int> others = [.. Enumerable.Range(0, options.Nodes).Where(node => node != one)];
+        IReadOnlyList<int> others = [.. Enumerable.Range(0, options.Machines).Where(node => node != one)];
         // The whole of it, or a single link.
         if (_chance.Chance(0.3))
             others = [others[_chance.Next(others.Count)]];
@@ -119,13 +122,13 @@ internal sealed class FaultPlanner(
         _ => TimeSpan.FromSeconds(90),
     };
 
-    private int AnyNode() => _chance.Next(options.Nodes);
+    private int AnyNode() => _chance.Next(options.Machines);
 
-    private int Another(int than) => (than + 1 + _chance.Next(options.Nodes - 1)) % options.Nodes;
+    private int Another(int than) => (than + 1 + _chance.Next(options.Machines - 1)) % options.Machines;
 
     private List<int> SomeNodes()
     {
-        var nodes = Enumerable.Range(0, options.Nodes).Where(_ => _chance.Chance(0.5)).ToList();
+        var nodes = Enumerable.Range(0, options.Machines).Where(_ => _chance.Chance(0.5)).ToList();
         return nodes.Count > 0 ? nodes : [AnyNode()];
     }
 }

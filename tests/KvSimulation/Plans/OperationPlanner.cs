@@ -33,20 +33,24 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
 
     protected virtual PlannedOperation Draw(int number, TimeSpan at, int client)
     {
-        var quorum = DrawQuorum();
+        var usesDefaults = Chance.Chance(Options.Members?.DefaultShare ?? 0);
+        var quorum = DrawQuorum(usesDefaults);
         var timeout = Chance.Chance(0.2) ? Options.ShortTimeout : Options.Timeout;
         var leavesEarly = Chance.Chance(0.05);
         return new PlannedOperation(
             number,
             at,
             client,
-            Chance.Next(Options.Nodes),
+            Chance.Next(Options.Machines),
             DrawKind(),
             DrawKey(),
             quorum,
             timeout,
             leavesEarly ? Chance.Between(TimeSpan.Zero, timeout) : timeout + TimeSpan.FromSeconds(1),
-            Retries: Chance.Chance(0.5) ? 1 : 0);
+            Retries: Chance.Chance(0.5) ? 1 : 0)
+        {
+            UsesDefaults = usesDefaults,
+        };
     }
 
     /// <summary>Exponential, as clients that know nothing of each other come.</summary>
@@ -54,6 +58,7 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
 
     protected virtual OperationKind DrawKind() => Chance.Next(10) switch
     {
+        0 when Options.Members is not null => OperationKind.Delete,
         < 4 => OperationKind.Put,
         < 5 => OperationKind.Delete,
         _ => OperationKind.Get,
@@ -64,10 +69,10 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
         : $"cold{Chance.Next(Options.ColdKeys)}";
 
     /// <summary>Always of the same replicas: others need not meet.</summary>
-    private Quorum DrawQuorum() => Chance.Next(20) switch
+    private Quorum DrawQuorum(bool usesDefaults) => Chance.Next(20) switch
     {
         0 => new Quorum(1, Options.Copies),
-        < 3 => new Quorum(Options.Copies, Options.Copies),
+        < 3 when !usesDefaults => new Quorum(Options.Copies, Options.Copies),
         _ => Quorum.Majority(Options.Copies),
     };
 }

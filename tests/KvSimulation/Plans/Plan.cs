@@ -26,6 +26,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, options.FaultInterval, -2_000_000).Plan(),
             .. new FaultPlanner(
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
+            .. new MemberPlanner(options).Plan(),
         ];
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }

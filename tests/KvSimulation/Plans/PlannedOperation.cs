@@ -25,6 +25,12 @@ internal sealed record PlannedOperation(
     /// <summary>Of a value that is put; null = for ever.</summary>
     public TimeSpan? TimeToLive { get; init; }
 
+    /// <summary>
+    /// It leaves <c>from</c> to the node, and a majority's <c>ack</c> too. The history has it with
+    /// <see cref="Quorum"/>, so that a key is one register whatever the ring's size.
+    /// </summary>
+    public bool UsesDefaults { get; init; }
+
     /// <summary>Whether some values of its key expire.</summary>
     public bool IsOfBriefKey => Key.StartsWith(BriefPlanner.KeyPrefix, StringComparison.Ordinal);
 

@@ -29,7 +29,7 @@ internal sealed class RangePlanner(RunOptions options)
             number,
             at,
             _chance.Next(options.Clients),
-            _chance.Next(options.Nodes),
+            _chance.Next(options.Machines),
             IsCluster: _chance.Chance(0.5),
             first,
             end,

@@ -10,8 +10,14 @@ internal sealed record RunOptions
 
     public int Nodes { get; init; } = 3;
 
+    /// <summary>Null = the ring keeps its first <see cref="Nodes"/>.</summary>
+    public MemberOptions? Members { get; init; }
+
+    /// <summary>The first nodes, and the spare ones.</summary>
+    public int Machines => Members is null ? Nodes : Math.Max(5, Nodes + 1);
+
     /// <summary>Replicas of a key: the <c>from</c> of every operation.</summary>
-    public int Copies => Math.Min(3, Nodes);
+    public int Copies => Members?.From ?? Math.Min(3, Nodes);
 
     public int Clients { get; init; } = 6;
 
@@ -58,6 +64,7 @@ internal sealed record RunOptions
         ["fault-interval"] = Text(FaultInterval.TotalSeconds),
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
         ["hot-keys"] = Text(HotKeys),
+        ["members"] = Members?.ToString() ?? "fixed",
         ["nodes"] = Text(Nodes),
         ["rate"] = Text(Rate),
         ["seconds"] = Text(Length.TotalSeconds),

@@ -17,26 +17,44 @@ internal sealed class Cluster : IService
     private readonly SimulationWorld _world;
     private readonly SimulationRandom _ways;
     private readonly HashRing _ring;
-    private readonly int _copies;
+    private readonly RunOptions _options;
 
     public Cluster(SimulationWorld world, RunOptions options, History history, TextWriter? log = null)
     {
         _world = world;
-        _copies = options.Copies;
+        _options = options;
         _ways = world.Random("clients' ways");
         Answers = new AnswerWatch(world);
-        string[] ring = [.. Enumerable.Range(0, options.Nodes).Select(number => $"node{number}:4053")];
+        string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
+        var ring = addresses[..options.Nodes];
         _ring = HashRing.Of(ring);
         var config = new NodeConfig(ring, [.. options.Drawn, .. options.Set]);
         HasBufferedTables = config.IsBuffered;
         Machines =
         [
-            .. ring.Select((address, number) => new Machine(
+            .. addresses.Select((address, number) => new Machine(
                 world, number, address, config, what => history.Add(new Event(world.Ticks, what)), log)),
         ];
+        foreach (var spare in Machines.Skip(options.Nodes))
+            spare.IsInUse = false;
+        Rings = new StoredRings(Machines);
     }
 
     public IReadOnlyList<Machine> Machines { get; }
+
+    public IEnumerable<Machine> InUse => Machines.Where(machine => machine.IsInUse);
+
+    /// <summary>The nodes that are up, and take themselves for members.</summary>
+    public IEnumerable<Machine> Members =>
+        InRing.Where(machine => machine.Node!.Replication.Ring.Members.Any(node => node.Address == machine.Address));
+
+    /// <summary>The nodes that are up, but for those that wait alone to be taken in.</summary>
+    public IEnumerable<Machine> InRing => Machines.Where(machine =>
+        machine.Node is { } node && !(machine.Config.IsAlone && node.Replication.Ring.State!.Nodes.Length == 1));
+
+    public StoredRings Rings { get; }
+
+    public Tally Reached { get; } = new();
 
     /// <inheritdoc cref="NodeConfig.IsBuffered"/>
     public bool HasBufferedTables { get; }
@@ -47,19 +65,21 @@ internal sealed class Cluster : IService
     /// <summary>Gets every answer that a node has given.</summary>
     public Action<ClientReply>? Answered { get; set; }
 
-    public bool AllUp => Machines.All(machine => machine.IsUp);
+    public bool AllUp => Machines.All(machine => machine.IsUp || !machine.IsInUse);
+
+    public Machine MachineAt(string address) => Machines.First(machine => machine.Address == address);
 
     /// <summary>The nodes that a key belongs to.</summary>
-    public IReadOnlyList<int> ReplicasOf(string key, int copies)
+    /// <param name="ring">Null = the first one.</param>
+    public IReadOnlyList<int> ReplicasOf(string key, int copies, HashRing? ring = null)
     {
-        var replicas = _ring.Replicas(Key.Of(key), copies);
-        return [.. Machines.Where(machine => replicas.Contains(_ring.Find(machine.Hardware.Name)!))
-            .Select(machine => machine.Number)];
+        var replicas = (ring ?? _ring).Owners(Key.Of(key).Partition, copies).AsSpan().ToArray();
+        return [.. replicas.Select(replica => MachineAt(replica.Address).Number).Order()];
     }
 
     public void Ask(Call call, Action<Answer> answer)
     {
-        if (FirstUp(call.Planned.Node) is not { } machine)
+        if (Choose(call.Planned, call.Planned.UsesDefaults) is not { } machine)
         {
             // As long as a client waits for a connection before it gives up.
             _world.After(LongestWay, () => answer(Answer.NobodyThere));
@@ -77,7 +97,8 @@ internal sealed class Cluster : IService
 
     public void Read(PlannedRange range, Action<RangeRead?> done)
     {
-        if (FirstUp(range.Node) is not { } machine)
+        var usesDefaults = _options.Members?.DefaultShare > 0;
+        if (Choose(range, usesDefaults) is not { } machine)
         {
             _world.After(LongestWay, () => done(null));
             return;
@@ -98,7 +119,8 @@ internal sealed class Cluster : IService
             Clocks = ReadingsOf(shown()),
             Items = items,
         }));
-        open.Ask(RangeCalls.RequestOf(range, _copies));
+        var request = RangeCalls.RequestOf(range, _options.Copies);
+        open.Ask(usesDefaults && range.IsCluster ? request with { Given = new Quorum(0, 0) } : request);
     }
 
     /// <summary>Adds what clocks have to do with an answer.</summary>
@@ -141,7 +163,21 @@ internal sealed class Cluster : IService
         }
 
         Answered?.Invoke(reply.Result);
+        if (reply.Result is Written or Found or NotFound && machine.Node?.Replication.Ring is { IsMoving: true } ring)
+            Reached.Add(ring.Former is null ? "served while copying" : "served while catching up");
         _world.After(Way(), () => open.Answer(ClientCalls.AnswerOf(machine.Number, reply.Result)));
+    }
+
+    /// <summary>Every tenth client knows nothing of joins and leaves. HTTP refuses more replicas than nodes.</summary>
+    private Machine? Choose(PlannedRequest request, bool usesDefaults)
+    {
+        if (_options.Members is null)
+            return FirstUp(request.Node);
+        var isCareless = request.Number % 10 == 0 && request.Client < _options.Clients;
+        var fitting = (isCareless ? InRing : Members)
+            .Where(machine => usesDefaults || machine.Node!.Replication.Ring.Members.Length >= _options.Copies)
+            .ToList();
+        return fitting.Count > 0 ? fitting[request.Node % fitting.Count] : null;
     }
 
     private Machine? FirstUp(int from) => Enumerable.Range(from, Machines.Count)

@@ -41,6 +41,16 @@ internal sealed class DiskInspector
             Look(machine);
     }
 
+    public ReplicaSnapshot SnapshotOf(Machine machine) => new(
+        machine.Number,
+        _world.Ticks,
+        DurableEntries.Of(machine.Hardware.Disk).ToDictionary(entry => entry.Key.ToString(), HeldEntry.Of));
+
+    /// <summary>Counts the keys that had a tombstone, and are on no disk now.</summary>
+    public int DroppedTombstones() => _snapshots.SelectMany(snapshot => snapshot.Entries)
+        .Where(entry => entry.Value.Value is null).Select(entry => entry.Key)
+        .Except(_cluster.Machines.SelectMany(machine => SnapshotOf(machine).Entries.Keys)).Count();
+
     /// <summary>Counts what has happened to the disks since they were new.</summary>
     public void Count(Tally reached)
     {
@@ -58,8 +68,5 @@ internal sealed class DiskInspector
 
     private TimeSpan NextPause() => _moments.Between(TimeSpan.Zero, LongestPause);
 
-    private void Look(Machine machine) => _snapshots.Add(new ReplicaSnapshot(
-        machine.Number,
-        _world.Ticks,
-        DurableEntries.Of(machine.Hardware.Disk).ToDictionary(entry => entry.Key.ToString(), HeldEntry.Of)));
+    private void Look(Machine machine) => _snapshots.Add(SnapshotOf(machine));
 }

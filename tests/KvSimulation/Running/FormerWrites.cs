@@ -2,6 +2,7 @@ using System.Text;
 using Simulator;
 using KvHistory;
 using KvMessages;
+using KvSimulation.Plans;
 using KvSimulation.Storage;
 
 namespace KvSimulation.Running;
@@ -13,14 +14,16 @@ internal static class FormerWrites
 
     /// <summary>Lets each replica begin with the keys that it has, and tells the history of them.</summary>
     public static void Store(
-        SimulationWorld world, Cluster cluster, int copies, IReadOnlyList<string> keys, History history)
+        SimulationWorld world, Cluster cluster, RunOptions options, IReadOnlyList<string> keys, History history)
     {
+        var copies = options.Copies;
+        var owners = options.Members is { } members ? members.DefaultFrom ?? options.Nodes : copies;
         var made = (world.Options.Epoch - Before).ToUnixTimeMilliseconds();
         var entries = new List<(Entry Entry, IReadOnlyList<int> Nodes)>();
         for (var i = 0; i < keys.Count; i++)
         {
             var (version, value) = (Version.Of(made + i, 0, 0), $"former-{i}");
-            var nodes = cluster.ReplicasOf(keys[i], copies);
+            var nodes = cluster.ReplicasOf(keys[i], owners);
             entries.Add((Entry.Put(Key.Of(keys[i]), version, Encoding.ASCII.GetBytes(value)), nodes));
             history.Add(new Operation
             {
@@ -38,7 +41,7 @@ internal static class FormerWrites
             });
         }
 
-        foreach (var machine in cluster.Machines)
+        foreach (var machine in cluster.InUse)
         {
             var own = entries.Where(written => written.Nodes.Contains(machine.Number));
             FormerRelease.Store(machine.Hardware.Disk, own.Select(written => written.Entry));

@@ -19,7 +19,6 @@ internal sealed class Machine
     private static readonly TimeSpan DrainStep = TimeSpan.FromMilliseconds(10);
 
     private readonly SimulationWorld _world;
-    private readonly NodeConfig _config;
     private readonly Action<string> _tell;
     private readonly NodeLoggers _loggers;
     private readonly List<Action> _onServing = [];
@@ -34,7 +33,7 @@ internal sealed class Machine
         SimulationWorld world, int number, string address, NodeConfig config, Action<string> tell, TextWriter? log)
     {
         _world = world;
-        _config = config;
+        Config = config;
         _tell = tell;
         Number = number;
         Hardware = world.Node(address);
@@ -48,6 +47,14 @@ internal sealed class Machine
 
     /// <summary>Happens before each start: the disk is as the end of the process before has left it.</summary>
     public event Action? Starting;
+
+    /// <summary>For its next start.</summary>
+    public NodeConfig Config { get; set; }
+
+    /// <summary>False = it is spare or gone, and nothing starts it.</summary>
+    public bool IsInUse { get; set; } = true;
+
+    public string Address => Hardware.Name;
 
     public SimulatedNode Hardware { get; }
 
@@ -89,7 +96,7 @@ internal sealed class Machine
         var process = Hardware.Start();
         _open = 0;
         // Each start reads its configuration anew: the incarnation is in it.
-        var settings = _config.Of(Hardware);
+        var settings = Config.Of(Hardware);
         MaxDrift = settings.Clock.MaxDrift;
         var start =
             process.Begin(() => NodeHost.StartAsync(settings, _loggers, Hardware.TimeProvider));
@@ -112,6 +119,15 @@ internal sealed class Machine
         Kill(downFor);
     }
 
+    /// <summary>Switches it off, and empties its disk.</summary>
+    public void Erase()
+    {
+        Hardware.PowerOff(UnsyncedLoss.All);
+        End();
+        Hardware.Disk.Erase();
+        _failedStarts = 0;
+    }
+
     /// <summary>Lets the process end by itself, as SIGTERM does, and starts it again some time after that.</summary>
     public void Stop(TimeSpan downFor)
     {
@@ -121,9 +137,9 @@ internal sealed class Machine
     }
 
     /// <summary>Its node changes the ring, if it serves.</summary>
-    public void RenewIncarnation() => _world.After(
+    public void Change(RingChange change) => _world.After(
         TimeSpan.Zero,
-        () => Node?.System.ActorSelection($"/user/{RingKeeper.Name}").Tell(new Renew(), ActorRefs.NoSender),
+        () => Node?.System.ActorSelection($"/user/{RingKeeper.Name}").Tell(change, ActorRefs.NoSender),
         Hardware.Process);
 
     /// <summary>Does it as soon as the node serves, at once if it does.</summary>
@@ -141,7 +157,7 @@ internal sealed class Machine
     /// <summary>Ends what keeps it down: it starts now if it does not run.</summary>
     public void StartUnlessRunning()
     {
-        if (Hardware.Process.IsDead)
+        if (IsInUse && Hardware.Process.IsDead)
             Start();
     }
 
@@ -206,8 +222,9 @@ internal sealed class Machine
         if (process.IsDead)
             return;
         _tell($"n{Number} has ended");
+        var pause = Node?.WantsRestart == true ? TimeSpan.Zero : RestartAfter;
         End();
-        _world.After(_heldDownFor ?? RestartAfter, StartUnlessRunning);
+        _world.After(_heldDownFor ?? pause, StartUnlessRunning);
     }
 
     private void End()

@@ -3,6 +3,7 @@ using KvMessages.Client;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
+using KvNode.Peers;
 using Simulator;
 
 namespace KvSimulation.Running;
@@ -39,6 +40,12 @@ internal sealed class MessageTally(Tally reached)
                 break;
             case WriteReplica write when !write.Entry.IsTombstone:
                 Follow(write.Entry);
+                break;
+            case ReplicaFailed failed when failed == FencedAsker.Overtaken:
+                reached.Add("answer fenced");
+                break;
+            case ReplicaFailed failed when failed.Reason.Contains("refilled", StringComparison.Ordinal):
+                reached.Add("refused while refilling");
                 break;
             case ReplaceReplica replace:
                 _replacements.Add(replace.Entry.Version);

@@ -9,15 +9,21 @@ namespace KvSimulation.Running;
 /// A node's configuration in the simulation: its own defaults but for what makes it run in there, and for limits that
 /// are reached within seconds.
 /// </summary>
-/// <param name="ring">The names of all nodes, as <c>host:port</c>.</param>
-/// <param name="assignments">Keys that are set on top, as HOCON.</param>
-internal sealed class NodeConfig(IReadOnlyList<string> ring, IReadOnlyList<string> assignments)
+/// <param name="Ring">The first members, as <c>host:port</c>.</param>
+/// <param name="Assignments">Keys that are set on top, as HOCON.</param>
+internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<string> Assignments)
 {
     private static readonly string[] Dispatchers =
         [
             "akka.actor.storage-dispatcher", "akka.actor.lookup-dispatcher", "akka.actor.link-dispatcher",
             "akka.actor.range-dispatcher", "akka.actor.request-dispatcher",
         ];
+
+    /// <summary>The members whose ring the node joins.</summary>
+    public IReadOnlyList<string> Join { get; init; } = [];
+
+    /// <summary>Without a stored ring, the node begins one of its own.</summary>
+    public bool IsAlone => Ring.Count + Join.Count == 0;
 
     /// <summary>Whether the nodes' tables are of the kind that needs a buffer.</summary>
     public bool IsBuffered => Assigned(ConfigurationFactory.Empty).GetBoolean(SimulatedStorage.BufferedKey, false);
@@ -32,7 +38,8 @@ internal sealed class NodeConfig(IReadOnlyList<string> ring, IReadOnlyList<strin
             $$"""
             kv {
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
-              ring.nodes = "{{string.Join(",", ring)}}"
+              ring.nodes = "{{string.Join(",", Ring)}}"
+              ring.join = "{{string.Join(",", Join)}}"
               # The assemblies of sharding are not woven: they would read the real clock.
               cluster.sharding = off
               http.enabled = off
@@ -55,6 +62,6 @@ internal sealed class NodeConfig(IReadOnlyList<string> ring, IReadOnlyList<strin
             .WithFallback(config));
     }
 
-    private Config Assigned(Config below) => assignments.Select(ConfigurationFactory.ParseString)
+    private Config Assigned(Config below) => Assignments.Select(ConfigurationFactory.ParseString)
         .Aggregate(below, (lower, upper) => upper.WithFallback(lower));
 }

@@ -14,7 +14,7 @@ internal sealed class ReplicaInspector(SimulationWorld world, Cluster cluster)
 
     /// <summary>One of each node.</summary>
     public IReadOnlyList<ReplicaSnapshot> Read(IReadOnlyList<string> keys) =>
-        [.. cluster.Machines.Select(machine => Read(machine, keys))];
+        [.. cluster.InRing.Select(machine => Read(machine, keys))];
 
     private ReplicaSnapshot Read(Machine machine, IReadOnlyList<string> keys)
     {

@@ -31,7 +31,11 @@ internal sealed class SimulationRun
     private readonly Cluster _cluster;
     private readonly DiskInspector _disks;
     private readonly Client[] _clients;
-    private readonly Tally _reached = new();
+    private readonly Tally _reached;
+    private readonly RingOperator _operator;
+
+    /// <summary>Null = the members are fixed.</summary>
+    private readonly SelfHealing? _healing;
 
     private SimulationRun(Plan plan, SimulationWorld world, TextWriter? log)
     {
@@ -41,8 +45,11 @@ internal sealed class SimulationRun
         _cluster = new Cluster(world, plan.Options, _history, log);
         // Who has such tables may have them from the release before.
         if (_cluster.HasBufferedTables)
-            FormerWrites.Store(world, _cluster, plan.Options.Copies, Keys, _history);
+            FormerWrites.Store(world, _cluster, plan.Options, Keys, _history);
         _disks = new DiskInspector(world, _cluster);
+        _reached = _cluster.Reached;
+        _operator = new RingOperator(world, _cluster, plan.Options, _history);
+        _healing = plan.Options.Members is { } members ? new SelfHealing(world, _cluster, _disks, members) : null;
         var messages = new MessageTally(_reached);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
@@ -74,11 +81,13 @@ internal sealed class SimulationRun
 
     private RunResult Run()
     {
-        foreach (var machine in _cluster.Machines)
+        foreach (var machine in _cluster.InUse)
             machine.Start();
         Wait(() => _cluster.AllUp, "the cluster has not started");
 
-        var injector = new FaultInjector(_world, _cluster, _history);
+        var injector = new FaultInjector(_world, _cluster, _history, _operator);
+        if (_healing is not null)
+            _operator.Look();
         injector.Plan(_plan.Faults);
         for (var client = 0; client < _clients.Length; client++)
             _clients[client].Plan(_plan.Requests.Where(request => request.Client == client));
@@ -86,9 +95,11 @@ internal sealed class SimulationRun
         _world.RunFor(_plan.Options.Length);
         Wait(() => _clients.All(client => client.IsIdle), "the clients have not come to an end");
 
+        _reached.Add("tombstone dropped under load", _disks.DroppedTombstones());
         injector.MendAll();
         Wait(() => _cluster.AllUp, "the cluster has not healed");
         _world.RunFor(Settling + injector.MostAhead);
+        _healing?.Await();
         // Else one could arrive at some of the replicas while they are compared.
         Wait(() => _cluster.Machines.All(machine => machine.HasNoHints), "hints are not delivered");
         _history.Add(new Event(_world.Ticks, "all has healed"));
@@ -134,8 +145,12 @@ internal sealed class SimulationRun
             [.. lastReads],
             [.. snapshots.Select(snapshot => snapshot.AsOf(now))],
             _disks.Snapshots,
-            key => _cluster.ReplicasOf(key, _plan.Options.Copies),
-            new VersionBound(_world.Options.Epoch, _cluster.Machines[0].MaxDrift + Drift)).Objections();
+            key => _healing?.OwnersOf(key) ?? _cluster.ReplicasOf(key, _plan.Options.Copies),
+            new VersionBound(_world.Options.Epoch, _cluster.Machines[0].MaxDrift + Drift))
+        {
+            RowsGo = _healing is not null,
+            LastLoss = _operator.LastLoss,
+        }.Objections();
     }
 
     private IReadOnlyList<string> Keys =>
@@ -144,17 +159,20 @@ internal sealed class SimulationRun
     /// <summary>Each key through each node: with all replicas, which mends stale ones, and with a quorum.</summary>
     private void ReadAll()
     {
-        var (nodes, copies) = (_plan.Options.Nodes, _plan.Options.Copies);
+        var (nodes, copies) = (_cluster.Members.Count(), _plan.Options.Copies);
         var reader = new Client(_world, _cluster, _history);
         var number = _plan.Elements.Count;
         foreach (var key in Keys)
         {
             for (var node = 0; node < nodes; node++)
             {
-                var quorum = node == 0 ? new Quorum(copies, copies) : Quorum.Majority(copies);
+                var quorum = node == 0 && _healing is null ? new Quorum(copies, copies) : Quorum.Majority(copies);
                 reader.Take(new PlannedOperation(
                     number++, TimeSpan.Zero, _clients.Length, node, OperationKind.Get, key, quorum,
-                    TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(11), Retries: 3));
+                    TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(11), Retries: 3)
+                {
+                    UsesDefaults = _healing is not null,
+                });
             }
         }
 

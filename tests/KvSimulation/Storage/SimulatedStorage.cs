@@ -32,6 +32,8 @@ internal sealed class SimulatedStorage : INodeStorage
 
     public IRingStore OpenRing() => new SimulatedRing(_disk);
 
+    public IMarkStore OpenMarks() => new SimulatedMarks(_disk);
+
     public IEntryTable OpenTable() => _isBuffered ? new SimulatedTable(_disk) : new SimulatedState(_node);
 
     public void SyncJournal()

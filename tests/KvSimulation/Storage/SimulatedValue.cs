@@ -1,6 +1,7 @@
 using Simulator;
 using KvNode.Clock;
 using KvNode.Ring;
+using KvNode.Storage;
 
 namespace KvSimulation.Storage;
 
@@ -9,6 +10,17 @@ internal abstract class SimulatedValue<T>(SimulatedDisk disk, string name)
 {
     private readonly SimulatedFile<Content> _file =
         disk.Open(name, static () => new Content(), static original => new Content { Value = original.Value });
+
+    /// <summary>The content, past the disk's delays and faults.</summary>
+    public T? Value
+    {
+        get => _file.State.Value;
+        set
+        {
+            _file.Write(content => content.Value = value);
+            _file.Sync();
+        }
+    }
 
     public T? Load()
     {
@@ -32,6 +44,9 @@ internal abstract class SimulatedValue<T>(SimulatedDisk disk, string name)
 
 /// <summary>The clock's ceiling.</summary>
 internal sealed class SimulatedCeiling(SimulatedDisk disk) : SimulatedValue<long>(disk, "clock"), ICeilingStore;
+
+/// <summary>How far a node's partitions are repaired.</summary>
+internal sealed class SimulatedMarks(SimulatedDisk disk) : SimulatedValue<string>(disk, "repairs"), IMarkStore;
 
 /// <summary>A node's ring.</summary>
 internal sealed class SimulatedRing(SimulatedDisk disk) : SimulatedValue<string>(disk, "ring"), IRingStore;

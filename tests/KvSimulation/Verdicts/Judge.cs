@@ -22,6 +22,15 @@ internal sealed class Judge(
     Func<string, IReadOnlyList<int>> replicasOf,
     VersionBound bound)
 {
+    /// <summary>
+    /// Partitions have moved and tombstones were dropped. So a single disk may lose rows, and only at the end is it
+    /// known which keys belong there.
+    /// </summary>
+    public bool RowsGo { get; init; }
+
+    /// <summary>When a disk was last destroyed, in ticks; 0 = never.</summary>
+    public long LastLoss { get; init; }
+
     /// <summary>A line or more for each promise that was not kept.</summary>
     public IReadOnlyList<string> Objections()
     {
@@ -29,7 +38,7 @@ internal sealed class Judge(
         IReadOnlyList<Operation> withRanges = [.. all, .. ranges.SelectMany(range => range.Reads)];
         return
         [
-            .. ReplicaOrder.Objections(disks),
+            .. ReplicaOrder.Objections(RowsGo ? [] : disks),
             .. LinearizabilityChecker.Check(all).Select(verdict => verdict.Message),
             .. LostWrites.Objections(operations, lastReads),
             .. VersionOrder.Objections(all),
@@ -37,12 +46,27 @@ internal sealed class Judge(
             .. Expiry.Objections(withRanges),
             .. KnownReads.Objections(withRanges),
             .. UniqueVersions.Objections(withRanges, [.. snapshots, .. disks]),
-            .. Ranges.Objections(ranges, operations, replicasOf),
-            .. Convergence.Objections(snapshots, replicasOf),
-            .. Copies.Objections([.. snapshots, .. disks], replicasOf),
-            .. Durability.Objections(all, snapshots, replicasOf),
+            .. Ranges.Objections(ranges, operations, RowsGo ? _ => [] : replicasOf),
+            .. Convergence.Objections(RowsGo ? [.. snapshots.Select(ValuesOf)] : snapshots, replicasOf),
+            .. Copies.Objections(RowsGo ? snapshots : [.. snapshots, .. disks], replicasOf),
+            .. Durability.Objections(RowsGo ? Lasting() : all, snapshots, replicasOf),
             .. Unanswered(),
         ];
+    }
+
+    /// <summary>Values still expire, and their tombstones go from one replica after the other.</summary>
+    private static ReplicaSnapshot ValuesOf(ReplicaSnapshot snapshot) =>
+        snapshot with { Entries = snapshot.Entries.Where(entry => entry.Value.Value is not null).ToDictionary() };
+
+    /// <summary>The writes that every owner must hold in the end, or something newer.</summary>
+    private IEnumerable<Operation> Lasting()
+    {
+        var writes = operations.Where(operation => operation.IsWrite && operation.Outcome != Outcome.Refused).ToList();
+        var ends = writes.Where(write => write.Value is null || write.ExpiresAt is not null).ToLookup(end => end.Key);
+        return writes
+            .Where(write => (write.IsQuorum || write.Start > LastLoss)
+                && !ends[write.Key].Any(end => end.MayBeNewerThan(write)))
+            .Select(write => write with { Ack = replicasOf(write.Key).Count });
     }
 
     /// <summary>A healthy cluster answers.</summary>

@@ -58,6 +58,9 @@ internal sealed class SimulatedDisk(SimulatedNode node)
             throw fault;
     }
 
+    /// <summary>Removes all files. No process may be running.</summary>
+    public void Erase() => _files.Clear();
+
     public void Stall() => IsStalled = true;
 
     /// <summary>Answers what has come in since <see cref="Stall"/>.</summary>

@@ -1,0 +1,52 @@
+using KvMessages;
+using KvNode.Ring;
+using KvSimulation.Running;
+using KvSimulation.Storage;
+
+namespace KvSimulation.Faults;
+
+/// <summary>Destroys disks, but only as many as the store promises to survive: one copy of several at a time.</summary>
+internal sealed class DataLosses(Cluster cluster)
+{
+    private readonly Dictionary<Machine, List<Entry[]>> _backups = [];
+
+    /// <summary>The machines whose data may be destroyed now.</summary>
+    public IEnumerable<Machine> Candidates()
+    {
+        var (rings, ring) = (cluster.Rings, cluster.Rings.Merged);
+        var isIntact = ring.Present.Where(node => node.Status != RingStatus.Joining)
+            .All(node => rings.IsWhole(cluster.MachineAt(node.Address)));
+        if (!isIntact || rings.All.Append(ring).Any(HasOneCopy))
+            return [];
+        // A loss needs a witness, and any node may be the first that the emptied one hears.
+        return cluster.InUse.Where(machine => ring.Find(machine.Address) is { First: > 0 } node
+            && rings.All.All(known => known.Find(node.Address)?.First == node.First));
+    }
+
+    /// <summary>Slow tables stand for PostgreSQL, of which nodes make no backups.</summary>
+    public void BackUpAll()
+    {
+        foreach (var machine in cluster.InUse.Where(_ => !cluster.HasBufferedTables))
+        {
+            _backups.TryAdd(machine, []);
+            _backups[machine].Add([.. DurableEntries.Of(machine.Hardware.Disk)]);
+        }
+    }
+
+    /// <summary>Fills an empty disk as a restore does: with entries and a ceiling, but no ring and no marks.</summary>
+    /// <returns>False if the machine has no backup.</returns>
+    public bool TryRestore(Machine machine, int pick)
+    {
+        if (!_backups.TryGetValue(machine, out var backups))
+            return false;
+        var (disk, entries) = (machine.Hardware.Disk, backups[pick % backups.Count]);
+        var state = SimulatedState.FileOf(disk);
+        state.Write(flushed => flushed.Content = flushed.Content.With(entries, 0));
+        state.Sync();
+        new SimulatedCeiling(disk).Value = machine.Clock.Highest + (long)machine.MaxDrift.TotalMilliseconds;
+        return true;
+    }
+
+    private static bool HasOneCopy(RingState ring) =>
+        ring.Members.Length == 1 || RingMove.Former(ring).Length == 1 || RingMove.Next(ring).Length == 1;
+}

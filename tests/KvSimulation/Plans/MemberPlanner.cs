@@ -1,0 +1,51 @@
+using Simulator;
+using static KvSimulation.Plans.MemberStep;
+
+namespace KvSimulation.Plans;
+
+/// <summary>Draws the changes of the members. A small ring mostly grows first, and shrinks later.</summary>
+internal sealed class MemberPlanner(RunOptions options)
+{
+    private const int FirstNumber = -4_000_000;
+
+    /// <summary>A multiple of every number of nodes to pick from.</summary>
+    private const int Picks = 420;
+
+    private static readonly MemberStep[] Growing = [Join, Join, Join, TakeIn, TakeIn, Leave, Replace, Cancel];
+    private static readonly MemberStep[] Shrinking = [Leave, Leave, Leave, Leave, Leave, Join, Replace, Cancel];
+    private static readonly MemberStep[] Losses = [Remove, ReplaceDead, Empty, Empty, Restore, Restore];
+
+    private readonly SimulationRandom _chance = new(options.Seed, "member changes");
+
+    public IEnumerable<PlannedFault> Plan() => options.Members is null
+        ? []
+        : Steps().Select(Planned).Where(planned => options.Faults.HasFlag(planned.Fault.Kind));
+
+    private IEnumerable<(TimeSpan At, MemberStep[] Choices)> Steps()
+    {
+        // Tombstones go only between moves, so some runs have few.
+        var interval = TimeSpan.FromSeconds(_chance.Chance(0.6) ? 4 : 12);
+        for (var at = Within(interval); at < options.Length; at += NextPause(interval))
+            yield return (at, (at < options.Length / 2) == (options.Nodes < 5) ? Growing : Shrinking);
+        for (var at = Within(options.Length / 2); at < options.Length; at += NextPause(TimeSpan.FromSeconds(10)))
+            yield return (at, Losses);
+    }
+
+    private PlannedFault Planned((TimeSpan At, MemberStep[] Choices) step, int index)
+    {
+        var change =
+            new MemberChange(step.Choices[_chance.Next(step.Choices.Length)], _chance.Next(Picks), _chance.Next(Picks));
+        var downFor = change.Kind == FaultKinds.Loss ? Within(TimeSpan.FromSeconds(2)) * _chance.NextDouble() : default;
+        return new PlannedFault(FirstNumber - index, step.At, downFor, change);
+    }
+
+    /// <summary>Half of the changes meet the one before: at the same moment, or in the middle of its move.</summary>
+    private TimeSpan NextPause(TimeSpan mean) => _chance.Next(4) switch
+    {
+        0 => TimeSpan.Zero,
+        1 => Within(TimeSpan.FromSeconds(1)),
+        _ => Within(3 * mean),
+    };
+
+    private TimeSpan Within(TimeSpan most) => _chance.Between(TimeSpan.Zero, most);
+}

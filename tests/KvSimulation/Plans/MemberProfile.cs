@@ -1,0 +1,56 @@
+using System.Globalization;
+using Simulator;
+
+namespace KvSimulation.Plans;
+
+/// <summary>Draws a run whose members change, and in which repairs and the end of tombstones take seconds.</summary>
+internal static class MemberProfile
+{
+    /// <summary>Given and default quorums mix only where they mean the same replicas.</summary>
+    private static readonly MemberOptions[] Quorums =
+    [
+        new(DefaultFrom: 3, From: 3, DefaultShare: 1, Fewest: 1),
+        new(DefaultFrom: 3, From: 3, DefaultShare: 0.5, Fewest: 3),
+        new(DefaultFrom: 3, From: 3, DefaultShare: 0, Fewest: 3),
+        new(DefaultFrom: 3, From: 2, DefaultShare: 0, Fewest: 2),
+        new(DefaultFrom: 2, From: 2, DefaultShare: 0.8, Fewest: 1),
+        new(DefaultFrom: null, From: 3, DefaultShare: 1, Fewest: 1),
+        new(DefaultFrom: null, From: 3, DefaultShare: 1, Fewest: 3),
+        new(DefaultFrom: null, From: 3, DefaultShare: 0, Fewest: 3),
+    ];
+
+    /// <summary>Whether the seed changes members, if nobody says.</summary>
+    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "kind of run").Chance(0.5);
+
+    public static RunOptions Of(ulong seed)
+    {
+        var (chance, plain) = (new SimulationRandom(seed, "members"), Profile.Of(seed));
+        var members = Draw(Quorums);
+        return plain with
+        {
+            Members = members,
+            Nodes = members.Fewest == 1 ? Draw(1, 1, 3) : Draw(3, 3, 3, 5),
+            ColdKeys = 40,
+            Settings =
+            [
+                .. plain.Settings,
+                $"kv.replication.default-from = {members.DefaultFrom?.ToString(CultureInfo.InvariantCulture) ?? "all"}",
+                $"kv.repair.interval = {Draw("900ms", "900ms", "2s", "5s")}",
+                $"kv.repair.timeout = {Draw("500ms", "2s")}",
+                $"kv.repair.batch = {Draw(1, 128)}",
+                $"kv.tombstones.gc-grace = {Draw("1s", "1s", "3s")}",
+                // So that a move of a few keys lasts long enough to meet requests and faults.
+                $"kv.repair.move-rate = {Draw("2KiB", "8KiB", "32MiB")}",
+                $"kv.repair.look-interval = {Draw("100ms", "200ms", "500ms")}",
+                // Tombstones from a clock that was ahead stay until their time has come, and the run waits for that.
+                "kv.clock.max-drift = 4s",
+                "kv.clock.ceiling-window = 1s",
+                // Probes and the cluster's gossip would be most of the work.
+                "kv.peers.probe-interval = 400ms",
+                $"kv.cluster.enabled = {(chance.Chance(0.1) ? "on" : "off")}",
+            ],
+        };
+
+        T Draw<T>(params T[] choices) => choices[chance.Next(choices.Length)];
+    }
+}
