@@ -9,7 +9,7 @@ namespace KvNode.Repair.Moves;
 
 /// <summary>
 /// Brings this node's data in line with the ring: refills it after a loss, fetches its share in each stage of a move,
-/// and sheds what it no longer owns. Nobody directs a move. Whichever node first sees that all have finished a stage
+/// and sheds what it no longer owns. Nobody directs a move. Whichever member first sees that all have finished a stage
 /// ends it. It blocks on the disk, so it has its own thread.
 /// </summary>
 internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : UntypedActor, IWithTimers
@@ -114,10 +114,10 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
             if (survey.Absence is { } absence)
                 throw new RepairException(absence);
             var busy = survey.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
-            if (busy.Count == 0)
-                ringKeeper.Tell(new EndStage(ring.Version), Self);
-            else
+            if (busy.Count > 0)
                 transfer.Meter.Wait($"{string.Join(", ", busy)}: not finished yet");
+            else if (TransferRules.MayEndStage(ring, repair.Self))
+                ringKeeper.Tell(new EndStage(ring.Version), Self);
         }
     }
 

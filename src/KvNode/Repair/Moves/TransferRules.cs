@@ -52,6 +52,13 @@ internal static class TransferRules
             return true;
         });
 
+    /// <summary>
+    /// Only a node that every later stage waits for. A departing one could be gone before it has told anybody. A
+    /// joining one could be cancelled, and bring its switch into the middle of another move.
+    /// </summary>
+    public static bool MayEndStage(HashRing ring, RingMember self) =>
+        ring.Members.Contains(self) || ring.Members.All(ring.IsDead);
+
     /// <summary>Estimates the bytes to fetch or shed.</summary>
     public static long Bytes(Party[] parties, RingMember self) => parties.First(party => party.Node == self) switch
     {
