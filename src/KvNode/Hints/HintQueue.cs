@@ -80,12 +80,14 @@ internal sealed class HintQueue : IDisposable
         }
     }
 
-    /// <summary>Drops expired hints and syncs the rest to disk.</summary>
+    /// <summary>Drops expired hints and those for a former member, and syncs the rest to disk.</summary>
     public void Sync()
     {
         try
         {
             _counters.Add(HintOutcome.TooOld, _log.DropOlderThan(_retention.Horizon));
+            if (_retention.IsGone(_peer))
+                _counters.Add(HintOutcome.Moved, _log.DropOlderThan(long.MaxValue));
             _log.Sync();
         }
         finally

@@ -8,5 +8,8 @@ internal sealed class HintRetention(TimeSpan window, TimeProvider time, Func<str
     /// <summary>Hints from before this time are too old, in milliseconds since the Unix epoch.</summary>
     public long Horizon => (time.GetUtcNow() - window).ToUnixTimeMilliseconds();
 
+    /// <summary>Whether a peer is no longer in the ring, so that nothing will be delivered to it.</summary>
+    public Func<string, bool> IsGone { get; init; } = static _ => false;
+
     public bool IsReplica(string peer, Hint hint) => isReplica(peer, hint);
 }

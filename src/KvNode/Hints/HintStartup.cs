@@ -29,7 +29,10 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
         var buffer = settings.Enabled ? new HintBuffer(settings.MaxWaiting, _counters, time) : null;
         var limits = new HintLogLimits(
             settings.MaxSize, Math.Min(LargestSegment, settings.MaxSize / 4), HintCodec.MaxSizeOf(maxValueSize));
-        var retention = new HintRetention(settings.Window, time, (peer, hint) => IsReplica(shared.Ring, peer, hint));
+        var retention = new HintRetention(settings.Window, time, (peer, hint) => IsReplica(shared.Ring, peer, hint))
+        {
+            IsGone = peer => peer != shared.Peers.Self.Member.Address && shared.Peers.FindOther(peer) is null,
+        };
         var store = buffer is null ? null : HintStore.Props(buffer, folder, limits, retention, settings.SyncInterval);
         _keeper = node.System.ActorOf(
             Props.Create(() => new HintKeeper(shared, settings, _counters, store)), HintKeeper.Name);

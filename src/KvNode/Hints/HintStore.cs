@@ -33,7 +33,7 @@ internal sealed class HintStore(
 
     protected override void PreStart()
     {
-        // Open the logs of former members too, so that their hints expire and are dropped.
+        // Open the logs of former members too, so that their hints are dropped.
         Guard(() =>
         {
             foreach (var peer in HintLog.PeersIn(folder))
