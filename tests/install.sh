@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what the tests start and the .NET SDK does not bring: a browser, strace, and a PostgreSQL server.
+# Installs what the tests start and the .NET SDK does not bring: a browser, strace, ip, nft, and a PostgreSQL server.
 # Where it cannot, since this is not root on Debian or a package does not come, it says what to install.
 set -euo pipefail
 
@@ -26,6 +26,8 @@ install() {
 missing=()
 has_browser || missing+=(chromium)
 has strace || missing+=(strace)
+has ip || missing+=(iproute2)
+has nft || missing+=(nftables)
 has_postgres || missing+=(postgresql)
 [ ${#missing[@]} -gt 0 ] || exit 0
 
@@ -36,4 +38,4 @@ if is_root_on_debian; then
   fi
   echo "$output" >&2
 fi
-echo "some tests will fail: install ${missing[*]} (Debian's names)" >&2
+echo "some tests will fail or be skipped: install ${missing[*]} (Debian's names)" >&2

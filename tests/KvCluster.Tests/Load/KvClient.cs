@@ -6,9 +6,12 @@ using System.Text;
 namespace KvCluster.Tests.Load;
 
 /// <summary>A client over HTTP that knows nothing of the store but its documented API.</summary>
-internal sealed class KvClient(Uri node) : IDisposable
+/// <param name="connect">Makes the connections; null = as usual.</param>
+internal sealed class KvClient(
+    Uri node, Func<SocketsHttpConnectionContext, CancellationToken, ValueTask<Stream>>? connect = null) : IDisposable
 {
-    private readonly HttpClient _http = new(new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(1) })
+    private readonly HttpClient _http = new(
+        new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(1), ConnectCallback = connect })
     {
         Timeout = TimeSpan.FromSeconds(5),
     };
