@@ -1,0 +1,80 @@
+using Xunit.Abstractions;
+
+// The other specs run one at a time: each has a cluster of its own, and many measure time. These mostly wait.
+[assembly: CollectionBehavior(CollectionBehavior.CollectionPerAssembly)]
+
+namespace KvNode.MultiNode.Namespaces;
+
+/// <summary>Real processes and the kernel's TCP, on a network that fails.</summary>
+[Collection(nameof(NamespaceSpecs))]
+public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
+{
+    /// <summary><c>all</c>, or names of faults with commas between them.</summary>
+    private const string Faults = "KV_NETWORK_FAULTS";
+
+    /// <summary>One ends just after a retransmission by TCP, the other when members have been downed.</summary>
+    private static readonly TimeSpan[] Lengths = [TimeSpan.FromSeconds(3.5), TimeSpan.FromSeconds(20)];
+
+    private readonly NamespaceCluster _cluster = new();
+
+    [NamespaceFact]
+    public async Task Three_nodes_one_cut_off_is_downed_its_keepers_move_and_both_return()
+    {
+        await _cluster.Start(
+            3, "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms",
+            "akka.cluster.split-brain-resolver.stable-after=1s", "akka.cluster.sharding.rebalance-interval=500ms",
+            "akka.cluster.failure-detector.acceptable-heartbeat-pause=2s");
+
+        var history = await Endure([(NetworkFault.OneCut, _ => _cluster.FormOneCluster([1, 2]))]);
+
+        Assert.Contains(history, operation => operation is { Node: 0, IsAcknowledged: false });
+    }
+
+    [NamespaceFact(Faults)]
+    public Task Three_nodes_recover_from_every_fault() => EndureAll(3);
+
+    [NamespaceFact(Faults)]
+    public Task Five_nodes_recover_from_every_fault() => EndureAll(5);
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        output.WriteLine(_cluster.Output);
+        await _cluster.DisposeAsync();
+    }
+
+    private async Task EndureAll(int size)
+    {
+        var names = Environment.GetEnvironmentVariable(Faults)!.Split(',');
+        var faults = names is ["all"]
+            ? NetworkFault.All
+            : [.. names.Select(name => Assert.Single(NetworkFault.All, fault => fault.Name == name))];
+        await _cluster.Start(size);
+        await Endure(faults.SelectMany(
+            _ => Lengths, (fault, length) => (fault, new Func<PacedLoad, Task>(load => load.RunFor(length)))));
+    }
+
+    private async Task<IReadOnlyList<Operation>> Endure(IEnumerable<(NetworkFault, Func<PacedLoad, Task>)> faults)
+    {
+        var objections = new List<string>();
+        var load = new PacedLoad(_cluster.Nodes);
+        await using (load)
+        {
+            await Eventually.Holds(
+                () => Task.FromResult(load.Operations.Where(done => done is { IsWrite: true, IsAcknowledged: true })
+                    .DistinctBy(done => done.Node).Count()),
+                serving => serving == _cluster.Nodes.Count, "every node takes a write", TimeSpan.FromSeconds(30));
+            foreach (var (fault, lasts) in faults)
+            {
+                var round = await FaultRound.Run(_cluster, load, fault, () => lasts(load));
+                output.WriteLine($"{DateTime.UtcNow:HH:mm:ss} {round.Describe(load.Operations)}");
+                objections.AddRange(round.Objections(load.Operations));
+            }
+        }
+
+        objections.AddRange(HistoryChecker.Objections(load.Operations));
+        Assert.True(objections.Count == 0, string.Join('\n', objections));
+        return load.Operations;
+    }
+}

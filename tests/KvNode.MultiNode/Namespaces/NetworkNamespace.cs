@@ -1,0 +1,87 @@
+using System.ComponentModel;
+using System.Net.Sockets;
+using System.Runtime.InteropServices;
+using CliWrap;
+using CliWrap.Buffered;
+
+namespace KvNode.MultiNode.Namespaces;
+
+/// <summary>A Linux network namespace: interfaces, ports and firewall rules that the machine does not see.</summary>
+internal sealed class NetworkNamespace : IAsyncDisposable
+{
+    private const int CloneNewNet = 0x40000000;
+
+    private NetworkNamespace()
+    {
+    }
+
+    public string Name { get; } = $"kv-test-{Guid.NewGuid():N}";
+
+    public static async Task<NetworkNamespace> Create()
+    {
+        var made = new NetworkNamespace();
+        await Run(["netns", "add", made.Name]);
+        return made;
+    }
+
+    /// <param name="commands">Of <c>ip</c>, without its name.</param>
+    public Task Configure(params string[] commands) => Run(["-n", Name, "-batch", "-"], string.Join('\n', commands));
+
+    /// <summary>Replaces the nftables rules for incoming packets. A sender cannot tell a drop from a loss.</summary>
+    public Task Filter(params IEnumerable<string> rules) => Run(
+        ["netns", "exec", Name, "nft", "-f", "-"],
+        $$"""
+        add table ip faults
+        flush table ip faults
+        table ip faults {
+          chain input {
+            type filter hook input priority 0;
+            {{string.Join('\n', rules)}}
+          }
+        }
+        """);
+
+    /// <summary>Connects an HTTP client from within the namespace.</summary>
+    public async ValueTask<Stream> Connect(SocketsHttpConnectionContext context, CancellationToken end)
+    {
+        // A socket stays in the namespace of the thread that made it. That thread ends, and serves nobody else.
+        var socket = await Task.Factory.StartNew(
+            EnterAndOpen, end, TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
+            TaskScheduler.Default);
+        try
+        {
+            await socket.ConnectAsync(context.DnsEndPoint, end);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
+    public async ValueTask DisposeAsync() => await Run(["netns", "delete", Name]);
+
+    private static async Task Run(string[] arguments, string input = "") =>
+        await ($"{input}\n" | Cli.Wrap("ip").WithArguments(arguments)).ExecuteBufferedAsync();
+
+    [DllImport("libc", EntryPoint = "setns", SetLastError = true)]
+    private static extern int Enter(SafeHandle file, int kind);
+
+    private Socket EnterAndOpen()
+    {
+        using var own = File.OpenHandle("/proc/thread-self/ns/net");
+        using var other = File.OpenHandle($"/run/netns/{Name}");
+        MoveThreadTo(other);
+        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        // Completing the task may start a pool thread, which would inherit the namespace.
+        MoveThreadTo(own);
+        return socket;
+    }
+
+    private static void MoveThreadTo(SafeHandle space)
+    {
+        if (Enter(space, CloneNewNet) != 0)
+            throw new Win32Exception(Marshal.GetLastPInvokeError());
+    }
+}
