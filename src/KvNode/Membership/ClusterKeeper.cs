@@ -45,19 +45,20 @@ internal sealed class ClusterKeeper(
     /// <summary>A ring of one needs no cluster.</summary>
     private bool WantsCluster => _leaver is null && IsInRing && peers.Ring.Members.Length > 1;
 
-    protected override void PreStart() =>
-        Timers.StartPeriodicTimer(Name, Due.Instance, settings.StartDelay, settings.LookInterval);
+    protected override void PreStart() => Timers.StartSingleTimer(Name, Due.Instance, settings.StartDelay);
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
-            case Due when WantsCluster:
-                Look();
-                break;
             case Due:
-                _heard.Clear();
-                _system?.Leave();
+                _look++;
+                if (WantsCluster)
+                    Look();
+                else
+                    _system?.Leave();
+                // Not periodic: checks that piled up behind a slow one would leave the peers no time to answer.
+                Timers.StartSingleTimer(Name, Due.Instance, settings.LookInterval);
                 break;
             case PeerCluster said:
                 Hear(said);
@@ -100,7 +101,6 @@ internal sealed class ClusterKeeper(
 
     private void Look()
     {
-        _look++;
         _system ??= StartSystem();
         if (_system.IsEnding)
             return;

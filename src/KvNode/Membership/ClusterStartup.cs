@@ -26,7 +26,10 @@ internal static class ClusterStartup
             return null;
         var region = new KeeperRegion(host, peers, settings.MoveAtOnce, keeperOf);
         var keeper = node.System.ActorOf(
-            Props.Create(() => new ClusterKeeper(node, settings, akka, peers, host, region)), ClusterKeeper.Name);
+            Props.Create(() => new ClusterKeeper(node, settings, akka, peers, host, region))
+                // Starting an actor system blocks, and requests need the pool's threads.
+                .WithDispatcher("akka.actor.storage-dispatcher"),
+            ClusterKeeper.Name);
         // Leave while the requests in flight drain: the peers need not hear of it first.
         node.Stop.Add(
             StopPhase.Drain, "leave-cluster", settings.LeaveTimeout,

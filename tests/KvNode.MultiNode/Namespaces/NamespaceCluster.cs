@@ -51,7 +51,8 @@ internal sealed class NamespaceCluster : IAsyncDisposable
     public async Task FormOneCluster(IReadOnlyList<int> members)
     {
         var placement = new KeeperPlacement(HashRing.Of(All.Select(AddressOf)), members.Select(AddressOf).ToHashSet());
-        var keepers = members.Select(i => $"This node: {placement.PartitionsOf(AddressOf(i)).Count()} sharded, 0 local");
+        var keepers = members
+            .Select(i => $"This node: {placement.PartitionsOf(AddressOf(i)).Count()} sharded, 0 local");
         var clock = Stopwatch.StartNew();
         using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(300));
         while (await pace.WaitForNextTickAsync())
