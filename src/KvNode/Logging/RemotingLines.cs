@@ -21,7 +21,7 @@ internal sealed class RemotingLines
         "Association with remote system",
         "Connection was reset by the remote peer",
         "Disassociated",
-        "No response from remote for",
+        "No response from remote",
         "Removing receive buffers",
         "Socket read operation aborted",
         "Tried to associate with unreachable",

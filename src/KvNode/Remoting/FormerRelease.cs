@@ -23,6 +23,9 @@ internal sealed class FormerRelease(PeerTls? tls, TimeSpan patience, TimeProvide
     /// <summary>A hello frame: the magic bytes, and a protocol version that no release used.</summary>
     private static readonly byte[] Question = [6, 0, 0, 0, Hello, (byte)'A', (byte)'K', (byte)'K', (byte)'V', 0];
 
+    /// <summary>Whether this payload of a frame is that hello, which Akka.Remote would log as an error.</summary>
+    public static bool IsQuestion(ReadOnlySpan<byte> payload) => payload.SequenceEqual(Question.AsSpan(LengthBytes));
+
     /// <param name="address">The peer's remoting address, as <c>host:port</c>.</param>
     public async Task<bool> RunsAtAsync(string address)
     {

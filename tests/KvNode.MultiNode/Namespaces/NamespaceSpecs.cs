@@ -13,7 +13,7 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
     private const string Faults = "KV_NETWORK_FAULTS";
 
     /// <summary>One ends just after a retransmission by TCP, the other when members have been downed.</summary>
-    private static readonly TimeSpan[] Lengths = [TimeSpan.FromSeconds(3.5), TimeSpan.FromSeconds(20)];
+    private static readonly TimeSpan[] Lengths = [TimeSpan.FromSeconds(3.3), TimeSpan.FromSeconds(20)];
 
     private readonly NamespaceCluster _cluster = new();
 

@@ -14,6 +14,7 @@ public sealed class RemotingLinesTests
     [InlineData("Association with remote system {0} has failed; address is now gated for {1} ms. Reason is: [{2}]")]
     [InlineData("Removing receive buffers for [{0}]->[{1}]")]
     [InlineData("AssociationError [akka.tcp://kv@a:1] -> akka.tcp://kv@b:1: Error [refused]")]
+    [InlineData("No response from remote. Handshake timed out or transport failure detector triggered.")]
     [InlineData("Disassociated")]
     public void That_a_connection_was_refused_or_closed_is_a_detail(string text) =>
         Assert.False(_lines.TryAdmit(Of("akka://kv/system/endpointManager/x", typeof(OneForOneStrategyStandIn), text)));

@@ -4,6 +4,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote.Transport;
 using Google.Protobuf;
+using KvNode.Remoting;
 using KvNode.Remoting.Sockets;
 using KvNode.Settings;
 
@@ -81,6 +82,19 @@ public sealed class SocketTransportTests : ActorTest
         await _near.Listen();
         await _near.Associate(address);
         await connections.Next<InboundAssociation>();
+    }
+
+    [Fact]
+    public async Task The_question_for_the_former_release_does_not_reach_remoting()
+    {
+        var (address, incoming) = await _far.Listen();
+        var connections = new Events<InboundAssociation>();
+        incoming.SetResult(connections);
+
+        var isFormer = new FormerRelease(null, Limit, TimeProvider.System).RunsAtAsync($"127.0.0.1:{address.Port}");
+
+        await Listen((await connections.Next<InboundAssociation>()).Association).Next<Disassociated>();
+        Assert.False(await isFormer);
     }
 
     [Fact]

@@ -158,6 +158,8 @@ internal sealed class SocketConnection : AssociationHandle
         if (reader.Remaining < length)
             return false;
         payload = UnsafeByteOperations.UnsafeWrap(reader.UnreadSequence.Slice(0, length).ToArray());
+        if (FormerRelease.IsQuestion(payload.Span))
+            throw new InvalidDataException("a hello in the former protocol");
         rest = rest.Slice(sizeof(int) + length);
         return true;
     }

@@ -22,6 +22,9 @@ internal sealed class SocketSettings(Config config)
     /// <summary>From the first packet to the end of the handshake.</summary>
     public TimeSpan ConnectionTimeout { get; } = config.GetTimeSpan("connection-timeout", TimeSpan.FromSeconds(15));
 
+    /// <summary>How long sent data may stay unacknowledged. A dial takes at least two round trips, this one.</summary>
+    public TimeSpan AcknowledgeTimeout => ConnectionTimeout / 2;
+
     /// <summary>Where to listen.</summary>
     /// <exception cref="SocketException">The name is not known.</exception>
     public async Task<IPEndPoint> EndpointAsync()

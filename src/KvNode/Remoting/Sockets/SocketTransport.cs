@@ -14,6 +14,9 @@ namespace KvNode.Remoting.Sockets;
 /// </summary>
 internal sealed class SocketTransport : Transport, IDisposable
 {
+    /// <summary>Linux's <c>TCP_USER_TIMEOUT</c>, in milliseconds.</summary>
+    private const int UserTimeout = 18;
+
     private static readonly TimeSpan PauseAfterError = TimeSpan.FromMilliseconds(200);
 
     private readonly SocketSettings _settings;
@@ -156,12 +159,32 @@ internal sealed class SocketTransport : Transport, IDisposable
     {
         socket.NoDelay = true;
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+        LimitRetransmission(socket);
         var connection = new SocketConnection(stream, _settings.MaxFrame, _local!, remote);
         lock (_open)
             _open.Add(connection);
         _ = ForgetAsync(connection);
         connection.Begin();
         return connection;
+    }
+
+    /// <summary>
+    /// TCP doubles its pause with each retransmission, so a connection can stay silent after a cut for as long as the
+    /// cut lasted. This ends it when data stays unacknowledged: a dial notices the healing sooner.
+    /// </summary>
+    private void LimitRetransmission(Socket socket)
+    {
+        if (!OperatingSystem.IsLinux())
+            return;
+        try
+        {
+            var limit = (int)_settings.AcknowledgeTimeout.TotalMilliseconds;
+            socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeout, BitConverter.GetBytes(limit));
+        }
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.ProtocolOption)
+        {
+            // An emulated kernel may lack the option. The peer monitor then redials, a little later.
+        }
     }
 
     private async Task ForgetAsync(SocketConnection connection)
