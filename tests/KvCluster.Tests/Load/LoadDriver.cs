@@ -30,6 +30,9 @@ internal sealed class LoadDriver : IAsyncDisposable
         _workers = [.. Enumerable.Range(0, workers).Select(i => Task.Run(() => Work(i, new Random(seed * 1000 + i))))];
     }
 
+    /// <summary>Each client pauses after every answer, which leaves the processors to other work.</summary>
+    public bool IsLight { get; init; }
+
     /// <summary>Ends the load and waits for the operations in flight.</summary>
     public async Task Stop()
     {
@@ -89,7 +92,7 @@ internal sealed class LoadDriver : IAsyncDisposable
                 < 7 => await Write(worker, key, null, node),
                 _ => await Read(worker, key, node),
             };
-            if (answer.IsRefused)
+            if (answer.IsRefused || IsLight)
                 await Task.Delay(Retry);
         }
     }

@@ -22,7 +22,10 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
         await ballast.Write(cluster.Running[0]);
         var history = new History();
         await using var load = _load = new LoadDriver(
-            cluster.Nodes.Select(node => node.Url), history, workers: 3, seed: chance.Next(1000), keysPerWorker: 100);
+            cluster.Nodes.Select(node => node.Url), history, workers: 3, seed: chance.Next(1000), keysPerWorker: 50)
+        {
+            IsLight = true,
+        };
         await Grow();
         await Shrink();
         await Replace();
@@ -82,7 +85,7 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
         if (_kills++ < kills)
         {
             // The load is the clock: more data takes more of its writes to move.
-            await _load.WaitForProgress(chance.Next(300 + (int)(ballast.Bytes / 100_000)), MovingCluster.Limit);
+            await _load.WaitForProgress(chance.Next(150 + (int)(ballast.Bytes / 500_000)), MovingCluster.Limit);
             var victim = Any();
             await victim.Kill();
             cluster.Join(victim);

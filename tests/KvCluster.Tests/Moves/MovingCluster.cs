@@ -87,7 +87,9 @@ internal sealed class MovingCluster : IDisposable
         try
         {
             var report = await _http.GetFromJsonAsync<JsonElement>(new Uri(node.Url, "/v0/cluster"));
-            return (report.GetProperty("moving").GetBoolean(), report.GetProperty("members").GetArrayLength());
+            var members = report.GetProperty("members").EnumerateArray()
+                .Count(member => member.GetProperty("place").GetString() == "member");
+            return (report.GetProperty("moving").GetBoolean(), members);
         }
         catch (HttpRequestException)
         {

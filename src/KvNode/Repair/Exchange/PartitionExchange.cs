@@ -10,6 +10,8 @@ namespace KvNode.Repair.Exchange;
 /// <param name="rate">Bytes a second.</param>
 internal sealed class PartitionExchange(RepairContext repair, Caller caller, long rate)
 {
+    public static readonly int[] AllBuckets = [.. Enumerable.Range(0, EntryStamp.Buckets)];
+
     private readonly Throttle _throttle = new(rate, repair.Settings.TimeShare, repair.Node);
 
     public EntryCopier Copier { get; } = new(repair, caller);
@@ -22,15 +24,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, lon
         var rules = new ExchangeRules(parties);
         if (!rules.Differ(Array.ConvertAll(parties, party => party.Summary.Root.Hash)))
             return;
-        var leaves = await caller.AskAsync<Leaves>(
-            parties.Select(party => new Call(party.Node, new ReadLeaves(partition))));
-        await _throttle.PayAsync(leaves.Sum(tree => tree.Hashes.Count(hash => hash != 0)) * sizeof(ulong));
-        int[] buckets =
-        [
-            .. Enumerable.Range(0, EntryStamp.Buckets)
-                .Where(bucket => rules.Differ(Array.ConvertAll(leaves, tree => tree.Hashes[bucket]))),
-        ];
-
+        var buckets = IsSmall(parties) ? AllBuckets : await DifferingAsync(partition, rules);
         var merge = new StampMerge(parties.Length);
         while (buckets.Length > 0 && merge.Dry is { Length: > 0 } dry)
         {
@@ -43,6 +37,18 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, lon
                 await _throttle.PayAsync(await Copier.RunAsync(batch));
         }
     }
+
+    private async Task<int[]> DifferingAsync(int partition, ExchangeRules rules)
+    {
+        var leaves = await caller.AskAsync<Leaves>(
+            rules.Parties.Select(party => new Call(party.Node, new ReadLeaves(partition))));
+        await _throttle.PayAsync(leaves.Sum(tree => tree.Hashes.Count(hash => hash != 0)) * sizeof(ulong));
+        return Array.FindAll(AllBuckets, bucket => rules.Differ(Array.ConvertAll(leaves, tree => tree.Hashes[bucket])));
+    }
+
+    /// <summary>Listing so few entries costs less than a round trip for the leaves.</summary>
+    private static bool IsSmall(Party[] parties) =>
+        Array.TrueForAll(parties, party => party.Summary.Root.Entries <= EntryStamp.Buckets / 4);
 
     private static bool IsSubject(Party party) => party.Role is Role.Target or Role.Shedder;
 
