@@ -14,7 +14,7 @@ public sealed class CommandTableTests
         Hints = new HintReport(
             9, 5, 1, [new PendingHints("b:1", 3, 2048, 40_000), new PendingHints("c:1", 1, 10, null)]),
         AntiEntropy = new AntiEntropyReport(7, 1024, 2, RepairedAt: 40_000),
-        Transfer = new TransferReport("copying", 1, 4, 1024, 4096) { TimeLeftMs = 2_500 },
+        Transfer = new TransferReport("copying", 0, 0, 0, 0),
         Peers =
         [
             new PeerReport("b:1", "down", "it is gone", 5_000, 0.5, 1.25, 0),
@@ -27,7 +27,7 @@ public sealed class CommandTableTests
         [
             new MemberReport("a:1", true, null, 0, Node) { Place = "member" },
             new MemberReport("b:1", false, "it is gone", null, null) { Place = "dead" },
-            new MemberReport("c:1", true, null, -1.5, ClusterAnswersTests.ReportOf("c:1")) { Place = "leaving" },
+            new MemberReport("c:1", true, null, -1.5, ClusterAnswersTests.ReportOf("c:1")) { Place = "member" },
         ]);
 
     private static readonly KeyReport Key = new("k", 7,
@@ -40,13 +40,18 @@ public sealed class CommandTableTests
     [Fact]
     public void Status_has_a_line_a_node_with_the_reason_of_one_that_is_silent() => Assert.Equal(
         """
-        NODE  STATE  REACHABLE  PARTITIONS  ENTRIES  SIZE   HINTS  CLOCK    RING  PLACE    REPAIRED  TRANSFER                 REASON
-        a:1   ready  yes        3           42       3 KiB  4      0 ms     02    member   60 s ago  copying, 25 %, 3 s left
-        b:1   -      no         2           -        -      -      -        -     dead     -         -                        it is gone
-        c:1   ready  yes        3           0        0 B    0      -1.5 ms  0     leaving  -         -
+        NODE  STATE  REACHABLE  PARTITIONS  ENTRIES  SIZE   HINTS  CLOCK    RING  PLACE   REPAIRED  TRANSFER  REASON
+        a:1   ready  yes        3           42       3 KiB  4      0 ms     02    member  60 s ago  copying
+        b:1   -      no         2           -        -      -      -        -     dead    -         -         it is gone
+        c:1   ready  yes        3           0        0 B    0      -1.5 ms  0     member  -         -
         Repairs and moves since these nodes started: 7 entries copied (1 KiB), 2 rows purged
         """,
         ClusterTables.Status(Cluster));
+
+    [Fact]
+    public void Status_has_the_progress_of_a_transfer_in_one_cell() => Assert.Equal(
+        "refilling, 25 %, 3 s left",
+        MoveTables.Brief(new TransferReport("refilling", 1, 4, 1024, 4096) { TimeLeftMs = 2_500 }));
 
     [Fact]
     public void Ring_shows_how_the_partitions_are_shared_out() => Assert.Equal(

@@ -81,9 +81,9 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef ringKeeper, Ad
     public Task<RepairOutcome> RepairAsync(CancellationToken end) =>
         repair.Rounds.Ask<RepairOutcome>(new Repairer.Now(), Timeout.InfiniteTimeSpan, end);
 
-    /// <summary>Spaces the reports of a watching command like those of the web page.</summary>
-    public Task PauseAsync(CancellationToken end) => Task.Delay(
-        new[] { settings.ShareReportFor, Context.Settings.LookInterval }.Max(), Context.Node.Time, end);
+    /// <summary>The time between two reports for a command that watches.</summary>
+    public Task PauseAsync(CancellationToken end) =>
+        Pause.For(new[] { settings.ShareReportFor, Context.Settings.LookInterval }.Max(), Context.Node).WaitAsync(end);
 
     private async Task<T?> AskAsync<T>(string node, object question, TimeSpan limit, CancellationToken end)
         where T : class
