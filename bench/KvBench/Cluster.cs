@@ -79,7 +79,7 @@ internal sealed class Cluster : IDisposable
         // Also known to nodes that take no commands yet.
         "--set", "petabridge.cmd.port=0",
         "--set", "kv.replication.default-from=3",
-        "--peers", string.Join(',', remotePorts.Select(port => $"127.0.0.1:{port}")),
+        "--set", $"kv.ring.nodes=\"{string.Join(',', remotePorts.Select(port => $"127.0.0.1:{port}"))}\"",
     ];
 
     /// <summary>A file that is deleted with the cluster.</summary>

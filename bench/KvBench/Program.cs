@@ -1,5 +1,6 @@
 using System.CommandLine;
 using KvBench;
+using KvBench.Moves;
 using KvBench.OpenLoop;
 using KvBench.Outage;
 using KvBench.Profiling;
@@ -29,6 +30,8 @@ var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kest
     seconds, connections, rounds, nodes, output, ceiling, profile, storage, outage,
 };
 foreach (var command in OpenLoopCommands.Create(output, RepositoryRoot, Report))
+    root.Add(command);
+foreach (var command in MoveCommands.Create(output, RepositoryRoot, Report))
     root.Add(command);
 root.SetAction(async parsed =>
 {
