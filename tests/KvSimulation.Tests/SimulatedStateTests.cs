@@ -91,6 +91,24 @@ public sealed class SimulatedStateTests : IDisposable
         Assert.Equal(["b", "c", "a"], first.Concat(second).Select(entry => entry.Key.ToString()));
     }
 
+    [SimulatedFact]
+    public void In_both_tables_a_purged_row_is_gone_and_an_older_entry_may_follow()
+    {
+        Entry[] rows = [Put("a", 5, expiresAt: 1), Put("b", 6)];
+        _state.Apply([.. rows, .. rows.Select(row => Entry.Purge(row.Key, row.Version)), Put("b", 2)], 1);
+        _state.Flush();
+        var writer = new SimulatedTable(_node.Disk).OpenWriter();
+        writer.Merge(rows);
+        writer.Purge([.. rows.Select(row => row.Key)]);
+        writer.Merge([Put("b", 2)]);
+        writer.Sync();
+
+        Restart();
+
+        Assert.Equal([Put("b", 2)], DurableEntries.Of(_node.Disk));
+        Assert.Empty(_state.OpenReader().Expired(null, now: 30, limit: 2));
+    }
+
     private string TextOf(string key) => Encoding.ASCII.GetString(_state.Find(Key.Of(key))!.Value.Span);
 
     private void Restart()

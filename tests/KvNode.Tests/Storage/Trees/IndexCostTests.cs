@@ -21,7 +21,9 @@ public sealed class IndexCostTests(ITestOutputHelper output)
     [Fact]
     public void New_keys_and_overwrites_are_all_counted()
     {
-        foreach (var isIndexed in new[] { false, true, false, true })
+        // In a short run the first pair pays for JIT compilation.
+        bool[] passes = Entries > 1_000_000 ? [false, true] : [false, true, false, true];
+        foreach (var isIndexed in passes)
         {
             using var folder = new RocksFolder();
             using var table = RocksTable.Open(new RocksSettings(
