@@ -29,7 +29,7 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
         var survey = await Survey.TakeAsync(caller, ring.Nodes.Union([self]), [.. _left]);
-        var isRefill = stage == TransferStage.Refilling && survey.Answers.Any(answer => answer.Node == self);
+        var isRefill = stage == TransferStage.Refilling && TransferRules.IsConfirmed(survey, self);
         if (survey.Absence is { } absence && !isRefill)
             throw new RepairException(absence);
 

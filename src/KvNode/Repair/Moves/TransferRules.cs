@@ -31,6 +31,14 @@ internal static class TransferRules
     }
 
     /// <summary>
+    /// Whether a member shares this node's ring. An emptied node may have got an old one from an outsider, and would
+    /// take the partitions that it did not own there for refilled.
+    /// </summary>
+    public static bool IsConfirmed(Survey survey, RingMember self) =>
+        survey.Answers.Any(answer => answer.Node == self)
+        && survey.Answers.Any(answer => answer.Node != self && survey.Ring.Members.Contains(answer.Node));
+
+    /// <summary>
     /// Whether the parties hold every write that a quorum with this node has acknowledged, whatever its <c>from</c>.
     /// If all other replicas are there, nothing better can be had.
     /// </summary>
