@@ -39,6 +39,13 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
         Meter.Expect(work.Count, work.Sum(one => TransferRules.Bytes(one.Parties, self)));
         work.RemoveAll(one => isRefill && !TransferRules.CanRefill(survey, self, one.Partition, one.Parties));
         repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
+        if (work.Exists(HasFloorRisen))
+        {
+            // An old hint may have arrived since this node's roots were read.
+            await RunAsync();
+            return;
+        }
+
 
         var fault = await ExchangeAsync(caller, work);
         Save();
@@ -98,6 +105,9 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
             ? sheet with { Refilled = sheet.Refilled.SetItem(partition, ring.LossOf(repair.Self)) }
             : sheet;
     }
+
+    private bool HasFloorRisen((int Partition, Party[] Parties) one) => one.Parties.Any(
+        party => party.Node == repair.Self && party.Summary.Mark.Floor < repair.Marks.Of(one.Partition).Floor);
 
     private static Version FloorOf(Party[] parties) => parties.Max(party => party.Summary.Mark.Floor);
 }
