@@ -209,7 +209,9 @@ internal sealed class RingKeeper(
         foreach (var difference in RingDifference.Between(_ring, ring))
             _log.Info(MembershipEvents.RingChanged, difference);
         _ring = ring;
-        peers.Follow(HashRing.Of(ring, peers.Ring));
+        // Until its restart the node would look up its losses under the wrong ordinal, and answer as if it had none.
+        if (ring.Find(_address) is not { } own || own.Ordinal == start.Self.Ordinal)
+            peers.Follow(HashRing.Of(ring, peers.Ring));
         Judge();
         TellNext(settings.FanOut, News);
     }
