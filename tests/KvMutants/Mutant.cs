@@ -14,6 +14,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// </summary>
     public string Says { get; init; } = "";
 
+    /// <summary>Whether the runs are those in which members change.</summary>
+    public bool ChangesMembers { get; init; }
+
     /// <summary>A checker has to object within so many seeds.</summary>
     public required int Limit { get; init; }
 

@@ -24,7 +24,7 @@ internal sealed class Search
         var limit = seeds ?? mutant.Limit;
         for (var tried = 0; ;)
         {
-            var said = await RunAsync(simulation, mutant.Options, firstSeed + (ulong)tried, limit - tried);
+            var said = await RunAsync(simulation, mutant, firstSeed + (ulong)tried, limit - tried);
             tried += said.Count(line => line.StartsWith("seed ", StringComparison.Ordinal));
             var objections = said.SkipWhile(line => !line.Contains("OBJECTIONS", StringComparison.Ordinal)).Skip(1);
             if (objections.FirstOrDefault(line => line.Contains(mutant.Says, StringComparison.Ordinal)) is { } found)
@@ -36,14 +36,15 @@ internal sealed class Search
 
     /// <returns>What it says, up to the first seed with an objection.</returns>
     private static async Task<IReadOnlyList<string>> RunAsync(
-        SimulationCopy simulation, string options, ulong firstSeed, int seeds)
+        SimulationCopy simulation, Mutant mutant, ulong firstSeed, int seeds)
     {
         string[] arguments =
         [
             "--until-objection",
             "--seed", firstSeed.ToString(CultureInfo.InvariantCulture),
             "--seeds", seeds.ToString(CultureInfo.InvariantCulture),
-            .. options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            "--change-members", mutant.ChangesMembers.ToString(),
+            .. mutant.Options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ];
         var said = await simulation.Run(arguments, Patience);
         return said.Any(line => line.StartsWith("seed ", StringComparison.Ordinal))

@@ -6,8 +6,6 @@ namespace KvSimulation.Commands;
 /// <summary>The command and its options.</summary>
 internal static class CommandLine
 {
-    private static readonly RunOptions Defaults = new() { Seed = 0 };
-
     private static readonly Option<ulong> Seed =
         new("--seed") { Description = "what all chance is drawn from", DefaultValueFactory = _ => 1 };
 
@@ -15,7 +13,7 @@ internal static class CommandLine
         new("--seeds") { Description = "how many seeds, counted upwards", DefaultValueFactory = _ => 1 };
 
     private static readonly Option<double?> Hours =
-        new("--hours") { Description = "virtual time under load for each seed, in hours [default: 30 seconds]" };
+        new("--hours") { Description = "virtual time under load for each seed [default: 30 or 12 seconds]" };
 
     private static readonly Option<string> Faults = new("--faults")
     {
@@ -38,10 +36,9 @@ internal static class CommandLine
     private static readonly Option<double?> Rate =
         new("--rate") { Description = "operations of a client in a second [default: drawn]" };
 
-    private static readonly Option<double> FaultInterval = new("--fault-interval")
+    private static readonly Option<double?> FaultInterval = new("--fault-interval")
     {
-        Description = "mean time between two faults, in seconds",
-        DefaultValueFactory = _ => Defaults.FaultInterval.TotalSeconds,
+        Description = "mean time between two faults, in seconds [default: 3, or 2 if members change]",
     };
 
     private static readonly Option<string[]> Set = new("--set")
@@ -118,14 +115,14 @@ internal static class CommandLine
         var drawn = parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed) ? MemberProfile.Of(seed) : Profile.Of(seed);
         return drawn with
         {
-            Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : Defaults.Length,
+            Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
             Faults = Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true),
             Nodes = parsed.GetValue(Nodes) ?? drawn.Nodes,
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,
             Rate = parsed.GetValue(Rate) ?? drawn.Rate,
             Set = parsed.GetValue(Set) ?? [],
-            FaultInterval = TimeSpan.FromSeconds(parsed.GetValue(FaultInterval)),
+            FaultInterval = TimeSpan.FromSeconds(parsed.GetValue(FaultInterval) ?? drawn.FaultInterval.TotalSeconds),
         };
     }
 }

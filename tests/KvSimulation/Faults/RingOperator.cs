@@ -14,7 +14,7 @@ namespace KvSimulation.Faults;
 /// </summary>
 internal sealed class RingOperator(SimulationWorld world, Cluster cluster, RunOptions options, History history)
 {
-    private const int LooksPerBackup = 6;
+    private const int LooksPerBackup = 4;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(500);
 

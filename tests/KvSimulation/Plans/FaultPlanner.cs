@@ -20,6 +20,9 @@ internal sealed class FaultPlanner(
 
     private readonly SimulationRandom _chance = new(options.Seed, stream);
 
+    /// <summary>A move waits for every node, so long faults would keep it from ever meeting the next one.</summary>
+    private int Shorter => options.Members is null ? 1 : 3;
+
     public IEnumerable<PlannedFault> Plan()
     {
         var kinds = Single.Where(kind => (options.Faults & group).HasFlag(kind) && IsPossible(kind)).ToArray();
@@ -29,7 +32,7 @@ internal sealed class FaultPlanner(
         for (var at = NextPause(); at < options.Length; at += NextPause())
         {
             var fault = Draw(kinds[_chance.Next(kinds.Length)]);
-            yield return new PlannedFault(number--, at, DrawLength(fault), fault);
+            yield return new PlannedFault(number--, at, DrawLength(fault) / Shorter, fault);
         }
     }
 

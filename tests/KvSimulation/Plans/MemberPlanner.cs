@@ -24,10 +24,10 @@ internal sealed class MemberPlanner(RunOptions options)
     private IEnumerable<(TimeSpan At, MemberStep[] Choices)> Steps()
     {
         // Tombstones go only between moves, so some runs have few.
-        var interval = TimeSpan.FromSeconds(_chance.Chance(0.6) ? 4 : 12);
+        var interval = TimeSpan.FromSeconds(_chance.Chance(0.6) ? 2 : 7);
         for (var at = Within(interval); at < options.Length; at += NextPause(interval))
             yield return (at, (at < options.Length / 2) == (options.Nodes < 5) ? Growing : Shrinking);
-        for (var at = Within(options.Length / 2); at < options.Length; at += NextPause(TimeSpan.FromSeconds(10)))
+        for (var at = Within(options.Length); at < options.Length; at += NextPause(TimeSpan.FromSeconds(4)))
             yield return (at, Losses);
     }
 
@@ -35,7 +35,7 @@ internal sealed class MemberPlanner(RunOptions options)
     {
         var change =
             new MemberChange(step.Choices[_chance.Next(step.Choices.Length)], _chance.Next(Picks), _chance.Next(Picks));
-        var downFor = change.Kind == FaultKinds.Loss ? Within(TimeSpan.FromSeconds(2)) * _chance.NextDouble() : default;
+        var downFor = change.Kind == FaultKinds.Loss ? Within(TimeSpan.FromSeconds(1)) * _chance.NextDouble() : default;
         return new PlannedFault(FirstNumber - index, step.At, downFor, change);
     }
 

@@ -28,26 +28,29 @@ internal static class MemberProfile
         var members = Draw(Quorums);
         return plain with
         {
-            Members = members,
+            Members = members with { HasSlowDisks = chance.Chance(0.3) },
+            Length = TimeSpan.FromSeconds(12),
+            FaultInterval = TimeSpan.FromSeconds(2),
             Nodes = members.Fewest == 1 ? Draw(1, 1, 3) : Draw(3, 3, 3, 5),
-            ColdKeys = 40,
+            ColdKeys = 24,
             Settings =
             [
                 .. plain.Settings,
                 $"kv.replication.default-from = {members.DefaultFrom?.ToString(CultureInfo.InvariantCulture) ?? "all"}",
-                $"kv.repair.interval = {Draw("900ms", "900ms", "2s", "5s")}",
+                $"kv.repair.interval = {Draw("900ms", "900ms", "1900ms", "4s")}",
                 $"kv.repair.timeout = {Draw("500ms", "2s")}",
                 $"kv.repair.batch = {Draw(1, 128)}",
-                $"kv.tombstones.gc-grace = {Draw("1s", "1s", "3s")}",
+                $"kv.tombstones.gc-grace = {Draw("1s", "1s", "2s")}",
                 // So that a move of a few keys lasts long enough to meet requests and faults.
                 $"kv.repair.move-rate = {Draw("2KiB", "8KiB", "32MiB")}",
-                $"kv.repair.look-interval = {Draw("100ms", "200ms", "500ms")}",
+                $"kv.repair.look-interval = {Draw("150ms", "300ms")}",
                 // Tombstones from a clock that was ahead stay until their time has come, and the run waits for that.
-                "kv.clock.max-drift = 4s",
-                "kv.clock.ceiling-window = 1s",
-                // Probes and the cluster's gossip would be most of the work.
+                "kv.clock.max-drift = 2s",
+                "kv.clock.ceiling-window = 600ms",
+                // Caches, probes and the cluster's gossip would be much of the work.
+                "kv.storage.entry-cache = 64KiB",
                 "kv.peers.probe-interval = 400ms",
-                $"kv.cluster.enabled = {(chance.Chance(0.1) ? "on" : "off")}",
+                $"kv.cluster.enabled = {(chance.Chance(0.05) ? "on" : "off")}",
             ],
         };
 

@@ -15,6 +15,8 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
 
     public static Plan Of(RunOptions options)
     {
+        // Each version of the ring starts the stage of a move anew.
+        var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
         IEnumerable<PlanElement> elements =
         [
             .. new OperationPlanner(options).Plan(),
@@ -23,7 +25,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new FaultPlanner(options, "faults", FaultKinds.Sudden, options.FaultInterval, -1).Plan(),
             .. new FaultPlanner(
                 options, "gradual faults", FaultKinds.Gradual, Rarer * options.FaultInterval, -1_000_000).Plan(),
-            .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, options.FaultInterval, -2_000_000).Plan(),
+            .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, ringInterval, -2_000_000).Plan(),
             .. new FaultPlanner(
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
             .. new MemberPlanner(options).Plan(),

@@ -10,7 +10,7 @@ namespace KvSimulation.Running;
 /// <summary>Checks what a ring has to achieve by itself once the faults are over, while nobody reads a key.</summary>
 internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskInspector disks, MemberOptions options)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(500);
 
     private HashRing? _ring;
