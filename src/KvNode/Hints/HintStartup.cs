@@ -52,9 +52,10 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
         await done.Task;
     }
 
+    /// <summary>A joining node that has never started in this ring may still be serving another one.</summary>
     private static bool IsReplica(HashRing ring, string peer, Hint hint) =>
         (ring.Find(peer) is { } member && ring.Owners(hint.Entry.Key.Partition, hint.From).Contains(member))
-        || (ring.Next is { } next && IsReplica(next, peer, hint));
+        || (ring.Next is { } next && IsReplica(next, peer, hint) && ring.State!.Find(peer)!.First > 0);
 
     /// <summary>Runs when the node stops, once no coordinator adds hints any more.</summary>
     private async Task HandOverAsync()
