@@ -14,6 +14,10 @@ internal sealed record RepairContext(
 
     public HashRing Ring => Shared.Ring;
 
+    /// <summary>Whether the node may still hold partitions that the last move has taken from it.</summary>
+    public bool MustShed(HashRing ring) =>
+        !ring.IsMoving && State.CanPurge && ring.State!.Changes != Marks.Sheet.ShedAt;
+
     public RingMember Self => Shared.Peers.Self.Member;
 
     /// <summary>The work that this node has to do with that ring, begun or not; null = none.</summary>

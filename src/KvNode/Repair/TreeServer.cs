@@ -37,11 +37,16 @@ internal sealed class TreeServer(RepairContext repair) : UntypedActor
     {
         ReadRoots roots => new Roots(
             [.. roots.Partitions.Select(Summary)], repair.Shared.Settings.Copies, repair.State.Highest,
-            HasMoved: repair.Status.MovedFor == roots.Ring),
+            HasMoved(roots.Ring)),
         ReadLeaves leaves => new Leaves(repair.State.Index.Leaves(leaves.Partition)),
         ReadStamps stamps => Page(stamps),
         _ => Raise((RaiseMarks)request),
     };
+
+    /// <summary>Whether the node has finished the present stage; after a move, that is shedding.</summary>
+    private bool HasMoved(ulong version) => repair.Ring is { IsMoving: false } ring && ring.Version == version
+        ? !repair.MustShed(ring)
+        : repair.Status.MovedFor == version;
 
     /// <summary>Reads the root last: it has to include all that the marks vouch for.</summary>
     private PartitionSummary Summary(int partition) => new(

@@ -24,5 +24,7 @@ internal static class Horizon
 
     /// <param name="all">Every node of the ring, as it was before the repair.</param>
     public static Version Settled(Party[] all, Party party) =>
-        party.IsOwner ? all.Min(one => one.Summary.Mark.Floor) : Version.None;
+        party.IsOwner && !Array.Exists(all, MayBeStale) ? all.Min(one => one.Summary.Mark.Floor) : Version.None;
+
+    private static bool MayBeStale(Party party) => party is { Role: Role.Source, Summary.Root.Hash: not 0 };
 }

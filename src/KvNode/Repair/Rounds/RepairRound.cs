@@ -1,5 +1,6 @@
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
+using KvNode.Ring;
 
 namespace KvNode.Repair.Rounds;
 
@@ -26,7 +27,7 @@ internal sealed class RepairRound(RepairContext repair)
         string? fault = null;
         foreach (var partition in partitions)
         {
-            var parties = survey.Parties(partition, node => survey.IsOwner(node, partition) ? Role.Target : Role.Stray);
+            var parties = survey.Parties(partition, node => RoleOf(survey, node, partition));
             if (await ExchangeAsync(exchange, partition, parties) is { } reason)
                 fault ??= reason;
             else
@@ -37,6 +38,12 @@ internal sealed class RepairRound(RepairContext repair)
         return new RepairOutcome(
             partitions.Length, unmarked is null ? repaired.Count : 0, exchange.Copier.Copied, unmarked ?? fault);
     }
+
+    /// <summary>A node that sheds gets nothing: the entry could arrive after its purge, and would stay.</summary>
+    private static Role RoleOf(Survey survey, RingMember node, int partition) =>
+        survey.IsOwner(node, partition) ? Role.Target
+        : survey.Answers.Any(answer => answer.Node == node && answer.Roots.HasMoved) ? Role.Stray
+        : Role.Source;
 
     /// <returns>Why a party may still lack entries; null = none does.</returns>
     private static async Task<string?> ExchangeAsync(PartitionExchange exchange, int partition, Party[] parties)
