@@ -27,7 +27,7 @@ internal sealed record RepairContext(
             return null;
         if (Marks.Lost(ring).Length > 0)
             return TransferStage.Refilling;
-        if (!ring.IsMoving && State.CanPurge && (ring.State?.Changes ?? 0) != Marks.Sheet.ShedAt)
+        if (MustShed(ring))
             return TransferStage.Shedding;
         if (!ring.IsMoving || !ring.Nodes.Contains(Self))
             return null;
