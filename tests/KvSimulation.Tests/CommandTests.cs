@@ -20,7 +20,8 @@ public sealed partial class CommandTests
     [Fact]
     public async Task The_exit_status_is_1_when_a_checker_objects_and_that_may_end_the_run()
     {
-        string[] weakened = ["--faults", "power", "--set", "kv.storage.durability = async"];
+        string[] weakened =
+            ["--change-members", "false", "--faults", "power", "--set", "kv.storage.durability = async"];
         var run = await Run(["--seeds", "100000", "--until-objection", .. weakened]);
 
         Assert.Equal(1, run.Status);

@@ -3,6 +3,9 @@ namespace KvMutants.Table;
 /// <summary>Bugs in a change of the members.</summary>
 internal static class MoveMutants
 {
+    /// <summary>After a ring of one has grown, a quorum needs no former owner. No repair hides a gap at once.</summary>
+    private const string Growing = "--nodes 1 --faults move --set kv.hints.enabled=off --set kv.repair.interval=4s";
+
     public static IReadOnlyList<Mutant> All { get; } =
     [
         new(
@@ -14,7 +17,7 @@ internal static class MoveMutants
                 "{ Former.Members.Length: 0 } switched"))
         {
             ChangesMembers = true,
-            Options = "--faults move --rate 16 --clients 4 --set kv.hints.enabled=off",
+            Options = Growing + " --clients 4 --rate 16",
             Limit = 40,
         },
         new(
@@ -26,7 +29,7 @@ internal static class MoveMutants
                 "CatchingUp => false"))
         {
             ChangesMembers = true,
-            Options = "--faults move --set kv.hints.enabled=off",
+            Options = Growing,
             Limit = 40,
         },
         new(
@@ -38,7 +41,8 @@ internal static class MoveMutants
                 "peers.Ring.Id == admitted.Id"))
         {
             ChangesMembers = true,
-            Options = "--faults move --rate 16 --clients 10 --set kv.hints.enabled=off",
+            Options = Growing + " --clients 20 --rate 4 --set akka.simulation.longest-sync=400ms "
+                + "--set kv.repair.look-interval=20ms --set kv.repair.move-rate=32MiB",
             Limit = 40,
         },
     ];

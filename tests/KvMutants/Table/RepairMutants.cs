@@ -3,19 +3,26 @@ namespace KvMutants.Table;
 /// <summary>Bugs in refills, and in the removal of tombstones.</summary>
 internal static class RepairMutants
 {
+    private const string Collector = "src/KvNode/Repair/Rounds/TombstoneCollector.cs";
+
+    private const string Stale = "--nodes 3 --clients 4 --rate 16 --set kv.hints.enabled=off";
+
+    private const string Quick =
+        "--nodes 3 --set kv.repair.interval=400ms --set kv.cluster.look-interval=500ms --set kv.tombstones.gc-grace=1s";
+
     public static IReadOnlyList<Mutant> All { get; } =
     [
         new(
             "tombstone-dropped-before-the-repair",
-            "A repair lets tombstones go although a replica has not taken part",
+            "A tombstone goes by its age alone, although a replica has missed it",
+            new Edit(Collector, "settled > Version.None && (", "("),
             new Edit(
-                "src/KvNode/Repair/Rounds/RepairRound.cs",
-                "survey.Absence ?? (ring",
-                "(survey.Answers.Count < 2 ? survey.Absence : null) ?? (ring"))
+                Collector,
+                "stamp.Version < below",
+                "stamp.Version.Milliseconds < repair.Shared.Clock.Now - grace.TotalMilliseconds"))
         {
             ChangesMembers = true,
-            Options = "--faults crash,partition --fault-interval 1 --set kv.hints.enabled=off "
-                + "--set kv.repair.interval=200ms --set kv.cluster.look-interval=300ms",
+            Options = Stale + " --faults crash",
             Limit = 40,
         },
         new(
@@ -27,7 +34,7 @@ internal static class RepairMutants
                 "request.Key.Partition) => null"))
         {
             ChangesMembers = true,
-            Options = "--faults loss,partition --fault-interval 1 --set kv.hints.enabled=off",
+            Options = Stale + " --faults loss,crash --fault-interval 30",
             Limit = 40,
         },
         new(
@@ -39,7 +46,7 @@ internal static class RepairMutants
                 "whole < Quorum.Majority(1).Ack"))
         {
             ChangesMembers = true,
-            Options = "--faults loss,partition --fault-interval 1 --set kv.hints.enabled=off",
+            Options = Stale + " --faults loss,crash --fault-interval 30",
             Limit = 40,
         },
         new(
@@ -51,7 +58,7 @@ internal static class RepairMutants
                 "held[party] is"))
         {
             ChangesMembers = true,
-            Options = "--faults loss",
+            Options = Quick + " --faults loss",
             Limit = 40,
         },
         new(
@@ -63,8 +70,8 @@ internal static class RepairMutants
                 "_ => request.Ring != 0 && version < mark.Floor ?"))
         {
             ChangesMembers = true,
-            Options = "--faults crash --set kv.hints.enabled=on --set kv.hints.batch=1 "
-                + "--set kv.hints.min-rate=1 --set kv.hints.max-rate=1",
+            Options = Quick + " --faults crash --set kv.hints.enabled=on --set kv.hints.batch=1 "
+                + "--set kv.hints.min-rate=1 --set kv.hints.max-rate=1 --set kv.hints.catch-up-timeout=0s",
             Limit = 40,
         },
     ];

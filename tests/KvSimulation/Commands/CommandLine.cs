@@ -112,7 +112,8 @@ internal static class CommandLine
     /// <summary>What was not asked for is drawn.</summary>
     private static RunOptions OptionsOf(ParseResult parsed, ulong seed)
     {
-        var drawn = parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed) ? MemberProfile.Of(seed) : Profile.Of(seed);
+        var changesMembers = parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed);
+        var drawn = changesMembers ? MemberProfile.Of(seed, parsed.GetValue(Nodes)) : Profile.Of(seed);
         return drawn with
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,

@@ -11,7 +11,7 @@ namespace KvSimulation.Commands;
 internal sealed class SeedProcesses(IReadOnlyList<string> arguments, int count) : IDisposable
 {
     /// <summary>Then another process takes its place: its memory has grown by some 8 MB a seed.</summary>
-    private const int SeedsOfProcess = 50;
+    private const int SeedsOfProcess = 200;
 
     private readonly List<Process> _processes = [];
 

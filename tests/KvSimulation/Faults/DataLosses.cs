@@ -39,7 +39,8 @@ internal sealed class DataLosses(Cluster cluster)
     {
         if (!_backups.TryGetValue(machine, out var backups))
             return false;
-        var (disk, entries) = (machine.Hardware.Disk, backups[pick % backups.Count]);
+        // One of the older half, so that tombstones have gone since.
+        var (disk, entries) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
         var state = SimulatedState.FileOf(disk);
         state.Write(flushed => flushed.Content = flushed.Content.With(entries, 0));
         state.Sync();

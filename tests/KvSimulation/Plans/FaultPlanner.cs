@@ -20,9 +20,6 @@ internal sealed class FaultPlanner(
 
     private readonly SimulationRandom _chance = new(options.Seed, stream);
 
-    /// <summary>A move waits for every node, so long faults would keep it from ever meeting the next one.</summary>
-    private int Shorter => options.Members is null ? 1 : 3;
-
     public IEnumerable<PlannedFault> Plan()
     {
         var kinds = Single.Where(kind => (options.Faults & group).HasFlag(kind) && IsPossible(kind)).ToArray();
@@ -32,7 +29,7 @@ internal sealed class FaultPlanner(
         for (var at = NextPause(); at < options.Length; at += NextPause())
         {
             var fault = Draw(kinds[_chance.Next(kinds.Length)]);
-            yield return new PlannedFault(number--, at, DrawLength(fault) / Shorter, fault);
+            yield return new PlannedFault(number--, at, DrawLength(fault) / DrawDivisor(), fault);
         }
     }
 
@@ -43,6 +40,9 @@ internal sealed class FaultPlanner(
         FaultKinds.Partition or FaultKinds.Network or FaultKinds.Congestion => options.Machines > 1,
         _ => true,
     };
+
+    /// <summary>A move waits for every node, so with many long faults few moves would end under load.</summary>
+    private int DrawDivisor() => options.Members is null || _chance.Chance(0.15) ? 1 : 3;
 
     private TimeSpan NextPause() => interval * -Math.Log(1 - _chance.NextDouble());
 

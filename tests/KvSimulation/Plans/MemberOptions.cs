@@ -7,9 +7,5 @@ namespace KvSimulation.Plans;
 /// <param name="Fewest">The operator lets the ring shrink no further.</param>
 internal sealed record MemberOptions(int? DefaultFrom, int From, double DefaultShare, int Fewest)
 {
-    /// <summary>Commits take so long that the ring may switch during one.</summary>
-    public bool HasSlowDisks { get; init; }
-
-    public override string ToString() =>
-        FormattableString.Invariant($"{Fewest}+,from:{From},defaults:{DefaultShare},slow-disks:{HasSlowDisks}");
+    public override string ToString() => FormattableString.Invariant($"{Fewest}+,from:{From},defaults:{DefaultShare}");
 }

@@ -11,6 +11,8 @@ internal sealed class MemberPlanner(RunOptions options)
     /// <summary>A multiple of every number of nodes to pick from.</summary>
     private const int Picks = 420;
 
+    private static readonly TimeSpan Away = TimeSpan.FromSeconds(1.5);
+
     private static readonly MemberStep[] Growing = [Join, Join, Join, TakeIn, TakeIn, Leave, Replace, Cancel];
     private static readonly MemberStep[] Shrinking = [Leave, Leave, Leave, Leave, Leave, Join, Replace, Cancel];
     private static readonly MemberStep[] Losses = [Remove, ReplaceDead, Empty, Empty, Restore, Restore];
@@ -19,7 +21,10 @@ internal sealed class MemberPlanner(RunOptions options)
 
     public IEnumerable<PlannedFault> Plan() => options.Members is null
         ? []
-        : Steps().Select(Planned).Where(planned => options.Faults.HasFlag(planned.Fault.Kind));
+        : Steps().Select(Planned).Where(IsWanted).SelectMany(WithBadLuck).Where(IsWanted)
+            .Select((planned, index) => planned with { Number = FirstNumber - index });
+
+    private bool IsWanted(PlannedFault planned) => options.Faults.HasFlag(planned.Fault.Kind);
 
     private IEnumerable<(TimeSpan At, MemberStep[] Choices)> Steps()
     {
@@ -31,12 +36,27 @@ internal sealed class MemberPlanner(RunOptions options)
             yield return (at, Losses);
     }
 
-    private PlannedFault Planned((TimeSpan At, MemberStep[] Choices) step, int index)
+    private PlannedFault Planned((TimeSpan At, MemberStep[] Choices) step)
     {
         var change =
             new MemberChange(step.Choices[_chance.Next(step.Choices.Length)], _chance.Next(Picks), _chance.Next(Picks));
         var downFor = change.Kind == FaultKinds.Loss ? Within(TimeSpan.FromSeconds(1)) * _chance.NextDouble() : default;
-        return new PlannedFault(FirstNumber - index, step.At, downFor, change);
+        return new PlannedFault(FirstNumber, step.At, downFor, change);
+    }
+
+    /// <summary>
+    /// The worst moment for a loss, which chance alone rarely finds: a second replica has just missed writes, and the
+    /// third goes down.
+    /// </summary>
+    private IEnumerable<PlannedFault> WithBadLuck(PlannedFault planned)
+    {
+        yield return planned;
+        if (planned.Fault is not MemberChange { Kind: FaultKinds.Loss } loss || planned.At < Away
+            || !_chance.Chance(0.4))
+            yield break;
+        var nodes = Math.Max(3, options.Nodes);
+        yield return planned with { At = planned.At - Away, For = Away, Fault = new Crash((loss.Whom + 1) % nodes) };
+        yield return planned with { For = Away + planned.For, Fault = new Crash((loss.Whom + 2) % nodes) };
     }
 
     /// <summary>Half of the changes meet the one before: at the same moment, or in the middle of its move.</summary>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using KvSimulation.Storage;
 using Simulator;
 
 namespace KvSimulation.Plans;
@@ -22,17 +23,19 @@ internal static class MemberProfile
     /// <summary>Whether the seed changes members, if nobody says.</summary>
     public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "kind of run").Chance(0.5);
 
-    public static RunOptions Of(ulong seed)
+    /// <param name="nodes">The first members; null = drawn.</param>
+    public static RunOptions Of(ulong seed, int? nodes = null)
     {
         var (chance, plain) = (new SimulationRandom(seed, "members"), Profile.Of(seed));
-        var members = Draw(Quorums);
+        var members = Draw(Array.FindAll(Quorums, quorums => nodes is null || quorums.Fewest <= nodes));
+        var longestSync = chance.Chance(0.3) ? "60ms" : "2ms";
         return plain with
         {
-            Members = members with { HasSlowDisks = chance.Chance(0.3) },
+            Members = members,
             Length = TimeSpan.FromSeconds(12),
             FaultInterval = TimeSpan.FromSeconds(2),
-            Nodes = members.Fewest == 1 ? Draw(1, 1, 3) : Draw(3, 3, 3, 5),
-            ColdKeys = 24,
+            Nodes = nodes ?? (members.Fewest == 1 ? Draw(1, 1, 3) : Draw(3, 3, 3, 5)),
+            ColdKeys = 16,
             Settings =
             [
                 .. plain.Settings,
@@ -44,6 +47,7 @@ internal static class MemberProfile
                 // So that a move of a few keys lasts long enough to meet requests and faults.
                 $"kv.repair.move-rate = {Draw("2KiB", "8KiB", "32MiB")}",
                 $"kv.repair.look-interval = {Draw("150ms", "300ms")}",
+                $"{SimulatedStorage.LongestSyncKey} = {longestSync}",
                 // Tombstones from a clock that was ahead stay until their time has come, and the run waits for that.
                 "kv.clock.max-drift = 2s",
                 "kv.clock.ceiling-window = 600ms",

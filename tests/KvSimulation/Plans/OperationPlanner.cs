@@ -19,7 +19,7 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
 
     protected RunOptions Options { get; } = options;
 
-    public IEnumerable<PlannedOperation> Plan()
+    public virtual IEnumerable<PlannedOperation> Plan()
     {
         var number = firstNumber;
         for (var client = 0; client < Options.Clients; client++)

@@ -28,6 +28,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, ringInterval, -2_000_000).Plan(),
             .. new FaultPlanner(
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
+            .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
             .. new MemberPlanner(options).Plan(),
         ];
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);

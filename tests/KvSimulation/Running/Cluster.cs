@@ -13,7 +13,6 @@ internal sealed class Cluster : IService
 {
     private static readonly TimeSpan ShortestWay = TimeSpan.FromMicroseconds(50);
     private static readonly TimeSpan LongestWay = TimeSpan.FromMilliseconds(1);
-    private static readonly DiskTimes SlowDisk = new() { Sync = (TimeSpan.Zero, TimeSpan.FromMilliseconds(60)) };
 
     private readonly SimulationWorld _world;
     private readonly SimulationRandom _ways;
@@ -38,8 +37,6 @@ internal sealed class Cluster : IService
         ];
         foreach (var spare in Machines.Skip(options.Nodes))
             spare.IsInUse = false;
-        foreach (var machine in Machines.Where(_ => options.Members?.HasSlowDisks == true))
-            machine.Hardware.Disk.Times = SlowDisk;
         Rings = new StoredRings(Machines);
     }
 

@@ -15,6 +15,9 @@ internal sealed class SimulatedStorage : INodeStorage
 {
     public const string BufferedKey = "akka.simulation.buffered-table";
 
+    /// <summary>With slow syncs the ring may switch during a commit.</summary>
+    public const string LongestSyncKey = "akka.simulation.longest-sync";
+
     private readonly SimulatedNode _node;
     private readonly SimulatedDisk _disk;
     private readonly bool _isBuffered;
@@ -24,6 +27,8 @@ internal sealed class SimulatedStorage : INodeStorage
         _node = SimulatedNode.Of(settings.Config);
         _disk = _node.Disk;
         _isBuffered = settings.Config.GetBoolean(BufferedKey, false);
+        var (least, most) = _disk.Times.Sync;
+        _disk.Times = _disk.Times with { Sync = (least, settings.Config.GetTimeSpan(LongestSyncKey, most)) };
     }
 
     public ICeilingStore OpenCeiling() => new SimulatedCeiling(_disk);
