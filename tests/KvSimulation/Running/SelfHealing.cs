@@ -10,7 +10,9 @@ namespace KvSimulation.Running;
 /// <summary>Checks what a ring has to achieve by itself once the faults are over, while nobody reads a key.</summary>
 internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskInspector disks, MemberOptions options)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    /// <summary>Remoting may not redial for as long as a clock was set back, unless the peer dials first.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(500);
 
     private HashRing? _ring;
