@@ -41,9 +41,10 @@ internal static class MoveMutants
                 "peers.Ring.Id == admitted.Id"))
         {
             ChangesMembers = true,
-            Options = Growing + " --clients 20 --rate 4 --set akka.simulation.longest-sync=400ms "
+            Options = Growing + " --clients 30 --rate 3 --hours 0.0017 --set kv.cluster.look-interval=6s "
+                + "--set akka.simulation.longest-sync=400ms --set akka.simulation.slow-host=node0 "
                 + "--set kv.repair.look-interval=20ms --set kv.repair.move-rate=32MiB",
-            Limit = 40,
+            Limit = 100,
         },
     ];
 }

@@ -18,6 +18,9 @@ internal sealed class SimulatedStorage : INodeStorage
     /// <summary>With slow syncs the ring may switch during a commit.</summary>
     public const string LongestSyncKey = "akka.simulation.longest-sync";
 
+    /// <summary>The only host that <see cref="LongestSyncKey"/> applies to; all if it is not set.</summary>
+    private const string SlowHostKey = "akka.simulation.slow-host";
+
     private readonly SimulatedNode _node;
     private readonly SimulatedDisk _disk;
     private readonly bool _isBuffered;
@@ -28,7 +31,8 @@ internal sealed class SimulatedStorage : INodeStorage
         _disk = _node.Disk;
         _isBuffered = settings.Config.GetBoolean(BufferedKey, false);
         var (least, most) = _disk.Times.Sync;
-        _disk.Times = _disk.Times with { Sync = (least, settings.Config.GetTimeSpan(LongestSyncKey, most)) };
+        if (settings.Config.GetString(SlowHostKey, settings.Host) == settings.Host)
+            _disk.Times = _disk.Times with { Sync = (least, settings.Config.GetTimeSpan(LongestSyncKey, most)) };
     }
 
     public ICeilingStore OpenCeiling() => new SimulatedCeiling(_disk);
