@@ -14,6 +14,10 @@ internal sealed record RepairContext(
 
     public HashRing Ring => Shared.Ring;
 
+    /// <summary>Whether the node may still hold partitions that the last move has taken from it.</summary>
+    public bool MustShed(HashRing ring) =>
+        !ring.IsMoving && State.CanPurge && ring.State!.Changes != Marks.Sheet.ShedAt;
+
     public RingMember Self => Shared.Peers.Self.Member;
 
     /// <summary>The work that this node has to do with that ring, begun or not; null = none.</summary>
@@ -23,7 +27,7 @@ internal sealed record RepairContext(
             return null;
         if (Marks.Lost(ring).Length > 0)
             return TransferStage.Refilling;
-        if (!ring.IsMoving && State.CanPurge && (ring.State?.Changes ?? 0) != Marks.Sheet.ShedAt)
+        if (MustShed(ring))
             return TransferStage.Shedding;
         if (!ring.IsMoving || !ring.Nodes.Contains(Self))
             return null;

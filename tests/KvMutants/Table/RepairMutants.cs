@@ -1,0 +1,78 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs in refills, and in the removal of tombstones.</summary>
+internal static class RepairMutants
+{
+    private const string Collector = "src/KvNode/Repair/Rounds/TombstoneCollector.cs";
+
+    private const string Stale = "--nodes 3 --clients 4 --rate 16 --set kv.hints.enabled=off";
+
+    private const string Quick =
+        "--nodes 3 --set kv.repair.interval=400ms --set kv.cluster.look-interval=500ms --set kv.tombstones.gc-grace=1s";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "tombstone-dropped-before-the-repair",
+            "A tombstone goes by its age alone, although a replica has missed it",
+            new Edit(Collector, "settled > Version.None && (", "("),
+            new Edit(
+                Collector,
+                "stamp.Version < below",
+                "stamp.Version.Milliseconds < repair.Shared.Clock.Now - grace.TotalMilliseconds"))
+        {
+            ChangesMembers = true,
+            Options = Stale + " --faults crash",
+            Limit = 40,
+        },
+        new(
+            "emptied-node-counts",
+            "A node that has lost its data counts in quorums before it is refilled",
+            new Edit(
+                "src/KvNode/Repair/Marks/RepairMarks.cs",
+                "request.Key.Partition) => Refilling",
+                "request.Key.Partition) => null"))
+        {
+            ChangesMembers = true,
+            Options = Stale + " --faults loss,crash --fault-interval 30",
+            Limit = 40,
+        },
+        new(
+            "refill-from-one-replica",
+            "A node is refilled from a single replica, which may be stale",
+            new Edit(
+                "src/KvNode/Repair/Moves/TransferRules.cs",
+                "whole <= from - Quorum.Majority(from).Ack",
+                "whole < Quorum.Majority(1).Ack"))
+        {
+            ChangesMembers = true,
+            Options = Stale + " --faults loss,crash --fault-interval 30",
+            Limit = 40,
+        },
+        new(
+            "backup-brings-deleted-back",
+            "A value in a restored backup is kept, although it was deleted and its tombstone is gone",
+            new Edit(
+                "src/KvNode/Repair/Exchange/ExchangeRules.cs",
+                "_isSound[party] && held[party] is",
+                "held[party] is"))
+        {
+            ChangesMembers = true,
+            Options = Quick + " --faults loss",
+            Limit = 40,
+        },
+        new(
+            "old-hint-brings-deleted-back",
+            "A replica takes a hint below its floor",
+            new Edit(
+                "src/KvNode/Replica/MarkRules.cs",
+                "_ => version < mark.Floor ?",
+                "_ => request.Ring != 0 && version < mark.Floor ?"))
+        {
+            ChangesMembers = true,
+            Options = Quick + " --faults crash --set kv.hints.enabled=on --set kv.hints.batch=1 "
+                + "--set kv.hints.min-rate=1 --set kv.hints.max-rate=1 --set kv.hints.catch-up-timeout=0s",
+            Limit = 40,
+        },
+    ];
+}
