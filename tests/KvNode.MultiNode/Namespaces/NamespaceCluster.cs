@@ -7,7 +7,7 @@ namespace KvNode.MultiNode.Namespaces;
 /// <summary>Nodes in a namespace each, joined by a bridge in one more. No packet can leave them.</summary>
 internal sealed class NamespaceCluster : IAsyncDisposable
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
     private readonly TestFolder _folder = new();
     private readonly List<NetworkNamespace> _spaces = [];
@@ -50,30 +50,15 @@ internal sealed class NamespaceCluster : IAsyncDisposable
     /// <summary>Waits until just these are the members of a cluster, and each runs just its own keepers.</summary>
     public async Task FormOneCluster(IReadOnlyList<int> members)
     {
-        var placement = new KeeperPlacement(HashRing.Of(All.Select(AddressOf)), members.Select(AddressOf).ToHashSet());
-        var keepers = members
-            .Select(i => $"This node: {placement.PartitionsOf(AddressOf(i)).Count()} sharded, 0 local");
         var clock = Stopwatch.StartNew();
-        using var pace = new PeriodicTimer(TimeSpan.FromMilliseconds(300));
-        while (await pace.WaitForNextTickAsync())
+        while ((await FindWrongMembers(members) ?? await FindWrongKeepers(members)) is { } wrong)
         {
-            var said = await Ask("show");
-            if (said.All(view => view == said[0]) && said[0].Split('\n').Length == members.Count + 1
-                && members.All(i => said[0].Contains($"[{AddressOf(i)}] | up |  |", StringComparison.Ordinal)))
-            {
-                said = await Ask("keepers");
-                if (said.Zip(keepers).All(pair => pair.Item1.EndsWith(
-                    $"Count: 256 of 256 keepers are sharded\n{pair.Item2}", StringComparison.Ordinal)))
-                {
-                    return;
-                }
-            }
-
             if (clock.Elapsed > Limit)
-                throw new TimeoutException($"no cluster with all keepers in place:\n{string.Join("\n\n", said)}");
+                throw new TimeoutException($"no cluster with all keepers in place:\n{wrong}");
+            // Counting keepers asks every shard, so the nodes get a full pause after each try.
+            using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(400));
+            await pause.WaitForNextTickAsync();
         }
-
-        Task<string[]> Ask(string what) => Task.WhenAll(members.Select(i => _nodes[i].Command("cluster", what)));
     }
 
     public async ValueTask DisposeAsync()
@@ -87,6 +72,28 @@ internal sealed class NamespaceCluster : IAsyncDisposable
     private static string HostOf(int node) => $"192.0.2.{node + 1}";
 
     private static string AddressOf(int node) => $"{HostOf(node)}:4053";
+
+    private async Task<string?> FindWrongMembers(IReadOnlyList<int> members)
+    {
+        var views = await Task.WhenAll(members.Select(i => _nodes[i].Command("cluster", "show")));
+        var isRight = views.All(view => view == views[0]) && views[0].Split('\n').Length == members.Count + 1
+            && members.All(i => views[0].Contains($"[{AddressOf(i)}] | up |  |", StringComparison.Ordinal));
+        return isRight ? null : string.Join("\n\n", views);
+    }
+
+    private async Task<string?> FindWrongKeepers(IReadOnlyList<int> members)
+    {
+        var placement = new KeeperPlacement(HashRing.Of(All.Select(AddressOf)), members.Select(AddressOf).ToHashSet());
+        foreach (var i in members)
+        {
+            var own = $"This node: {placement.PartitionsOf(AddressOf(i)).Count()} sharded, 0 local";
+            var said = await _nodes[i].Command("cluster", "keepers");
+            if (!said.EndsWith($"Count: 256 of 256 keepers are sharded\n{own}", StringComparison.Ordinal))
+                return said;
+        }
+
+        return null;
+    }
 
     private async Task<NetworkNamespace> AddSpace()
     {
