@@ -14,7 +14,8 @@ public sealed class CoreTests
     [
         "BoundedPlacement", "Entry", "HashRing", "Key", "LatencyEstimate", "PreferenceList", "Quorum", "ReadQuorum",
         "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
-        "MoveGuards", "MoveNotes", "MovePlan",
+        "MoveGuards", "MoveNotes", "MovePlan", "MarkRules", "ExchangeRules", "StampMerge", "TransferRules", "Horizon",
+        "RingMove", "FormerQuorums", "HandoverTally", "KeeperPlacement",
     ];
 
     [Theory]

@@ -8,6 +8,9 @@ namespace KvNode.Storage.Rocks;
 /// </summary>
 internal sealed class RocksDatabase : IDisposable
 {
+    /// <summary>Without it, a file may be moved to the last level as it is, with its deletion markers.</summary>
+    private const byte ForceOptimized = 3;
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly RocksDb _db;
@@ -138,8 +141,11 @@ internal sealed class RocksDatabase : IDisposable
             db =>
             {
                 using var ending = stop.Register(() => Native.Instance.rocksdb_disable_manual_compaction(db.Handle));
-                db.CompactRange((byte[]?)null, null, Entries);
-                db.CompactRange((byte[]?)null, null, Index);
+                var options = Native.Instance.rocksdb_compactoptions_create();
+                Native.Instance.rocksdb_compactoptions_set_bottommost_level_compaction(options, ForceOptimized);
+                foreach (var family in (ColumnFamilyHandle[])[Entries, Index])
+                    Native.Instance.rocksdb_compact_range_cf_opt(db.Handle, family.Handle, options, 0, 0, 0, 0);
+                Native.Instance.rocksdb_compactoptions_destroy(options);
             },
             Refusal);
     }
