@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Simulator;
 using KvHistory;
-using KvMessages.Peer;
+using KvNode.Membership;
 using KvSimulation.Plans;
 using KvSimulation.Running;
 
@@ -47,7 +47,6 @@ public sealed class MembershipTests : IDisposable
         Become(1);
     }
 
-    /// <summary>Each side of a partition stays as it is, and nobody is declared dead.</summary>
     [SimulatedFact]
     public void Nodes_that_were_cut_off_are_one_cluster_again()
     {
@@ -109,20 +108,11 @@ public sealed class MembershipTests : IDisposable
     private int? MembersSeenBy(int number)
     {
         var machine = _machines[number];
-        return machine.Hardware.Process.Run(async () =>
-        {
-            try
-            {
-                // A name behind all others: nobody waits for it to form a cluster.
-                var question = new PeerCluster("~:0", 0, "", 0, "", KnowsReceiver: false, WantsAnswer: true);
-                var answer = await machine.Node!.System.ActorSelection("/user/cluster")
-                    .Ask<PeerCluster>(question, TimeSpan.FromMilliseconds(100));
-                return (int?)answer.Members;
-            }
-            catch (AskTimeoutException)
-            {
-                return null;
-            }
-        }, Patience);
+        var keeper = machine.Node!.System.ActorSelection($"/user/{ClusterKeeper.Name}");
+        var view = machine.Hardware.Process.Run(
+            () => keeper.Ask<ClusterView>(ClusterView.Get.Instance, Timeout.InfiniteTimeSpan), Patience);
+        return view is { Missing: null, Cluster.State: var state }
+            ? state.Members.Except(state.Unreachable).Count
+            : null;
     }
 }
