@@ -46,7 +46,8 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
             if (Choose(repair.Ring) is { } transfer)
             {
                 await transfer.RunAsync();
-                await EndAsync(transfer);
+                if (!transfer.NeedsSecondLook)
+                    await EndAsync(transfer);
                 _toldAt = repair.Node.Time.GetTimestamp();
             }
         }

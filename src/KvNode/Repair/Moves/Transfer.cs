@@ -15,6 +15,14 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
     private readonly List<(int Partition, Party[] Parties)> _unsaved = [];
     private long _savedAt = repair.Node.Time.GetTimestamp();
 
+    /// <summary>The partitions that were shed, until they have had their second look.</summary>
+    private List<int>? _shed = stage == TransferStage.Shedding ? [] : null;
+
+    /// <summary>
+    /// One more run is due. A hint, or the tombstone of an expired value, may have been committed after the purge.
+    /// </summary>
+    public bool NeedsSecondLook => _shed is { Count: > 0 };
+
     public HashRing Ring => ring;
 
     public TransferStage Stage => stage;
@@ -25,6 +33,12 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
     public async Task RunAsync()
     {
         Save();
+        if (_left.Count == 0 && _shed is not null)
+        {
+            _left.UnionWith(_shed.FindAll(partition => repair.State.Index.Root(partition).Hash != 0));
+            _shed = null;
+        }
+
         if (_left.Count == 0)
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
@@ -71,6 +85,7 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
             }
 
             _left.Remove(partition);
+            _shed?.Add(partition);
             _unsaved.Add((partition, parties));
             Meter.Finish(TransferRules.Bytes(parties, repair.Self));
             if (repair.Node.Time.GetElapsedTime(_savedAt) >= repair.Settings.LookInterval)
