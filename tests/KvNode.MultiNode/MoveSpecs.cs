@@ -1,3 +1,6 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
 using KvNode.Membership;
 using KvNode.MultiNode.Support;
 
@@ -38,6 +41,25 @@ public sealed class MoveSpecs : IAsyncLifetime
         Assert.Contains("has left the ring", (await First.Client.Get("key1")).Body);
         await First.Stop();
         Assert.Contains("has left", (await Assert.ThrowsAsync<IOException>(() => First.Join(third))).Message);
+    }
+
+    [Fact]
+    public async Task A_range_goes_on_across_a_move_without_a_gap_or_a_repeat()
+    {
+        await First.Stop();
+        await First.Start([], [.. Repairs.Quick, Two, "kv.range.chunk-size=1KiB"]);
+        var range = new RangeEntities(Key.Of("key"), null, 1000, IsCluster: true, new Quorum(1, 1), Repairs.Patience);
+        var chunk = await First.Host.Front.Ask<RangeChunk>(range with { Given = new Quorum(0, 0) }, Repairs.Patience);
+        var entries = chunk.Entries.ToList();
+        Assert.False(chunk.IsLast);
+
+        await _cluster.Add().Join(First, Two);
+        await First.Change(new Together([new TakeIn(_cluster[1].Address), new TakeOut(First.Address)]));
+        await new[] { First }.Hold(rows: 0);
+        while (chunk is (_, false, var coordinator, _, _))
+            entries.AddRange((chunk = await coordinator.Ask<RangeChunk>(NextChunk.Instance, Repairs.Patience)).Entries);
+
+        Assert.Equal(Enumerable.Range(0, Keys).Select(i => Key.Of($"key{i}")).Order(), entries.Select(one => one.Key));
     }
 
     [Fact]

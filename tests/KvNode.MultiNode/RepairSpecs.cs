@@ -77,6 +77,26 @@ public sealed class RepairSpecs : IAsyncLifetime
             () => stale.Client.Get("key1", All), answer => answer.Body == "1", "it counts again", Repairs.Patience);
     }
 
+    [Fact]
+    public async Task Rows_that_were_lost_to_damage_are_refilled()
+    {
+        await Start(Repairs.Quick);
+        var node = _cluster[2];
+        await node.Fill(Keys, All);
+        Assert.True((await node.Client.Put("large", new string('x', 200_000), All)).IsSuccess);
+        await node.Stop();
+        var rows = new DirectoryInfo(Path.Combine(node.DataFolder, "state")).GetFiles("*.sst").MaxBy(f => f.Length)!;
+        var bytes = await File.ReadAllBytesAsync(rows.FullName);
+        bytes[bytes.Length / 2] ^= 1;
+        await File.WriteAllBytesAsync(rows.FullName, bytes);
+
+        await _cluster.Start(node, Repairs.Quick);
+
+        Assert.True((await node.Ring()).Find(node.Address)!.HasLostData);
+        await _cluster.Nodes.Hold(3 * (Keys + 1));
+        Assert.All(await _cluster.Held("large"), entry => Assert.Equal(200_000, entry!.Value.Length));
+    }
+
     private async Task Start(string[] settings)
     {
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];

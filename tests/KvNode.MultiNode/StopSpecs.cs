@@ -82,15 +82,14 @@ public sealed class StopSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Three_nodes_one_restarted_without_its_data_is_refilled_by_the_reads_that_ask_it()
+    public async Task Three_nodes_one_restarted_without_its_data_is_refilled_by_itself()
     {
         Assert.True((await _cluster[0].Client.Put("k", "v", "ack=3&from=3")).IsSuccess);
         await _cluster[2].Stop();
         Directory.Delete(_cluster[2].DataFolder, recursive: true);
         await _cluster.Start(_cluster[2]);
-        Assert.Null((await _cluster.Held("k"))[2]);
 
-        Assert.Equal("v", (await _cluster[2].Client.Get("k", "ack=3&from=3")).Body);
+        await _cluster.Nodes.Hold(rows: 3);
 
         var held = await _cluster.Held("k");
         Assert.Equal(held[0], held[2]);

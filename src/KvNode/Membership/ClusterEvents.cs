@@ -8,7 +8,7 @@ namespace KvNode.Membership;
 internal static class ClusterEvents
 {
     [LogEvent(2602, "peer")]
-    public const string MemberDowned = "{0} is declared dead and removed from the cluster; it can join again";
+    public const string MemberDowned = "{0} is downed and removed from the cluster; it can join again";
 
     [LogEvent(2603)]
     public const string ClusterRenewed = "this node has lost its place in the cluster, and looks for a new one";

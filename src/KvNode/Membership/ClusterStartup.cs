@@ -4,6 +4,7 @@ using Akka.Configuration;
 using KvNode.Lifecycle;
 using KvNode.Membership.Sharding;
 using KvNode.Peers;
+using KvNode.Storage;
 
 namespace KvNode.Membership;
 
@@ -17,9 +18,8 @@ internal static class ClusterStartup
     /// <param name="akka">The configuration that the node's own actor system was made from.</param>
     /// <param name="keeperOf">A partition's keeper, which gets <see cref="WakeKeeper"/>. Called on any thread.</param>
     public static IActorRef? Start(
-        NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, Func<int, Props>? keeperOf = null)
+        NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, Func<int, Props> keeperOf)
     {
-        keeperOf ??= _ => Props.Empty;
         var host = node.System.ActorOf(
             Props.Create<KeeperHost>(peers, settings.LookInterval, keeperOf), KeeperHost.Name);
         if (!settings.Enabled)
@@ -28,7 +28,7 @@ internal static class ClusterStartup
         var keeper = node.System.ActorOf(
             Props.Create(() => new ClusterKeeper(node, settings, akka, peers, host, region))
                 // Starting an actor system blocks, and requests need the pool's threads.
-                .WithDispatcher("akka.actor.storage-dispatcher"),
+                .WithDispatcher(StorageDispatchers.Blocking),
             ClusterKeeper.Name);
         // Leave while the requests in flight drain: the peers need not hear of it first.
         node.Stop.Add(

@@ -32,8 +32,12 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
     /// <summary>Gives up a ring of one without data for a ring that an operator has told to take this node.</summary>
     public bool TryAccept(RingState own, RingState other)
     {
-        if (own.Nodes.Length > 1 || other.Find(_self.Address) is not { Status: RingStatus.Joining, IsWanted: true }
-            || !node.Status.HasStarted || start.HasData())
+        if (own.Nodes.Length > 1 || other.Find(_self.Address) is not { Status: RingStatus.Joining, IsWanted: true })
+            return false;
+        // Whether the node has data is not known yet. The offer will come again.
+        if (!node.Status.HasStarted)
+            return true;
+        if (start.HasData())
             return false;
         try
         {

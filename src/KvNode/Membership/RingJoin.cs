@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Ring;
@@ -32,6 +33,7 @@ internal static class RingJoin
         }
 
         store.Save(Enter(ring, address, node.Time, hasData: stored is not null).ToString());
+        node.System.Log.Info(MembershipEvents.RingChanged, $"this node joins {string.Join(", ", ring.Members)}");
     }
 
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>

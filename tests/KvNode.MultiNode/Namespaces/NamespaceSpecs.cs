@@ -28,7 +28,7 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
         var history = await Endure([(NetworkFault.OneCut, _ => _cluster.FormOneCluster([1, 2]))]);
 
         Assert.Contains(history, operation => operation is { Node: 0, IsAcknowledged: false });
-        Assert.Contains("192.0.2.1:4053 is declared dead", _cluster.Nodes[1].Process.Output);
+        Assert.Contains("192.0.2.1:4053 is downed", _cluster.Nodes[1].Process.Output);
         Assert.DoesNotContain("ClusterSingletonManager: Singleton manager started", _cluster.Output);
         Assert.Matches(
             @"@192\.0\.2\.3:\d+ is declared dead",

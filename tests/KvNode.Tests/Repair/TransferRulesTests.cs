@@ -1,8 +1,10 @@
 using KvMessages.Repair;
+using KvNode.Membership;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Ring;
+using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Repair;
 
@@ -29,5 +31,16 @@ public sealed class TransferRulesTests
         var parties = TransferRules.Parties(TransferStage.Refilling, survey, self, 0);
 
         Assert.Equal(isEnough, TransferRules.CanRefill(survey, self, 0, parties));
+    }
+
+    [Theory]
+    [InlineData(3, null)]
+    [InlineData(HashRing.MaxMembers, "b:1")]
+    public void A_joining_node_must_keep_as_many_copies_as_the_members(int copies, string? misconfigured)
+    {
+        var ring = HashRing.Of(RingState.Of("a:1").Copying(new TakeIn("b:1")));
+        var answers = ring.Nodes.Select((node, i) => (node, new Roots([], i == 0 ? 3 : copies, Version.None, false)));
+
+        Assert.Equal(misconfigured, TransferRules.Misconfigured(new Survey(ring, [], [.. answers], null))?.Address);
     }
 }

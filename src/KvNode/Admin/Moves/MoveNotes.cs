@@ -47,7 +47,7 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
     private string? OnSetting(NodeReport? report) => report is null || report.DefaultFrom == defaultFrom
         ? null
         : $"{report.Address} has {Setting} = {TextOf(report.DefaultFrom)}, this node has {TextOf(defaultFrom)}. The "
-            + "ring keeps the greater number of copies; give all nodes the same";
+            + "move waits until it is restarted with the same";
 
     private string? OnAbsence(MemberReport member) =>
         !member.IsReachable && RingMove.Advance(after).Version != after.Version

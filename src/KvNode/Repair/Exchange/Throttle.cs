@@ -15,24 +15,34 @@ internal sealed class Throttle(long rate, double share, NodeContext node)
 
     private long _since = node.Time.GetTimestamp();
     private TimeSpan _owed;
+    private Task _pause = Task.CompletedTask;
 
     public long Rate => rate;
 
     public static long SizeOf(EntryStamp stamp) => stamp.Key.Utf8.Length + StampOverhead;
 
-    /// <summary>Pauses for the work that was done since the last call.</summary>
+    /// <summary>Pauses for the work that was done since the last call. The tasks of one actor may share it.</summary>
     public async Task PayAsync(long bytes)
     {
-        var worked = node.Time.GetElapsedTime(_since);
+        while (!_pause.IsCompleted)
+            await _pause;
+        var worked = Lap();
         _owed += TimeSpan.FromSeconds(Math.Max((double)bytes / rate, worked.TotalSeconds / share)) - worked;
         if (_owed >= Shortest)
-        {
-            await Pause.For(_owed, node);
-            // A late timer shortens the next pause, but saves up no burst.
-            var late = node.Time.GetElapsedTime(_since) - worked - _owed;
-            _owed = late < Shortest ? -late : -Shortest;
-        }
+            await (_pause = PauseAsync());
+    }
 
-        _since = node.Time.GetTimestamp();
+    private async Task PauseAsync()
+    {
+        await Pause.For(_owed, node);
+        // A late timer shortens the next pause, but saves up no burst.
+        var late = Lap() - _owed;
+        _owed = late < Shortest ? -late : -Shortest;
+    }
+
+    private TimeSpan Lap()
+    {
+        (var began, _since) = (_since, node.Time.GetTimestamp());
+        return node.Time.GetElapsedTime(began, _since);
     }
 }

@@ -46,6 +46,8 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
         var isRefill = stage == TransferStage.Refilling && TransferRules.IsConfirmed(survey, self);
         if (survey.Absence is { } absence && !isRefill)
             throw new RepairException(absence);
+        if (stage == TransferStage.Copying && TransferRules.Misconfigured(survey) is { } joiner)
+            throw new RepairException($"{joiner}: restart it with the members' kv.replication.default-from");
 
         _left.RemoveWhere(partition => !TransferRules.Concerns(stage, survey, self, partition));
         var work = _left.Select(one => (Partition: one, Parties: TransferRules.Parties(stage, survey, self, one)))
@@ -60,7 +62,6 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
             return;
         }
 
-
         var fault = await ExchangeAsync(caller, work);
         Save();
         if (_left.Count > 0)
@@ -72,27 +73,30 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
     {
         var exchange = new PartitionExchange(repair, caller, repair.Settings.MoveRate);
         string? fault = null;
-        foreach (var (partition, parties) in work)
+        foreach (var group in work.Chunk(TransferRules.AtOnce(work.SelectMany(one => one.Parties), repair.Settings)))
         {
-            try
-            {
-                await exchange.RunAsync(partition, parties);
-            }
-            catch (RepairException e) when (!caller.IsOver)
-            {
-                fault ??= e.Message;
-                continue;
-            }
-
-            _left.Remove(partition);
-            _shed?.Add(partition);
-            _unsaved.Add((partition, parties));
-            Meter.Finish(TransferRules.Bytes(parties, repair.Self));
+            await Task.WhenAll(group.Select(one => OneAsync(one.Partition, one.Parties)));
             if (repair.Node.Time.GetElapsedTime(_savedAt) >= repair.Settings.LookInterval)
                 Save();
         }
 
         return fault;
+
+        async Task OneAsync(int partition, Party[] parties)
+        {
+            try
+            {
+                await exchange.RunAsync(partition, parties);
+                _left.Remove(partition);
+                _shed?.Add(partition);
+                _unsaved.Add((partition, parties));
+                Meter.Finish(TransferRules.Bytes(parties, repair.Self));
+            }
+            catch (RepairException e) when (!caller.IsOver)
+            {
+                fault ??= e.Message;
+            }
+        }
     }
 
     private void Save()

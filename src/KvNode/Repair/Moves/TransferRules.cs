@@ -67,6 +67,22 @@ internal static class TransferRules
     public static bool MayEndStage(HashRing ring, RingMember self) =>
         ring.Members.Contains(self) || ring.Members.All(ring.IsDead);
 
+    /// <summary>A joining node whose number of copies no member shares; it would change that of the ring.</summary>
+    public static RingMember? Misconfigured(Survey survey)
+    {
+        var known = survey.Answers.Where(answer => survey.Ring.Members.Contains(answer.Node))
+            .Select(answer => answer.Roots.Copies).ToList();
+        return survey.Answers.FirstOrDefault(answer => known.Count > 0 && !known.Contains(answer.Roots.Copies)).Node;
+    }
+
+    /// <summary>How many partitions fill a batch together. Small ones then share their round trips.</summary>
+    public static int AtOnce(IEnumerable<Party> parties, RepairSettings settings)
+    {
+        var batches = parties.Select(party => party.Summary.Root).Where(root => root.Entries > 0)
+            .Select(root => Math.Max((double)root.Entries / settings.Batch, (double)root.Bytes / settings.BatchSize));
+        return (int)Math.Ceiling(1 / batches.DefaultIfEmpty(1).Average());
+    }
+
     /// <summary>Estimates the bytes to fetch or shed.</summary>
     public static long Bytes(Party[] parties, RingMember self) => parties.First(party => party.Node == self) switch
     {

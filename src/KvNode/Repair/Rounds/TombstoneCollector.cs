@@ -11,8 +11,6 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
 {
     public const string Name = "tombstones";
 
-    private static readonly int[] AllBuckets = [.. Enumerable.Range(0, EntryStamp.Buckets)];
-
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly (Version Below, long At)[] _collected = new (Version, long)[Key.Partitions];
 
@@ -64,7 +62,7 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         var copier = new EntryCopier(repair, caller);
         for (Stamps? page = null; page?.IsLast != true;)
         {
-            var next = new ReadStamps(partition, AllBuckets, page?.Entries[^1].Key);
+            var next = new ReadStamps(partition, PartitionExchange.AllBuckets, page?.Entries[^1].Key);
             page = (await caller.AskAsync<Stamps>([new Call(repair.Self, next)]))[0];
             var purges = page.Entries.Where(stamp => stamp.IsTombstone && stamp.Version < below)
                 .Select(stamp => new Call(repair.Self, new PurgeReplica(stamp.Key, stamp.Version)));
