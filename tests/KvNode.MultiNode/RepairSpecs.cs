@@ -83,7 +83,7 @@ public sealed class RepairSpecs : IAsyncLifetime
         await Start(Repairs.Quick);
         var node = _cluster[2];
         await node.Fill(Keys, All);
-        Assert.True((await node.Client.Put("large", new string('x', 200_000), All)).IsSuccess);
+        Assert.True((await node.Client.Put("large", new string('x', 100_000), All)).IsSuccess);
         await node.Stop();
         var rows = new DirectoryInfo(Path.Combine(node.DataFolder, "state")).GetFiles("*.sst").MaxBy(f => f.Length)!;
         var bytes = await File.ReadAllBytesAsync(rows.FullName);
@@ -94,7 +94,7 @@ public sealed class RepairSpecs : IAsyncLifetime
 
         Assert.True((await node.Ring()).Find(node.Address)!.HasLostData);
         await _cluster.Nodes.Hold(3 * (Keys + 1));
-        Assert.All(await _cluster.Held("large"), entry => Assert.Equal(200_000, entry!.Value.Length));
+        Assert.All(await _cluster.Held("large"), entry => Assert.Equal(100_000, entry!.Value.Length));
     }
 
     private async Task Start(string[] settings)
