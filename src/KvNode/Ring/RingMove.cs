@@ -10,9 +10,7 @@ internal static class RingMove
 {
     /// <summary>The members to come, while nodes copy; else empty.</summary>
     public static ImmutableArray<RingMember> Next(RingState ring) =>
-        !IsSwitched(ring) && ring.MembersWhere(node => node.IsWanted) is var next && !next.SequenceEqual(ring.Members)
-            ? next
-            : [];
+        !IsSwitched(ring) && Wanted(ring) is var next && !next.SequenceEqual(ring.Members) ? next : [];
 
     /// <summary>The members before the switch, while nodes catch up; else empty.</summary>
     public static ImmutableArray<RingMember> Former(RingState ring) =>
@@ -27,6 +25,12 @@ internal static class RingMove
         return next.IsEmpty ? ring : ring.WithEach(node =>
             node.Status == (next.Contains(node.Member) ? RingStatus.Joining : RingStatus.Up) ? Step(node) : node);
     }
+
+    /// <summary>Leaves that were given at different nodes may add up to all members. Then only the dead go.</summary>
+    private static ImmutableArray<RingMember> Wanted(RingState ring) =>
+        ring.MembersWhere(node => node.IsWanted) is { IsEmpty: false } wanted
+            ? wanted
+            : ring.MembersWhere(node => node is { Status: RingStatus.Up, IsDead: false });
 
     private static bool IsSwitched(RingState ring) => ring.Nodes.Any(IsInTransit);
 

@@ -49,6 +49,8 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
         var ring = cluster.Rings.Merged;
         if (!RingMove.Next(ring).IsEmpty || !RingMove.Former(ring).IsEmpty)
             yield return $"the move has not ended: {ring}";
+        foreach (var gone in ring.Present.Where(node => !cluster.MachineAt(node.Address).IsInUse))
+            yield return $"{gone.Address} is gone, and still in the ring: {ring}";
         foreach (var machine in cluster.InUse.Where(one => !one.Config.IsAlone || cluster.Rings.Of(one) is not null))
         {
             if (machine.Node?.Replication.Ring.Version != ring.Version)
