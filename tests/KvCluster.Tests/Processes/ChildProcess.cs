@@ -19,6 +19,8 @@ internal sealed class ChildProcess : IDisposable
         var start = new ProcessStartInfo("env") { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var argument in (string[])["--default-signal=INT", program, .. arguments])
             start.ArgumentList.Add(argument);
+        // A node would spend most of its short life recompiling. Now only very hot code is; the number is in hex.
+        start.Environment["DOTNET_TC_CallCountThreshold"] = "4000";
         foreach (var (name, value) in environment ?? new Dictionary<string, string>())
             start.Environment[name] = value;
 

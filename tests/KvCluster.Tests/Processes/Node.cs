@@ -11,9 +11,6 @@ internal sealed class Node(string name, string dataFolder) : IDisposable
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(2);
 
-    /// <summary>A node's first minute is mostly spent recompiling, so only very hot code is. In hex.</summary>
-    private static readonly Dictionary<string, string> ShortLived = new() { ["DOTNET_TC_CallCountThreshold"] = "4000" };
-
     private readonly HttpClient _health = new() { Timeout = TimeSpan.FromSeconds(2) };
     private ChildProcess? _process;
 
@@ -45,7 +42,7 @@ internal sealed class Node(string name, string dataFolder) : IDisposable
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
             "--data", DataFolder, "--peers", peers, .. more,
-        ], ShortLived);
+        ]);
     }
 
     /// <summary>Waits until the node says that it is ready; returns how long that took.</summary>

@@ -1,12 +1,8 @@
 using Xunit.Abstractions;
 
-// The other specs run one at a time: each has a cluster of its own, and many measure time. These mostly wait.
-[assembly: CollectionBehavior(CollectionBehavior.CollectionPerAssembly)]
-
 namespace KvNode.MultiNode.Namespaces;
 
 /// <summary>Real processes and the kernel's TCP, on a network that fails.</summary>
-[Collection(nameof(NamespaceSpecs))]
 public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     /// <summary><c>all</c>, or names of faults with commas between them.</summary>
