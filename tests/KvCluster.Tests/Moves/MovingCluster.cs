@@ -7,6 +7,9 @@ namespace KvCluster.Tests.Moves;
 /// <summary>Three nodes that keep three copies, and two spare ones, driven as an operator would.</summary>
 internal sealed class MovingCluster : IDisposable
 {
+    /// <summary>A report asks every node, so polling at full speed would slow the move down.</summary>
+    private const int LookMs = 200;
+
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(Variable.Number("KV_MOVE_MINUTES", 3));
 
     private readonly Cluster _cluster = Cluster.Of(5);
@@ -62,7 +65,8 @@ internal sealed class MovingCluster : IDisposable
             await Sees(node, (IsMoving: false, members));
     }
 
-    public Task Moves() => Eventually.Holds(() => Look(Running[0]), seen => seen?.IsMoving == true, "a move", Limit);
+    public Task Moves() =>
+        Eventually.Holds(() => Look(Running[0]), seen => seen?.IsMoving == true, "a move", Limit, LookMs);
 
     public void Dispose()
     {
@@ -75,15 +79,13 @@ internal sealed class MovingCluster : IDisposable
 
     private static string LogOf(Node node) => string.Join('\n', node.Process.Output.Split('\n').TakeLast(40));
 
-    private async Task Sees(Node node, (bool IsMoving, int Members) expected) =>
-        await Eventually.Holds(() => Look(node), seen => seen == expected, $"{AddressOf(node)} sees {expected}", Limit);
+    private async Task Sees(Node node, (bool IsMoving, int Members) expected) => await Eventually.Holds(
+        () => Look(node), seen => seen == expected, $"{AddressOf(node)} sees {expected}", Limit, LookMs);
 
     /// <summary>Null while the node does not listen.</summary>
     private async Task<(bool IsMoving, int Members)?> Look(Node node)
     {
         Assert.True(node.IsRunning, $"{AddressOf(node)} has ended");
-        // A report asks every node: polling at full speed would slow the move down.
-        await Task.Delay(100);
         try
         {
             var report = await _http.GetFromJsonAsync<JsonElement>(new Uri(node.Url, "/v0/cluster"));
