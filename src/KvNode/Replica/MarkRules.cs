@@ -23,9 +23,14 @@ internal static class MarkRules
                 ? new ReplicaFailed($"the repair is out of date: settled is {mark.Settled}, not {repair.Settled}")
                 : null,
             // A read has found an entry elsewhere that this replica would hold unless the key had been deleted.
-            WriteReplica { IsWriteBack: true, Ring: not 0 } =>
-                version < mark.Settled && held is null ? new Journaled(version) : null,
+            WriteReplica { IsWriteBack: true, Ring: not 0 } read =>
+                version < mark.Settled && held is null ? OfDeleted(read.Entry) : null,
             // A client's write, a replacement or a hint.
             _ => version < mark.Floor ? new Superseded(mark.Floor, MayHaveBeenShown: true) : null,
         };
+
+    /// <summary>A read may go on only with a tombstone, or with a value that may have expired.</summary>
+    private static ReplicaReply OfDeleted(Entry entry) => entry.IsTombstone || entry.ExpiresAt is not null
+        ? new Journaled(entry.Version)
+        : new ReplicaFailed("the key was deleted after this value");
 }

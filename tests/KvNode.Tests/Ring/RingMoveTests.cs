@@ -67,6 +67,14 @@ public sealed class RingMoveTests
         Assert.Equal(serving.Version, joining.Merge(serving).Version);
     }
 
+    [Fact]
+    public void If_all_living_members_are_to_leave_only_the_dead_go()
+    {
+        var dead = Three.Copying(new DeclareDead("c:1"));
+
+        Assert.Equal("/abc/ab", Describe(dead.Copying(new TakeOut("a:1")).Merge(dead.Copying(new TakeOut("b:1")))));
+    }
+
     /// <summary>The former, the present and the next members.</summary>
     private static string Describe(RingState ring) => string.Join(
         '/',
