@@ -49,7 +49,7 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
-    public async Task Three_nodes_one_comes_back_from_an_older_backup_and_is_but_a_stale_replica()
+    public async Task Three_nodes_one_comes_back_from_an_older_backup_and_is_refilled()
     {
         using var cluster = await Cluster.Start(3);
         var node = cluster[0];
@@ -67,8 +67,9 @@ public sealed class BackupTests : IDisposable
         cluster.Launch(node, "--restore", At("backup"));
         await node.WaitUntilReady();
 
-        var alone = await Task.WhenAll(keys.Select(key => client.Get(key, "ack=1&from=1")));
-        Assert.Contains("old", alone.Select(answer => answer.Body));
+        await Eventually.Holds(
+            () => Task.WhenAll(keys.Skip(1).Select(key => client.Get(key, "ack=1&from=1"))),
+            alone => alone.All(answer => answer.Body == "new"), "the refill", TimeSpan.FromSeconds(30));
         Assert.Equal(404, (int?)(await client.Get(keys[0])).Status);
         foreach (var key in keys.Skip(1))
             Assert.Equal("new", (await client.Get(key)).Body);
