@@ -1,3 +1,4 @@
+using System.Threading.Tasks.Sources;
 using Akka.Actor;
 using KvMessages.Client;
 
@@ -5,30 +6,55 @@ namespace KvHttp.Store;
 
 /// <summary>
 /// The actor reference that receives a coordinator's reply for a waiting request. Akka's <c>Ask</c> does the same, but
-/// would account for a tenth of a request's allocations.
+/// would account for a tenth of a request's allocations. The request goes on behind all work that is queued, so a busy
+/// node writes its responses in batches.
 /// </summary>
-internal sealed class PendingReply(IActorRef front, TimeProvider time) : MinimalActorRef
+internal sealed class PendingReply(IActorRef front, TimeProvider time)
+    : MinimalActorRef, IValueTaskSource<ClientReply>, IThreadPoolWorkItem
 {
-    private readonly TaskCompletionSource<ClientReply> _reply =
-        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private ManualResetValueTaskSourceCore<ClientReply> _reply;
+    private ITimer? _timer;
+
+    /// <summary>The first message or the timeout, whichever came first.</summary>
+    private object? _outcome;
 
     public override ActorPath Path => front.Path;
 
     public override IActorRefProvider Provider => ((IInternalActorRef)front).Provider;
 
     /// <exception cref="TimeoutException">There is no answer in time.</exception>
-    public Task<ClientReply> AskAsync(ClientRequest request, TimeSpan patience)
+    public ValueTask<ClientReply> AskAsync(ClientRequest request, TimeSpan patience)
     {
+        _timer = time.CreateTimer(
+            static self => ((PendingReply)self!).End(new Status.Failure(new TimeoutException())),
+            this, patience, Timeout.InfiniteTimeSpan);
         front.Tell(request, this);
-        return _reply.Task.WaitAsync(patience, time);
+        return new ValueTask<ClientReply>(this, _reply.Version);
     }
 
-    protected override void TellInternal(object message, IActorRef? sender)
+    ClientReply IValueTaskSource<ClientReply>.GetResult(short token) => _reply.GetResult(token);
+
+    ValueTaskSourceStatus IValueTaskSource<ClientReply>.GetStatus(short token) => _reply.GetStatus(token);
+
+    void IValueTaskSource<ClientReply>.OnCompleted(
+        Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
+        _reply.OnCompleted(continuation, state, token, flags);
+
+    void IThreadPoolWorkItem.Execute()
     {
-        if (message is ClientReply reply)
-            _reply.TrySetResult(reply);
+        _timer?.Dispose();
+        if (_outcome is ClientReply reply)
+            _reply.SetResult(reply);
         else
-            _reply.TrySetException((message as Status.Failure)?.Cause
-                ?? new InvalidOperationException($"a coordinator has answered {message}"));
+            _reply.SetException((_outcome as Status.Failure)?.Cause
+                ?? new InvalidOperationException($"a coordinator has answered {_outcome}"));
+    }
+
+    protected override void TellInternal(object message, IActorRef? sender) => End(message);
+
+    private void End(object outcome)
+    {
+        if (Interlocked.CompareExchange(ref _outcome, outcome, null) is null)
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
     }
 }

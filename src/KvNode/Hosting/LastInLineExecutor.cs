@@ -1,11 +1,12 @@
 using Akka.Configuration;
 using Akka.Dispatch;
 
-namespace KvNode.Peers.Links;
+namespace KvNode.Hosting;
 
 /// <summary>
-/// Runs actors on the thread pool, behind all work already queued. On a busy node a <see cref="PeerLink"/> then has
-/// more to batch when its turn comes; on an idle node it runs at once.
+/// Runs actors on the thread pool, behind all work already queued. A busy node then takes many requests through one
+/// step before the next: that step's code stays in the processor's caches, and links have more to batch. On an idle
+/// node an actor runs at once.
 /// </summary>
 internal sealed class LastInLineExecutor(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
