@@ -36,6 +36,7 @@ internal static class RunCommand
         }
 
         EnsureTwoPoolThreads();
+        using var trimming = NativeHeap.KeepTrimmed(TimeProvider.System);
         using var signal = new StopSignal();
         if (endWithStdin)
             _ = signal.TakeEndOfInputAsync();

@@ -16,10 +16,12 @@ internal sealed class CacheShard(int size)
     private const int SetSize = 64;
 
     private readonly Lock _lock = new();
-    private readonly byte[] _log = new byte[Math.Max(1, size / 4 * 3)];
+
+    /// <summary>Pinned: the other heap may grow by a share of its live bytes before it is collected.</summary>
+    private readonly byte[] _log = GC.AllocateArray<byte>(Math.Max(1, size / 4 * 3), pinned: true);
 
     /// <summary>A set has at most one slot with a given tag, so no older entry of a key stays behind.</summary>
-    private readonly Slot[] _slots = new Slot[Math.Max(1, size / 4 / SetSize) * Ways];
+    private readonly Slot[] _slots = GC.AllocateArray<Slot>(Math.Max(1, size / 4 / SetSize) * Ways, pinned: true);
 
     /// <summary>Bytes ever appended. The log holds the last of them.</summary>
     private long _end;

@@ -1,0 +1,42 @@
+using System.Runtime.InteropServices;
+using KvNode.Commands;
+
+namespace KvNode.Tests.Commands;
+
+public sealed class NativeHeapTests
+{
+    /// <summary>Below the size at which malloc maps a block by itself.</summary>
+    private const int Size = 64 << 10;
+
+    [Fact]
+    public void Pages_that_are_freed_between_used_ones_return_to_the_system()
+    {
+        var time = new ManualTime();
+        using var trimming = NativeHeap.KeepTrimmed(time);
+        var groups = Enumerable.Range(0, 256).Select(_ => Filled()).Chunk(8).ToList();
+        var freed = groups.SelectMany(group => group[..^1]).ToList();
+        freed.ForEach(Marshal.FreeHGlobal);
+
+        time.FireTimers();
+
+        // Other tests may have taken some of them meanwhile.
+        Assert.InRange(freed.Count(block => IsResident(block + Size / 2)), 0, freed.Count / 2);
+        groups.ForEach(group => Marshal.FreeHGlobal(group[^1]));
+    }
+
+    private static nint Filled()
+    {
+        var block = Marshal.AllocHGlobal(Size);
+        Marshal.Copy(new byte[Size], 0, block, Size);
+        return block;
+    }
+
+    /// <summary>See proc_pid_pagemap(5): 64 bits for each page, of which the highest says that it is present.</summary>
+    private static bool IsResident(nint address)
+    {
+        using var pages = File.OpenHandle("/proc/self/pagemap");
+        var bits = new byte[sizeof(long)];
+        RandomAccess.Read(pages, bits, address / Environment.SystemPageSize * sizeof(long));
+        return BitConverter.ToInt64(bits) < 0;
+    }
+}
