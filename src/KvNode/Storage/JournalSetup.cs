@@ -26,8 +26,15 @@ internal static class JournalSetup
         if (provider.StartsWith("SQLite", StringComparison.OrdinalIgnoreCase))
             return new DataOptionsSetup(OfSqlite(provider, connection, isSynced));
         return provider.StartsWith("PostgreSQL", StringComparison.OrdinalIgnoreCase)
-            ? new DataOptionsSetup(new DataOptions().UseConnectionString(provider, Tuned(connection)))
+            ? new DataOptionsSetup(OptionsOf(provider, Tuned(connection)))
             : null;
+    }
+
+    internal static DataOptions OptionsOf(string provider, string connection)
+    {
+        // The plugin reads the provider's name, so that is set in any case.
+        var options = new DataOptions().UseConnectionString(provider, connection);
+        return JournalProviders.Named(provider) is { } faster ? options.UseDataProvider(faster) : options;
     }
 
     private static DataOptions OfSqlite(string provider, string connection, bool isSynced)
@@ -35,7 +42,7 @@ internal static class JournalSetup
         // Without a busy timeout, a commit fails at once while a deletion holds the lock.
         var pragmas = $"PRAGMA busy_timeout=5000; PRAGMA synchronous={(isSynced ? "FULL" : "NORMAL")}";
         ConditionalWeakTable<object, string> prepared = [];
-        return new DataOptions().UseConnectionString(provider, connection).UseAfterConnectionOpened(
+        return OptionsOf(provider, connection).UseAfterConnectionOpened(
             opened => Run(opened, pragmas, prepared),
             (opened, _) =>
             {
