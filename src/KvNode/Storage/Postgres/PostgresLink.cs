@@ -47,7 +47,11 @@ internal sealed class PostgresLink(PostgresTableSettings settings) : IDisposable
     {
         if (session.Text("SHOW synchronous_commit") == "off")
             session.Execute("SET synchronous_commit = on");
-        // A plan that was prepared while the table was small would go on scanning all of it.
-        session.Execute("SET plan_cache_mode = force_custom_plan");
+        // The planner would scan a table of middling size for each batch, at three times the cost of its lookups.
+        session.Execute("SET enable_seqscan = off");
+        session.Execute("SET enable_bitmapscan = off");
+        session.Execute("SET plan_cache_mode = force_generic_plan");
+        // Scans that have no alternative now look costly enough to be compiled.
+        session.Execute("SET jit = off");
     }
 }

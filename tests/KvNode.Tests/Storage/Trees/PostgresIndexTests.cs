@@ -81,6 +81,17 @@ public sealed class PostgresIndexTests : IDisposable
     }
 
     [Fact]
+    public void A_batch_of_stamps_is_looked_up_by_its_keys_where_the_planner_would_scan()
+    {
+        Execute("ANALYZE entry_stamp");
+        using var link = new PostgresLink(_home.Settings("entries"));
+
+        var plan = link.Run(session => session.Text("EXPLAIN SELECT * FROM entry_stamp WHERE place = ANY('{a,b}')"));
+
+        Assert.StartsWith("Index Scan", plan);
+    }
+
+    [Fact]
     public void Reclaiming_removes_the_purged_rows_first()
     {
         _state.Apply([Purge("a", 1)], 2);
