@@ -46,8 +46,8 @@ internal static class StorageMutants
             "Before a table that needs a buffer: what was committed leaves that when its flush begins",
             new Edit(
                 "src/KvNode/Storage/Buffered/BufferedState.cs",
-                "new Buffers(new EntryBuffer(), _buffers.Filling));",
-                "new Buffers(new EntryBuffer(), null));"))
+                "new Buffers(new EntryBuffer(count), _buffers.Filling));",
+                "new Buffers(new EntryBuffer(count), null));"))
         {
             Options = "--set akka.simulation.buffered-table=on",
             Limit = 10,

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
+using KvNode.Storage.Cache;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Trees;
 
@@ -40,6 +41,9 @@ internal sealed class BufferedState(
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
     public CancellationToken Stopping { get; init; }
 
+    /// <summary>Asked before the buffers and the table; null = none.</summary>
+    public EntryCache? Cache { get; init; }
+
     public IEntryIndex Index => Stamps;
 
     public bool CanPurge => table.CanPurge;
@@ -66,16 +70,14 @@ internal sealed class BufferedState(
 
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
-        entry = Buffers.Find(key);
+        var seen = 0L;
+        entry = Cache?.Find(key, out seen);
         if (entry is not null)
-        {
-            entry = entry.IsPurge ? null : entry;
             return true;
-        }
-
-        // Read the ceiling after the buffers: a flush raises it before the flushed entries leave them.
-        var ceiling = marks.CeilingOf(key.Partition);
-        return above > ceiling || ceiling == Version.None || rows.TryFind(key, out entry);
+        var isKnown = TryFindUncached(key, above, out entry);
+        if (entry is not null)
+            Cache?.Keep(entry, seen);
+        return isKnown;
     }
 
     public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica) =>
@@ -89,6 +91,7 @@ internal sealed class BufferedState(
             Stamps.Enqueue(entries);
             foreach (var entry in entries)
             {
+                Cache?.Put(entry);
                 _gathered += EntryBuffer.SizeOf(entry);
                 _highest = Math.Max(_highest, entry.Version.Value);
             }
@@ -135,6 +138,20 @@ internal sealed class BufferedState(
         table.Reclaim(Stopping);
     }
 
+    private bool TryFindUncached(Key key, Version above, out Entry? entry)
+    {
+        entry = Buffers.Find(key);
+        if (entry is not null)
+        {
+            entry = entry.IsPurge ? null : entry;
+            return true;
+        }
+
+        // Read the ceiling after the buffers: a flush raises it before the flushed entries leave them.
+        var ceiling = marks.CeilingOf(key.Partition);
+        return above > ceiling || ceiling == Version.None || rows.TryFind(key, out entry);
+    }
+
     private StampIndex OpenIndex()
     {
         var scanned = new BufferedTable((table as GuardedTable)?.Unguarded ?? table, () => Buffers);
@@ -147,8 +164,8 @@ internal sealed class BufferedState(
     {
         lock (_filling)
         {
-            if (_buffers.Filling.Count > 0)
-                Volatile.Write(ref _buffers, new Buffers(new EntryBuffer(), _buffers.Filling));
+            if (_buffers.Filling.Count is var count and > 0)
+                Volatile.Write(ref _buffers, new Buffers(new EntryBuffer(count), _buffers.Filling));
             _gathered = 0;
             return _sequenceNr;
         }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvNode.Settings;
+using KvNode.Storage.Cache;
 using KvNode.Storage.Scrub;
 
 namespace KvNode.Storage.Buffered;
@@ -26,6 +27,7 @@ internal static class BufferedStateStartup
             StartLoaders(system, guarded, settings))
         {
             Stopping = stopping,
+            Cache = settings.EntryCache > 0 ? new EntryCache(settings.EntryCache) : null,
         };
     }
 

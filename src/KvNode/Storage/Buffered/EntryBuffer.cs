@@ -8,7 +8,8 @@ namespace KvNode.Storage.Buffered;
 /// The newest entry of each key written since the last flush. One thread writes; any thread may read. Keys are sorted
 /// only on demand, so a PUT or GET never pays for sorting. A purge stays as an entry that hides the key's row.
 /// </summary>
-internal sealed class EntryBuffer
+/// <param name="expected">The likely number of keys. Growing allocates every dictionary node anew.</param>
+internal sealed class EntryBuffer(int expected = 0)
 {
     /// <summary>
     /// The bytes that an entry takes beyond its key and value: the entry and key objects, two array headers and the
@@ -16,7 +17,7 @@ internal sealed class EntryBuffer
     /// </summary>
     private const int Overhead = 216;
 
-    private readonly ConcurrentDictionary<Key, Entry> _entries = new(concurrencyLevel: 1, capacity: 1_000);
+    private readonly ConcurrentDictionary<Key, Entry> _entries = new(concurrencyLevel: 1, capacity: 2 * expected);
 
     private readonly ConcurrentDictionary<Key, bool> _purged = new(concurrencyLevel: 1, capacity: 0);
 

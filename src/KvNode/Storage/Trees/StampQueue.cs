@@ -29,7 +29,7 @@ internal sealed class StampQueue
         lock (_gate)
         {
             if (_filling.Count > 0)
-                (_taken, _filling) = ([.. _filling.Values], []);
+                (_taken, _filling) = ([.. _filling.Values], new Dictionary<Key, EntryStamp>(_filling.Count));
         }
 
         FoldTaken(fold);

@@ -1,6 +1,7 @@
 using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
+using KvNode.Storage.Cache;
 using static KvNode.Tests.Storage.Samples;
 
 namespace KvNode.Tests.Storage.Buffered;
@@ -128,6 +129,19 @@ public sealed class BufferedStateTests
         Assert.Null(held);
         Assert.False(_state.TryFind(Key.Of("a"), Version.Of(5, 0, 0), out _));
         Assert.False(_state.TryFind(Key.Of("a"), Version.None, out _));
+    }
+
+    [Fact]
+    public void The_entry_cache_answers_for_flushed_entries_but_not_for_purged_ones()
+    {
+        var state = TestState.Of(_table, entries: new EntryCache(limit: 1 << 16));
+        state.Apply([Put("a", 1), Put("b", 1), Put("a", 2), Purge("b", 1)], 1);
+        state.Flush();
+
+        Assert.True(state.TryFind(Key.Of("a"), Version.None, out var entry));
+        Assert.Equal(Put("a", 2), entry);
+        state.TryFind(Key.Of("b"), Version.None, out entry);
+        Assert.Null(entry);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Akka.Actor;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
+using KvNode.Storage.Cache;
 
 namespace KvNode.Tests.Storage.Buffered;
 
@@ -13,7 +14,8 @@ internal static class TestState
     /// <param name="loader">Gets the requests whose rows have to be read.</param>
     /// <param name="syncJournal">Called by each flush.</param>
     public static BufferedState Of(
-        IEntryTable table, IActorRef? loader = null, Action? syncJournal = null, long cache = 1 << 20)
+        IEntryTable table, IActorRef? loader = null, Action? syncJournal = null, long cache = 1 << 20,
+        EntryCache? entries = null)
     {
         var marks = new FlushMarks(table);
         return new BufferedState(
@@ -22,6 +24,9 @@ internal static class TestState
             marks,
             new TableFlush(table, marks, Settings, syncJournal ?? (() => { })),
             new RowCache(cache),
-            new RowLoaders([(loader ?? ActorRefs.Nobody, new Backlog())], few: 1));
+            new RowLoaders([(loader ?? ActorRefs.Nobody, new Backlog())], few: 1))
+        {
+            Cache = entries,
+        };
     }
 }

@@ -3,6 +3,7 @@ using KvMessages;
 using KvMessages.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
+using KvNode.Storage.Cache;
 using KvNode.Tests.Storage.Rocks;
 
 namespace KvNode.Tests.Storage.Trees;
@@ -89,7 +90,11 @@ internal sealed class StateHistory : IDisposable
         _cache = new RowCache(limit: 1 << 20);
         _state = _table is IDirectTable direct
             ? new DirectState(direct, flushBytes: 1 << 20, cacheBytes: 1 << 16)
-            : new BufferedState(_table, limit: 1 << 20, marks, flush, _cache, new RowLoaders([], few: 1));
+            : new BufferedState(_table, limit: 1 << 20, marks, flush, _cache, new RowLoaders([], few: 1))
+            {
+                // Too small for all keys, so that the buffers and the table answer too.
+                Cache = new EntryCache(limit: 1 << 10),
+            };
         foreach (var (sequenceNr, entries) in _journal.Where(@event => @event.SequenceNr > _state.Mark.SequenceNr))
             _state.Apply(entries, sequenceNr);
     }
