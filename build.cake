@@ -12,6 +12,8 @@ var results = artifacts + Directory("test-results");
 var packages = artifacts + Directory("packages");
 var standalone = artifacts + Directory("standalone");
 
+string[] onlyCompute = ["KvHistory.Tests", "KvMutants.Tests", "KvSimulation.Tests", "Simulator.Tests", "Style.Tests"];
+
 int passed = 0, failed = 0, skipped = 0;
 var failures = new List<string>();
 
@@ -34,18 +36,23 @@ Task("_node").Does(() => DotNetBuild("src/KvNode", new()
 
 Task("_clean-results").Does(() => CleanDirectory(results));
 
-// One project at a time: tests that measure time or start processes have both cores to themselves.
 var tests = Task("_run-tests").IsDependentOn("_compile");
 // Only these tests start what is packed.
 if (GetFiles("tests/KvCluster.Tests/*.csproj").Any(IsWanted))
     tests.IsDependentOn("pack");
-tests
-    .IsDependentOn("_clean-results")
-    .DoesForEach(
-        () => GetFiles("tests/*/*.csproj")
-            .Where(project => IsWanted(project) && IsTestProject(project.FullPath))
-            .OrderBy(project => project.FullPath),
-        project => RunTests(project.GetFilenameWithoutExtension().ToString(), project.FullPath));
+// One project at a time has the cores, since tests measure time. Those that only compute get what it leaves idle.
+tests.IsDependentOn("_clean-results").Does(async () =>
+{
+    var lanes = GetFiles("tests/*/*.csproj")
+        .Where(project => IsWanted(project) && IsTestProject(project.FullPath))
+        .OrderBy(project => project.FullPath)
+        .GroupBy(project => onlyCompute.Contains(project.GetFilenameWithoutExtension().ToString()));
+    await System.Threading.Tasks.Task.WhenAll(lanes.Select(lane => System.Threading.Tasks.Task.Run(() =>
+    {
+        foreach (var project in lane)
+            RunTests(project.GetFilenameWithoutExtension().ToString(), project.FullPath, givesWay: lane.Key);
+    })));
+});
 
 Task("_tools").Does(() =>
 {
@@ -115,30 +122,35 @@ bool IsWanted(FilePath project) => project.FullPath.Contains(only);
 bool IsTestProject(string project) =>
     !System.IO.File.ReadAllText(project).Contains("<IsTestProject>false</IsTestProject>");
 
-void RunTests(string name, string project)
+void RunTests(string name, string project, bool givesWay)
 {
     var trx = results + File(name + ".trx");
-    var exit = StartProcess("dotnet", new ProcessSettings
+    var exit = StartProcess("nice", new ProcessSettings
     {
         Arguments = new ProcessArgumentBuilder()
-            .Append("test").AppendQuoted(project)
+            .Append($"-n {(givesWay ? 19 : 0)} dotnet test").AppendQuoted(project)
             .Append("--no-build --nologo --verbosity quiet --configuration").Append(Configuration)
-            .Append("--blame-hang-timeout 5m --blame-hang-dump-type none")
+            .Append($"--blame-hang-timeout {(givesWay ? 15 : 5)}m --blame-hang-dump-type none")
             .Append("--logger").AppendQuoted($"trx;LogFileName={name}.trx")
             .Append("--results-directory").AppendQuoted(MakeAbsolute(results).FullPath),
         RedirectStandardOutput = true,
         RedirectStandardError = true,
     }, out var output, out var errors);
+    lock (failures)
+        Report(name, trx, exit, errors.Concat(output));
+}
 
+void Report(string name, FilePath trx, int exit, IEnumerable<string> output)
+{
     var before = failed;
-    var outcomes = FileExists(trx) ? Count(name, XDocument.Load(trx)) : "no results";
+    var outcomes = FileExists(trx) ? Count(name, XDocument.Load(trx.FullPath)) : "no results";
     Console.WriteLine($"{name}: {outcomes}");
     if (exit == 0 || failed > before)
         return;
 
     // A host that crashed or hung, or nothing to run at all: the results know nothing of that.
     failed++;
-    var lines = errors.Concat(output).Where(line => line is not null).Select(line => line[..Math.Min(line.Length, 200)]);
+    var lines = output.Where(line => line is not null).Select(line => line[..Math.Min(line.Length, 200)]);
     failures.Add($"FAILED {name}: dotnet test ended with status {exit}\n{string.Join("\n", lines.Take(60))}");
 }
 

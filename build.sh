@@ -13,10 +13,12 @@ cd "$(dirname "${BASH_SOURCE[0]}")"
 export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_SKIP_FIRST_TIME_EXPERIENCE=1
 
 # Nothing here asks for input. A job in the background that touches the terminal's would be stopped.
-cake() {
+cake() (
+  # Compilers and tests end before profiling their hot code pays off, and spend much of their time writing new code.
+  export DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0
   dotnet tool restore --verbosity quiet
   dotnet cake --verbosity=quiet --target="$@"
-} < /dev/null
+) < /dev/null
 
 target=${1:-build}
 [ $# -eq 0 ] || shift

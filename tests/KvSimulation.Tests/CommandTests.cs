@@ -6,7 +6,8 @@ namespace KvSimulation.Tests;
 /// <summary>The command, as a process of its own.</summary>
 public sealed partial class CommandTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    /// <summary>In the suite, these tests get only the processor time that the others leave.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
 
     [Fact]
     public async Task Its_last_line_has_the_digest_which_is_the_same_in_every_process()
