@@ -49,7 +49,7 @@ internal static class StorageMutants
                 "new Buffers(new EntryBuffer(count), _buffers.Filling));",
                 "new Buffers(new EntryBuffer(count), null));"))
         {
-            Options = "--set akka.simulation.buffered-table=on",
+            Options = "--set akka.simulation.buffered-table=on --set kv.storage.entry-cache=0",
             Limit = 10,
         },
         new(

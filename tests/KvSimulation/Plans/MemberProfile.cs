@@ -51,8 +51,7 @@ internal static class MemberProfile
                 // Tombstones from a clock that was ahead stay until their time has come, and the run waits for that.
                 "kv.clock.max-drift = 2s",
                 "kv.clock.ceiling-window = 600ms",
-                // Caches, probes and the cluster's gossip would be much of the work.
-                "kv.storage.entry-cache = 64KiB",
+                // Probes and the cluster's gossip would be much of the work.
                 "kv.peers.probe-interval = 400ms",
                 $"kv.cluster.enabled = {(chance.Chance(0.05) ? "on" : "off")}",
             ],

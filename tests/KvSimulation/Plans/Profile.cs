@@ -22,6 +22,9 @@ internal static class Profile
 
     private static readonly string[] Memtables = ["64KiB", "1MiB", "64MiB"];
 
+    /// <summary>The last holds all keys of a run, and so hides what lies behind it.</summary>
+    private static readonly string[] EntryCaches = ["0", "1KiB", "64KiB"];
+
     private static readonly int[] FlushedEvents = [5, 40, 40, 1000];
 
     private static readonly string[] FlushIntervals = ["500ms", "5s", "20s"];
@@ -59,6 +62,7 @@ internal static class Profile
                 $"kv.hints.enabled = {Draw(chance, Hints)}",
                 $"kv.hints.window = {Draw(chance, HintWindows)}",
                 $"kv.hints.max-size = {Draw(chance, HintSizes)}",
+                $"kv.storage.entry-cache = {Draw(chance, EntryCaches)}",
             ],
         };
     }

@@ -27,6 +27,7 @@ public sealed class SlowTableNodeTests : ActorTest
         {
             MemtableSize = MemtableSize,
             PageCache = 1,
+            EntryCache = 0,
             ReadConnections = 2,
             LookupsPerConnection = Few,
             RestartBackoffMin = TimeSpan.FromMilliseconds(5),
