@@ -47,11 +47,14 @@ public sealed class KvSerializerTests(KvSerializerTests.Node node) : IClassFixtu
     private static ReplicaRequest WithDeadlineOf(ReplicaRequest request, object original) =>
         request with { Deadline = ((ReplicaRequest)original).Deadline };
 
-    /// <summary>An actor system without remoting and logs, but otherwise with the node's reference.conf.</summary>
+    /// <summary>An actor system with the node's reference.conf, less remoting and what needs the node.</summary>
     public sealed class Node : IDisposable
     {
         private const string Quiet =
-            "akka { actor.provider = local, loggers = [], loglevel = OFF, stdout-loglevel = OFF }";
+            """
+            akka { actor.provider = local, loggers = [], loglevel = OFF, stdout-loglevel = OFF }
+            akka.actor.default-dispatcher.executor = default-executor
+            """;
 
         public ActorSystem System { get; } = ActorSystem.Create("kv", ConfigurationFactory.ParseString(Quiet)
             .WithFallback(ConfigurationFactory.ParseString(
