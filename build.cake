@@ -45,7 +45,8 @@ tests.IsDependentOn("_clean-results").Does(async () =>
 {
     var lanes = GetFiles("tests/*/*.csproj")
         .Where(project => IsWanted(project) && IsTestProject(project.FullPath))
-        .OrderBy(project => project.FullPath)
+        // Those of real processes leave the least, so they come last.
+        .OrderBy(project => (project.FullPath.Contains("KvCluster.Tests"), project.FullPath))
         .GroupBy(project => onlyCompute.Contains(project.GetFilenameWithoutExtension().ToString()));
     await System.Threading.Tasks.Task.WhenAll(lanes.Select(lane => System.Threading.Tasks.Task.Run(() =>
     {
