@@ -19,6 +19,9 @@ public sealed class GuardTests
     [InlineData("Host: 192.0.2.1", HttpStatusCode.Forbidden)]
     [InlineData("Origin: http://page.example", HttpStatusCode.Forbidden)]
     [InlineData("Origin: null", HttpStatusCode.Forbidden)]
+    [InlineData("Content-Type: application/json; charset=UTF-8", HttpStatusCode.OK)]
+    [InlineData("Content-Type: application/json; charset=utf-16", HttpStatusCode.UnsupportedMediaType)]
+    [InlineData("Content-Type: text/plain; a=\"application/json\"", HttpStatusCode.UnsupportedMediaType)]
     [InlineData("Content-Type: text/plain", HttpStatusCode.UnsupportedMediaType)]
     [InlineData("Content-Type: application/x-www-form-urlencoded", HttpStatusCode.UnsupportedMediaType)]
     public async Task No_web_page_gives_commands(string header, HttpStatusCode status)
@@ -31,7 +34,7 @@ public sealed class GuardTests
         if (header.Split(": ") is [var name, var value])
         {
             if (name == "Content-Type")
-                request.Content.Headers.ContentType = new MediaTypeHeaderValue(value);
+                request.Content.Headers.ContentType = MediaTypeHeaderValue.Parse(value);
             else
                 request.Headers.Add(name, value);
         }

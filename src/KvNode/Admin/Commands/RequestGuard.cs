@@ -1,6 +1,7 @@
 using System.Net;
 using KvNode.Admin.Commands.Wire;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Net.Http.Headers;
 
 namespace KvNode.Admin.Commands;
 
@@ -25,10 +26,17 @@ internal sealed class RequestGuard(IEnumerable<string> names)
                 StatusCodes.Status403Forbidden, $"this node is not called '{host}': see petabridge.cmd.allowed-hosts");
         if (!HttpMethods.IsPost(request.Method))
             return (StatusCodes.Status405MethodNotAllowed, "commands are given with POST");
-        if (request.ContentType != WireTypes.ContentType)
+        if (!IsJson(request.ContentType))
             return (StatusCodes.Status415UnsupportedMediaType, $"commands are given as {WireTypes.ContentType}");
         return null;
     }
+
+    /// <summary>Many clients add the charset by themselves.</summary>
+    private static bool IsJson(string? contentType) =>
+        MediaTypeHeaderValue.TryParse(contentType, out var type)
+        && type.MediaType.Equals(WireTypes.ContentType, StringComparison.OrdinalIgnoreCase)
+        && (!type.Charset.HasValue
+            || HeaderUtilities.RemoveQuotes(type.Charset).Equals("utf-8", StringComparison.OrdinalIgnoreCase));
 
     /// <param name="own">The address of this machine that the client has connected to.</param>
     private static bool IsAddress(string host, IPAddress? own) =>
