@@ -115,4 +115,22 @@ public sealed class MoveSpecs : IAsyncLifetime
         await _cluster.Nodes.Hold(2 * (Keys + 1));
         Assert.Equal("kept", (await First.Client.Get("own")).Body);
     }
+
+    [Fact]
+    public async Task A_node_with_values_that_the_ring_would_take_for_deleted_is_refused_and_keeps_them()
+    {
+        var outsider = _cluster.Add();
+        outsider.ClockOffset = TimeSpan.FromDays(-11);
+        await outsider.Start([], Repairs.Quick);
+        await outsider.Client.Put("old", "kept");
+        await outsider.Stop();
+        outsider.ClockOffset = TimeSpan.Zero;
+
+        var refusal = await Assert.ThrowsAsync<IOException>(() => outsider.Join(First, Two));
+
+        Assert.Contains("gc-grace or older, such as 'old'", refusal.Message);
+        Assert.False(First.Host.Replication.Ring.IsMoving);
+        await outsider.Start([], Repairs.Quick);
+        Assert.Equal("kept", (await outsider.Client.Get("old")).Body);
+    }
 }

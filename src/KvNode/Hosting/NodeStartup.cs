@@ -32,12 +32,11 @@ internal static class NodeStartup
         var admin = new AdminStartup(node, settings.Admin);
 
         // The ring, the clock and the peers.
-        var ring = await LoadRingAsync(node, settings, storage);
+        var (ring, opened) = await LoadRingAsync(node, settings, storage);
         var (peers, shared, ringKeeper) = FollowRing(node, settings, storage, ring);
 
         // The local data.
-        var table = await NodeStorage.OpenTableAsync(node, settings.Storage, storage, peers.Table);
-        var store = await ReplicaStartup.RecoverAsync(node, settings.Storage, table, storage.SyncJournal);
+        var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, ring.State);
         var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         store = store with { Marks = marks.Of };
         ring.HasData = () => store.State.Highest > Version.None;
@@ -65,8 +64,8 @@ internal static class NodeStartup
         var http = new HttpStartup(node, settings, shared);
         var front = http.StartFront(ranges.Source);
         var listener = await http.ListenAsync(front, reporter, traffic);
-        await admin.StartCommandsAsync(
-            settings.Pbm, repair, ringKeeper, store.Journal, cluster, new LiveBackup(node, settings, table).Take);
+        var backup = new LiveBackup(node, settings, store.Table);
+        await admin.StartCommandsAsync(settings.Pbm, repair, ringKeeper, store.Journal, cluster, backup.Take);
         http.Announce(listener);
         return new NodeHost(system, front, listener, shared);
     }
@@ -78,13 +77,20 @@ internal static class NodeStartup
         return new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers);
     }
 
-    private static async Task<RingStartup> LoadRingAsync(NodeContext node, NodeSettings settings, INodeStorage storage)
+    /// <returns>The ring, and the local data if a join had to look at it.</returns>
+    private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
+        NodeContext node, NodeSettings settings, INodeStorage storage)
     {
         var store = storage.OpenRing();
-        await RingJoin.RunAsync(node, settings.RingKeeping, store);
+        LocalReplica? data = null;
+        await RingJoin.RunAsync(node, settings.RingKeeping, store, async other =>
+        {
+            data = await NodeStorage.RecoverAsync(node, settings.Storage, storage, other);
+            ForeignData.Check(data.State.Table, settings.Repair.Grace, node.Time.GetUtcNow());
+        });
         var ring = RingStartup.Load(store, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
         storage.Remember(node.Remoting.Address);
-        return ring;
+        return (ring, data);
     }
 
     /// <summary>Starts the clock, the table of the peers, and the keeper that updates it as the ring changes.</summary>

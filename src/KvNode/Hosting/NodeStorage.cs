@@ -2,8 +2,9 @@ using System.Reflection;
 using System.Runtime.ExceptionServices;
 using Akka.Persistence;
 using KvNode.Lifecycle;
-using KvNode.Peers;
 using KvNode.Remoting;
+using KvNode.Replica;
+using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Takeover;
@@ -17,10 +18,15 @@ internal static class NodeStorage
     public static INodeStorage Open(NodeSettings settings) =>
         settings.Database.Class is { } type ? Make(type, settings) : new FolderStorage(settings);
 
-    /// <summary>Opens the entry table, after taking over what a former release has stored.</summary>
-    /// <exception cref="IOException">The table is unusable, or a peer still runs that release.</exception>
-    public static async Task<IEntryTable> OpenTableAsync(
-        NodeContext node, StorageSettings settings, INodeStorage storage, PeerTable peers)
+    /// <summary>Takes over what a former release has stored, opens the entry table, and replays the journal.</summary>
+    /// <exception cref="IOException">The data is unusable, or a peer still runs that release.</exception>
+    public static async Task<LocalReplica> RecoverAsync(
+        NodeContext node, StorageSettings settings, INodeStorage storage, RingState ring) =>
+        await ReplicaStartup.RecoverAsync(
+            node, settings, await OpenTableAsync(node, settings, storage, ring), storage.SyncJournal);
+
+    private static async Task<IEntryTable> OpenTableAsync(
+        NodeContext node, StorageSettings settings, INodeStorage storage, RingState ring)
     {
         if (storage is not FolderStorage files)
             return await TakeoverStartup.OpenTableAsync(node, settings, storage, folder: null, hasFormerFiles: false);
@@ -28,8 +34,8 @@ internal static class NodeStorage
         files.Log = node.System.Log;
         if (files.Folder.IsFormer)
         {
-            await RemotingStartup.RefuseFormerPeersAsync(
-                node.System, peers.Others.Select(peer => peer.Member.Address), node.Time);
+            var peers = HashRing.Of(ring).Nodes.Select(member => member.Address).Except([node.Remoting.Address]);
+            await RemotingStartup.RefuseFormerPeersAsync(node.System, peers, node.Time);
         }
         else
         {

@@ -11,8 +11,10 @@ namespace KvNode.Membership;
 internal static class RingJoin
 {
     /// <summary>Saves their ring with this node in it, unless the data folder has that ring already.</summary>
+    /// <param name="checkData">Gets their ring if the folder has another one, and may throw to keep that.</param>
     /// <exception cref="IOException">The node cannot join; the message says why.</exception>
-    public static async Task RunAsync(NodeContext node, RingSettings settings, IRingStore store)
+    public static async Task RunAsync(
+        NodeContext node, RingSettings settings, IRingStore store, Func<RingState, Task> checkData)
     {
         var (address, stored) = (node.Remoting.Address, RingStartup.Read(store));
         string[] members = [.. settings.Join.Where(member => member != address)];
@@ -32,6 +34,8 @@ internal static class RingJoin
                 + $"first run 'pbm kv join {address}' on a member of the ring that it is to join");
         }
 
+        if (stored is not null)
+            await checkData(ring);
         store.Save(Enter(ring, address, node.Time, hasData: stored is not null).ToString());
         node.System.Log.Info(MembershipEvents.RingChanged, $"this node joins {string.Join(", ", ring.Members)}");
     }

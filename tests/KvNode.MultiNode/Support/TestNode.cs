@@ -15,6 +15,9 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
 
     public string DataFolder => dataFolder;
 
+    /// <summary>How wrong its wall clock is from the next start on.</summary>
+    public TimeSpan ClockOffset { get; set; } = clockOffset;
+
     public NodeHost Host => _host ?? throw new InvalidOperationException($"{Address} does not run");
 
     public KvClient Client => _client ?? throw new InvalidOperationException($"{Address} does not run");
@@ -41,7 +44,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
             .. more,
         ];
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
-        _host = await NodeHost.StartAsync(settings, NullLoggerFactory.Instance, new ShiftedTime(clockOffset));
+        _host = await NodeHost.StartAsync(settings, NullLoggerFactory.Instance, new ShiftedTime(ClockOffset));
         _client = new KvClient(new Uri($"http://127.0.0.1:{_host.HttpPort}"));
     }
 
