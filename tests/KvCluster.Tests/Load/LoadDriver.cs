@@ -11,6 +11,9 @@ internal sealed class LoadDriver : IAsyncDisposable
     /// <summary>How long a client waits that finds no node to talk to.</summary>
     private static readonly TimeSpan Retry = TimeSpan.FromMilliseconds(20);
 
+    /// <summary>The most times that the wait doubles. Refused connections take time from the starting nodes.</summary>
+    private const int Doublings = 3;
+
     private readonly History _history;
     private readonly KvClient[] _clients;
     private readonly CancellationTokenSource _stop = new();
@@ -81,6 +84,7 @@ internal sealed class LoadDriver : IAsyncDisposable
 
     private async Task Work(int worker, Random chance)
     {
+        var refusals = 0;
         for (var sequence = 0; !_stop.IsCancellationRequested; sequence++)
         {
             var key = KeyOf(worker, chance.Next(_keysPerWorker));
@@ -92,8 +96,9 @@ internal sealed class LoadDriver : IAsyncDisposable
                 < 7 => await Write(worker, key, null, node),
                 _ => await Read(worker, key, node),
             };
+            refusals = answer.IsRefused ? refusals + 1 : 0;
             if (answer.IsRefused || IsLight)
-                await Task.Delay(Retry);
+                await Task.Delay(Retry * (1 << Math.Clamp(refusals - 1, 0, Doublings)));
         }
     }
 

@@ -56,7 +56,8 @@ internal sealed class Node(string name, string dataFolder) : IDisposable
                     $"{Name} ended with {Process.ExitCode} instead of starting:\n{Process.Output}");
             if (await IsReady())
                 return clock.Elapsed;
-            await Task.Delay(10);
+            // A refused connection costs several exceptions, and takes their time from the starting node.
+            await Task.Delay(Process.Output.Contains("Listening on", StringComparison.Ordinal) ? 10 : 100);
         }
 
         throw new TimeoutException(
