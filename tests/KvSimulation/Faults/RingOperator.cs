@@ -113,6 +113,13 @@ internal sealed class RingOperator(SimulationWorld world, Cluster cluster, RunOp
             machine.Erase();
             machine.IsInUse = false;
         }
+        else if (!machine.IsUp && own is not null && own.Find(machine.Address) is null && node is { IsDead: false })
+        {
+            // It was taken in again while it was down. Its start fails, and says to do this.
+            history.Add(new Event(world.Ticks, $"operator: n{machine.Number} has left, and joins anew, emptied"));
+            machine.Erase();
+            Start(machine, Joining(machine));
+        }
         else if (machine.IsInUse && own is null && machine.Config.Join.Count > 0)
         {
             machine.Config = Joining(machine);
