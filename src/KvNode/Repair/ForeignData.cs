@@ -1,6 +1,7 @@
 using KvMessages;
 using KvNode.Repair.Rounds;
 using KvNode.Storage;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Repair;
 
@@ -19,7 +20,7 @@ internal static class ForeignData
             return;
         var oldest = (now - age + Horizon.Step(age)).ToUnixTimeMilliseconds();
         using var reader = table.OpenScanner();
-        using var rows = reader.Scan(Key.FromUtf8([0]), to: null);
+        using var rows = reader.Scan(StampIndex.FirstKey, to: null);
         while (rows.Next() is { } entry)
         {
             if (entry.Version.Milliseconds < oldest && entry.IsLiveAt(now.ToUnixTimeMilliseconds()))
