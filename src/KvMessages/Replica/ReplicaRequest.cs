@@ -33,6 +33,12 @@ public abstract record ReplicaRequest
 public sealed record WriteReplica(Entry Entry, bool IsWriteBack = false) : ReplicaRequest
 {
     public override Key Key => Entry.Key;
+
+    /// <summary>
+    /// The id of the sender's ring, for a hint: any version of that ring takes it, and a replica of another ring
+    /// answers <see cref="OtherRing"/>. 0 accepts any ring.
+    /// </summary>
+    public ulong RingId { get; init; }
 }
 
 /// <summary>

@@ -16,6 +16,7 @@ internal static class FromProto
         new(Valid.Entry(entries, nameof(WriteReplica)), proto.IsWriteBack)
         {
             Ring = proto.Ring,
+            RingId = proto.RingId,
             Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
             Trace = proto.HasTrace ? proto.Trace : null,
         };

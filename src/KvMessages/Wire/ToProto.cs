@@ -57,7 +57,12 @@ internal static class ToProto
 
     private static Proto.WriteReplica Map(WriteReplica write, TimeSpan now)
     {
-        var proto = new Proto.WriteReplica { IsWriteBack = write.IsWriteBack, Ring = write.Ring };
+        var proto = new Proto.WriteReplica
+        {
+            IsWriteBack = write.IsWriteBack,
+            Ring = write.Ring,
+            RingId = write.RingId,
+        };
         if (write.Trace is { } trace)
             proto.Trace = trace;
         if (TimeoutOf(write, now) is { } timeout)

@@ -94,7 +94,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         {
             _unanswered.Add(i);
             var entry = shared.Clock.Lone.Timed(page.Hints[i].Entry);
-            var request = new WriteReplica(entry, IsWriteBack: true) { Deadline = deadline };
+            var request = new WriteReplica(entry, IsWriteBack: true) { RingId = shared.Ring.Id, Deadline = deadline };
             Context.ActorOf(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i)));
         }
     }

@@ -31,7 +31,7 @@ internal sealed class RingGuard(
             // An asker that names a ring asks again a little later.
             asker.Tell(request.Ring == 0 ? TooEarly : new OtherRing(ring.Version, ring.Id), this);
         }
-        else if (request.Ring == 0)
+        else if (request.Ring == 0 && !IsForeignHint(request, ring))
         {
             serverOf(request).Tell(request, asker);
         }
@@ -48,4 +48,8 @@ internal sealed class RingGuard(
             keeper.Tell(new MetOtherRing(asker.Path.Address), this);
         }
     }
+
+    /// <summary>The address of a former member may serve another ring by now.</summary>
+    private static bool IsForeignHint(ReplicaRequest request, HashRing ring) =>
+        request is WriteReplica { RingId: not 0 and var id } && id != ring.Id;
 }

@@ -57,6 +57,7 @@ internal static class Samples
         ["WriteReplica.tombstone"] = new WriteReplica(Tombstone),
         ["WriteReplica.big"] = new WriteReplica(Big),
         ["WriteReplica.back"] = new WriteReplica(Value, IsWriteBack: true),
+        ["WriteReplica.hint"] = new WriteReplica(Value, IsWriteBack: true) { RingId = 0x0102030405060708 },
         ["WriteReplica.back-with-deadline"] =
             new WriteReplica(Value, IsWriteBack: true) { Deadline = TimeSpan.FromSeconds(300) },
         ["ReplaceReplica"] = new ReplaceReplica(Value, Version.Of(1_600_000_000_000, 1, 1)),

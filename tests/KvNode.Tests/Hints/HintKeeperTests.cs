@@ -47,6 +47,18 @@ public sealed class HintKeeperTests : ActorTest
     }
 
     [Fact]
+    public void A_hint_names_its_ring_and_is_kept_while_another_ring_has_the_address()
+    {
+        Start();
+        Leave(7);
+
+        Assert.Equal(Stage.First.Id, _replica.ExpectMsg<WriteReplica>(Patience).RingId);
+        _replica.Reply(new OtherRing(Ring: 1, Stage.First.Id + 1));
+
+        Assert.Equal(7, Take());
+    }
+
+    [Fact]
     public void A_hint_that_is_refused_comes_again_and_counts_once()
     {
         Start();

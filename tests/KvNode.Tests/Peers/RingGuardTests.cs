@@ -35,6 +35,20 @@ public sealed class RingGuardTests : ActorTest
     }
 
     [Fact]
+    public void A_hint_is_taken_from_any_version_of_the_own_ring_and_from_no_other_ring()
+    {
+        var guard = new RingGuard(new Stage(this).Peers, CreateTestProbe().Ref, () => false, _ => TestActor);
+        var asker = CreateTestProbe();
+        var hint = new WriteReplica(Entry.Tombstone(Read.Key, new Version(1)), IsWriteBack: true);
+
+        guard.Tell(hint with { RingId = Stage.First.Id + 1 }, asker.Ref);
+        guard.Tell(hint with { RingId = Stage.First.Id }, asker.Ref);
+
+        Assert.Equal(Stage.First.Id, asker.ExpectMsg<OtherRing>().Id);
+        Assert.Equal(Stage.First.Id, ExpectMsg<WriteReplica>().RingId);
+    }
+
+    [Fact]
     public void As_long_as_the_node_stands_apart_it_serves_itself_and_asks_others_to_come_again()
     {
         var (keeper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
