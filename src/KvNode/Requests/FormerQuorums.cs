@@ -7,6 +7,13 @@ namespace KvNode.Requests;
 /// <summary>The replicas from before a switch that must be read, so that a request misses no earlier write.</summary>
 internal static class FormerQuorums
 {
+    /// <summary>Whether the switch has left the request the same replicas, whose quorums still overlap.</summary>
+    /// <param name="quorum">The request's quorum in the switched ring.</param>
+    public static bool AreUnchanged(HashRing ring, int partition, Quorum quorum, ReplicationSettings settings) =>
+        Of(ring, partition, quorum, settings) is [var former] && former == quorum
+        && ring.Former!.Owners(partition, quorum.From).AsSpan()
+            .SequenceEqual(ring.Owners(partition, quorum.From).AsSpan());
+
     /// <param name="quorum">The request's quorum in the switched ring.</param>
     /// <returns>Quorums of the former preference list, all of which are needed; the widest is last.</returns>
     public static Quorum[] Of(HashRing ring, int partition, Quorum quorum, ReplicationSettings settings)

@@ -13,7 +13,7 @@ internal sealed class ReplicaAsks(Replication shared, ClientRequest request)
     /// <param name="context">The coordinator's context.</param>
     public void Ask(IActorContext context, ReplicaQuestion question)
     {
-        if (question.Ring is { Former: not null } switched)
+        if (question.Ring is { Former: not null } switched && HasMoved(switched))
         {
             HandoverIn(context, switched, question.Request.Deadline).Tell(question, context.Self);
             return;
@@ -35,6 +35,9 @@ internal sealed class ReplicaAsks(Replication shared, ClientRequest request)
 
     /// <summary>Abandons the questions to the local replica when the coordinator stops.</summary>
     public void GiveUp() => _own.ForEach(ask => ask.GiveUp());
+
+    private bool HasMoved(HashRing ring) => !FormerQuorums.AreUnchanged(
+        ring, request.Key.Partition, shared.Settings.QuorumOf(request, ring), shared.Settings);
 
     private IActorRef HandoverIn(IActorContext context, HashRing ring, TimeSpan deadline)
     {

@@ -56,6 +56,20 @@ public sealed class KeyHandoverTests : ActorTest
     }
 
     [Fact]
+    public void Only_a_key_whose_replicas_have_changed_is_handed_over()
+    {
+        var ring = HashRing.Of(RingState.Of("a:1", "b:1", "c:1").Switched(new TakeIn("d:1")));
+        var joiner = ring.Members.Single(member => member.Address == "d:1");
+
+        var isKept = Enumerable.Range(0, Key.Partitions).ToLookup(
+            partition => FormerQuorums.AreUnchanged(ring, partition, new Quorum(2, 2), _stage.Shared.Settings));
+
+        Assert.NotEmpty(isKept[true]);
+        Assert.All(isKept[true], partition => Assert.False(ring.Owners(partition, 2).Contains(joiner)));
+        Assert.Contains(isKept[false], partition => ring.Owners(partition, 2).Contains(joiner));
+    }
+
+    [Fact]
     public void An_acknowledgement_of_a_write_from_before_the_switch_is_held_back()
     {
         new FencedAsker(TestActor, _stage.Peers, HashRing.Of(Stage.First)).Tell(new Journaled(Late.Version), TestActor);
