@@ -87,6 +87,7 @@ Task("_standalone").Does(() =>
 
 Task("build").IsDependentOn("_compile");
 Task("node").IsDependentOn("_node");
+Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
 Task("pack")
     .IsDependentOn("_tools")

@@ -5,7 +5,7 @@
 #   run     builds the node and starts a cluster of three on this machine; arguments as for `akka-kv local`
 #   test    builds and runs every test; the last line is `N passed, N failed, N skipped`; --only=NAME takes some projects.
 #           As root on Debian it installs what the tests need, elsewhere it says what that is (tests/install.sh)
-#   bench   builds and runs the benchmarks; arguments as for bench/KvBench
+#   bench   builds and runs the benchmarks, on the node as it is packed; arguments as for bench/KvBench
 #   pack    makes the node and pbm as .NET tools in artifacts/packages, as one folder with a runtime of its own in
 #           artifacts/standalone, and as one without in artifacts/KvNode and artifacts/Pbm
 set -euo pipefail
@@ -36,7 +36,7 @@ case $target in
     exec dotnet src/KvNode/bin/Release/net10.0/KvNode.dll local "$@"
     ;;
   bench)
-    cake build
+    cake bench
     exec dotnet bench/KvBench/bin/Release/net10.0/KvBench.dll "$@"
     ;;
   *)

@@ -74,7 +74,7 @@ internal sealed class Cluster : IDisposable
     public static string[] NodeArguments(
         string root, int http, IReadOnlyList<int> remotePorts, int index, string data) =>
     [
-        Path.Combine(root, "src", "KvNode", "bin", "Release", "net10.0", "KvNode.dll"), "run",
+        Path.Combine(root, "artifacts", "KvNode", "KvNode.dll"), "run",
         "--http-port", Text(http), "--remote-port", Text(remotePorts[index]), "--data", data,
         // Also known to nodes that take no commands yet.
         "--set", "petabridge.cmd.port=0",

@@ -13,7 +13,8 @@ internal sealed class PacedLoad : IDisposable
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan Hopeless = TimeSpan.FromSeconds(30);
 
-    private readonly Stack<Socket> _idle = [];
+    /// <summary>They take turns, since a server closes a connection that stays idle.</summary>
+    private readonly Queue<Socket> _idle = [];
     private readonly Dictionary<Socket, TimeSpan> _busy = [];
     private readonly List<Socket> _answered = [];
     private readonly byte[] _buffer = new byte[16 * 1024];
@@ -22,8 +23,9 @@ internal sealed class PacedLoad : IDisposable
     {
         while (_idle.Count < connections)
         {
-            _idle.Push(new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true });
-            _idle.Peek().Connect(IPAddress.Loopback, target.Port);
+            var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            _idle.Enqueue(socket);
+            socket.Connect(IPAddress.Loopback, target.Port);
         }
     }
 
@@ -37,7 +39,7 @@ internal sealed class PacedLoad : IDisposable
         {
             if (clock.Elapsed > length + Hopeless)
                 throw new IOException($"{count - done.Count} requests got no answer");
-            while (sent < count && sent <= rate * clock.Elapsed.TotalSeconds && _idle.TryPop(out var socket))
+            while (sent < count && sent <= rate * clock.Elapsed.TotalSeconds && _idle.TryDequeue(out var socket))
             {
                 _busy[socket] = TimeSpan.FromSeconds(sent++ / rate);
                 socket.Send(mix.Next());
@@ -47,7 +49,7 @@ internal sealed class PacedLoad : IDisposable
             foreach (var socket in Answered())
             {
                 _busy.Remove(socket, out var due);
-                _idle.Push(socket);
+                _idle.Enqueue(socket);
                 var status = ReadStatus(socket);
                 done.Add(new Exchange(due, clock.Elapsed - due, status));
             }
