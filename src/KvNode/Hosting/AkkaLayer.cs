@@ -34,6 +34,7 @@ internal static class AkkaLayer
             $$"""
             akka {
               actor.range-dispatcher.dedicated-thread-pool.thread-count = {{settings.Range.Threads}}
+              actor.background-dispatcher.nice = {{settings.Storage.BackgroundNice}}
               coordinated-shutdown {
                 terminate-actor-system = off
                 run-by-actor-system-terminate = off

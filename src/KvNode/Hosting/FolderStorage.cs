@@ -100,6 +100,7 @@ internal sealed class FolderStorage : INodeStorage
         var state = RocksTable.Open(
             new RocksSettings(_folder.Files.State, storage.MemtableSize, storage.PageCache, storage.CheckBelow)
             {
+                CompactionNice = storage.BackgroundNice,
                 IsExpected = JournalOwner.Names(journal).Count > 0,
                 Log = Log,
             });

@@ -18,10 +18,10 @@ public sealed record RepairSettings
     public long MoveRate { get; init; } = 32 << 20;
 
     /// <summary>The share of the time in which a repair or a move has questions open; it pauses for the rest.</summary>
-    public double TimeShare { get; init; } = 0.5;
+    public double TimeShare { get; init; } = 0.25;
 
     /// <summary>The most entries that are copied at once.</summary>
-    public int Batch { get; init; } = 128;
+    public int Batch { get; init; } = 32;
 
     /// <summary>The most bytes that are copied at once; a single entry may exceed it.</summary>
     public int BatchSize { get; init; } = 512 << 10;

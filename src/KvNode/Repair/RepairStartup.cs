@@ -18,7 +18,7 @@ internal sealed class RepairStartup(RepairContext repair)
 
     /// <summary>The <see cref="TreeServer"/>.</summary>
     public IActorRef Trees { get; } = repair.Node.System.ActorOf(
-        Props.Create<TreeServer>(repair).WithDispatcher(StorageDispatchers.Blocking), TreeServer.Name);
+        Props.Create<TreeServer>(repair).WithDispatcher(StorageDispatchers.Background), TreeServer.Name);
 
     /// <summary>The <see cref="Repairer"/>.</summary>
     public IActorRef Rounds { get; } = repair.Node.System.ActorOf(Props.Create<Repairer>(repair), Repairer.Name);
@@ -46,7 +46,7 @@ internal sealed class RepairStartup(RepairContext repair)
         if (Context.Settings.Grace is { } grace && Context.State.CanPurge)
             system.ActorOf(Props.Create<TombstoneCollector>(Context, grace), TombstoneCollector.Name);
         var mover = system.ActorOf(
-            Props.Create<Mover>(Context, ringKeeper).WithDispatcher(StorageDispatchers.Blocking), Mover.Name);
+            Props.Create<Mover>(Context, ringKeeper).WithDispatcher(StorageDispatchers.Background), Mover.Name);
         if (Context.Marks.Lost(Context.Ring).Length == 0)
             return;
         var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

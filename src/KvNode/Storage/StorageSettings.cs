@@ -55,6 +55,9 @@ public sealed record StorageSettings
     /// <summary>Time from the end of one scrub to the start of the next; null disables scrubbing.</summary>
     public required TimeSpan? ScrubInterval { get; init; }
 
+    /// <summary>Added to the nice value of the threads that no request waits for.</summary>
+    public int BackgroundNice { get; init; }
+
     /// <summary>Time between two sweeps of expired values.</summary>
     public required TimeSpan SweepInterval { get; init; }
 
@@ -89,6 +92,7 @@ public sealed record StorageSettings
             CheckBelow = reader.Size("kv.storage.check-below", 0, int.MaxValue),
             ScrubRate = reader.Size("kv.storage.scrub-rate", 1024, int.MaxValue),
             ScrubInterval = reader.DurationOr("off", "kv.storage.scrub-interval", TimeSpan.FromMilliseconds(1)),
+            BackgroundNice = reader.Number("kv.storage.background-nice", 0, 19),
             SweepInterval = reader.Duration("kv.storage.sweep-interval", TimeSpan.FromMilliseconds(100)),
             SweepBatch = reader.Number("kv.storage.sweep-batch", 1, 100_000),
             RestartBackoffMin = reader.Duration("kv.storage.restart-backoff-min", TimeSpan.FromMilliseconds(1)),

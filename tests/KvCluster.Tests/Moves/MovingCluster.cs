@@ -12,6 +12,10 @@ internal sealed class MovingCluster : IDisposable
 
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(Variable.Number("KV_MOVE_MINUTES", 3));
 
+    /// <summary>The defaults spare the clients' latency, which these runs do not judge.</summary>
+    private static readonly string[] Settings =
+        ["kv.replication.default-from=3", "kv.repair.time-share=1", "kv.repair.batch=256"];
+
     private readonly Cluster _cluster = Cluster.Of(5);
     private readonly HttpClient _http = new();
 
@@ -75,7 +79,7 @@ internal sealed class MovingCluster : IDisposable
     }
 
     private static void Launch(Node node, string peers, params string[] more) =>
-        node.Launch(peers, ["--set", "kv.replication.default-from=3", .. more]);
+        node.Launch(peers, [.. Settings.SelectMany(setting => (string[])["--set", setting]), .. more]);
 
     private static string LogOf(Node node) => string.Join('\n', node.Process.Output.Split('\n').TakeLast(40));
 

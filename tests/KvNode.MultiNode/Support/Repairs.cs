@@ -15,7 +15,8 @@ internal static class Repairs
 
     public static string[] Quick { get; } =
     [
-        "kv.repair.look-interval=20ms", "kv.repair.time-share=1", "kv.ring.gossip-interval=100ms",
+        "kv.repair.look-interval=20ms", "kv.repair.time-share=1", "kv.repair.batch=128",
+        "kv.ring.gossip-interval=100ms",
         "kv.replication.deadline=4s", "kv.peers.silent-after=5s", "kv.cluster.enabled=off",
     ];
 

@@ -16,7 +16,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
     private static readonly string[] Dispatchers =
         [
             "akka.actor.storage-dispatcher", "akka.actor.lookup-dispatcher", "akka.actor.link-dispatcher",
-            "akka.actor.range-dispatcher", "akka.actor.request-dispatcher",
+            "akka.actor.range-dispatcher", "akka.actor.request-dispatcher", "akka.actor.background-dispatcher",
         ];
 
     /// <summary>The members whose ring the node joins.</summary>

@@ -7,12 +7,9 @@ namespace KvNode.Repair.Exchange;
 /// Afterwards each target holds, for every key, at least what any party held when its root was read. Repairs, refills
 /// and moves all use it, with different <see cref="Role"/>s. <see cref="ExchangeRules"/> makes the decisions.
 /// </summary>
-/// <param name="rate">Bytes a second.</param>
-internal sealed class PartitionExchange(RepairContext repair, Caller caller, long rate)
+internal sealed class PartitionExchange(RepairContext repair, Caller caller, Throttle throttle)
 {
     public static readonly int[] AllBuckets = [.. Enumerable.Range(0, EntryStamp.Buckets)];
-
-    private readonly Throttle _throttle = new(rate, repair.Settings.TimeShare, repair.Node);
 
     public EntryCopier Copier { get; } = new(repair, caller);
 
@@ -32,9 +29,9 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, lon
                 new Call(parties[party].Node, new ReadStamps(partition, buckets, merge.PositionOf(party)))));
             foreach (var (party, page) in dry.Zip(pages))
                 merge.Add(party, page);
-            await _throttle.PayAsync(pages.Sum(page => page.Entries.Sum(Throttle.SizeOf)));
+            await throttle.PayAsync(pages.Sum(page => page.Entries.Sum(Throttle.SizeOf)));
             foreach (var batch in Batches(merge.Take().Select(rules.Judge).OfType<KeyRepair>()))
-                await _throttle.PayAsync(await Copier.RunAsync(batch));
+                await throttle.PayAsync(await Copier.RunAsync(batch));
         }
     }
 
@@ -42,7 +39,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, lon
     {
         var leaves = await caller.AskAsync<Leaves>(
             rules.Parties.Select(party => new Call(party.Node, new ReadLeaves(partition))));
-        await _throttle.PayAsync(leaves.Sum(tree => tree.Hashes.Count(hash => hash != 0)) * sizeof(ulong));
+        await throttle.PayAsync(leaves.Sum(tree => tree.Hashes.Count(hash => hash != 0)) * sizeof(ulong));
         return Array.FindAll(AllBuckets, bucket => rules.Differ(Array.ConvertAll(leaves, tree => tree.Hashes[bucket])));
     }
 
@@ -59,7 +56,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, lon
         {
             batch.Add(key);
             size += key.Receivers.Length > 0 ? key.Newest.Size : 0;
-            if (batch.Count < repair.Settings.Batch && size < Math.Min(repair.Settings.BatchSize, _throttle.Rate))
+            if (batch.Count < repair.Settings.Batch && size < Math.Min(repair.Settings.BatchSize, throttle.Rate))
                 continue;
             yield return batch;
             (batch, size) = ([], 0);

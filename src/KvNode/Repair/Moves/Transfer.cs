@@ -71,7 +71,10 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
     /// <returns>The first failure. It does not hold up the other partitions.</returns>
     private async Task<string?> ExchangeAsync(Caller caller, List<(int Partition, Party[] Parties)> work)
     {
-        var exchange = new PartitionExchange(repair, caller, repair.Settings.MoveRate);
+        // Requests cost twice as much while the owners catch up, so pauses would only prolong that.
+        var share = stage == TransferStage.CatchingUp ? 1 : repair.Settings.TimeShare;
+        var throttle = new Throttle(repair.Settings.MoveRate, share, repair.Node);
+        var exchange = new PartitionExchange(repair, caller, throttle);
         string? fault = null;
         foreach (var group in work.Chunk(TransferRules.AtOnce(work.SelectMany(one => one.Parties), repair.Settings)))
         {

@@ -22,7 +22,8 @@ internal sealed class RepairRound(RepairContext repair)
         if (ring.Former is not null)
             return new RepairOutcome(partitions.Length, 0, 0, Moving);
         var survey = await Survey.TakeAsync(_caller, ring.Members, partitions);
-        var exchange = new PartitionExchange(repair, _caller, repair.Settings.Rate);
+        var exchange = new PartitionExchange(
+            repair, _caller, new Throttle(repair.Settings.Rate, repair.Settings.TimeShare, repair.Node));
         var repaired = new SortedDictionary<int, Party[]>();
         string? fault = null;
         foreach (var partition in partitions)

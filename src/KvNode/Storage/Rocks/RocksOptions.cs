@@ -42,6 +42,12 @@ internal static class RocksOptions
     /// </summary>
     private const ulong IndexLevel = 16 << 20;
 
+    /// <summary>
+    /// A new file goes to the disk in steps of this many bytes. Synced only at its end, it would hold up the journal's
+    /// commits for a tenth of a second.
+    /// </summary>
+    private const ulong WriteBackStep = 512 << 10;
+
     public static DbOptions Of(RocksSettings settings)
     {
         var options = new DbOptions()
@@ -49,6 +55,7 @@ internal static class RocksOptions
             .SetCreateMissingColumnFamilies()
             .SetMaxBackgroundCompactions(1)
             .SetMaxBackgroundFlushes(1)
+            .SetBytesPerSync(WriteBackStep)
             .SetKeepLogFileNum(LogFiles)
             .SetStatsDumpPeriodSec(0)
             .SetManifestPreallocationSize(ManifestPreallocation)
@@ -56,10 +63,14 @@ internal static class RocksOptions
         // Without atomic flush, the journal could be trimmed while one column family is still only in memory.
         Native.Instance.rocksdb_options_set_atomic_flush(options.Handle, 1);
         // With a file manager, RocksDB recovers from a full disk once there is space; without one it never does.
+        var process = Native.Instance.rocksdb_create_default_env();
         Native.Instance.rocksdb_options_set_sst_file_manager(
-            options.Handle,
-            Native.Instance.rocksdb_sst_file_manager_create(Native.Instance.rocksdb_create_default_env()));
+            options.Handle, Native.Instance.rocksdb_sst_file_manager_create(process));
+        // The compaction thread inherits its priority. RocksDB can only set the lowest, which would starve it.
+        BackgroundThread.Start("rocksdb", settings.CompactionNice, StartCompactionThread).Join();
         return options;
+
+        void StartCompactionThread() => Native.Instance.rocksdb_env_set_background_threads(process, 1);
     }
 
     public static ColumnFamilies Families(RocksSettings settings)

@@ -15,6 +15,9 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 
+    /// <summary>Added to the nice value of the compaction thread, by the first state that the process opens.</summary>
+    public int CompactionNice { get; init; }
+
     /// <summary>Receives the progress of a rescue, which can be slow.</summary>
     public ILoggingAdapter Log { get; init; } = NoLogger.Instance;
 }

@@ -38,7 +38,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
 
     public static Props Props(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time) =>
         Akka.Actor.Props.Create(() => new Scrubber(table, damage, settings, time))
-            .WithDispatcher(StorageDispatchers.Blocking);
+            .WithDispatcher(StorageDispatchers.Background);
 
     protected override void PreStart() => Begin();
 

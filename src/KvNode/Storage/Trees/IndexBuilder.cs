@@ -17,7 +17,8 @@ internal sealed class IndexBuilder(StampIndex index, StorageSettings settings) :
     public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(StampIndex index, StorageSettings settings) =>
-        Akka.Actor.Props.Create(() => new IndexBuilder(index, settings)).WithDispatcher(StorageDispatchers.Blocking);
+        Akka.Actor.Props.Create(() => new IndexBuilder(index, settings))
+            .WithDispatcher(StorageDispatchers.Background);
 
     protected override void PreStart() => Self.Tell(Step.Instance, Self);
 

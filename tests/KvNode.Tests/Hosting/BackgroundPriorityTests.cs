@@ -1,0 +1,39 @@
+using System.Globalization;
+using Akka.Actor;
+using Akka.Configuration;
+using KvNode.Storage;
+
+namespace KvNode.Tests.Hosting;
+
+public sealed class BackgroundPriorityTests() : ActorTest(Nice.WithFallback(TestConfig.Local))
+{
+    private static Config Nice => "akka.actor.background-dispatcher.nice = 3";
+
+    [Fact]
+    public void A_background_actor_runs_at_a_lower_priority_and_does_not_wait_for_a_blocked_one()
+    {
+        using var gate = new ManualResetEventSlim();
+        Start().Tell(gate, TestActor);
+
+        Start().Tell("how nice", TestActor);
+
+        ExpectMsg(Math.Min(19, OwnNice() + 3));
+        gate.Set();
+        ExpectMsg<int>();
+    }
+
+    /// <summary>The 19th field of the file, as proc_pid_stat(5) counts; the second may hold spaces.</summary>
+    private static int OwnNice() => int.Parse(
+        File.ReadAllText("/proc/thread-self/stat").Split(')')[^1].Split(' ')[17], CultureInfo.InvariantCulture);
+
+    private IActorRef Start() => Sys.ActorOf(Props.Create<Reporter>().WithDispatcher(StorageDispatchers.Background));
+
+    private sealed class Reporter : UntypedActor
+    {
+        protected override void OnReceive(object message)
+        {
+            (message as ManualResetEventSlim)?.Wait();
+            Sender.Tell(OwnNice(), Self);
+        }
+    }
+}
