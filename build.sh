@@ -15,7 +15,8 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 DOTNET_SKIP_FIRST_TIME_EXPE
 # Nothing here asks for input. A job in the background that touches the terminal's would be stopped.
 cake() (
   # Compilers and tests end before profiling their hot code pays off, and spend much of their time writing new code.
-  export DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0
+  # They recompile only what was called 0x400 times.
+  export DOTNET_TieredPGO=0 DOTNET_EnableWriteXorExecute=0 DOTNET_TC_CallCountThreshold=400
   dotnet tool restore --verbosity quiet
   dotnet cake --verbosity=quiet --target="$@"
 ) < /dev/null

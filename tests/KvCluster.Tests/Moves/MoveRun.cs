@@ -15,6 +15,9 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
     private LoadDriver _load = null!;
     private int _kills;
 
+    /// <summary>The kills that came before their step was over.</summary>
+    public int KillsInMoves { get; private set; }
+
     /// <returns>What the clients have seen.</returns>
     public async Task<History> Run()
     {
@@ -50,11 +53,21 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
     private async Task Shrink()
     {
         Node[] leaving = [.. cluster.Running.OrderBy(_ => chance.Next()).Take(2)];
+        cluster.Leaving.AddRange(leaving);
         await cluster.Command(["leave", .. leaving.Select(MovingCluster.AddressOf)]);
         await Finish(members: 3);
         foreach (var node in leaving)
         {
-            await TakesAtMost(node, 0);
+            if (cluster.HasLeft(node))
+            {
+                await node.Process.WaitForExit(MovingCluster.Limit);
+                Assert.Contains("has left the ring. To add it again", node.Process.Output);
+            }
+            else
+            {
+                await TakesAtMost(node, 0);
+            }
+
             await cluster.Destroy(node);
         }
 
@@ -85,7 +98,8 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
         if (_kills++ < kills)
         {
             // The load is the clock: more data takes more of its writes to move.
-            await _load.WaitForProgress(chance.Next(150 + (int)(ballast.Bytes / 500_000)), MovingCluster.Limit);
+            await _load.WaitForProgress(chance.Next(100 + (int)(ballast.Bytes / 500_000)), MovingCluster.Limit);
+            KillsInMoves += await cluster.IsMoving() ? 1 : 0;
             var victim = Any();
             await victim.Kill();
             cluster.Join(victim);

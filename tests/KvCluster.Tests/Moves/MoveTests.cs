@@ -18,6 +18,7 @@ public sealed class MoveTests(ITestOutputHelper output)
         {
             var run = new MoveRun(cluster, ballast, new Random(seed), Variable.Number("KV_MOVE_KILLS", 1));
             var history = await run.Run();
+            output.WriteLine($"{run.KillsInMoves} kills in a move, {history.AcknowledgedWrites} acknowledged writes");
 
             Assert.Empty(HistoryChecker.Objections(history.Operations));
             Assert.InRange(history.AcknowledgedWrites, 100, int.MaxValue);

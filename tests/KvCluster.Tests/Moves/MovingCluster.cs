@@ -24,6 +24,9 @@ internal sealed class MovingCluster : IDisposable
     /// <summary>The nodes that are in the ring, or on their way in or out.</summary>
     public List<Node> Running { get; } = [];
 
+    /// <summary>The nodes that were told to leave. One that is killed after it has left refuses to start again.</summary>
+    public List<Node> Leaving { get; } = [];
+
     public string Output => string.Join('\n', Running.Select(node => $"--- {AddressOf(node)}\n{LogOf(node)}"));
 
     public static string AddressOf(Node node) => $"127.0.0.1:{node.RemotePort}";
@@ -50,8 +53,10 @@ internal sealed class MovingCluster : IDisposable
     /// <summary>Kills a node and deletes its data.</summary>
     public async Task Destroy(Node node)
     {
-        await node.Kill();
+        if (!HasLeft(node))
+            await node.Kill();
         Running.Remove(node);
+        Leaving.Remove(node);
         Directory.Delete(node.DataFolder, recursive: true);
     }
 
@@ -72,6 +77,12 @@ internal sealed class MovingCluster : IDisposable
     public Task Moves() =>
         Eventually.Holds(() => Look(Running[0]), seen => seen?.IsMoving == true, "a move", Limit, LookMs);
 
+    /// <summary>Whether a node sees a move or a refill; one that does not listen yet has that before it.</summary>
+    public async Task<bool> IsMoving() =>
+        (await Task.WhenAll(Look(Running[0]), Look(Running[^1]))).Any(seen => seen is not { IsMoving: false });
+
+    public bool HasLeft(Node node) => Leaving.Contains(node) && !node.IsRunning;
+
     public void Dispose()
     {
         _http.Dispose();
@@ -84,12 +95,13 @@ internal sealed class MovingCluster : IDisposable
     private static string LogOf(Node node) => string.Join('\n', node.Process.Output.Split('\n').TakeLast(40));
 
     private async Task Sees(Node node, (bool IsMoving, int Members) expected) => await Eventually.Holds(
-        () => Look(node), seen => seen == expected, $"{AddressOf(node)} sees {expected}", Limit, LookMs);
+        () => Look(node), seen => seen == expected || HasLeft(node), $"{AddressOf(node)} sees {expected}", Limit,
+        LookMs);
 
     /// <summary>Null while the node does not listen.</summary>
     private async Task<(bool IsMoving, int Members)?> Look(Node node)
     {
-        Assert.True(node.IsRunning, $"{AddressOf(node)} has ended");
+        Assert.True(node.IsRunning || HasLeft(node), $"{AddressOf(node)} has ended");
         try
         {
             var report = await _http.GetFromJsonAsync<JsonElement>(new Uri(node.Url, "/v0/cluster"));

@@ -1,0 +1,39 @@
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests;
+
+/// <summary>A process has one compaction thread, so only a new one shows which priority that gets.</summary>
+public sealed class PriorityTests
+{
+    [Fact]
+    public async Task Compactions_and_repairs_have_a_lower_priority_than_flushes()
+    {
+        using var cluster = await Cluster.Start(1, "--set", "kv.storage.background-nice=4");
+
+        var lowered = Math.Min(19, NiceOf(cluster[0], "rocksdb:high").Single() + 4);
+
+        Assert.Equal([lowered], NiceOf(cluster[0], "rocksdb:low"));
+        Assert.Equal([lowered], NiceOf(cluster[0], "background").Distinct());
+    }
+
+    private static List<int> NiceOf(Node node, string thread) =>
+    [
+        .. Directory.GetDirectories($"/proc/{node.Process.Id}/task").Select(StatOf)
+            .Where(stat => stat.Contains($"({thread})"))
+            // The 19th field, as proc_pid_stat(5) counts.
+            .Select(stat => int.Parse(stat.Split(' ')[18], null)),
+    ];
+
+    private static string StatOf(string task)
+    {
+        try
+        {
+            return File.ReadAllText(Path.Combine(task, "stat"));
+        }
+        catch (IOException)
+        {
+            // The thread has ended.
+            return "";
+        }
+    }
+}
