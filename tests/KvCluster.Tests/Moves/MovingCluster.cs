@@ -24,7 +24,7 @@ internal sealed class MovingCluster : IDisposable
     /// <summary>The nodes that are in the ring, or on their way in or out.</summary>
     public List<Node> Running { get; } = [];
 
-    /// <summary>The nodes that were told to leave. One that is killed after it has left refuses to start again.</summary>
+    /// <summary>The nodes that were told to leave. Once they have left, they refuse to start again.</summary>
     public List<Node> Leaving { get; } = [];
 
     public string Output => string.Join('\n', Running.Select(node => $"--- {AddressOf(node)}\n{LogOf(node)}"));

@@ -19,10 +19,11 @@ public sealed partial class MetricsRouteTests : IAsyncLifetime
         _listener.Front.Answer = _ => new Unavailable("full", TimeSpan.FromSeconds(1));
         await _listener.SendAsync("GET", "/v0/entity?id=other-key");
 
-        var samples = await ReadAsync(
-            "http_server_request_duration_seconds_count"
-            + "{http_request_method=\"GET\",http_response_status_code=\"503\",url_scheme=\"http\","
-            + "http_route=\"/v0/entity\",error_type=\"503\"}");
+        // They may be measured in any order, and a scrape is no snapshot: only one that begins afterwards has them all.
+        await ReadAsync(Answered("PUT", 201));
+        await ReadAsync(Answered("GET", 404));
+        await ReadAsync(Answered("GET", 503, ",error_type=\"503\""));
+        var samples = await ReadAsync(Answered("PUT", 201));
 
         Assert.Equal(1, samples["kv_requests_total{operation=\"put\",outcome=\"ok\"}"]);
         Assert.Equal(1, samples["kv_requests_total{operation=\"get\",outcome=\"ok\"}"]);
@@ -62,6 +63,11 @@ public sealed partial class MetricsRouteTests : IAsyncLifetime
         Assert.Equal((200, "text/plain; version=0.0.4; charset=utf-8"), (head.Status, head["Content-Type"]));
         Assert.Equal((405, "GET, HEAD"), (put.Status, put["Allow"]));
     }
+
+    private static string Answered(string method, int status, string moreLabels = "") =>
+        "http_server_request_duration_seconds_count"
+        + $"{{http_request_method=\"{method}\",http_response_status_code=\"{status}\",url_scheme=\"http\","
+        + $"http_route=\"/v0/entity\"{moreLabels}}}";
 
     /// <summary>Polls, since the client may see a response before its request is measured.</summary>
     private async Task<IReadOnlyDictionary<string, double>> ReadAsync(string awaited)
