@@ -62,15 +62,15 @@ internal static class RocksOptions
             .SetDbWriteBufferSize((ulong)settings.WriteBuffer);
         // Without atomic flush, the journal could be trimmed while one column family is still only in memory.
         Native.Instance.rocksdb_options_set_atomic_flush(options.Handle, 1);
+        var env = Native.Instance.rocksdb_create_default_env();
         // With a file manager, RocksDB recovers from a full disk once there is space; without one it never does.
-        var process = Native.Instance.rocksdb_create_default_env();
         Native.Instance.rocksdb_options_set_sst_file_manager(
-            options.Handle, Native.Instance.rocksdb_sst_file_manager_create(process));
+            options.Handle, Native.Instance.rocksdb_sst_file_manager_create(env));
         // The compaction thread inherits its priority. RocksDB can only set the lowest, which would starve it.
         BackgroundThread.Start("rocksdb", settings.CompactionNice, StartCompactionThread).Join();
         return options;
 
-        void StartCompactionThread() => Native.Instance.rocksdb_env_set_background_threads(process, 1);
+        void StartCompactionThread() => Native.Instance.rocksdb_env_set_background_threads(env, 1);
     }
 
     public static ColumnFamilies Families(RocksSettings settings)
