@@ -11,7 +11,7 @@ internal static class MoveCommands
         new("--keys") { Description = "how many keys are written", DefaultValueFactory = _ => 1_000_000 };
 
     private static readonly Option<double> Rate =
-        new("--rate") { Description = "requests a second", DefaultValueFactory = _ => 250 };
+        new("--rate") { Description = "requests a second", DefaultValueFactory = _ => 500 };
 
     private static readonly Option<string[]> Set = new("--set") { Description = "key=value for the nodes" };
 
