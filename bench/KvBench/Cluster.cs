@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
@@ -9,6 +10,8 @@ namespace KvBench;
 /// </summary>
 internal sealed class Cluster : IDisposable
 {
+    private static readonly ConcurrentDictionary<int, bool> GivenPorts = new();
+
     private readonly string _root;
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-bench-").FullName;
     private readonly List<Server> _nodes = [];
@@ -58,11 +61,17 @@ internal sealed class Cluster : IDisposable
         return servers;
     }
 
+    /// <summary>Never the same port twice: the kernel offers one again until its process has bound it.</summary>
     public static int FreePort()
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
+        while (true)
+        {
+            using var listener = new TcpListener(IPAddress.Loopback, 0);
+            listener.Start();
+            var port = ((IPEndPoint)listener.LocalEndpoint).Port;
+            if (GivenPorts.TryAdd(port, true))
+                return port;
+        }
     }
 
     /// <summary>What <c>dotnet</c> is to run for a member of a ring on this machine.</summary>

@@ -31,11 +31,16 @@ internal sealed class StorageRing : IDisposable
         string root, int nodes, IReadOnlyList<string> settings, DataSet data, int connections)
     {
         var ring = new StorageRing(root, nodes, settings, data, connections);
-        foreach (var node in ring._nodes)
-            node.Start();
-        foreach (var node in ring._nodes)
-            await node.Server.WaitUntilAnswering("/health/ready");
-        return ring;
+        try
+        {
+            await Task.WhenAll(ring._nodes.Select(node => node.StartAndWait()));
+            return ring;
+        }
+        catch
+        {
+            ring.Dispose();
+            throw;
+        }
     }
 
     /// <summary>Writes every key once.</summary>
