@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Runtime.InteropServices;
 using KvMessages;
 
 namespace KvNode.Storage.Buffered;
@@ -8,16 +7,15 @@ namespace KvNode.Storage.Buffered;
 /// The newest entry of each key written since the last flush. One thread writes; any thread may read. Keys are sorted
 /// only on demand, so a PUT or GET never pays for sorting. A purge stays as an entry that hides the key's row.
 /// </summary>
-/// <param name="expected">The likely number of keys. Growing allocates every dictionary node anew.</param>
+/// <param name="expected">The likely number of keys.</param>
 internal sealed class EntryBuffer(int expected = 0)
 {
     /// <summary>
-    /// The bytes that an entry takes beyond its key and value: the entry and key objects, two array headers and the
-    /// dictionary node.
+    /// About the most bytes that an entry takes beyond its key and value: its row, and its objects in the sorted views.
     /// </summary>
     private const int Overhead = 216;
 
-    private readonly ConcurrentDictionary<Key, Entry> _entries = new(concurrencyLevel: 1, capacity: 2 * expected);
+    private readonly PackedEntries _entries = new(expected + expected / 8);
 
     private readonly ConcurrentDictionary<Key, bool> _purged = new(concurrencyLevel: 1, capacity: 0);
 
@@ -40,7 +38,10 @@ internal sealed class EntryBuffer(int expected = 0)
     /// <summary>The approximate memory use of an entry, in bytes.</summary>
     public static long SizeOf(Entry entry) => Overhead + 2 * entry.Key.Utf8.Length + entry.Value.Length;
 
-    public Entry? Find(Key key) => _entries.GetValueOrDefault(key);
+    public Entry? Find(Key key) => _entries.Find(key);
+
+    /// <summary>The keys of which <see cref="WasPurged"/> is true, in order.</summary>
+    public IEnumerable<Key> Purged => _purged.Keys.Order();
 
     /// <summary>Whether the key's former row is void, even if it is newer than the buffered entry.</summary>
     public bool WasPurged(Key key) => _purged.ContainsKey(key);
@@ -51,17 +52,12 @@ internal sealed class EntryBuffer(int expected = 0)
         lock (_gate)
         {
             foreach (var entry in entries)
-                Put(Detached(entry));
+                Put(entry);
         }
     }
 
     /// <summary>All entries in key order. Call it only after the last put.</summary>
-    public Entry[] Sorted()
-    {
-        var sorted = _entries.Values.ToArray();
-        Array.Sort(sorted, static (left, right) => left.Key.CompareTo(right.Key));
-        return sorted;
-    }
+    public IEnumerable<Entry> Sorted() => _entries.Sorted();
 
     /// <summary>The entries of a range, in the order of their keys.</summary>
     /// <param name="from">Included.</param>
@@ -71,7 +67,7 @@ internal sealed class EntryBuffer(int expected = 0)
         Key[] keys;
         lock (_gate)
             keys = (_order ??= new KeyOrder(_entries.Keys)).Range(from, afterStart: false, to).ToArray();
-        return Array.ConvertAll(keys, key => _entries[key]);
+        return Array.ConvertAll(keys, key => Find(key)!);
     }
 
     /// <inheritdoc cref="IEntryReader.Expired"/>
@@ -94,28 +90,21 @@ internal sealed class EntryBuffer(int expected = 0)
 
     private void Put(Entry entry)
     {
-        var held = _entries.GetValueOrDefault(entry.Key);
+        var held = Find(entry.Key);
         if (held is { IsPurge: false } && !entry.Supersedes(held))
             return;
         if (entry.IsPurge)
             _purged[entry.Key] = true;
-        _entries[entry.Key] = entry;
+        _entries.Set(entry);
         if (held?.ExpiresAt is not null)
             _expiring.Remove(held);
+        // Add the copy: the given value may be a slice of a much larger message.
         if (entry.ExpiresAt is not null)
-            _expiring.Add(entry);
+            _expiring.Add(Find(entry.Key)!);
         Volatile.Write(ref _bytes, _bytes + SizeOf(entry) - (held is null ? 0 : SizeOf(held)));
         if (held is not null)
             return;
         Volatile.Write(ref _count, _count + 1);
         _order?.Add(entry.Key);
     }
-
-    /// <summary>
-    /// Copies a value that is a slice of a much larger message, which it would otherwise keep in memory.
-    /// </summary>
-    private static Entry Detached(Entry entry) =>
-        MemoryMarshal.TryGetArray(entry.Value, out var slice) && slice.Array!.Length > 2 * slice.Count + Overhead
-            ? Entry.Put(entry.Key, entry.Version, entry.Value.ToArray(), entry.ExpiresAt)
-            : entry;
 }

@@ -25,17 +25,17 @@ internal sealed class FlushMarks
     /// Returns the marks of the entries' partitions, with ceilings raised to cover the entries. Sequence numbers are
     /// unchanged, since they refer to the former per-partition journals.
     /// </summary>
-    public IReadOnlyList<FlushMark> Raised(IReadOnlyList<Entry> entries)
+    public IReadOnlyList<FlushMark> Raised(IEnumerable<Entry> entries)
     {
-        var raised = new SortedDictionary<int, FlushMark>();
+        var raised = new FlushMark?[Key.Partitions];
         foreach (var entry in entries)
         {
             var partition = entry.Key.Partition;
-            var mark = raised.GetValueOrDefault(partition) ?? _marks[partition];
+            var mark = raised[partition] ?? _marks[partition];
             raised[partition] = entry.Version > mark.Ceiling ? mark with { Ceiling = entry.Version } : mark;
         }
 
-        return [.. raised.Values];
+        return [.. raised.OfType<FlushMark>()];
     }
 
     /// <summary>Publishes marks that have been written to the table.</summary>

@@ -19,7 +19,7 @@ internal sealed class TableFlush(IEntryTable table, FlushMarks marks, StorageSet
         writer.Mark(raised);
         // Publish before writing rows or dropping the buffer: a lookup that misses the buffer trusts the ceilings.
         marks.Set(raised);
-        foreach (var keys in entries.Select(entry => entry.Key).Where(buffer.WasPurged).Chunk(settings.FlushBatch))
+        foreach (var keys in buffer.Purged.Chunk(settings.FlushBatch))
             writer.Purge(keys);
         var batches = new EntryBatches(writer, settings);
         foreach (var entry in entries.Where(entry => !entry.IsPurge))

@@ -49,6 +49,10 @@ internal static class PostgresIndexSchema
         session.Execute("DELETE FROM meta WHERE name = 'index'");
     }
 
+    /// <summary>An update that finds room in its row's page leaves the index alone, which halves its cost.</summary>
     private static string Table(string name, string key, int size) =>
-        $"CREATE TABLE IF NOT EXISTS {name} ({key} PRIMARY KEY, stored BYTEA NOT NULL CHECK (length(stored) = {size}))";
+        $"""
+        CREATE TABLE IF NOT EXISTS {name} ({key} PRIMARY KEY, stored BYTEA NOT NULL CHECK (length(stored) = {size}))
+        WITH (fillfactor = 65)
+        """;
 }

@@ -29,7 +29,7 @@ internal sealed class PostgresStamps(PostgresLink link) : IStampStore
 
     public void Enqueue(IReadOnlyList<Entry> entries) => _queue.Enqueue(entries);
 
-    public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold);
+    public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold, BatchSize);
 
     public Key? ReadPosition() => link.Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index'")) switch
     {

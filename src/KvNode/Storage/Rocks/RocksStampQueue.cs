@@ -1,6 +1,7 @@
 using System.Buffers;
 using KvMessages;
 using KvMessages.Repair;
+using KvNode.Storage.Trees;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
@@ -29,7 +30,7 @@ internal sealed class RocksStampQueue(RocksDatabase database)
         batch.Put(_rows.KeyOf(database.Writes).AsSpan(), _packed.WrittenSpan, database.Index);
     }
 
-    /// <inheritdoc cref="Trees.IStampStore.Drain"/>
+    /// <inheritdoc cref="IStampStore.Drain"/>
     public void Drain(Action<ArraySegment<EntryStamp>> fold, int batchSize)
     {
         var last = database.Writes;

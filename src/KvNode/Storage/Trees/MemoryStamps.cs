@@ -18,7 +18,7 @@ internal sealed class MemoryStamps : IStampStore
 
     public void Enqueue(IReadOnlyList<Entry> entries) => _queue.Enqueue(entries);
 
-    public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold);
+    public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold, BatchSize);
 
     public Key? ReadPosition() => _position;
 

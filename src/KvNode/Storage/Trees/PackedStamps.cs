@@ -2,14 +2,12 @@ using System.Buffers;
 using System.Buffers.Binary;
 using KvMessages;
 using KvMessages.Repair;
-using KvNode.Storage.Trees;
 
-namespace KvNode.Storage.Rocks;
+namespace KvNode.Storage.Trees;
 
 /// <summary>
-/// A part of the queue of <see cref="RocksStamps"/>. It is sorted as bytes, in buffers that are reused, so that a fold
-/// leaves the garbage collector only short-lived objects. Each stamp is the key's length (2 bytes), the key and its
-/// <see cref="StampRow"/>.
+/// Stamps that wait for a fold. They are sorted as bytes, in buffers that are reused, so that the garbage collector
+/// sees only short-lived objects. Each is the key's length (2 bytes), the key and its <see cref="StampRow"/>.
 /// </summary>
 internal sealed class PackedStamps
 {
@@ -23,23 +21,24 @@ internal sealed class PackedStamps
 
     public bool IsFull => _bytes.WrittenCount >= MaxBytes;
 
+    public int Count => _order.Count;
+
     public static void Pack(IReadOnlyList<Entry> entries, ArrayBufferWriter<byte> row)
     {
         for (var i = 0; i < entries.Count; i++)
-        {
-            var key = entries[i].Key.Utf8.Span;
-            var packed = row.GetSpan(Overhead + key.Length);
-            BinaryPrimitives.WriteUInt16BigEndian(packed, (ushort)key.Length);
-            key.CopyTo(packed[sizeof(ushort)..]);
-            StampRow.Write(StampRow.After(entries[i]), packed[(sizeof(ushort) + key.Length)..]);
-            row.Advance(Overhead + key.Length);
-        }
+            Pack(StampRow.After(entries[i]), row);
     }
 
     public void Clear()
     {
         _bytes.ResetWrittenCount();
         _order.Clear();
+    }
+
+    public void Add(EntryStamp stamp)
+    {
+        _order.Add((stamp.Key.Hash, _bytes.WrittenCount));
+        Pack(stamp, _bytes);
     }
 
     public void Add(ReadOnlySpan<byte> row)
@@ -59,6 +58,16 @@ internal sealed class PackedStamps
             if (IsLastOfKey(i))
                 yield return StampAt(_order[i].Offset);
         }
+    }
+
+    private static void Pack(EntryStamp stamp, ArrayBufferWriter<byte> row)
+    {
+        var key = stamp.Key.Utf8.Span;
+        var packed = row.GetSpan(Overhead + key.Length);
+        BinaryPrimitives.WriteUInt16BigEndian(packed, (ushort)key.Length);
+        key.CopyTo(packed[sizeof(ushort)..]);
+        StampRow.Write(stamp, packed[(sizeof(ushort) + key.Length)..]);
+        row.Advance(Overhead + key.Length);
     }
 
     private bool IsLastOfKey(int index)

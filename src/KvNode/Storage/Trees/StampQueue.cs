@@ -6,11 +6,19 @@ namespace KvNode.Storage.Trees;
 /// <summary>A store's queue in memory. Every flush drains it, and a replay of the journal restores it.</summary>
 internal sealed class StampQueue
 {
+    /// <summary>More stamps than gather between two flushes by default.</summary>
+    internal const int Many = 250_000;
+
     private readonly Lock _gate = new();
-    private Dictionary<Key, EntryStamp> _filling = [];
+    private PackedStamps _filling = new();
 
     /// <summary>The part that is being folded, or whose fold has failed.</summary>
-    private EntryStamp[] _taken = [];
+    private PackedStamps _taken = new();
+
+    private int _shrinkAt = Many;
+
+    /// <summary>The stamps that wait, outside a fold. A key may have several.</summary>
+    public int Count => _filling.Count;
 
     /// <inheritdoc cref="IStampStore.Enqueue"/>
     public void Enqueue(IReadOnlyList<Entry> entries)
@@ -18,27 +26,34 @@ internal sealed class StampQueue
         lock (_gate)
         {
             foreach (var entry in entries)
-                _filling[entry.Key] = StampRow.After(entry);
+                _filling.Add(StampRow.After(entry));
+            if (_filling.Count >= _shrinkAt)
+                Shrink();
         }
     }
 
     /// <inheritdoc cref="IStampStore.Drain"/>
-    public void Drain(Action<ArraySegment<EntryStamp>> fold)
+    public void Drain(Action<ArraySegment<EntryStamp>> fold, int batchSize)
     {
-        FoldTaken(fold);
+        FoldTaken(fold, batchSize);
         lock (_gate)
-        {
-            if (_filling.Count > 0)
-                (_taken, _filling) = ([.. _filling.Values], new Dictionary<Key, EntryStamp>(_filling.Count));
-        }
-
-        FoldTaken(fold);
+            (_taken, _filling, _shrinkAt) = (_filling, _taken, Many);
+        FoldTaken(fold, batchSize);
     }
 
-    private void FoldTaken(Action<ArraySegment<EntryStamp>> fold)
+    /// <summary>Keeps each key's last stamp, so that rewriting keys takes no more memory while flushes fail.</summary>
+    private void Shrink()
     {
-        if (_taken.Length > 0)
-            fold(_taken);
-        _taken = [];
+        var last = new PackedStamps();
+        foreach (var stamp in _filling.Sorted())
+            last.Add(stamp);
+        (_filling, _shrinkAt) = (last, Math.Max(Many, 2 * last.Count));
+    }
+
+    private void FoldTaken(Action<ArraySegment<EntryStamp>> fold, int batchSize)
+    {
+        foreach (var stamps in _taken.Sorted().Chunk(batchSize))
+            fold(stamps);
+        _taken.Clear();
     }
 }

@@ -1,4 +1,5 @@
 using KvMessages;
+using KvMessages.Wire;
 using KvNode.Storage.Buffered;
 using static KvNode.Tests.Storage.Samples;
 
@@ -18,6 +19,19 @@ public sealed class EntryBufferTests
         Assert.Equal(Put("b", 2), _buffer.Find(Key.Of("b")));
         Assert.Null(_buffer.Find(Key.Of("c")));
         Assert.Equal(2, _buffer.Count);
+    }
+
+    [Fact]
+    public void A_purge_stays_a_purge_and_is_remembered_after_the_key_is_written_again()
+    {
+        var purge = Entry.Purge(Key.Of("b"), Put("b", 5).Version);
+        _buffer.Put([Put("a", 1), purge]);
+        Assert.Equal([Put("a", 1), purge], _buffer.Sorted());
+
+        _buffer.Put([Put("b", 2)]);
+
+        Assert.Equal(Put("b", 2), _buffer.Find(purge.Key));
+        Assert.Equal([purge.Key], _buffer.Purged);
     }
 
     [Fact]
@@ -64,7 +78,7 @@ public sealed class EntryBufferTests
 
         var held = _buffer.Find(Key.Of("a"))!;
         Assert.True(System.Runtime.InteropServices.MemoryMarshal.TryGetArray(held.Value, out var value));
-        Assert.Equal(10, value.Array!.Length);
+        Assert.Equal(held.Key.Utf8.Length + EntryCodec.SizeOf(held), value.Array!.Length);
         Assert.Equal(Entry.Put(Key.Of("a"), Version.Of(1, 0, 0), message.AsMemory(50, 10), 5), held);
     }
 
