@@ -11,13 +11,19 @@ namespace KvNode.Replica;
 /// is a commit, so a node has only one persistent actor. On start it replays the events that the state lacks. It stops
 /// at the first failure, and its parent creates a new one.
 /// </summary>
-internal sealed class JournalLog : UntypedPersistentActor
+internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
 {
     /// <summary>
     /// Deleting blocks writes, so events are deleted in small batches that alternate with the groups. If SQLite gets
     /// both at once, the group waits several times as long.
     /// </summary>
     private const long EventsToDelete = 250;
+
+    /// <summary>A pause ends after this many commits, so that events go ten times as fast as they come.</summary>
+    private const long CommitsInPause = EventsToDelete / 10;
+
+    /// <summary>Between two batches while clients write. Without it, a long trim takes a whole core.</summary>
+    private static readonly TimeSpan TrimPause = TimeSpan.FromMilliseconds(100);
 
     private readonly IEntryState _state;
     private readonly bool _mayLoseItsEnd;
@@ -28,6 +34,9 @@ internal sealed class JournalLog : UntypedPersistentActor
     private long _deleted = -1;
 
     private long _toDelete;
+
+    /// <summary>The sequence number of the newest event when the last batch was deleted.</summary>
+    private long _pausedAt;
 
     /// <summary>The number of entries that recovery has applied to the state.</summary>
     private long _replayed;
@@ -52,6 +61,10 @@ internal sealed class JournalLog : UntypedPersistentActor
     }
 
     public override string PersistenceId { get; }
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    private bool IsPausing => Timers.IsTimerActive(PauseOver.Instance) && LastSequenceNr < _pausedAt + CommitsInPause;
 
     /// <summary>Loads no snapshot, because the state serves as one.</summary>
     public override Recovery Recovery => new(SnapshotSelectionCriteria.None);
@@ -81,8 +94,10 @@ internal sealed class JournalLog : UntypedPersistentActor
                 break;
             case TrimLog trim:
                 (_toDelete, _asker) = (trim.SequenceNr, Sender);
-                if (!_isWriting && !_isDeleting)
-                    DeleteSome();
+                DeleteSome();
+                break;
+            case PauseOver:
+                DeleteSome();
                 break;
             case DeleteMessagesSuccess deleted:
                 _deleted = deleted.ToSequenceNr;
@@ -171,19 +186,20 @@ internal sealed class JournalLog : UntypedPersistentActor
     private void OnDeleted()
     {
         _isDeleting = false;
+        Timers.Cancel(PauseOver.Instance);
+        if (_deleted < _toDelete && (_waiting is not null || LastSequenceNr > _pausedAt))
+            Timers.StartSingleTimer(PauseOver.Instance, PauseOver.Instance, TrimPause);
+        _pausedAt = LastSequenceNr;
         if (_waiting is { } group)
-        {
-            _waiting = null;
             Write(group);
-        }
-        else
-        {
-            DeleteSome();
-        }
+        _waiting = null;
+        DeleteSome();
     }
 
     private void DeleteSome()
     {
+        if (_isWriting || _isDeleting || IsPausing)
+            return;
         if (_deleted < _toDelete)
         {
             _isDeleting = true;
@@ -194,5 +210,10 @@ internal sealed class JournalLog : UntypedPersistentActor
             _asker.Tell(LogTrimmed.Instance, Self);
             _asker = ActorRefs.Nobody;
         }
+    }
+
+    private sealed record PauseOver : INoSerializationVerificationNeeded
+    {
+        public static PauseOver Instance { get; } = new();
     }
 }

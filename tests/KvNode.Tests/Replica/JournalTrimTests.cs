@@ -1,0 +1,62 @@
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.TestKit;
+using KvMessages.Replica;
+using KvNode.Replica;
+
+namespace KvNode.Tests.Replica;
+
+/// <summary>A trim of three batches. Time stands still unless the test advances it.</summary>
+public sealed class JournalTrimTests() : ActorTest(StillTime)
+{
+    private const int Events = 600;
+
+    private static readonly Config StillTime = ConfigurationFactory
+        .ParseString("akka.scheduler.implementation = \"Akka.TestKit.TestScheduler, Akka.TestKit\"")
+        .WithFallback(TestConfig.LocalInMemory);
+
+    [Fact]
+    public void A_trim_pauses_for_writes_but_stays_ten_times_as_fast_as_they_come()
+    {
+        var log = BeginTrim();
+
+        Commit(log, 50);
+
+        ExpectMsg<LogTrimmed>();
+    }
+
+    [Fact]
+    public void A_paused_trim_goes_on_when_the_writes_have_ended()
+    {
+        Commit(BeginTrim(), 1);
+
+        AwaitCondition(() =>
+        {
+            ((TestScheduler)Sys.Scheduler).Advance(TimeSpan.FromMilliseconds(100));
+            return HasMessages;
+        });
+
+        ExpectMsg<LogTrimmed>();
+    }
+
+    private IActorRef BeginTrim()
+    {
+        var state = new MemoryState();
+        var log = ChildActorOf(Props.Create(() => new JournalLog(state, false)));
+        ExpectMsg<LogRecovered>();
+        ExpectMsg<LogWritten>();
+        Commit(log, Events);
+        log.Tell(new TrimLog(Events), TestActor);
+        return log;
+    }
+
+    /// <summary>Fails if the trim ends meanwhile.</summary>
+    private void Commit(IActorRef log, int events)
+    {
+        for (var i = 0; i < events; i++)
+        {
+            log.Tell(new EntryGroup([]), TestActor);
+            ExpectMsg<GroupCommitted>();
+        }
+    }
+}
