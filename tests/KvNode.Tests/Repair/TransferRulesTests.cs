@@ -4,6 +4,7 @@ using KvNode.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Ring;
+using KvNode.Settings;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Repair;
@@ -31,6 +32,17 @@ public sealed class TransferRulesTests
         var parties = TransferRules.Parties(TransferStage.Refilling, survey, self, 0);
 
         Assert.Equal(isEnough, TransferRules.CanRefill(survey, self, 0, parties));
+    }
+
+    [Fact]
+    public void Large_partitions_are_copied_one_at_a_time_but_catch_up_together()
+    {
+        var settings = NodeSettings.Read(ConfigLayers.Reference).Repair;
+        var large = new PartitionSummary(default(TreeRoot) with { Entries = 10 * settings.Batch }, default, true);
+        Party[] parties = [new(HashRing.Of(["a:1"]).Members[0], Role.Source, true, large)];
+
+        Assert.Equal(1, TransferRules.AtOnce(TransferStage.Copying, parties, settings));
+        Assert.Equal(settings.Batch, TransferRules.AtOnce(TransferStage.CatchingUp, parties, settings));
     }
 
     [Theory]

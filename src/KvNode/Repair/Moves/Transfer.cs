@@ -76,7 +76,8 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
         var throttle = new Throttle(repair.Settings.MoveRate, share, repair.Node);
         var exchange = new PartitionExchange(repair, caller, throttle);
         string? fault = null;
-        foreach (var group in work.Chunk(TransferRules.AtOnce(work.SelectMany(one => one.Parties), repair.Settings)))
+        var atOnce = TransferRules.AtOnce(stage, work.SelectMany(one => one.Parties), repair.Settings);
+        foreach (var group in work.Chunk(atOnce))
         {
             await Task.WhenAll(group.Select(one => OneAsync(one.Partition, one.Parties)));
             if (repair.Node.Time.GetElapsedTime(_savedAt) >= repair.Settings.LookInterval)

@@ -76,8 +76,11 @@ internal static class TransferRules
     }
 
     /// <summary>How many partitions fill a batch together. Small ones then share their round trips.</summary>
-    public static int AtOnce(IEnumerable<Party> parties, RepairSettings settings)
+    public static int AtOnce(TransferStage stage, IEnumerable<Party> parties, RepairSettings settings)
     {
+        // The copy is done, so a partition lacks only the last writes.
+        if (stage == TransferStage.CatchingUp)
+            return settings.Batch;
         var batches = parties.Select(party => party.Summary.Root).Where(root => root.Entries > 0)
             .Select(root => Math.Max((double)root.Entries / settings.Batch, (double)root.Bytes / settings.BatchSize));
         return (int)Math.Ceiling(1 / batches.DefaultIfEmpty(1).Average());

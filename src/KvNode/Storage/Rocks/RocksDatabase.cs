@@ -109,9 +109,15 @@ internal sealed class RocksDatabase : IDisposable
     /// <exception cref="EntryTableException">It cannot be read.</exception>
     public void ReadIndex(Action<RocksDb> read)
     {
+        ThrowIfIndexIsDamaged();
+        Work(read, e => RocksFailure.IsDamage(e) ? _indexDamage = Refusal(e) : RocksFailure.Of(Place, e));
+    }
+
+    /// <exception cref="EntryTableException">An earlier read of the index has met damage.</exception>
+    public void ThrowIfIndexIsDamaged()
+    {
         if (_indexDamage is { } damage)
             throw damage;
-        Work(read, e => RocksFailure.IsDamage(e) ? _indexDamage = Refusal(e) : RocksFailure.Of(Place, e));
     }
 
     /// <summary>

@@ -20,6 +20,12 @@ internal sealed class RocksStampQueue(RocksDatabase database)
     /// <summary>All rows below this number are deleted.</summary>
     private ulong _head;
 
+    /// <summary>Counts <see cref="Written"/>. It begins above 0, since a former run may have left rows.</summary>
+    private long _written = 1;
+
+    /// <summary>That count when the last complete drain began.</summary>
+    private long _drained;
+
     /// <summary>The batch must be written, or given up, before the next call.</summary>
     public void Add(WriteBatch batch, IReadOnlyList<Entry> entries)
     {
@@ -30,9 +36,17 @@ internal sealed class RocksStampQueue(RocksDatabase database)
         batch.Put(_rows.KeyOf(database.Writes).AsSpan(), _packed.WrittenSpan, database.Index);
     }
 
+    /// <summary>Call it when a batch of <see cref="Add"/> is in the database.</summary>
+    public void Written() => Interlocked.Increment(ref _written);
+
     /// <inheritdoc cref="IStampStore.Drain"/>
     public void Drain(Action<ArraySegment<EntryStamp>> fold, int batchSize)
     {
+        database.ThrowIfIndexIsDamaged();
+        // A survey asks for hundreds of roots in a row, and even an empty scan costs more than a root.
+        var written = Volatile.Read(ref _written);
+        if (written == _drained)
+            return;
         var last = database.Writes;
         while (_head <= last && ReadPart(last))
         {
@@ -41,6 +55,8 @@ internal sealed class RocksStampQueue(RocksDatabase database)
             foreach (var numbers in _numbers.Chunk(batchSize))
                 Delete(numbers);
         }
+
+        _drained = written;
     }
 
     private bool ReadPart(ulong last)

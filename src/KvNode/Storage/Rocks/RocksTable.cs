@@ -174,6 +174,7 @@ internal sealed class RocksTable : IDirectTable
         _queue?.Add(batch, entries);
         _meta.Add(batch, sequenceNr, highest);
         _database.Write(batch);
+        _queue?.Written();
         _meta.Applied(sequenceNr, highest);
     }
 }
