@@ -1,0 +1,34 @@
+using KvNode.Storage;
+
+namespace KvNode.Hosting;
+
+/// <summary>
+/// Keeps the JIT compiler from holding up requests during a move, whose code has hardly run before. The pool gets spare
+/// threads, since others stall on first calls, and the thread that optimizes hot code gets a lower priority. Outside a
+/// move, the first would cost throughput and the second would slow the warm-up.
+/// </summary>
+internal static class MoveThreads
+{
+    /// <summary>The thread ends when it is idle, and the next one has the usual priority.</summary>
+    public const string Optimizer = ".NET Tiered Com";
+
+    public const int Spare = 2;
+
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <param name="setMinThreads"><see cref="ThreadPool.SetMinThreads"/>. A number that the user has forced on the
+    /// runtime stays.</param>
+    public static IDisposable Watch(
+        Func<bool> isMoving, int nice, Func<int, int, bool> setMinThreads, TimeProvider time)
+    {
+        ThreadPool.GetMinThreads(out var workers, out var completions);
+        return time.CreateTimer(_ => Adapt(isMoving()), null, LookInterval, LookInterval);
+
+        void Adapt(bool moves)
+        {
+            setMinThreads(moves ? workers + Spare : workers, completions);
+            if (moves)
+                BackgroundThread.Adopt(Optimizer, nice);
+        }
+    }
+}
