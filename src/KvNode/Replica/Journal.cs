@@ -79,6 +79,7 @@ internal sealed class Journal(
                 Take(write);
                 break;
             case FlushNow:
+                _events.Tell(message, Self);
                 _flusher.Forward(message);
                 break;
             case TrimLog when _fault is null:

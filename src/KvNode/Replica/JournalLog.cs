@@ -38,6 +38,9 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     /// <summary>The sequence number of the newest event when the last batch was deleted.</summary>
     private long _pausedAt;
 
+    /// <summary>The sequence number of the newest event when somebody last asked for a flush.</summary>
+    private long _awaited;
+
     /// <summary>The number of entries that recovery has applied to the state.</summary>
     private long _replayed;
 
@@ -64,7 +67,9 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    private bool IsPausing => Timers.IsTimerActive(PauseOver.Instance) && LastSequenceNr < _pausedAt + CommitsInPause;
+    /// <summary>The next flush waits for the trim, so there is no pause once it is due or was asked for.</summary>
+    private bool IsPausing => Timers.IsTimerActive(PauseOver.Instance) && LastSequenceNr < _pausedAt + CommitsInPause
+        && !_state.IsFlushDue && _deleted >= _awaited;
 
     /// <summary>Loads no snapshot, because the state serves as one.</summary>
     public override Recovery Recovery => new(SnapshotSelectionCriteria.None);
@@ -94,6 +99,10 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
                 break;
             case TrimLog trim:
                 (_toDelete, _asker) = (trim.SequenceNr, Sender);
+                DeleteSome();
+                break;
+            case FlushNow:
+                _awaited = LastSequenceNr;
                 DeleteSome();
                 break;
             case PauseOver:

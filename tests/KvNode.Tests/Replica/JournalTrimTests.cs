@@ -15,6 +15,8 @@ public sealed class JournalTrimTests() : ActorTest(StillTime)
         .ParseString("akka.scheduler.implementation = \"Akka.TestKit.TestScheduler, Akka.TestKit\"")
         .WithFallback(TestConfig.LocalInMemory);
 
+    private readonly MemoryState _state = new();
+
     [Fact]
     public void A_trim_pauses_for_writes_but_stays_ten_times_as_fast_as_they_come()
     {
@@ -39,10 +41,30 @@ public sealed class JournalTrimTests() : ActorTest(StillTime)
         ExpectMsg<LogTrimmed>();
     }
 
+    [Fact]
+    public void A_trim_does_not_pause_when_a_flush_was_asked_for()
+    {
+        var log = BeginTrim();
+        Commit(log, 1);
+
+        log.Tell(new FlushNow(), TestActor);
+
+        ExpectMsg<LogTrimmed>();
+    }
+
+    [Fact]
+    public void A_trim_does_not_pause_when_the_next_flush_is_due()
+    {
+        _state.IsFlushDue = true;
+
+        BeginTrim();
+
+        ExpectMsg<LogTrimmed>();
+    }
+
     private IActorRef BeginTrim()
     {
-        var state = new MemoryState();
-        var log = ChildActorOf(Props.Create(() => new JournalLog(state, false)));
+        var log = ChildActorOf(Props.Create(() => new JournalLog(_state, false)));
         ExpectMsg<LogRecovered>();
         ExpectMsg<LogWritten>();
         Commit(log, Events);

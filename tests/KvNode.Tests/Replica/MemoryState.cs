@@ -32,7 +32,7 @@ internal sealed class MemoryState : IEntryState
 
     public long Unflushed => 0;
 
-    public bool IsFlushDue => false;
+    public bool IsFlushDue { get; set; }
 
     public volatile bool IsFullNow;
 
