@@ -61,8 +61,14 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
     {
         if (!options.TenTimes)
             return [];
-        var half = data.LiveBytes / 20;
-        return [$"kv.storage.memtable-size={half}", $"kv.storage.page-cache={Math.Max(half, 1 << 20)}"];
+        var memory = data.LiveBytes / 10;
+        return
+        [
+            $"kv.storage.memtable-size={memory / 2}",
+            $"kv.storage.page-cache={Math.Max(memory / 5, 1 << 20)}",
+            $"kv.storage.entry-cache={memory * 3 / 20}",
+            $"kv.storage.version-cache={memory * 3 / 20}",
+        ];
     }
 
     private static async Task WarmUp(StorageRing ring)

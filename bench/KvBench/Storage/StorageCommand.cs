@@ -20,7 +20,7 @@ internal static class StorageCommand
         new("--nodes") { Description = "members of the ring", DefaultValueFactory = _ => 1 };
 
     private static readonly Option<bool> TenTimes =
-        new("--ten-times") { Description = "memtables and page cache together a tenth of the data" };
+        new("--ten-times") { Description = "memtables and caches together a tenth of the data" };
 
     /// <param name="shared">Options that other commands have, too.</param>
     /// <param name="windows">Reads the values of the shared options.</param>

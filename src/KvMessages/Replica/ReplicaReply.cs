@@ -15,6 +15,9 @@ public sealed record Superseded(Version Version, bool MayHaveBeenShown = false) 
 /// <summary>What the replica holds: an entry, a tombstone, or null when it never saw the key.</summary>
 public sealed record Held(Entry? Entry) : ReplicaReply;
 
+/// <summary>The replica holds the value with the version <see cref="ReadReplica.Known"/>.</summary>
+public sealed record Confirmed(Version Version) : ReplicaReply;
+
 /// <summary>
 /// The replica did nothing, because its node uses another ring than the sender. The two nodes now exchange their ring
 /// states, so the sender should retry shortly.

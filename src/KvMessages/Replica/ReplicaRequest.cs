@@ -57,4 +57,10 @@ public sealed record ReplaceReplica(Entry Entry, Version Replaced) : ReplicaRequ
 public sealed record ReadReplica(Key Target) : ReplicaRequest
 {
     public override Key Key => Target;
+
+    /// <summary>
+    /// The version of a value that the sender expects to get elsewhere. A replica that holds that value answers
+    /// <see cref="Confirmed"/> and does not send it. <see cref="Version.None"/> = send the entry in any case.
+    /// </summary>
+    public Version Known { get; init; }
 }

@@ -31,6 +31,7 @@ internal static class FromProto
 
     public static ReadReplica Map(Proto.ReadReplica proto, TimeSpan now) => new(Valid.Key(proto.Key.Span))
     {
+        Known = new Version(proto.Known),
         Ring = proto.Ring,
         Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
         Trace = proto.HasTrace ? proto.Trace : null,

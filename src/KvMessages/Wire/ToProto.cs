@@ -19,6 +19,7 @@ internal static class ToProto
         ReadReplica read => Map(read, now),
         Journaled journaled => new Proto.Journaled { Version = Valid.Version(journaled.Version.Value).Value },
         Held => new Proto.Held(),
+        Confirmed confirmed => new Proto.Confirmed { Version = Valid.Version(confirmed.Version.Value).Value },
         ReplaceReplica replace => Map(replace, now),
         Superseded superseded => new Proto.Superseded
         {
@@ -72,7 +73,7 @@ internal static class ToProto
 
     private static Proto.ReadReplica Map(ReadReplica read, TimeSpan now)
     {
-        var proto = new Proto.ReadReplica { Key = Wrap(read.Target), Ring = read.Ring };
+        var proto = new Proto.ReadReplica { Key = Wrap(read.Target), Known = read.Known.Value, Ring = read.Ring };
         if (read.Trace is { } trace)
             proto.Trace = trace;
         if (TimeoutOf(read, now) is { } timeout)

@@ -50,7 +50,7 @@ internal static class NodeStartup
         peers.Serve(ringKeeper, partitions, ranges.Pages, repair.Trees, marks.Refusal);
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints(), settings.Http.MaxValueSize);
-        shared = shared with { Hints = hints };
+        shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };
         var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
         await peers.GreetAsync(settings.Peers, settings.Replication.SlowAfter);
         await handoff.CatchUpAsync();

@@ -114,11 +114,14 @@ internal sealed class PartitionReplica : UntypedActor
 
     private void Read(ReadReplica read, IActorRef asker)
     {
-        if (!TryFind(read, Version.None, asker, out var held))
+        Entry? held = null;
+        var isCached = read.Known != Version.None && _store.State.CachedVersion(read.Key) == read.Known;
+        if (!isCached && !TryFind(read, Version.None, asker, out held))
             return;
-        if (held is not null)
-            _state.Show(held);
-        asker.Tell(new Held(held), Self);
+        if (isCached || held is not null)
+            _state.Show(held?.Version ?? read.Known);
+        var isKnown = isCached || (held is { IsTombstone: false } && held.Version == read.Known);
+        asker.Tell(isKnown ? new Confirmed(read.Known) : new Held(held), Self);
     }
 
     private void Write(WriteReplica write, IActorRef asker)
@@ -165,7 +168,7 @@ internal sealed class PartitionReplica : UntypedActor
                 break;
             case WriteDecision.AlreadyHeld:
                 if (write.IsWriteBack)
-                    _state.Show(write.Entry);
+                    _state.Show(write.Entry.Version);
                 asker.Tell(new Journaled(write.Entry.Version), Self);
                 break;
             default:
@@ -267,7 +270,7 @@ internal sealed class PartitionReplica : UntypedActor
     private void OnWritten(JournalWrite written)
     {
         if (written.IsShown)
-            _state.Show(written.Entry);
+            _state.Show(written.Entry.Version);
         written.Asker.Tell(new Journaled(written.Entry.Version), Self);
         End(written.Entry);
     }

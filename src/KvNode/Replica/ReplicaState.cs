@@ -57,8 +57,8 @@ internal sealed class ReplicaState(Version highest)
             : WriteDecision.Superseded;
     }
 
-    /// <summary>Records that a read has seen the entry.</summary>
-    public void Show(Entry entry) => _shown.Add(entry.Version);
+    /// <summary>Records that a read has seen the version.</summary>
+    public void Show(Version version) => _shown.Add(version);
 
     /// <summary>False if no read has seen this version here and none will, as a newer one is stored.</summary>
     /// <param name="version">The version of the refused write.</param>

@@ -45,7 +45,7 @@ internal sealed class ReadCoordinator : UntypedActor
     {
         _shared.Extra.Earn(_plan.Quorum.Ack);
         _question = new ReadReplica(_plan.Request.Key) { Ring = _plan.Ring.Version, Deadline = _until };
-        Proceed();
+        Proceed(ExpectedHere());
         ScheduleHedge();
     }
 
@@ -112,7 +112,13 @@ internal sealed class ReadCoordinator : UntypedActor
         ScheduleHedge();
     }
 
-    private void Proceed()
+    /// <summary>The version that this node's replica will probably send, so that the others need not.</summary>
+    private Version ExpectedHere() => _plan.Quorum.Ack > 1 && _plan.Replicas[0] == _shared.Peers.Self
+        ? _shared.CachedVersion(_plan.Request.Key)
+        : Version.None;
+
+    /// <param name="expected">Only for the first questions, since the value may never come.</param>
+    private void Proceed(Version expected = default)
     {
         for (; ; )
         {
@@ -120,7 +126,7 @@ internal sealed class ReadCoordinator : UntypedActor
             switch (action)
             {
                 case ReadAction.Ask:
-                    Ask(replica, _question!);
+                    Read(replica, replica > 0 ? expected : Version.None);
                     break;
                 case ReadAction.WriteBack:
                     WriteBack(replica, _quorum.Newest!);
@@ -152,8 +158,14 @@ internal sealed class ReadCoordinator : UntypedActor
     {
         if (!_quorum.TryHedge(out _quorum, out var replica))
             return false;
-        Ask(replica, _question!);
+        Read(replica, Version.None);
         return true;
+    }
+
+    private void Read(int replica, Version expected)
+    {
+        var known = _quorum.Newest is { IsTombstone: false } value ? value.Version : expected;
+        Ask(replica, known == Version.None ? _question! : _question! with { Known = known });
     }
 
     private void WriteBack(int replica, Entry newest) => Ask(replica, new WriteReplica(newest, IsWriteBack: true)

@@ -91,6 +91,9 @@ public readonly struct ReadQuorum
     public ReadQuorum Add(int replica, ReplicaReply answer) => (_replicas[replica].State, answer) switch
     {
         (ReadSlot.Stage.Asked, Held held) => With(replica, ReadSlot.Holding(held.Entry)),
+        // If no other replica has sent that value, this one is asked again.
+        (ReadSlot.Stage.Asked, Confirmed confirmed) =>
+            With(replica, ValueOf(confirmed.Version) is { } value ? ReadSlot.Holding(value) : default),
         (ReadSlot.Stage.WritingBack, Journaled) => With(replica, ReadSlot.Holding(_replicas[replica].Entry)),
         // The replica holds or has promised an even newer version: read it again.
         (ReadSlot.Stage.WritingBack, Superseded) => With(replica, default),
@@ -132,6 +135,17 @@ public readonly struct ReadQuorum
         Quorum.From - _replicas.Count(ReadSlot.Stage.Failed) - _replicas.Count(ReadSlot.Stage.Idle);
 
     private int FirstIdle => _replicas.First(ReadSlot.Stage.Idle);
+
+    private Entry? ValueOf(Version version)
+    {
+        for (var replica = 0; replica < _replicas.Length; replica++)
+        {
+            if (_replicas[replica].Entry is { IsTombstone: false } entry && entry.Version == version)
+                return entry;
+        }
+
+        return null;
+    }
 
     private int FirstStale(Entry newest)
     {

@@ -42,7 +42,7 @@ internal sealed class ReplicaAsk : UntypedActor
                 OnOtherRing(other);
                 break;
             case ReplicaReply reply:
-                _question.Peer.Answered(_open, wasRead: reply is Held);
+                _question.Peer.Answered(_open, wasRead: reply is Held or Confirmed);
                 Finish(reply);
                 break;
             case AskAgain when _question.Renewed is { } request:

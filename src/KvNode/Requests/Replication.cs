@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Clock;
 using KvNode.Peers;
 using KvNode.Ring;
@@ -26,6 +27,9 @@ public sealed record Replication(
 
     /// <summary>Takes the entries that replicas have missed; null = hints are off.</summary>
     public IHintSink? Hints { get; init; }
+
+    /// <inheritdoc cref="Storage.IEntryState.CachedVersion"/>
+    internal Func<Key, Version> CachedVersion { get; init; } = static _ => Version.None;
 
     /// <summary>
     /// The ring version to send to a replica chosen from <paramref name="taken"/>: the current version if every key

@@ -9,15 +9,15 @@ namespace KvNode.Storage;
 /// <summary>The state for a table that is fast enough to need no write buffer.</summary>
 /// <param name="flushBytes">A flush is due after this many bytes, because the journal must keep whatever the table
 /// holds only in memory.</param>
-/// <param name="cacheBytes">The size of the entry cache; 0 disables it.</param>
-internal sealed class DirectState(IDirectTable table, long flushBytes, long cacheBytes) : IEntryState
+internal sealed class DirectState(IDirectTable table, long flushBytes) : IEntryState
 {
-    private readonly EntryCache? _cache = cacheBytes > 0 ? new EntryCache(cacheBytes) : null;
     private readonly StampIndex _index = new(table.OpenStamps(), table);
     private long _applied;
 
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
     public CancellationToken Stopping { get; init; }
+
+    public EntryCache? Cache { get; init; }
 
     public IEntryIndex Index => _index;
 
@@ -39,14 +39,16 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, long cach
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
         var seen = 0L;
-        entry = _cache?.Find(key, out seen);
+        entry = Cache?.Find(key, out seen);
         if (entry is not null)
             return true;
         entry = table.Find(key);
         if (entry is not null)
-            _cache?.Keep(entry, seen);
+            Cache?.Keep(entry, seen);
         return true;
     }
+
+    public Version CachedVersion(Key key) => Cache?.VersionOf(key) ?? Version.None;
 
     public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica) =>
         throw new NotSupportedException("what is in the table is found at once");
@@ -57,7 +59,7 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, long cach
         _index.Enqueue(entries);
         foreach (var entry in entries)
         {
-            _cache?.Put(entry);
+            Cache?.Put(entry);
             Interlocked.Add(ref _applied, entry.Value.Length + entry.Key.Utf8.Length);
         }
     }

@@ -41,6 +41,12 @@ internal interface IEntryState
     bool TryFind(Key key, Version above, out Entry? entry);
 
     /// <summary>
+    /// The version of the key's value if a cache has it, else <see cref="Version.None"/>. Rarely it is the version of
+    /// another key, so it only serves to be compared with one of this key.
+    /// </summary>
+    Version CachedVersion(Key key);
+
+    /// <summary>
     /// Loads the key's row in the background, then sends the request back to the replica as a
     /// <see cref="Buffered.RowRequest"/>. If the load fails, the asker gets the failure.
     /// </summary>

@@ -46,6 +46,9 @@ public sealed record StorageSettings
     /// <summary>The size of the cache of recently written or read entries, in bytes.</summary>
     public int EntryCache { get; init; }
 
+    /// <summary>The size of the cache of recently used values' versions, in bytes.</summary>
+    public int VersionCache { get; init; }
+
     /// <summary>An entry table up to this size, in bytes, is verified in full at startup.</summary>
     public required int CheckBelow { get; init; }
 
@@ -89,6 +92,7 @@ public sealed record StorageSettings
             LookupsPerConnection = reader.Number("kv.storage.lookups-per-connection", 1, 100_000),
             PageCache = reader.Size("kv.storage.page-cache", 1024 * 1024, int.MaxValue),
             EntryCache = reader.Size("kv.storage.entry-cache", 0, int.MaxValue),
+            VersionCache = reader.Size("kv.storage.version-cache", 0, int.MaxValue),
             CheckBelow = reader.Size("kv.storage.check-below", 0, int.MaxValue),
             ScrubRate = reader.Size("kv.storage.scrub-rate", 1024, int.MaxValue),
             ScrubInterval = reader.DurationOr("off", "kv.storage.scrub-interval", TimeSpan.FromMilliseconds(1)),

@@ -20,6 +20,7 @@ public sealed class MessageFormatTests
         ["J"] = Proto.Journaled.Parser,
         ["S"] = Proto.Superseded.Parser,
         ["H"] = Proto.Held.Parser,
+        ["C"] = Proto.Confirmed.Parser,
         ["F"] = Proto.ReplicaFailed.Parser,
         ["OR"] = Proto.OtherRing.Parser,
         ["G"] = Proto.EntryGroup.Parser,

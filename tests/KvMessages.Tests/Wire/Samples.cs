@@ -85,6 +85,8 @@ internal static class Samples
         ["Held.value"] = new Held(Value),
         ["Held.tombstone"] = new Held(Tombstone),
         ["Held.nothing"] = new Held(null),
+        ["ReadReplica.known"] = new ReadReplica(Key) { Known = Version },
+        ["Confirmed"] = new Confirmed(Version),
         ["ReplicaFailed"] = new ReplicaFailed("the journal is full: épuisé"),
         ["ReplicaFailed.no-reason"] = new ReplicaFailed(""),
         ["EntryGroup"] = new EntryGroup([Value, Empty, Tombstone, Expiring, Big]),

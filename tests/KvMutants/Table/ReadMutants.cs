@@ -45,6 +45,16 @@ internal static class ReadMutants
             Limit = 10,
         },
         new(
+            "any-version-confirmed",
+            "A replica confirms the version that a read names, whichever one its cache has",
+            new Edit(
+                "src/KvNode/Replica/PartitionReplica.cs",
+                "CachedVersion(read.Key) == read.Known",
+                "CachedVersion(read.Key) != Version.None"))
+        {
+            Limit = 30,
+        },
+        new(
             "merge-takes-the-older",
             "Of two entries of a key the older one survives",
             new Edit(

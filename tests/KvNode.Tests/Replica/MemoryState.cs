@@ -20,6 +20,9 @@ internal sealed class MemoryState : IEntryState
     /// <summary>Whether the next lookup takes longer.</summary>
     public volatile bool IsSlow;
 
+    /// <summary>What the cache says of every key.</summary>
+    public Version Cached { get; set; }
+
     public IEntryTable Table { get; } = new KvNode.Tests.Storage.MemoryTable();
 
     public IEntryIndex Index => throw new NotSupportedException("neither replicas nor the journal use the index");
@@ -54,6 +57,8 @@ internal sealed class MemoryState : IEntryState
             entry = _entries.GetValueOrDefault(key);
         return true;
     }
+
+    public Version CachedVersion(Key key) => Cached;
 
     public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica)
     {

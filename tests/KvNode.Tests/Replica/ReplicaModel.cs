@@ -120,7 +120,7 @@ internal sealed class ReplicaModel
         if (_state.IsBeingReplaced(key) || _held.GetValueOrDefault(key) is not { } held)
             return;
         Assert.DoesNotContain((key, held.Version), _clean);
-        _state.Show(held);
+        _state.Show(held.Version);
         _shown.Add((key, held.Version));
     }
 

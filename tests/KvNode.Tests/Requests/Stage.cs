@@ -38,8 +38,15 @@ internal sealed class Stage
         var settings = new ReplicationSettings(
             null, Deadline, Deadline, TimeSpan.FromSeconds(1),
             Reads with { HedgeAfter = hedgeAfter ?? Deadline, CompareShare = compareShare }, Health);
-        Shared = new Replication(Peers, clock, settings, TimeProvider.System) { Hints = Hints };
+        Shared = new Replication(Peers, clock, settings, TimeProvider.System)
+        {
+            Hints = Hints,
+            CachedVersion = _ => Cached,
+        };
     }
+
+    /// <summary>What this node's cache says of every key.</summary>
+    public Version Cached { get; set; }
 
     /// <summary>No peer is ever too slow.</summary>
     public static HealthSettings Health { get; } = new(

@@ -80,6 +80,8 @@ internal sealed class BufferedState(
         return isKnown;
     }
 
+    public Version CachedVersion(Key key) => Cache?.VersionOf(key) ?? Version.None;
+
     public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica) =>
         loaders.Load(new RowRequest(rows, request, asker, replica));
 

@@ -27,7 +27,7 @@ internal static class BufferedStateStartup
             StartLoaders(system, guarded, settings))
         {
             Stopping = stopping,
-            Cache = settings.EntryCache > 0 ? new EntryCache(settings.EntryCache) : null,
+            Cache = EntryCache.Of(settings),
         };
     }
 

@@ -8,7 +8,8 @@ namespace KvNode.Storage.Cache;
 /// overwrite the oldest ones; a set-associative index finds them.
 /// </summary>
 /// <param name="size">Bytes for both: a quarter is the index.</param>
-internal sealed class CacheShard(int size)
+/// <param name="versions">Under the same lock, so that it never contradicts an entry; null = none.</param>
+internal sealed class CacheShard(int size, VersionTable? versions)
 {
     /// <summary>Slots in which a key may be. Together they fill one line of the processor's cache.</summary>
     private const int Ways = 4;
@@ -43,12 +44,21 @@ internal sealed class CacheShard(int size)
         }
     }
 
+    public Version VersionOf(Key key)
+    {
+        lock (_lock)
+            return versions?.Find(key) ?? Version.None;
+    }
+
     public void Keep(Entry read, long seen)
     {
         lock (_lock)
         {
             if (seen == _writes)
                 Append(read);
+            else
+                // The table has a write before the cache does. Once a read has seen it, the former version is wrong.
+                versions?.Forget(read.Key);
         }
     }
 
@@ -63,6 +73,12 @@ internal sealed class CacheShard(int size)
 
     private void Append(Entry entry)
     {
+        // An expired value and its tombstone share a version, so only values are known by theirs.
+        if (entry.IsTombstone)
+            versions?.Forget(entry.Key);
+        else
+            versions?.Set(entry.Key, entry.Version);
+
         var key = entry.Key.Utf8.Span;
         var (tag, length) = ((uint)entry.Key.Hash, key.Length + EntryCodec.SizeOf(entry));
         ref var slot = ref SlotOf(entry.Key);

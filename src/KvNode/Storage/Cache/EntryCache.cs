@@ -1,10 +1,12 @@
 using KvMessages;
+using KvNode.Settings;
 
 namespace KvNode.Storage.Cache;
 
 /// <summary>
 /// Small entries that were recently written or read. They are kept as bytes, which take a fraction of the memory of
-/// objects and give the garbage collector nothing to do. Safe to use from all threads.
+/// objects and give the garbage collector nothing to do. Of many more values, of any size, it keeps the version. Safe
+/// to use from all threads.
 /// </summary>
 internal sealed class EntryCache
 {
@@ -17,11 +19,20 @@ internal sealed class EntryCache
     private readonly CacheShard[] _shards;
 
     /// <param name="limit">Bytes of memory for the entries and their index.</param>
-    public EntryCache(long limit)
+    /// <param name="versions">Bytes of memory for versions; 0 = none are kept.</param>
+    public EntryCache(long limit, long versions = 0)
     {
         var count = (int)Math.Clamp(limit / SmallestShard, 1, MostShards);
-        _shards = [.. Enumerable.Range(0, count).Select(_ => new CacheShard((int)(limit / count)))];
+        _shards = [.. Enumerable.Range(0, count).Select(_ => new CacheShard(
+            (int)(limit / count), versions > 0 ? new VersionTable((int)(versions / count)) : null))];
     }
+
+    /// <returns>Null if the settings turn it off.</returns>
+    public static EntryCache? Of(StorageSettings settings) =>
+        settings.EntryCache > 0 ? new EntryCache(settings.EntryCache, settings.VersionCache) : null;
+
+    /// <inheritdoc cref="IEntryState.CachedVersion"/>
+    public Version VersionOf(Key key) => ShardOf(key).VersionOf(key);
 
     /// <param name="seen">For <see cref="Keep"/>, if the entry has to be read from the table.</param>
     public Entry? Find(Key key, out long seen) => ShardOf(key).Find(key, out seen);
