@@ -14,6 +14,9 @@ internal static class MoveThreads
 
     public const int Spare = 2;
 
+    /// <summary>More new code runs after the ring has changed: partitions are shed, and their keepers move.</summary>
+    public static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(15);
+
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
 
     /// <param name="setMinThreads"><see cref="ThreadPool.SetMinThreads"/>. A number that the user has forced on the
@@ -22,10 +25,13 @@ internal static class MoveThreads
         Func<bool> isMoving, int nice, Func<int, int, bool> setMinThreads, TimeProvider time)
     {
         ThreadPool.GetMinThreads(out var workers, out var completions);
-        return time.CreateTimer(_ => Adapt(isMoving()), null, LookInterval, LookInterval);
+        long? movedAt = null;
+        return time.CreateTimer(_ => Adapt(), null, LookInterval, LookInterval);
 
-        void Adapt(bool moves)
+        void Adapt()
         {
+            movedAt = isMoving() ? time.GetTimestamp() : movedAt;
+            var moves = movedAt is { } last && time.GetElapsedTime(last) < Aftermath;
             setMinThreads(moves ? workers + Spare : workers, completions);
             if (moves)
                 BackgroundThread.Adopt(Optimizer, nice);

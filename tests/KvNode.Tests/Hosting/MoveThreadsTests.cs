@@ -7,7 +7,7 @@ namespace KvNode.Tests.Hosting;
 public sealed class MoveThreadsTests
 {
     [Fact]
-    public void A_move_lowers_the_optimizer_once_and_adds_pool_threads_until_it_ends()
+    public void A_move_lowers_the_optimizer_once_and_adds_pool_threads_until_its_aftermath_ends()
     {
         var (time, isMoving, seen) = (new FakeTimeProvider(), false, new List<(int Nice, int Threads)>());
         ThreadPool.GetMinThreads(out var threads, out _);
@@ -16,10 +16,10 @@ public sealed class MoveThreadsTests
 
         BackgroundThread.Start(MoveThreads.Optimizer, nice: 0, () =>
         {
-            foreach (var moves in (bool[])[false, true, true, false])
+            foreach (var moves in (bool[])[false, true, false, false])
             {
                 isMoving = moves;
-                time.Advance(TimeSpan.FromSeconds(1));
+                time.Advance(MoveThreads.Aftermath * 0.6);
                 seen.Add((NiceOf("thread-self"), set));
             }
         }).Join();
