@@ -113,6 +113,6 @@ internal sealed record Renew : RingChange
         ring.With(self.Renew(Math.Max(now, self.Incarnation + 1)));
 }
 
-/// <summary>The node has saved the changed ring, and works with it.</summary>
+/// <summary>The node has saved the changed ring, and works with it. Also sent to the event stream.</summary>
 /// <param name="Version">The ring's version.</param>
 internal sealed record RingChanged(ulong Version) : INoSerializationVerificationNeeded;

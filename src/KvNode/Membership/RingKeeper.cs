@@ -214,6 +214,7 @@ internal sealed class RingKeeper(
             peers.Follow(HashRing.Of(ring, peers.Ring));
         Judge();
         TellNext(settings.FanOut, News);
+        Context.System.EventStream.Publish(new RingChanged(ring.Version));
     }
 
     /// <summary>

@@ -34,6 +34,27 @@ public sealed class TransferRulesTests
         Assert.Equal(isEnough, TransferRules.CanRefill(survey, self, 0, parties));
     }
 
+    /// <param name="self">Who catches up on a partition that moves from a, b and c to a, b and d.</param>
+    /// <param name="emptied">Who has lost its data.</param>
+    /// <param name="dead">Who has not answered.</param>
+    [Theory]
+    [InlineData("a", "", "", "abc")]
+    [InlineData("d", "", "", "abcd")]
+    [InlineData("a", "b", "", "abcd")]
+    [InlineData("a", "", "c", "abd")]
+    public void An_owner_catches_up_from_other_new_owners_only_if_a_former_one_is_lacking(
+        string self, string emptied, string dead, string compared)
+    {
+        var ring = HashRing.Of(RingState.Of("a:1", "b:1", "c:1").Switched(new TakeIn("d:1"), new TakeOut("c:1")));
+        var answers = ring.Nodes.Where(node => node.Address[..1] != dead).Select(node => (node, new Roots(
+            [new PartitionSummary(default, default, node.Address[..1] != emptied)], 3, Version.None, false)));
+        var (survey, own) = (new Survey(ring, [0], [.. answers], null), ring.Find($"{self}:1")!);
+
+        var parties = TransferRules.Parties(TransferStage.CatchingUp, survey, own, 0);
+
+        Assert.Equal(compared, string.Concat(parties.Select(party => party.Node.Address[0]).Order()));
+    }
+
     [Fact]
     public void Large_partitions_are_copied_one_at_a_time_but_catch_up_together()
     {

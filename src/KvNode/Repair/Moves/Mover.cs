@@ -25,7 +25,11 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    protected override void PreStart() => LookAgain();
+    protected override void PreStart()
+    {
+        Context.System.EventStream.Subscribe(Self, typeof(RingChanged));
+        LookAgain();
+    }
 
     protected override void OnReceive(object message)
     {
@@ -33,9 +37,17 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
             Wait(notSaved.Cause.Message);
         else if (message is Look look)
             RunTask(() => LookAsync(look));
-        else if (message is not RingChanged)
+        else if (message is RingChanged)
+            LookSoon();
+        else
             Unhandled(message);
     }
+
+    /// <summary>
+    /// Each write after a switch makes one more tree differ from its sealed copy. The short wait lets the other nodes
+    /// learn of the change.
+    /// </summary>
+    private void LookSoon() => Timers.StartSingleTimer(Name, new Look(), repair.Settings.LookInterval / 8);
 
     private void LookAgain() => Timers.StartSingleTimer(Name, new Look(), repair.Settings.LookInterval);
 

@@ -27,7 +27,8 @@ internal static class TransferRules
         }
 
         var own = stage == TransferStage.Copying || survey.IsOwner(self, partition) ? Role.Target : Role.Stray;
-        return survey.Parties(partition, node => node == self ? own : Role.Source);
+        var parties = survey.Parties(partition, node => node == self ? own : Role.Source);
+        return stage == TransferStage.CatchingUp ? WithoutNewOwners(parties, survey, self, partition) : parties;
     }
 
     /// <summary>
@@ -93,4 +94,16 @@ internal static class TransferRules
         { Role: Role.Target } own => parties.Max(party => party.Summary.Root.Bytes) - own.Summary.Root.Bytes,
         _ => 0,
     };
+
+    /// <summary>
+    /// Other new owners have only what they got from the former ones, less the hints still on their way, so their trees
+    /// would differ for nothing. They are asked all the same if a former owner is dead or has lost its data.
+    /// </summary>
+    private static Party[] WithoutNewOwners(Party[] parties, Survey survey, RingMember self, int partition)
+    {
+        var former = survey.Ring.Former!.Owners(partition, survey.Copies);
+        return parties.Count(party => former.Contains(party.Node) && party.Summary.IsWhole) < former.Count
+            ? parties
+            : Array.FindAll(parties, party => party.Node == self || !party.IsOwner || former.Contains(party.Node));
+    }
 }
