@@ -95,7 +95,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
             _unanswered.Add(i);
             var entry = shared.Clock.Lone.Timed(page.Hints[i].Entry);
             var request = new WriteReplica(entry, IsWriteBack: true) { RingId = shared.Ring.Id, Deadline = deadline };
-            Context.ActorOf(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i)));
+            ReplicaAsks.AskByActor(Context, new ReplicaQuestion(peer, request, _batch, i));
         }
     }
 

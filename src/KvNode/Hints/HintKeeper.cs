@@ -96,8 +96,9 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
             StartDelivery(handoff, isWaitedFor);
     }
 
-    private void StartDelivery(HandoffState handoff, bool isUrgent) => handoff.Delivery = Context.ActorOf(
-        Props.Create(() => new HintDelivery(shared, settings, handoff.Peer, _store, isUrgent)));
+    /// <summary>No lambda, which Akka would compile each time: a move starts ten deliveries a second.</summary>
+    private void StartDelivery(HandoffState handoff, bool isUrgent) => handoff.Delivery =
+        Context.ActorOf(Props.Create<HintDelivery>(shared, settings, handoff.Peer, _store, isUrgent));
 
     private void OnEnded(HandoffState handoff, DeliveryEnded ended)
     {
