@@ -19,13 +19,16 @@ internal static class MoveThreads
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>Finding the optimizer reads a file for each thread of the process.</summary>
+    private const int LooksPerSearch = 8;
+
     /// <param name="setMinThreads"><see cref="ThreadPool.SetMinThreads"/>. A number that the user has forced on the
     /// runtime stays.</param>
     public static IDisposable Watch(
         Func<bool> isMoving, int nice, Func<int, int, bool> setMinThreads, TimeProvider time)
     {
         ThreadPool.GetMinThreads(out var workers, out var completions);
-        long? movedAt = null;
+        var (movedAt, looks) = (default(long?), 0);
         return time.CreateTimer(_ => Adapt(), null, LookInterval, LookInterval);
 
         void Adapt()
@@ -33,7 +36,8 @@ internal static class MoveThreads
             movedAt = isMoving() ? time.GetTimestamp() : movedAt;
             var moves = movedAt is { } last && time.GetElapsedTime(last) < Aftermath;
             setMinThreads(moves ? workers + Spare : workers, completions);
-            if (moves)
+            looks = moves ? looks + 1 : 0;
+            if (looks % LooksPerSearch == 1)
                 BackgroundThread.Adopt(Optimizer, nice);
         }
     }
