@@ -90,17 +90,15 @@ public readonly struct ReadQuorum
 
     public ReadQuorum Add(int replica, ReplicaReply answer) => (_replicas[replica].State, answer) switch
     {
-        (ReadSlot.Stage.Asked, Held held) => With(replica, ReadSlot.Holding(held.Entry)),
-        // If no other replica has sent that value, this one is asked again.
-        (ReadSlot.Stage.Asked, Confirmed confirmed) =>
-            With(replica, ValueOf(confirmed.Version) is { } value ? ReadSlot.Holding(value) : default),
+        (ReadSlot.Stage.Asked, Held held) => With(replica, ReadSlot.Holding(held.Entry)).Settled(),
+        (ReadSlot.Stage.Asked, Confirmed confirmed) => With(replica, ReadSlot.Confirming(confirmed)).Settled(),
         (ReadSlot.Stage.WritingBack, Journaled) => With(replica, ReadSlot.Holding(_replicas[replica].Entry)),
         // The replica holds or has promised an even newer version: read it again.
         (ReadSlot.Stage.WritingBack, Superseded) => With(replica, default),
         (ReadSlot.Stage.Asked or ReadSlot.Stage.WritingBack, ReplicaFailed failed) =>
-            With(replica, ReadSlot.Failed(failed.Reason)),
+            With(replica, ReadSlot.Failed(failed.Reason)).Settled(),
         (ReadSlot.Stage.Asked or ReadSlot.Stage.WritingBack, NotAsked failed) =>
-            With(replica, ReadSlot.Failed(failed.Reason)),
+            With(replica, ReadSlot.Failed(failed.Reason)).Settled(),
         // A duplicate, or a reply that does not match the open question.
         _ => this,
     };
@@ -135,6 +133,27 @@ public readonly struct ReadQuorum
         Quorum.From - _replicas.Count(ReadSlot.Stage.Failed) - _replicas.Count(ReadSlot.Stage.Idle);
 
     private int FirstIdle => _replicas.First(ReadSlot.Stage.Idle);
+
+    /// <summary>
+    /// Confirmations wait for the first entry while one may come. Each then counts as that value, or its replica is
+    /// asked again.
+    /// </summary>
+    private ReadQuorum Settled()
+    {
+        var confirmations = 0;
+        for (var replica = 0; replica < _replicas.Length; replica++)
+            confirmations += _replicas[replica].Confirmation is null ? 0 : 1;
+        if (confirmations == 0 || (Acks == 0 && confirmations < _replicas.Count(ReadSlot.Stage.Asked)))
+            return this;
+        var settled = this;
+        for (var replica = 0; replica < _replicas.Length; replica++)
+        {
+            if (_replicas[replica].Confirmation is { Version: var version })
+                settled = settled.With(replica, ValueOf(version) is { } value ? ReadSlot.Holding(value) : default);
+        }
+
+        return settled;
+    }
 
     private Entry? ValueOf(Version version)
     {

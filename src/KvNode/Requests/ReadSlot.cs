@@ -1,11 +1,12 @@
 using KvMessages;
+using KvMessages.Replica;
 
 namespace KvNode.Requests;
 
 /// <summary>The progress of a read at one replica.</summary>
 internal readonly struct ReadSlot
 {
-    /// <summary>Entry or reason: no state has both.</summary>
+    /// <summary>Entry, reason or confirmation: no state has two of them.</summary>
     private readonly object? _content;
 
     private ReadSlot(Stage stage, object? content)
@@ -33,7 +34,12 @@ internal readonly struct ReadSlot
     /// <summary>Why the replica failed.</summary>
     public string? Reason => _content as string;
 
+    /// <summary>An answer that does not count yet, because no replica has sent the value.</summary>
+    public Confirmed? Confirmation => _content as Confirmed;
+
     public bool IsOutstanding => State is Stage.Asked or Stage.WritingBack;
+
+    public static ReadSlot Confirming(Confirmed answer) => new(Stage.Asked, answer);
 
     public static ReadSlot Holding(Entry? entry) => new(Stage.Holds, entry);
 

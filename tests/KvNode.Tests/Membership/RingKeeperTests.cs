@@ -167,6 +167,17 @@ public sealed class RingKeeperTests : ActorTest
     }
 
     [Fact]
+    public void A_change_is_announced_once_the_node_works_with_it()
+    {
+        var keeper = Start();
+        Sys.EventStream.Subscribe(TestActor, typeof(RingChanged));
+
+        keeper.Tell(new Renew(), CreateTestProbe());
+
+        Assert.Equal(ExpectMsg<RingChanged>().Version, _peers.Ring.Version);
+    }
+
+    [Fact]
     public void A_ring_that_began_with_others_changes_nothing_and_the_warning_says_what_to_do()
     {
         var keeper = Start();

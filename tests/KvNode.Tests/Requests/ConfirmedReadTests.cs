@@ -34,13 +34,13 @@ public sealed class ConfirmedReadTests : ActorTest
     }
 
     [Fact]
-    public void A_replica_that_confirms_before_the_value_is_there_is_asked_for_it()
+    public void A_replica_that_confirms_before_the_value_is_there_is_not_asked_again()
     {
         _other.Reply(new Confirmed(Cached.Version));
-        SendTheValue();
         _local.Reply(new Held(Cached));
 
-        Assert.Equal(Cached, _stage.Client.ExpectMsg<Found>().Entry);
+        Assert.Equal(new Found(Cached, 2, 3), _stage.Client.ExpectMsg<Found>());
+        Assert.False(_other.HasMessages);
     }
 
     [Theory]
@@ -51,29 +51,23 @@ public sealed class ConfirmedReadTests : ActorTest
         var newer = isItsTombstone ? Entry.Tombstone(Stage.Key, Cached.Version) : Value(6);
         _local.Reply(new Held(newer));
         _other.Reply(new Confirmed(Cached.Version));
-        SendTheValue(known: isItsTombstone ? Version.None : newer.Version);
+        Assert.Equal(isItsTombstone ? Version.None : newer.Version, _other.ExpectMsg<ReadReplica>().Known);
+        _other.Reply(new Held(Cached));
 
         Assert.Equal(newer, _other.ExpectMsg<WriteReplica>().Entry);
     }
 
     [Fact]
-    public void The_others_send_the_value_if_this_node_fails()
+    public void Another_replica_sends_the_value_if_this_node_fails()
     {
         _local.Reply(new ReplicaFailed("the row is damaged"));
         var third = _stage.Replicas.Last(replica => replica != _local);
         Assert.Equal(Version.None, third.ExpectMsg<ReadReplica>().Known);
         _other.Reply(new Confirmed(Cached.Version));
-        SendTheValue();
         third.Reply(new Held(Cached));
 
         Assert.Equal(Cached, _stage.Client.ExpectMsg<Found>().Entry);
     }
 
     private static Entry Value(int version) => Entry.Put(Stage.Key, Version.Of(version, 0, 0), new byte[1]);
-
-    private void SendTheValue(Version known = default)
-    {
-        Assert.Equal(known, _other.ExpectMsg<ReadReplica>().Known);
-        _other.Reply(new Held(Cached));
-    }
 }

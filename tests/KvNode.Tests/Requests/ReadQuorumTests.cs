@@ -13,7 +13,8 @@ public sealed class ReadQuorumTests
 
     /// <summary>
     /// Events by position: <c>0=5</c> holds version 5, <c>0=0</c> never saw the key, <c>0=J</c> journaled, <c>0=S</c>
-    /// superseded, <c>0=F</c> failed, <c>hedge</c> the hedging delay has passed, <c>late</c> the deadline has.
+    /// superseded, <c>0=F</c> failed, <c>hedge</c> the hedging delay has passed, <c>late</c> the deadline has,
+    /// <c>1=C5</c> confirms version 5.
     /// </summary>
     [Theory]
     // The usual ways.
@@ -53,6 +54,15 @@ public sealed class ReadQuorumTests
     // The read is stale: read again.
     [InlineData("2/3", "0=5 1=4 1=S", "ask 0, ask 1, write 5 to 1, ask 1")]
     [InlineData("2/3", "0=5 1=4 1=S 1=7 0=J", "ask 0, ask 1, write 5 to 1, ask 1, write 7 to 0, answer 7")]
+    // A confirmation waits for the first entry, and counts only if that is its value.
+    [InlineData("2/3", "0=5 1=C5", "ask 0, ask 1, answer 5")]
+    [InlineData("2/3", "1=C5 0=5", "ask 0, ask 1, answer 5")]
+    [InlineData("2/3", "1=C5 hedge 2=5", "ask 0, ask 1, ask 2, answer 5")]
+    [InlineData("3/3", "1=C5 2=C5 0=5", "ask 0, ask 1, ask 2, answer 5")]
+    [InlineData("2/3", "1=C5 0=0", "ask 0, ask 1, ask 1")]
+    [InlineData("2/3", "1=C5 0=6 1=5 1=J", "ask 0, ask 1, ask 1, write 6 to 1, answer 6")]
+    [InlineData("2/3", "1=C5 0=F", "ask 0, ask 1, ask 1, ask 2")]
+    [InlineData("2/3", "1=C5 late", "ask 0, ask 1, answer failure 0 of 2")]
     // Repeated and unasked answers.
     [InlineData("2/3", "0=5 0=5 0=5", "ask 0, ask 1")]
     [InlineData("2/3", "0=5 2=5", "ask 0, ask 1")]
@@ -110,7 +120,7 @@ public sealed class ReadQuorumTests
                 if (chance < 5)
                     story.Happen($"{replica}=F");
                 else if (written is null)
-                    story.Happen($"{replica}={held[replica]}");
+                    story.Happen($"{replica}={(chance > 70 && held[replica] > 0 ? "C" : "")}{held[replica]}");
                 else if (written < held[replica])
                     story.Happen($"{replica}=S");
                 else
@@ -181,6 +191,7 @@ public sealed class ReadQuorumTests
             "S" => new Superseded(Version.None),
             "F" => new ReplicaFailed("broken"),
             "0" => new Held(null),
+            ['C', .. var version] => new Confirmed(Version.Of(int.Parse(version), 0, 0)),
             _ => new Held(Entry.Put(Key, Version.Of(int.Parse(what), 0, 0), ReadOnlyMemory<byte>.Empty)),
         };
 
