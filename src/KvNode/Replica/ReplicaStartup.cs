@@ -31,7 +31,11 @@ internal static class ReplicaStartup
         var stopping = StartStopSignal(system);
         IEntryState state = table is IDirectTable direct
             // Half of the memory budget fills while the other half is flushed.
-            ? new DirectState(direct, settings.MemtableSize / 2) { Cache = EntryCache.Of(settings), Stopping = stopping }
+            ? new DirectState(direct, settings.MemtableSize / 2)
+            {
+                Cache = EntryCache.Of(settings),
+                Stopping = stopping,
+            }
             : BufferedStateStartup.Start(system, table, damage, settings, syncJournal, stopping);
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var journal = system.ActorOf(Props.Create(() => new Journal(node, state, settings, recovered)), Journal.Name);

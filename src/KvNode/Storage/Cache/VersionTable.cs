@@ -14,7 +14,7 @@ internal sealed class VersionTable(int size)
 
     private const int SetSize = Ways * (sizeof(ushort) + sizeof(ulong));
 
-    /// <summary>A key's slot is the first of its set with its tag, so no former version of a key stays behind.</summary>
+    /// <summary>A key's slot is the first of its set with its tag, so none of its former versions stays.</summary>
     private readonly ushort[] _tags = GC.AllocateArray<ushort>(Math.Max(1, size / SetSize) * Ways, pinned: true);
 
     private readonly ulong[] _versions = GC.AllocateArray<ulong>(Math.Max(1, size / SetSize) * Ways, pinned: true);
