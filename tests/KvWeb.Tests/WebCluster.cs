@@ -16,7 +16,8 @@ public sealed class WebCluster : IAsyncLifetime
     public async Task InitializeAsync()
     {
         Assertions.SetDefaultExpectTimeout(Patience);
-        Nodes = await Cluster.Start(3);
+        // The first request meets cold nodes that are forming their cluster, beside a browser that is starting.
+        Nodes = await Cluster.Start(3, "--set", "kv.peers.silent-after=10s", "--set", "kv.replication.deadline=10s");
         _playwright = await Playwright.CreateAsync();
         _browser = await _playwright.Chromium.LaunchAsync(new()
         {
