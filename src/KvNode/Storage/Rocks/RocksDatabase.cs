@@ -93,7 +93,7 @@ internal sealed class RocksDatabase : IDisposable
         var db = Enter();
         try
         {
-            return db.Get(key, family);
+            return db.Get(key, family, LookupOptions.Next());
         }
         catch (RocksDbException e)
         {

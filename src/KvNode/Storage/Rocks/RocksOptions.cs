@@ -23,10 +23,11 @@ internal static class RocksOptions
     /// <summary>How many diagnostic logs to keep. RocksDB begins a new one at every start.</summary>
     private const ulong LogFiles = 3;
 
-    /// <summary>
-    /// Two shards, each with a lock. RocksDB would choose 64 of half a megabyte, which a few large blocks would empty.
-    /// </summary>
-    private const int CacheShardBits = 1;
+    /// <summary>Bytes in a block of entries. A lookup reads and checks a whole one; the default is twice that.</summary>
+    private const ulong EntryBlock = 2 << 10;
+
+    /// <summary>An index stores only every so many keys in full, which shrinks it to a third.</summary>
+    private const int IndexRestartInterval = 8;
 
     private const int TwoLevelIndex = 2;
 
@@ -75,9 +76,14 @@ internal static class RocksOptions
 
     public static ColumnFamilies Families(RocksSettings settings)
     {
-        var table = Table(settings.BlockCache).SetPinL0FilterAndIndexBlocksInCache(true);
+        var table = Table(settings.BlockCache).SetPinL0FilterAndIndexBlocksInCache(true).SetBlockSize(EntryBlock);
+        Native.Instance.rocksdb_block_based_options_set_index_block_restart_interval(
+            table.Handle, IndexRestartInterval);
         // One half is filled while the other is flushed.
-        var entries = Family(table, settings.WriteBuffer / 2).SetMemtablePrefixBloomSizeRatio(MemtableFilterShare);
+        var entries = Family(table, settings.WriteBuffer / 2)
+            .SetMemtablePrefixBloomSizeRatio(MemtableFilterShare)
+            // The last level gets no filters. They would be nine tenths of all, and spare only lookups of absent keys.
+            .SetOptimizeFiltersForHits(1);
         Native.Instance.rocksdb_options_set_memtable_whole_key_filtering(entries.Handle, 1);
         var families = new ColumnFamilies(entries)
         {
@@ -115,11 +121,8 @@ internal static class RocksOptions
 
     private static void SetCache(BlockBasedTableOptions table, long size)
     {
-        var options = Native.Instance.rocksdb_lru_cache_options_create();
-        Native.Instance.rocksdb_lru_cache_options_set_capacity(options, (nuint)size);
-        Native.Instance.rocksdb_lru_cache_options_set_num_shard_bits(options, CacheShardBits);
-        var cache = Native.Instance.rocksdb_cache_create_lru_opts(options);
-        Native.Instance.rocksdb_lru_cache_options_destroy(options);
+        // Unlike the LRU cache, it takes no lock for a hit. With 0, its table grows with the number of blocks.
+        var cache = Native.Instance.rocksdb_cache_create_hyper_clock((nuint)size, 0);
         Native.Instance.rocksdb_block_based_options_set_block_cache(table.Handle, cache);
         // The table options now hold their own reference to the cache.
         Native.Instance.rocksdb_cache_destroy(cache);
