@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Threads = System.Threading.Tasks;
 
 // Public targets only compose; what they do is in the tasks that start with an underscore. build.sh is the way to call them.
 
@@ -12,7 +13,9 @@ var results = artifacts + Directory("test-results");
 var packages = artifacts + Directory("packages");
 var standalone = artifacts + Directory("standalone");
 
-string[] onlyCompute = ["KvHistory.Tests", "KvMutants.Tests", "KvSimulation.Tests", "Simulator.Tests", "Style.Tests"];
+string[] onlyCompute =
+    ["KvHistory.Tests", "KvMessages.Tests", "KvMutants.Tests", "KvSimulation.Tests", "Simulator.Tests", "Style.Tests"];
+string[] startNodes = ["KvCluster.Tests", "KvNode.MultiNode", "KvWeb.Tests"];
 
 int passed = 0, failed = 0, skipped = 0;
 var failures = new List<string>();
@@ -36,64 +39,35 @@ Task("_node").Does(() => DotNetBuild("src/KvNode", new()
 
 Task("_clean-results").Does(() => CleanDirectory(results));
 
-var tests = Task("_run-tests").IsDependentOn("_compile");
-// Only these tests start what is packed.
-if (GetFiles("tests/KvCluster.Tests/*.csproj").Any(IsWanted))
-    tests.IsDependentOn("pack");
-// One project at a time has the cores, since tests measure time. Those that only compute get what it leaves idle.
-tests.IsDependentOn("_clean-results").Does(async () =>
+// One project at a time has the cores, since tests measure time. Packing, and then the projects that only compute, get
+// what it leaves idle.
+Task("_run-tests").IsDependentOn("_compile").IsDependentOn("_clean-results").Does(async () =>
 {
-    var lanes = GetFiles("tests/*/*.csproj")
+    var projects = GetFiles("tests/*/*.csproj")
         .Where(project => IsWanted(project) && IsTestProject(project.FullPath))
-        // Those of real processes leave the least, so they come last.
-        .OrderBy(project => (project.FullPath.Contains("KvCluster.Tests"), project.FullPath))
-        .GroupBy(project => onlyCompute.Contains(project.GetFilenameWithoutExtension().ToString()));
-    await System.Threading.Tasks.Task.WhenAll(lanes.Select(lane => System.Threading.Tasks.Task.Run(() =>
+        .Select(project => project.GetFilenameWithoutExtension().ToString())
+        .Order()
+        .ToList();
+    var packing = Threads.Task.Run(() =>
     {
-        foreach (var project in lane)
-            RunTests(project.GetFilenameWithoutExtension().ToString(), project.FullPath, givesWay: lane.Key);
-    })));
-});
-
-Task("_tools").Does(() =>
-{
-    CleanDirectory(packages);
-    foreach (var program in (string[])["KvNode", "Pbm"])
-    {
-        DotNetPack($"src/{program}", new()
-        {
-            Configuration = Configuration,
-            OutputDirectory = packages,
-            NoBuild = target == "test",
-            NoLogo = true,
-            Verbosity = DotNetVerbosity.Quiet,
-        });
-    }
+        // Only these tests need the packages. The others take the packed node if there is one.
+        if (projects.Contains("KvCluster.Tests"))
+            Pack();
+    });
+    var computing = packing.ContinueWith(_ => RunAll(projects.Intersect(onlyCompute), givesWay: true));
+    RunAll(projects.Except(onlyCompute).Except(startNodes), givesWay: false);
+    await packing;
+    RunAll(projects.Intersect(startNodes), givesWay: false);
+    await computing;
 });
 
 Task("_publish").Does(() => Publish("KvNode", artifacts + Directory("KvNode")));
-Task("_publish-pbm").Does(() => Publish("Pbm", artifacts + Directory("Pbm")));
-
-// One folder for both, with one runtime. The programs are called there as the tools are.
-Task("_standalone").Does(() =>
-{
-    CleanDirectory(standalone);
-    foreach (var (program, command) in new[] { ("KvNode", "akka-kv"), ("Pbm", "pbm") })
-    {
-        Publish(program, standalone, isSelfContained: true);
-        MoveFile(standalone + File(program), standalone + File(command));
-    }
-});
 
 Task("build").IsDependentOn("_compile");
 Task("node").IsDependentOn("_node");
 Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
-Task("pack")
-    .IsDependentOn("_tools")
-    .IsDependentOn("_publish")
-    .IsDependentOn("_publish-pbm")
-    .IsDependentOn("_standalone");
+Task("pack").Does(Pack);
 
 RunTarget(target);
 
@@ -106,17 +80,49 @@ if (target == "test")
     Environment.Exit(failed == 0 && passed > 0 ? 0 : 1);
 }
 
-void Publish(string program, ConvertableDirectoryPath folder, bool isSelfContained = false) =>
-    DotNetPublish($"src/{program}", new()
+void Pack()
+{
+    CleanDirectories(new DirectoryPath[] { packages, standalone });
+    foreach (var (program, command) in new[] { ("KvNode", "akka-kv"), ("Pbm", "pbm") })
     {
-        Configuration = Configuration,
-        SelfContained = isSelfContained,
-        OutputDirectory = folder,
-        // They have seen the same code for the tools.
-        MSBuildSettings = new DotNetMSBuildSettings().WithProperty("RunAnalyzers", "false"),
-        NoLogo = true,
-        Verbosity = DotNetVerbosity.Quiet,
-    });
+        Make("pack", program, packages, target == "test" ? ["--no-build"] : []);
+        Publish(program, artifacts + Directory(program));
+        // One folder for both, with one runtime. The programs are called there as the tools are.
+        Publish(program, standalone, isSelfContained: true);
+        MoveFile(standalone + File(program), standalone + File(command));
+    }
+}
+
+// The analyzers have seen the same code for the tools.
+void Publish(string program, DirectoryPath folder, bool isSelfContained = false) => Make(
+    "publish", program, folder,
+    [isSelfContained ? "--self-contained" : "--no-self-contained", "--property:RunAnalyzers=false"]);
+
+void Make(string verb, string program, DirectoryPath folder, string[] options)
+{
+    // A build server would keep its own priority.
+    var (exit, output) = DotNet(
+        givesWay: target == "test",
+        [verb, $"src/{program}", "--configuration", Configuration, "--output", folder.FullPath, .. options,
+            "--disable-build-servers"]);
+    if (exit != 0)
+        throw new CakeException($"dotnet {verb} src/{program} ended with status {exit}\n{string.Join("\n", output)}");
+}
+
+(int Exit, List<string> Output) DotNet(bool givesWay, string[] arguments)
+{
+    var line = new ProcessArgumentBuilder().Append($"-n {(givesWay ? 19 : 0)} dotnet");
+    foreach (var argument in arguments)
+        line.AppendQuoted(argument);
+    var settings = new ProcessSettings
+    {
+        Arguments = line.Append("--nologo --verbosity quiet"),
+        RedirectStandardOutput = true,
+        RedirectStandardError = true,
+    };
+    var exit = StartProcess("nice", settings, out var output, out var errors);
+    return (exit, [.. errors.Concat(output).Where(text => text is not null)]);
+}
 
 bool IsWanted(FilePath project) => project.FullPath.Contains(only);
 
@@ -124,22 +130,20 @@ bool IsWanted(FilePath project) => project.FullPath.Contains(only);
 bool IsTestProject(string project) =>
     !System.IO.File.ReadAllText(project).Contains("<IsTestProject>false</IsTestProject>");
 
-void RunTests(string name, string project, bool givesWay)
+void RunAll(IEnumerable<string> projects, bool givesWay)
 {
-    var trx = results + File(name + ".trx");
-    var exit = StartProcess("nice", new ProcessSettings
+    foreach (var name in projects)
     {
-        Arguments = new ProcessArgumentBuilder()
-            .Append($"-n {(givesWay ? 19 : 0)} dotnet test").AppendQuoted(project)
-            .Append("--no-build --nologo --verbosity quiet --configuration").Append(Configuration)
-            .Append($"--blame-hang-timeout {(givesWay ? 15 : 5)}m --blame-hang-dump-type none")
-            .Append("--logger").AppendQuoted($"trx;LogFileName={name}.trx")
-            .Append("--results-directory").AppendQuoted(MakeAbsolute(results).FullPath),
-        RedirectStandardOutput = true,
-        RedirectStandardError = true,
-    }, out var output, out var errors);
-    lock (failures)
-        Report(name, trx, exit, errors.Concat(output));
+        // The assembly, not the project, whose files a packing may be rewriting.
+        var assembly = GetFiles($"tests/{name}/bin/{Configuration}/*/{name}.dll").Single();
+        var (exit, output) = DotNet(givesWay,
+        [
+            "test", assembly.FullPath, "--blame-hang-timeout", givesWay ? "15m" : "5m", "--blame-hang-dump-type", "none",
+            "--logger", $"trx;LogFileName={name}.trx", "--results-directory", MakeAbsolute(results).FullPath,
+        ]);
+        lock (failures)
+            Report(name, results + File(name + ".trx"), exit, output);
+    }
 }
 
 void Report(string name, FilePath trx, int exit, IEnumerable<string> output)
@@ -152,7 +156,7 @@ void Report(string name, FilePath trx, int exit, IEnumerable<string> output)
 
     // A host that crashed or hung, or nothing to run at all: the results know nothing of that.
     failed++;
-    var lines = output.Where(line => line is not null).Select(line => line[..Math.Min(line.Length, 200)]);
+    var lines = output.Select(line => line[..Math.Min(line.Length, 200)]);
     failures.Add($"FAILED {name}: dotnet test ended with status {exit}\n{string.Join("\n", lines.Take(60))}");
 }
 
