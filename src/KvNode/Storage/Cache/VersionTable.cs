@@ -9,8 +9,8 @@ namespace KvNode.Storage.Cache;
 /// <param name="size">In bytes.</param>
 internal sealed class VersionTable(int size)
 {
-    /// <summary>Slots in which a key may be. Their versions fill one line of the processor's cache.</summary>
-    private const int Ways = 8;
+    /// <summary>Slots in which a key may be. A table that is two thirds full loses 1 % of its keys.</summary>
+    private const int Ways = 16;
 
     private const int SetSize = Ways * (sizeof(ushort) + sizeof(ulong));
 

@@ -23,7 +23,7 @@ internal static class RocksOptions
     /// <summary>How many diagnostic logs to keep. RocksDB begins a new one at every start.</summary>
     private const ulong LogFiles = 3;
 
-    /// <summary>Bytes in a block of entries. A lookup reads and checks a whole one; the default is twice that.</summary>
+    /// <summary>Bytes in a block of entries: half the default, since a lookup reads and checks all of it.</summary>
     private const ulong EntryBlock = 2 << 10;
 
     /// <summary>An index stores only every so many keys in full, which shrinks it to a third.</summary>

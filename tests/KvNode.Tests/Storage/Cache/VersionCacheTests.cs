@@ -13,7 +13,7 @@ public sealed class VersionCacheTests
         var values = Enumerable.Range(1, 7_000).Select(i => Samples.Put($"k{i}", i, size: 5_000)).ToList();
         values.ForEach(_cache.Put);
 
-        Assert.InRange(values.Count(value => _cache.VersionOf(value.Key) == value.Version), 6_500, 7_000);
+        Assert.InRange(values.Count(value => _cache.VersionOf(value.Key) == value.Version), 6_850, 7_000);
     }
 
     [Fact]
