@@ -15,7 +15,8 @@ var standalone = artifacts + Directory("standalone");
 
 string[] onlyCompute =
     ["KvHistory.Tests", "KvMessages.Tests", "KvMutants.Tests", "KvSimulation.Tests", "Simulator.Tests", "Style.Tests"];
-string[] startNodes = ["KvCluster.Tests", "KvNode.MultiNode", "KvWeb.Tests"];
+// The last one leaves the least idle time.
+string[] startNodes = ["KvNode.MultiNode", "KvWeb.Tests", "KvCluster.Tests"];
 
 int passed = 0, failed = 0, skipped = 0;
 var failures = new List<string>();
@@ -57,7 +58,7 @@ Task("_run-tests").IsDependentOn("_compile").IsDependentOn("_clean-results").Doe
     var computing = packing.ContinueWith(_ => RunAll(projects.Intersect(onlyCompute), givesWay: true));
     RunAll(projects.Except(onlyCompute).Except(startNodes), givesWay: false);
     await packing;
-    RunAll(projects.Intersect(startNodes), givesWay: false);
+    RunAll(startNodes.Intersect(projects), givesWay: false);
     await computing;
 });
 
