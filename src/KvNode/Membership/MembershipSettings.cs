@@ -15,7 +15,7 @@ public sealed record MembershipSettings(
     public bool Sharding { get; init; } = true;
 
     /// <summary>The most keepers that move between members at a time.</summary>
-    public int MoveAtOnce { get; init; } = 128;
+    public int MoveAtOnce { get; init; } = 8;
 
     internal static MembershipSettings Read(SettingsReader reader) => new(
         reader.Switch("kv.cluster.enabled"),

@@ -17,7 +17,7 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
     public async Task Three_nodes_one_cut_off_is_downed_its_keepers_move_and_both_return()
     {
         await _cluster.Start(
-            3, "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms",
+            3, "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms", "kv.cluster.move-at-once=128",
             "akka.cluster.split-brain-resolver.stable-after=1s", "akka.cluster.sharding.rebalance-interval=500ms",
             "akka.cluster.failure-detector.acceptable-heartbeat-pause=2s");
 
