@@ -30,8 +30,7 @@ internal static class ReplicaStartup
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
         var stopping = StartStopSignal(system);
         IEntryState state = table is IDirectTable direct
-            // Half of the memory budget fills while the other half is flushed.
-            ? new DirectState(direct, settings.MemtableSize / 2)
+            ? new DirectState(direct, DirectState.FlushBytesOf(settings.MemtableSize))
             {
                 Cache = EntryCache.Of(settings),
                 Stopping = stopping,

@@ -36,6 +36,12 @@ internal sealed class DirectState(IDirectTable table, long flushBytes) : IEntryS
     /// <summary>Never true: the table limits its own memory.</summary>
     public bool IsFull => false;
 
+    /// <summary>
+    /// Less than the half at which RocksDB flushes by itself. A flush just after that would add a nearly empty file,
+    /// and RocksDB begins a compaction by the number of files.
+    /// </summary>
+    public static long FlushBytesOf(long memtableSize) => memtableSize * 2 / 5;
+
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
         var seen = 0L;
