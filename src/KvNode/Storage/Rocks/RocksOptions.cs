@@ -26,7 +26,7 @@ internal static class RocksOptions
     /// <summary>Bytes in a block of entries: half the default, since a lookup reads and checks all of it.</summary>
     private const ulong EntryBlock = 2 << 10;
 
-    /// <summary>An index stores only every so many keys in full, which shrinks it to a third.</summary>
+    /// <summary>An index stores only every so many keys in full, so more of it fits into the cache.</summary>
     private const int IndexRestartInterval = 8;
 
     private const int TwoLevelIndex = 2;
