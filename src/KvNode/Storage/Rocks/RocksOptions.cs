@@ -23,8 +23,14 @@ internal static class RocksOptions
     /// <summary>How many diagnostic logs to keep. RocksDB begins a new one at every start.</summary>
     private const ulong LogFiles = 3;
 
-    /// <summary>Bytes in a block of entries: half the default, since a lookup reads and checks all of it.</summary>
-    private const ulong EntryBlock = 2 << 10;
+    /// <summary>Flushes that one compaction merges: twice the default, since it rewrites the whole first level.</summary>
+    private const int FlushesPerCompaction = 8;
+
+    /// <summary>
+    /// Bytes in a file of the first two levels; it doubles with each further one. Of small files, a compaction can pick
+    /// those that overlap least.
+    /// </summary>
+    private const ulong EntryFile = 8 << 20;
 
     /// <summary>An index stores only every so many keys in full, so more of it fits into the cache.</summary>
     private const int IndexRestartInterval = 8;
@@ -76,11 +82,16 @@ internal static class RocksOptions
 
     public static ColumnFamilies Families(RocksSettings settings)
     {
-        var table = Table(settings.BlockCache).SetPinL0FilterAndIndexBlocksInCache(true).SetBlockSize(EntryBlock);
+        var table = Table(settings.BlockCache).SetPinL0FilterAndIndexBlocksInCache(true);
         Native.Instance.rocksdb_block_based_options_set_index_block_restart_interval(
             table.Handle, IndexRestartInterval);
         // One half is filled while the other is flushed.
         var entries = Family(table, settings.WriteBuffer / 2)
+            .SetLevel0FileNumCompactionTrigger(FlushesPerCompaction)
+            // A first level larger than those flushes would be rewritten many times before anything moves on.
+            .SetMaxBytesForLevelBase(FlushesPerCompaction * (ulong)DirectState.FlushBytesOf(settings.WriteBuffer))
+            .SetTargetFileSizeBase(EntryFile)
+            .SetTargetFileSizeMultiplier(2)
             .SetMemtablePrefixBloomSizeRatio(MemtableFilterShare)
             // The last level gets no filters. They would be nine tenths of all, and spare only lookups of absent keys.
             .SetOptimizeFiltersForHits(1);
