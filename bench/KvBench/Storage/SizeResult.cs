@@ -8,9 +8,9 @@ internal sealed class SizeResult(DataSet data)
     public double FillPerSecond { get; set; }
 
     /// <summary>The windows of the reference store, which holds everything in memory.</summary>
-    public Dictionary<string, List<Window>> Reference { get; } = new() { ["put"] = [], ["get"] = [] };
+    public Dictionary<string, Series> Reference { get; } = new() { ["put"] = new(), ["get"] = new() };
 
-    public Dictionary<string, List<Window>> Subject { get; } = new() { ["put"] = [], ["get"] = [] };
+    public Dictionary<string, Series> Subject { get; } = new() { ["put"] = new(), ["get"] = new() };
 
     /// <summary>The size of all files after a stop, which flushes the memory to them.</summary>
     public long DiskBytes { get; set; }
@@ -20,10 +20,4 @@ internal sealed class SizeResult(DataSet data)
     public TimeSpan ReadyAfterStop { get; set; }
 
     public TimeSpan ReadyAfterKill { get; set; }
-
-    public static Window Median(IEnumerable<Window> windows)
-    {
-        var sorted = windows.OrderBy(window => window.Load.RequestsPerSecond).ToArray();
-        return sorted[sorted.Length / 2];
-    }
 }

@@ -10,7 +10,7 @@ namespace KvBench.Storage;
 internal sealed class StorageBenchmark(StorageOptions options, string root)
 {
     private const long ReferenceEntries = 10_000;
-    private const int WarmUpSeconds = 10;
+    private const int WarmUpSeconds = 15;
     private const int KillAfterSeconds = 5;
 
     /// <summary>These settings put the limits out of the load's reach.</summary>
@@ -75,16 +75,18 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
     {
         await ring.Load("put", WarmUpSeconds);
         await ring.Load("get", WarmUpSeconds);
+        await ring.Settle();
     }
 
     private async Task<Window> Take(StorageRing ring, string load)
     {
-        var processor = ring.Processor;
+        var before = ring.Processor;
         var measured = await ring.Load(load, options.Windows.Seconds);
-        var spent = (ring.Processor - processor).TotalMicroseconds / measured.RequestsPerSecond
-            / options.Windows.Seconds;
-        Console.WriteLine($"  {load} of {ring.Data.Count:N0} keys: {measured}, {spent:F0} us/request");
-        return new Window(measured, spent);
+        var loaded = ring.Processor;
+        var afterwards = await ring.Settle();
+        Console.WriteLine(
+            $"  {load} of {ring.Data.Count:N0} keys: {measured}, {afterwards.TotalSeconds:F1} s of work afterwards");
+        return new Window(measured, loaded - before + afterwards, afterwards);
     }
 
     private static async Task Restart(StorageRing ring, SizeResult result)

@@ -3,6 +3,12 @@ namespace KvBench.Storage;
 /// <summary>A ring of nodes with the same settings, in a temporary folder; the load goes to the first one.</summary>
 internal sealed class StorageRing : IDisposable
 {
+    /// <summary>An idle node uses less than this share of a core.</summary>
+    private const double IdleShare = 0.15;
+
+    private static readonly TimeSpan Probe = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-bench-storage-").FullName;
     private readonly StorageNode[] _nodes;
     private readonly Wrk _wrk;
@@ -55,6 +61,23 @@ internal sealed class StorageRing : IDisposable
     }
 
     public Task<LoadResult> Load(string load, int seconds) => _wrk.Run(load, Url, TimeSpan.FromSeconds(seconds));
+
+    /// <summary>Waits for the end of flushes and compactions, which would slow down the other ring's turn.</summary>
+    /// <returns>The processor time that they took.</returns>
+    /// <exception cref="TimeoutException">The nodes stay busy.</exception>
+    public async Task<TimeSpan> Settle()
+    {
+        var start = Processor;
+        for (var waited = TimeSpan.Zero; waited < Patience; waited += Probe)
+        {
+            var before = Processor;
+            await Task.Delay(Probe);
+            if (Processor - before < Probe * IdleShare * _nodes.Length)
+                return before - start;
+        }
+
+        throw new TimeoutException($"the nodes are still busy {Patience.TotalMinutes} minutes after their load");
+    }
 
     public void Dispose()
     {

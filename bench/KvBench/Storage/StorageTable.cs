@@ -28,13 +28,12 @@ internal sealed class StorageTable
 
     private static void AddLoad(ConsoleTable table, SizeResult result, string load)
     {
-        var (reference, subject) = (SizeResult.Median(result.Reference[load]), SizeResult.Median(result.Subject[load]));
-        var (before, now) = (reference.Load.RequestsPerSecond, subject.Load.RequestsPerSecond);
-        var errors = result.Subject[load].Sum(window => window.Load.StatusErrors + window.Load.SocketErrors);
+        var (reference, subject) = (result.Reference[load], result.Subject[load]);
+        var (before, now) = (reference.RequestsPerSecond, subject.RequestsPerSecond);
         table.AddRow(
             $"{result.Data.Count:N0}", $"{result.Data.LiveBytes / 1e6:F1}", load.ToUpperInvariant(), $"{before:N0}",
-            $"{now:N0}", $"{now / before:F2}", $"{reference.ProcessorPerRequest:F0}",
-            $"{subject.ProcessorPerRequest:F0}", $"{subject.Load.P50:F1}", $"{subject.Load.P99:F1}", errors);
+            $"{now:N0}", $"{now / before:F2}", $"{reference.Microseconds:F0}", $"{subject.Microseconds:F0}",
+            $"{subject.Median.P50:F1}", $"{subject.Median.P99:F1}", subject.Errors);
     }
 
     private static void AddNeeds(ConsoleTable table, SizeResult result) => table.AddRow(
