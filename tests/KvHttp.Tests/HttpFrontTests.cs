@@ -12,6 +12,9 @@ public sealed class HttpFrontTests : TestKit
 {
     private static readonly GetEntity Request = new(Key.Of("k"), new Quorum(2, 3), TimeSpan.FromSeconds(2));
 
+    private static readonly RangeEntities Range =
+        new(Key.Of("k"), null, 1, false, new Quorum(1, 1), TimeSpan.FromSeconds(2));
+
     public HttpFrontTests()
         : base("akka.test.single-expect-default = 20s")
     {
@@ -58,12 +61,11 @@ public sealed class HttpFrontTests : TestKit
     public void RangesAreBoundedByThemselvesAndLeaveRoomForOthers()
     {
         var front = Front(maxInFlight: 1);
-        var range = new RangeEntities(Key.Of("k"), null, 1, false, new Quorum(1, 1), TimeSpan.FromSeconds(2));
-        front.Tell(range, TestActor);
+        front.Tell(Range, TestActor);
         ExpectMsg<Started>();
         var first = LastSender;
 
-        front.Tell(range, TestActor);
+        front.Tell(Range, TestActor);
         Assert.Contains("1 ranges", ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);
         front.Tell(Request, TestActor);
         ExpectMsg<Started>();
@@ -73,7 +75,7 @@ public sealed class HttpFrontTests : TestKit
         ExpectTerminated(first);
         AwaitAssert(() =>
         {
-            front.Tell(range, TestActor);
+            front.Tell(Range, TestActor);
             ExpectMsg<Started>();
         });
         front.Tell(Request, TestActor);
@@ -95,10 +97,10 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void ACoordinatorThatFailsIsStoppedAndMakesRoom()
+    public void ARangeThatFailsIsStoppedAndMakesRoom()
     {
         var front = Front(maxInFlight: 1);
-        front.Tell(Request, TestActor);
+        front.Tell(Range, TestActor);
         ExpectMsg<Started>();
         var coordinator = LastSender;
         Watch(coordinator);
@@ -108,9 +110,22 @@ public sealed class HttpFrontTests : TestKit
         ExpectTerminated(coordinator);
         AwaitAssert(() =>
         {
-            front.Tell(Request, TestActor);
+            front.Tell(Range, TestActor);
             ExpectMsg<Started>();
         });
+    }
+
+    [Fact]
+    public void AFrontThatStopsEndsItsCoordinators()
+    {
+        var front = Front(maxInFlight: 1);
+        front.Tell(Request, TestActor);
+        ExpectMsg<Started>();
+        var coordinator = Watch(LastSender);
+
+        Sys.Stop(front);
+
+        ExpectTerminated(coordinator);
     }
 
     [Fact]
@@ -157,7 +172,24 @@ public sealed class HttpFrontTests : TestKit
         {
             WhyRefused = whyRefused ?? (_ => null),
         },
-        (context, request, asker) => context.ActorOf(Props.CreateBy(new Producer(request, asker)))));
+        new Coordinators(Sys)));
+
+    private sealed class Coordinators(ActorSystem system) : ICoordinators
+    {
+        private readonly List<(IActorRef Actor, Task Ended)> _started = [];
+
+        public int Count => _started.Count(one => !one.Ended.IsCompleted);
+
+        public void Start(IActorContext front, ClientRequest request, IActorRef replyTo)
+        {
+            var actor = system.ActorOf(Props.CreateBy(new Producer(request, replyTo)));
+            _started.Add((actor, actor.WatchAsync()));
+        }
+
+        public void StopAll() => _started.ForEach(one => system.Stop(one.Actor));
+
+        public Props OfRange(RangeEntities range, IActorRef replyTo) => Props.CreateBy(new Producer(range, replyTo));
+    }
 
     /// <summary>What a coordinator of these tests tells the asker when it starts.</summary>
     private sealed record Started(ClientRequest Request);

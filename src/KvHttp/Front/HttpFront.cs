@@ -11,28 +11,22 @@ namespace KvHttp.Front;
 public sealed class HttpFront : UntypedActor
 {
     private readonly HttpFrontSettings _settings;
-    private readonly StartCoordinator _start;
+    private readonly ICoordinators _coordinators;
     private readonly Unavailable _full;
     private readonly Unavailable _fullOfRanges;
 
-    /// <summary>Coordinators that have not terminated: 0 to <c>MaxInFlight</c>.</summary>
-    private int _atWork;
-
-    /// <summary>Coordinators of ranges that have not terminated: at most <c>MaxRanges</c>.</summary>
-    private readonly HashSet<IActorRef> _ranges = [];
-
-    private HttpFront(HttpFrontSettings settings, StartCoordinator start)
+    private HttpFront(HttpFrontSettings settings, ICoordinators coordinators)
     {
         _settings = settings;
-        _start = start;
+        _coordinators = coordinators;
         _full = new Unavailable(
             $"{settings.MaxInFlight} requests are at work on this node, which is its limit", settings.RetryAfter);
         _fullOfRanges = new Unavailable(
             $"{settings.MaxRanges} ranges are open on this node, which is its limit", settings.RetryAfter);
     }
 
-    public static Props Props(HttpFrontSettings settings, StartCoordinator start) =>
-        Akka.Actor.Props.CreateBy(new Producer(settings, start));
+    public static Props Props(HttpFrontSettings settings, ICoordinators coordinators) =>
+        Akka.Actor.Props.CreateBy(new Producer(settings, coordinators));
 
     protected override void OnReceive(object message)
     {
@@ -41,18 +35,17 @@ public sealed class HttpFront : UntypedActor
             case ClientRequest refused when _settings.WhyRefused(refused) is { } reason:
                 Sender.Tell(new Unavailable(reason, _settings.RetryAfter));
                 break;
-            case RangeEntities when _ranges.Count >= _settings.MaxRanges:
+            case RangeEntities when Context.GetChildren().Count() >= _settings.MaxRanges:
                 Sender.Tell(_fullOfRanges);
                 break;
             case RangeEntities range:
-                _ranges.Add(Start(range));
+                Context.ActorOf(_coordinators.OfRange(range, Sender));
                 break;
-            case ClientRequest when _atWork >= _settings.MaxInFlight:
+            case ClientRequest when _coordinators.Count >= _settings.MaxInFlight:
                 Sender.Tell(_full);
                 break;
             case ClientRequest request:
-                Start(request);
-                _atWork++;
+                _coordinators.Start(Context, request, Sender);
                 break;
             default:
                 Unhandled(message);
@@ -60,32 +53,16 @@ public sealed class HttpFront : UntypedActor
         }
     }
 
-    private IActorRef Start(ClientRequest request) => _start(Context, request, Sender);
+    protected override void PostStop() => _coordinators.StopAll();
 
-    protected override SupervisorStrategy SupervisorStrategy() => new EndOfCoordinators(this);
+    /// <summary>A restart would lose a range's requests and replies.</summary>
+    protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
 
-    private void OnEnd(IActorRef coordinator)
-    {
-        if (_ranges.Count == 0 || !_ranges.Remove(coordinator))
-            _atWork--;
-    }
-
-    /// <summary>
-    /// Stops a failed coordinator, since a restart would lose its requests and replies. Also reports terminations: this
-    /// hook is free, whereas watching a child costs two messages.
-    /// </summary>
-    private sealed class EndOfCoordinators(HttpFront front) : OneForOneStrategy(_ => Directive.Stop)
-    {
-        public override void HandleChildTerminated(
-            IActorContext actorContext, IActorRef child, IEnumerable<IInternalActorRef> children) => front.OnEnd(child);
-    }
-
-    private sealed class Producer(HttpFrontSettings settings, StartCoordinator start)
-        : IIndirectActorProducer
+    private sealed class Producer(HttpFrontSettings settings, ICoordinators coordinators) : IIndirectActorProducer
     {
         public Type ActorType => typeof(HttpFront);
 
-        public ActorBase Produce() => new HttpFront(settings, start);
+        public ActorBase Produce() => new HttpFront(settings, coordinators);
 
         public void Release(ActorBase actor)
         {

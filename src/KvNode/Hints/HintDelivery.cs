@@ -16,6 +16,7 @@ namespace KvNode.Hints;
 internal sealed class HintDelivery(Replication shared, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
     : UntypedActor
 {
+    private readonly RequestParent _asks = new(Context);
     private readonly List<Hint> _failed = [];
     private readonly HashSet<int> _unanswered = [];
     private HintPace _pace = isUrgent ? HintPace.Fastest(LimitsOf(settings)) : HintPace.Start(LimitsOf(settings));
@@ -64,7 +65,11 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         }
     }
 
-    protected override void PostStop() => _timer?.Cancel();
+    protected override void PostStop()
+    {
+        _asks.Stop();
+        _timer?.Cancel();
+    }
 
     private static HintPaceLimits LimitsOf(HintSettings hints) => new(hints.MinRate, hints.MaxRate, hints.SlowBatch);
 
@@ -95,7 +100,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
             _unanswered.Add(i);
             var entry = shared.Clock.Lone.Timed(page.Hints[i].Entry);
             var request = new WriteReplica(entry, IsWriteBack: true) { RingId = shared.Ring.Id, Deadline = deadline };
-            ReplicaAsks.AskByActor(Context, new ReplicaQuestion(peer, request, _batch, i));
+            _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i)));
         }
     }
 

@@ -4,9 +4,7 @@ using KvHttp;
 using KvHttp.Front;
 using KvHttp.Settings;
 using KvHttp.Traffic;
-using KvMessages.Client;
 using KvNode.Lifecycle;
-using KvNode.Ranges;
 using KvNode.Requests;
 using KvNode.Settings;
 
@@ -15,27 +13,22 @@ namespace KvNode.Hosting;
 /// <summary>Starts the front actor, and the HTTP listener that passes it the clients' requests.</summary>
 internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Replication replication)
 {
-    /// <summary>Short, since the front only has to stop its children.</summary>
+    /// <summary>Short, since the front only has to stop the coordinators.</summary>
     private static readonly TimeSpan FrontTimeout = TimeSpan.FromSeconds(2);
 
-    public IActorRef StartFront(RangeSource ranges)
+    public IActorRef StartFront(Coordinators coordinators)
     {
         var limits = new HttpFrontSettings(settings.Http.MaxInFlight, settings.Range.MaxOpen, settings.Http.RetryAfter)
         {
             WhyRefused = node.Status.WhyRefused,
         };
-        var actors = RequestActors.Of(node.System);
-        var front = node.System.ActorOf(HttpFront.Props(limits, StartCoordinator), "front");
-        node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, () => front.GracefulStop(FrontTimeout));
-        return front;
-
-        IActorRef StartCoordinator(IActorContext context, ClientRequest request, IActorRef replyTo) => request switch
+        var front = node.System.ActorOf(HttpFront.Props(limits, coordinators), "front");
+        node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, async () =>
         {
-            GetEntity get => actors.Start(context, ReadCoordinator.Props(get, replyTo, replication)),
-            RangeEntities range => context.ActorOf(RangeCoordinator.Props(range, replyTo, replication, ranges)),
-            // The clock may have to save its ceiling before it stamps.
-            _ => actors.Start(context, WriteCoordinator.Props(request, replyTo, replication), mayBlock: true),
-        };
+            await front.GracefulStop(FrontTimeout);
+            await coordinators.Ended;
+        });
+        return front;
     }
 
     /// <returns>Null when the listener is turned off.</returns>

@@ -36,6 +36,8 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Takes client requests, whether they come through the listener or not.</summary>
     internal IActorRef Front { get; }
 
+    internal Coordinators Coordinators { get; init; } = null!;
+
     /// <summary>What its coordinators share.</summary>
     internal Replication Replication { get; }
 

@@ -62,12 +62,13 @@ internal static class NodeStartup
         TelemetryStartup.Start(
             node, settings.Telemetry, repair.Context, store, hints?.Counters, settings.Storage.MemtableSize);
         var http = new HttpStartup(node, settings, shared);
-        var front = http.StartFront(ranges.Source);
+        var coordinators = new Coordinators(shared, ranges.Source);
+        var front = http.StartFront(coordinators);
         var listener = await http.ListenAsync(front, reporter, traffic);
         var backup = new LiveBackup(node, settings, store.Table);
         await admin.StartCommandsAsync(settings.Pbm, repair, ringKeeper, store.Journal, cluster, backup.Take);
         http.Announce(listener);
-        return new NodeHost(system, front, listener, shared);
+        return new NodeHost(system, front, listener, shared) { Coordinators = coordinators };
     }
 
     private static NodeContext ContextOf(

@@ -19,6 +19,7 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
     private const int Over = 3;
 
     private readonly Quorum _quorum = shared.Settings.QuorumOf(request, ring);
+    private readonly RequestParent _asks = new(Context);
     private readonly List<ReplicaQuestion> _heldBack = [];
     private readonly Dictionary<RingMember, Entry?> _read = [];
     private HandoverTally _tally = null!;
@@ -54,6 +55,8 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
             Context.Parent.Tell(_failure is null ? held : new ReplicaAnswer(held.Round, held.Replica, _failure), Self);
         _heldBack.Clear();
     }
+
+    protected override void PostStop() => _asks.Stop();
 
     private void Count(ReplicaAnswer answer)
     {
@@ -92,11 +95,11 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
     private void Ask(int replica, ReplicaRequest question)
     {
         question = question with { Ring = shared.VersionOf(ring), Deadline = deadline };
-        ReplicaAsks.AskByActor(Context, new ReplicaQuestion(shared.Peers[_asked[replica]], question, _step, replica)
+        _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(shared.Peers[_asked[replica]], question, _step, replica)
         {
             Ring = ring,
             Shared = shared,
-        });
+        }));
     }
 
     private sealed class Producer(Func<KeyHandover> make) : IActorProducer<KeyHandover>

@@ -32,7 +32,7 @@ internal sealed class ReadCoordinator : UntypedActor
     {
         _plan = plan;
         _shared = plan.Shared;
-        _asks = new ReplicaAsks(_shared, plan.Request);
+        _asks = new ReplicaAsks(Context, _shared, plan.Request);
         _until = Context.System.Scheduler.MonotonicClock + plan.Request.Timeout;
         _quorum = new ReadQuorum(plan.Quorum);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.read", ActivityKind.Internal);
@@ -65,7 +65,7 @@ internal sealed class ReadCoordinator : UntypedActor
                 Hedge();
                 break;
             case ReplicaQuestion again:
-                ReplicaAsks.AskByActor(Context, again);
+                _asks.AskByActor(again);
                 return;
             case Deadline:
                 _quorum = _quorum.GiveUp(Deadline.Explain(_plan.Request.Timeout));
@@ -177,7 +177,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Ask(int replica, ReplicaRequest request)
     {
         if (replica < _plan.Replicas.Length)
-            _asks.Ask(Context, new ReplicaQuestion(_plan.Replicas[replica], request, _round, replica)
+            _asks.Ask(new ReplicaQuestion(_plan.Replicas[replica], request, _round, replica)
             {
                 Ring = _plan.Ring,
                 Shared = _shared,

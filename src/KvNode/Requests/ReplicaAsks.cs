@@ -5,48 +5,49 @@ using KvNode.Ring;
 namespace KvNode.Requests;
 
 /// <summary>The questions of one coordinator; each is answered by a <see cref="ReplicaAnswer"/>.</summary>
-internal sealed class ReplicaAsks(Replication shared, ClientRequest request)
+/// <param name="context">The coordinator's context.</param>
+internal sealed class ReplicaAsks(IActorContext context, Replication shared, ClientRequest request)
 {
+    private readonly RequestParent _actors = new(context);
+    private readonly IActorRef _coordinator = context.Self;
     private readonly List<OwnAsk> _own = [];
     private (HashRing Ring, IActorRef Actor)? _handover;
 
-    /// <param name="context">The coordinator's context.</param>
-    public void Ask(IActorContext context, ReplicaQuestion question)
+    public void Ask(ReplicaQuestion question)
     {
         if (question.Ring is { Former: not null } switched && HasMoved(switched))
         {
-            HandoverIn(context, switched, question.Request.Deadline).Tell(question, context.Self);
+            HandoverIn(switched, question.Request.Deadline).Tell(question, _coordinator);
             return;
         }
 
         if (question.Peer != shared.Peers.Self)
         {
-            AskByActor(context, question);
+            AskByActor(question);
             return;
         }
 
-        var ask = new OwnAsk(question, context.Self);
+        var ask = new OwnAsk(question, _coordinator);
         _own.Add(ask);
         ask.Begin();
     }
 
-    public static void AskByActor(IActorContext context, ReplicaQuestion question) =>
-        RequestActors.Of(context.System).Start(context, ReplicaAsk.Props(question));
+    public void AskByActor(ReplicaQuestion question) => _actors.Spawn(ReplicaAsk.Props(question));
 
-    /// <summary>Abandons the questions to the local replica when the coordinator stops.</summary>
-    public void GiveUp() => _own.ForEach(ask => ask.GiveUp());
+    /// <summary>Abandons the open questions when the coordinator stops.</summary>
+    public void GiveUp()
+    {
+        _actors.Stop();
+        _own.ForEach(ask => ask.GiveUp());
+    }
 
     private bool HasMoved(HashRing ring) => !FormerQuorums.AreUnchanged(
         ring, request.Key.Partition, shared.Settings.QuorumOf(request, ring), shared.Settings);
 
-    private IActorRef HandoverIn(IActorContext context, HashRing ring, TimeSpan deadline)
+    private IActorRef HandoverIn(HashRing ring, TimeSpan deadline)
     {
         if (_handover?.Ring != ring)
-        {
-            var props = KeyHandover.Props(shared, request, ring, deadline);
-            _handover = (ring, RequestActors.Of(context.System).Start(context, props));
-        }
-
+            _handover = (ring, _actors.Spawn(KeyHandover.Props(shared, request, ring, deadline)));
         return _handover.Value.Actor;
     }
 }

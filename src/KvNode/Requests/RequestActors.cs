@@ -1,11 +1,12 @@
 using Akka.Actor;
 using Akka.Actor.Internal;
 using Akka.Dispatch;
+using Akka.Event;
 
 namespace KvNode.Requests;
 
 /// <summary>
-/// Starts the actors of a request without <c>ActorOf</c>, which looks up the child's path in the configuration several
+/// Creates the actors of a request without <c>ActorOf</c>, which looks up the child's path in the configuration several
 /// times, for its deployment, mailbox and dispatcher. Those lookups are a third of the cost of an actor that lives for
 /// a millisecond.
 /// </summary>
@@ -26,23 +27,24 @@ internal sealed class RequestActors : IExtension
         _dispatcher = system.Dispatchers.HasDispatcher(Dispatcher) ? system.Dispatchers.Lookup(Dispatcher) : _pool;
     }
 
-    public static RequestActors Of(ActorSystem system) => system.WithExtension<RequestActors, Provider>();
+    public static RequestActors Of(ActorSystem system) =>
+        system.GetExtension<RequestActors>() ?? system.WithExtension<RequestActors, Provider>();
 
-    /// <param name="parent">The context of the calling actor.</param>
+    /// <summary>Creates an actor, which the parent still has to start.</summary>
     /// <param name="mayBlock">Keeps the actor off its senders' threads.</param>
-    public IActorRef Start(IActorContext parent, Props props, bool mayBlock = false)
+    public IInternalActorRef Create(RequestParent parent, Props props, bool mayBlock)
     {
-        var cell = (ActorCell)parent;
         var number = Interlocked.Increment(ref _started);
-        // Names from ActorOf begin with $. Range coordinators get those, under the same parent.
-        var name = $"~{number:x}";
-        cell.ReserveChild(name);
-        var child = new LocalActorRef(
-            _system, props, mayBlock ? _pool : _dispatcher, _mailbox, (IInternalActorRef)cell.Self,
-            new ChildActorPath(cell.Self.Path, name, number));
-        cell.InitChild(child);
-        child.Start();
-        return child;
+        // Names from ActorOf begin with $. Range coordinators get those, under the same path.
+        var path = new ChildActorPath(parent.Path, $"~{number:x}", number);
+        return new LocalActorRef(_system, props, mayBlock ? _pool : _dispatcher, _mailbox, parent, path);
+    }
+
+    /// <summary>Logs an actor's failure, as a supervisor does.</summary>
+    public void Report(IActorRef failed, Exception cause)
+    {
+        var message = (cause as ActorInitializationException)?.InnerException?.Message ?? cause.Message;
+        _system.EventStream.Publish(new Error(cause, failed.Path.ToString(), typeof(RequestParent), message));
     }
 
     private sealed class Provider : ExtensionIdProvider<RequestActors>

@@ -41,7 +41,7 @@ internal sealed class WriteCoordinator : UntypedActor
     {
         _plan = plan;
         _shared = plan.Shared;
-        _asks = new ReplicaAsks(_shared, plan.Request);
+        _asks = new ReplicaAsks(Context, _shared, plan.Request);
         _quorum = new WriteQuorum(plan.Quorum);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.write", ActivityKind.Internal);
     }
@@ -84,7 +84,7 @@ internal sealed class WriteCoordinator : UntypedActor
                 Count(answer);
                 break;
             case ReplicaQuestion again:
-                ReplicaAsks.AskByActor(Context, again);
+                _asks.AskByActor(again);
                 return;
             case Deadline:
                 _quorum = _quorum.GiveUp(Deadline.Explain(_plan.Request.Timeout));
@@ -155,7 +155,7 @@ internal sealed class WriteCoordinator : UntypedActor
             return;
         }
 
-        _asks.Ask(Context, new ReplicaQuestion(_shared.Peers[_plan.Replicas[replica]], request, _quorum.Round, replica)
+        _asks.Ask(new ReplicaQuestion(_shared.Peers[_plan.Replicas[replica]], request, _quorum.Round, replica)
         {
             Ring = _plan.Ring,
             Shared = _shared,

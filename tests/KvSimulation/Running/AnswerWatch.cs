@@ -39,9 +39,9 @@ internal sealed class AnswerWatch(SimulationWorld world)
         ];
     }
 
-    /// <summary>The front has a child for each request, until that has its place no more.</summary>
+    /// <summary>The front's children are the ranges.</summary>
     private static int AtWork(Machine machine) =>
-        machine.Node is { } node ? ((ActorRefWithCell)node.Front).Children.Count() : 0;
+        machine.Node is { } node ? node.Coordinators.Count + ((ActorRefWithCell)node.Front).Children.Count() : 0;
 
     /// <summary>Clocks run up to a twentieth too slowly.</summary>
     private static TimeSpan LimitOf(ClientRequest request) => request.Timeout * 1.1 + Margin;
