@@ -9,6 +9,10 @@ namespace KvNode.Requests;
 /// Replicas about as fast as each other keep the order of the preference list, which differs from partition to
 /// partition and so spreads the load.
 /// </summary>
+/// <remarks>
+/// A node that is a replica itself needs only confirmations, which cost less than the parcel that carries them. So it
+/// prefers the same peer for all keys: the one whose ordinal follows its own. Each node has another favourite.
+/// </remarks>
 internal static class ReadOrder
 {
     /// <summary>A replica must be faster by this factor to overtake another in the list.</summary>
@@ -17,18 +21,28 @@ internal static class ReadOrder
     public static Peer[] Of(PreferenceList replicas, PeerTable peers)
     {
         var order = new Peer[replicas.Count];
-        for (var count = 0; count < order.Length; count++)
-            Insert(order, count, peers[replicas[count]], peers.Self);
+        var self = peers.Self;
+        for (var i = 0; i < order.Length; i++)
+            order[i] = peers[replicas[i]];
+        if (Array.IndexOf(order, self) >= 0)
+            Sort(order, self, IsNearer);
+        Sort(order, self, IsBetter);
         return order;
     }
 
-    private static void Insert(Peer[] order, int count, Peer peer, Peer self)
+    /// <summary>An insertion sort, since it is stable and there are only a few replicas.</summary>
+    private static void Sort(Peer[] order, Peer self, Func<Peer, Peer, Peer, bool> overtakes)
     {
-        var place = count;
-        for (; place > 0 && IsBetter(peer, order[place - 1], self); place--)
-            order[place] = order[place - 1];
-        order[place] = peer;
+        for (var next = 1; next < order.Length; next++)
+        {
+            for (var place = next; place > 0 && overtakes(order[place], order[place - 1], self); place--)
+                (order[place], order[place - 1]) = (order[place - 1], order[place]);
+        }
     }
+
+    /// <summary>Whether the left one comes sooner after this node. The ordinals below its own come last.</summary>
+    private static bool IsNearer(Peer left, Peer right, Peer self) =>
+        (uint)(left.Member.Ordinal - self.Member.Ordinal) < (uint)(right.Member.Ordinal - self.Member.Ordinal);
 
     private static bool IsBetter(Peer left, Peer right, Peer self)
     {
