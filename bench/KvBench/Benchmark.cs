@@ -38,7 +38,7 @@ internal sealed class Benchmark(BenchOptions options, int nodeCount, string root
         }
 
         var latency = await AtHalfLoad(nodes[0].Url);
-        var memory = string.Join(", ", _cluster.Nodes.Select(server => $"{server.Memory >> 20} MB"));
+        var memory = string.Join(", ", _cluster.Nodes.Select(server => $"{server.Memory >> 20} MiB"));
         var handOver = CacheLine.HandOversPerSecond() / 1e6;
         return _table.ToMarkdown() + "\n" + latency + string.Create(CultureInfo.InvariantCulture,
             $"\nMemory of the nodes afterwards: {memory}. Cache-line hand-over: {handOver:F1} M/s.\n");
