@@ -47,6 +47,17 @@ public sealed class KeyHandoverTests : ActorTest
     }
 
     [Fact]
+    public void A_request_that_ends_during_the_handover_leaves_no_question_open()
+    {
+        var coordinator = _stage.Get(new Quorum(2, 3));
+        _stage.ProbeOf("c:1").ExpectMsg<ReadReplica>();
+
+        Sys.Stop(coordinator);
+
+        AwaitAssert(() => Assert.Equal(0, _stage.Peers.FindOther("c:1")!.Condition.InFlight));
+    }
+
+    [Fact]
     public void After_a_ring_has_shrunk_the_default_quorum_of_its_former_size_is_read_too()
     {
         var five = RingState.Of("a:1", "b:1", "c:1", "d:1", "e:1");

@@ -55,6 +55,17 @@ public sealed class WriteHintTests : ActorTest
     }
 
     [Fact]
+    public void A_coordinator_that_stops_leaves_no_question_open_at_any_peer()
+    {
+        var coordinator = _stage.Put(TwoOfThree);
+        Array.ForEach(_stage.Replicas, replica => replica.ExpectMsg<WriteReplica>());
+
+        Sys.Stop(coordinator);
+
+        AwaitAssert(() => Assert.All(_stage.Peers.Others, peer => Assert.Equal(0, peer.Condition.InFlight)));
+    }
+
+    [Fact]
     public void A_write_that_all_replicas_have_or_that_none_was_sent_leaves_nothing()
     {
         var coordinator = _stage.Put(TwoOfThree);
