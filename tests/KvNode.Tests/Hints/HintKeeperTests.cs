@@ -82,7 +82,7 @@ public sealed class HintKeeperTests : ActorTest
         Assert.Equal(1, Take());
 
         AwaitAssert(() => Assert.Equal(1, _counters[HintOutcome.Delivered]), Patience);
-        Assert.Equal(0, _peer.Condition.InFlight);
+        AwaitAssert(() => Assert.Equal(0, _peer.Condition.InFlight), Patience);
     }
 
     [Fact]
