@@ -23,12 +23,14 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             WhyRefused = node.Status.WhyRefused,
         };
         var front = node.System.ActorOf(HttpFront.Props(limits, coordinators), "front");
-        node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, async () =>
+        node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, () => End().WaitAsync(FrontTimeout, node.Time));
+        return front;
+
+        async Task End()
         {
             await front.GracefulStop(FrontTimeout);
             await coordinators.Ended;
-        });
-        return front;
+        }
     }
 
     /// <returns>Null when the listener is turned off.</returns>

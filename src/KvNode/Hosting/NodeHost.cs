@@ -17,10 +17,12 @@ public sealed class NodeHost : IAsyncDisposable
 {
     private readonly KvHttpServer? _http;
 
-    internal NodeHost(ActorSystem system, IActorRef front, KvHttpServer? http, Replication replication)
+    internal NodeHost(
+        ActorSystem system, IActorRef front, Coordinators coordinators, KvHttpServer? http, Replication replication)
     {
         System = system;
         Front = front;
+        Coordinators = coordinators;
         _http = http;
         Replication = replication;
     }
@@ -36,7 +38,7 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Takes client requests, whether they come through the listener or not.</summary>
     internal IActorRef Front { get; }
 
-    internal Coordinators Coordinators { get; init; } = null!;
+    internal Coordinators Coordinators { get; }
 
     /// <summary>What its coordinators share.</summary>
     internal Replication Replication { get; }
