@@ -23,7 +23,7 @@ internal static class RocksOptions
     /// <summary>How many diagnostic logs to keep. RocksDB begins a new one at every start.</summary>
     private const ulong LogFiles = 3;
 
-    /// <summary>Twice the default, since each such compaction rewrites the whole first level.</summary>
+    /// <summary>Twice the default, since merging flushes rewrites the whole first level.</summary>
     private const int FlushesPerCompaction = 8;
 
     /// <summary>
