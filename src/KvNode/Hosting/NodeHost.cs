@@ -79,9 +79,7 @@ public sealed class NodeHost : IAsyncDisposable
         try
         {
             var config = AkkaLayer.For(settings);
-            var setup = RemotingStartup.SetupOf(config);
-            if (JournalSetup.Of(config, settings.Storage.Fsync) is { } journal)
-                setup = setup.And(journal);
+            var setup = JournalSetup.AddTo(RemotingStartup.SetupOf(config), config, settings.Storage.Fsync);
             var system = ActorSystem.Create("kv", setup);
             _ = NodeStop.Of(system);
             system.RegisterOnTermination(storage.Dispose);

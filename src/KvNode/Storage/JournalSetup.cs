@@ -1,7 +1,10 @@
 using System.Data.Common;
 using System.Runtime.CompilerServices;
+using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Persistence.Sql.Config;
+using KvNode.Storage.Postgres;
+using KvNode.Storage.Sqlite;
 using LinqToDB;
 using Microsoft.Data.Sqlite;
 using Npgsql;
@@ -18,23 +21,26 @@ internal static class JournalSetup
     private const int PreparedStatements = 20;
 
     /// <param name="akka">The full configuration of the journal's actor system.</param>
-    /// <returns>Null if the plugin's defaults are sufficient.</returns>
-    public static DataOptionsSetup? Of(Config akka, bool isSynced)
+    public static ActorSystemSetup AddTo(ActorSystemSetup setup, Config akka, bool isSynced)
     {
         var plugin = akka.GetConfig("akka.persistence.journal.sql");
         var (provider, connection) = (plugin.GetString("provider-name", ""), plugin.GetString("connection-string", ""));
         if (provider.StartsWith("SQLite", StringComparison.OrdinalIgnoreCase))
-            return new DataOptionsSetup(OfSqlite(provider, connection, isSynced));
+        {
+            var options = OfSqlite(provider, connection, isSynced);
+            return setup.And(new DataOptionsSetup(options)).And(new JournalInsertSetup(options));
+        }
+
         return provider.StartsWith("PostgreSQL", StringComparison.OrdinalIgnoreCase)
-            ? new DataOptionsSetup(OptionsOf(provider, Tuned(connection)))
-            : null;
+            ? setup.And(new DataOptionsSetup(OptionsOf(provider, Tuned(connection))))
+            : setup;
     }
 
     internal static DataOptions OptionsOf(string provider, string connection)
     {
         // The plugin reads the provider's name, so that is set in any case.
         var options = new DataOptions().UseConnectionString(provider, connection);
-        return JournalProviders.Named(provider) is { } faster ? options.UseDataProvider(faster) : options;
+        return provider == ProviderName.PostgreSQL15 ? options.UseDataProvider(new PostgresJournalProvider()) : options;
     }
 
     private static DataOptions OfSqlite(string provider, string connection, bool isSynced)
@@ -51,7 +57,7 @@ internal static class JournalSetup
             });
     }
 
-    /// <summary>The plugin opens a connection for each event, but a pooled one has kept its pragmas.</summary>
+    /// <summary>The plugin opens a connection for each statement, but a pooled one has kept its pragmas.</summary>
     private static void Run(DbConnection connection, string pragmas, ConditionalWeakTable<object, string> prepared)
     {
         var native = (object?)(connection as SqliteConnection)?.Handle ?? connection;

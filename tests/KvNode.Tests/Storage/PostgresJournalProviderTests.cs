@@ -8,16 +8,14 @@ using TestPostgres;
 namespace KvNode.Tests.Storage;
 
 /// <summary>These rest on how linq2db caches statements, which an update may change.</summary>
-public sealed class JournalProvidersTests
+public sealed class PostgresJournalProviderTests
 {
-    [Theory]
-    [InlineData(ProviderName.SQLiteMS)]
-    [InlineData(ProviderName.PostgreSQL15)]
-    public void An_insert_is_written_once_and_nulls_are_still_stored_and_compared(string provider)
+    [Fact]
+    public void An_insert_is_written_once_and_nulls_are_still_stored_and_compared()
     {
         var statements = new Statements();
-        var place = provider == ProviderName.SQLiteMS ? "Data Source=:memory:" : PostgresServer.Shared.ConnectionString;
-        using var database = new DataConnection(JournalSetup.OptionsOf(provider, place).UseInterceptor(statements));
+        var options = JournalSetup.OptionsOf(ProviderName.PostgreSQL15, PostgresServer.Shared.ConnectionString);
+        using var database = new DataConnection(options.UseInterceptor(statements));
         using var rows = database.CreateTempTable<Row>();
         string?[] tags = [null, "a", null];
 
