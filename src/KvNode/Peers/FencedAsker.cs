@@ -13,10 +13,16 @@ internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing adm
     /// <summary>Replaces the answer. A write may have been stored.</summary>
     public static readonly ReplicaFailed Overtaken = new("the ring has changed meanwhile");
 
-    public override ActorPath Path => asker.Path;
+    /// <summary>
+    /// Null once answered. Each partition keeps its last sender, and the garbage collector would pause to copy 256
+    /// finished requests.
+    /// </summary>
+    private IActorRef? _asker = asker;
 
-    public override IActorRefProvider Provider => ((IInternalActorRef)asker).Provider;
+    public override ActorPath Path { get; } = asker.Path;
+
+    public override IActorRefProvider Provider { get; } = ((IInternalActorRef)asker).Provider;
 
     protected override void TellInternal(object message, IActorRef? sender) =>
-        asker.Tell(peers.Ring.HasPlacesOf(admitted) ? message : Overtaken, sender);
+        Interlocked.Exchange(ref _asker, null)?.Tell(peers.Ring.HasPlacesOf(admitted) ? message : Overtaken, sender);
 }
