@@ -57,7 +57,7 @@ internal static class JournalSetup
             });
     }
 
-    /// <summary>The plugin opens a connection for each statement, but a pooled one has kept its pragmas.</summary>
+    /// <summary>The plugin opens a connection for each operation, but a pooled one has kept its pragmas.</summary>
     private static void Run(DbConnection connection, string pragmas, ConditionalWeakTable<object, string> prepared)
     {
         var native = (object?)(connection as SqliteConnection)?.Handle ?? connection;

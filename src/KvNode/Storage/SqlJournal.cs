@@ -15,8 +15,8 @@ namespace KvNode.Storage;
 
 /// <summary>
 /// The journal of Akka.Persistence.Sql, except that its rows reach SQLite through one prepared statement. The plugin
-/// sends each event through a stream, takes a connection and has three statements parsed, which costs a tenth of all
-/// PUTs. It still makes the rows, replays and deletes them, and writes to every other database.
+/// sends each event through a stream, takes a connection and has three statements parsed, which costs a tenth of the
+/// throughput. It still makes the rows, replays and deletes them, and writes to every other database.
 /// </summary>
 internal sealed class SqlJournal : SqlWriteJournal
 {

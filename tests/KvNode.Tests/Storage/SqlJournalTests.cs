@@ -10,7 +10,7 @@ using Microsoft.Data.Sqlite;
 
 namespace KvNode.Tests.Storage;
 
-/// <summary>The plugin replays what the prepared INSERT has written, so an update of it must not change a row.</summary>
+/// <summary>The plugin replays what the prepared INSERT has written, so both must write the same rows.</summary>
 public sealed class SqlJournalTests : ActorTest
 {
     private const string Plugin = "class = \"Akka.Persistence.Sql.Journal.SqlWriteJournal, Akka.Persistence.Sql\"";
@@ -141,7 +141,7 @@ public sealed class SqlJournalTests : ActorTest
 
     private SqliteFile Open(string file) => new(Path.Combine(_folder, file), cacheBytes: 0);
 
-    /// <summary>Each column as an SQL literal. Of those that differ from run to run, only the type and length.</summary>
+    /// <summary>Each column as an SQL literal. Of those that differ between runs, only type and length.</summary>
     private List<string> Rows(string name, string table)
     {
         using var file = Open(name);
