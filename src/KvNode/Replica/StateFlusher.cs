@@ -30,9 +30,6 @@ internal sealed class StateFlusher(
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    /// <summary>A flush that nobody waits for gives way to requests: its fold takes a core for a while.</summary>
-    private int Nice => _askers.Count == 0 && state.MayFlushSlowly ? settings.BackgroundNice : 0;
-
     protected override void PreStart() => Timers.StartPeriodicTimer(
         "interval", FlushDue.Instance, settings.FlushInterval, settings.FlushInterval);
 
@@ -69,7 +66,7 @@ internal sealed class StateFlusher(
         var began = node.Time.GetTimestamp();
         try
         {
-            var sequenceNr = BackgroundThread.Run("flush", Nice, state.Flush);
+            var sequenceNr = state.Flush();
             metrics.Flushes.Record(node.Time.GetElapsedTime(began).TotalSeconds);
             _log.Debug(ReplicaEvents.Flushed, sequenceNr);
             _backoff.Reset();

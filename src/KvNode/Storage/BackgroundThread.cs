@@ -33,16 +33,6 @@ internal static class BackgroundThread
         return thread;
     }
 
-    /// <summary>Waits for the work, and throws what it throws. With a nice of 0 the calling thread does it.</summary>
-    public static T Run<T>(string name, int nice, Func<T> work)
-    {
-        if (nice == 0)
-            return work();
-        var task = new Task<T>(work);
-        Start(name, nice, () => task.RunSynchronously(TaskScheduler.Default)).Join();
-        return task.GetAwaiter().GetResult();
-    }
-
     /// <summary>Lowers the priority of threads that others have started.</summary>
     /// <param name="name">As Linux shows it: at most 15 characters.</param>
     /// <param name="nice">Added to the nice value of the process's first thread.</param>

@@ -33,9 +33,6 @@ internal sealed class DirectState(IDirectTable table, long flushBytes) : IEntryS
 
     public bool IsFlushDue => _applied >= flushBytes;
 
-    /// <summary>Not with a full memtable, which RocksDB would meanwhile flush by itself.</summary>
-    public bool MayFlushSlowly => !IsFlushDue;
-
     /// <summary>Never true: the table limits its own memory.</summary>
     public bool IsFull => false;
 

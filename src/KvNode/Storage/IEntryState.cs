@@ -30,9 +30,6 @@ internal interface IEntryState
     /// <summary>Whether enough has gathered in memory to warrant a flush.</summary>
     bool IsFlushDue { get; }
 
-    /// <summary>Whether a flush that begins now may take seconds longer without holding up writes.</summary>
-    bool MayFlushSlowly => false;
-
     /// <summary>Whether writes must be refused until the next flush.</summary>
     bool IsFull { get; }
 

@@ -24,7 +24,7 @@ internal static class StorageMutants
             "The journal forgets what the state has in memory only",
             new Edit(
                 "src/KvNode/Replica/StateFlusher.cs",
-                "var sequenceNr = BackgroundThread.Run(\"flush\", Nice, state.Flush);",
+                "var sequenceNr = state.Flush();",
                 "var sequenceNr = state.Mark.SequenceNr;"))
         {
             Options = "--nodes 1 --faults crash",

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Akka.Actor;
 using Akka.Configuration;
 using KvNode.Storage;
@@ -16,10 +17,14 @@ public sealed class BackgroundPriorityTests() : ActorTest(Nice.WithFallback(Test
 
         Start().Tell("how nice", TestActor);
 
-        ExpectMsg(Math.Min(19, OwnThread.Nice + 3));
+        ExpectMsg(Math.Min(19, OwnNice() + 3));
         gate.Set();
         ExpectMsg<int>();
     }
+
+    /// <summary>The 19th field of the file, as proc_pid_stat(5) counts; the second may hold spaces.</summary>
+    private static int OwnNice() => int.Parse(
+        File.ReadAllText("/proc/thread-self/stat").Split(')')[^1].Split(' ')[17], CultureInfo.InvariantCulture);
 
     private IActorRef Start() => Sys.ActorOf(Props.Create<Reporter>().WithDispatcher(StorageDispatchers.Background));
 
@@ -28,7 +33,7 @@ public sealed class BackgroundPriorityTests() : ActorTest(Nice.WithFallback(Test
         protected override void OnReceive(object message)
         {
             (message as ManualResetEventSlim)?.Wait();
-            Sender.Tell(OwnThread.Nice, Self);
+            Sender.Tell(OwnNice(), Self);
         }
     }
 }

@@ -37,11 +37,6 @@ internal sealed class MemoryState : IEntryState
 
     public bool IsFlushDue { get; set; }
 
-    public bool MayFlushSlowly { get; set; }
-
-    /// <summary>Runs on the thread of each flush.</summary>
-    public Action? OnFlush { get; set; }
-
     public volatile bool IsFullNow;
 
     public bool IsFull => IsFullNow;
@@ -94,7 +89,6 @@ internal sealed class MemoryState : IEntryState
 
     public long Flush()
     {
-        OnFlush?.Invoke();
         if (Fault is { } fault)
         {
             FailedFlushes++;

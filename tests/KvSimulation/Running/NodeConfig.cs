@@ -50,8 +50,6 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
                 flush-after-events = 40
                 flush-interval = 5s
                 sweep-interval = 5s
-                # Otherwise a flush gets a real thread.
-                background-nice = 0
               }
             }
             """);

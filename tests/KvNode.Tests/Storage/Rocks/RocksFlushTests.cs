@@ -17,12 +17,10 @@ public sealed class RocksFlushTests : IDisposable
         using var table = _folder.Open(writeBuffer: Memory);
         var state = new DirectState(table, DirectState.FlushBytesOf(Memory));
         var events = 0;
-        Assert.True(state.MayFlushSlowly);
         while (!state.IsFlushDue)
             Apply(state, ++events);
         // Writes go on until the flush begins.
         Apply(state, ++events);
-        Assert.False(state.MayFlushSlowly);
 
         state.Flush();
 
