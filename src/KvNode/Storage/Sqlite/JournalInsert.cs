@@ -6,7 +6,10 @@ using LinqToDB.Data;
 
 namespace KvNode.Storage.Sqlite;
 
-/// <summary>An open connection with a prepared INSERT into the journal's table, for one thread at a time.</summary>
+/// <summary>
+/// An open connection with a prepared INSERT into the journal's table, for one thread at a time. Unlike a
+/// <see cref="SqliteFile"/>, it has the plugin's connection string and pragmas, so the two cannot differ in durability.
+/// </summary>
 internal sealed class JournalInsert : IDisposable
 {
     private readonly DataConnection _database;
