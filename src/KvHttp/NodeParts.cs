@@ -22,4 +22,11 @@ public sealed record NodeParts
 
     /// <summary>The node's meter; the listener adds its request metrics.</summary>
     public required Meter Meter { get; init; }
+
+    /// <summary>
+    /// Queues the writing of an entity's response. That never blocks, and the connection's next request goes on in the
+    /// thread pool, so any thread will do.
+    /// </summary>
+    public Action<IThreadPoolWorkItem> QueueResponse { get; init; } =
+        static response => ThreadPool.UnsafeQueueUserWorkItem(response, preferLocal: false);
 }

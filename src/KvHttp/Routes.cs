@@ -18,7 +18,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 
     public void Map(NodeParts node)
     {
-        var entity = new EntityRoute(settings, node.Front, log);
+        var entity = new EntityRoute(settings, node.Front, node.QueueResponse, log);
         var range = new RangeRoute(settings, node.Front, log);
         var admin = new AdminRoute(settings, node.Reporter, node.Health, log);
         var health = new HealthRoute(settings, node.Health);

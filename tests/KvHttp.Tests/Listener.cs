@@ -40,7 +40,8 @@ internal sealed class Listener : IAsyncDisposable
 
     public static HttpSettings Settings { get; } = new() { NodesInRing = () => 3 };
 
-    public static async Task<Listener> StartAsync(HttpSettings? settings = null)
+    public static async Task<Listener> StartAsync(
+        HttpSettings? settings = null, Func<NodeParts, NodeParts>? adapt = null)
     {
         var (front, reporter) = (new ScriptedFront(), new ScriptedReporter());
         var (health, log) = (new FakeHealth(), new RecordingLog());
@@ -54,6 +55,7 @@ internal sealed class Listener : IAsyncDisposable
             Traffic = new TrafficRecorder(settings.TimeProvider),
             Meter = new Meter("node"),
         };
+        node = adapt?.Invoke(node) ?? node;
         var server = await KvHttpServer.StartAsync(settings, node, log);
         return new Listener(system, server, front, reporter, health, log) { Node = node };
     }

@@ -5,7 +5,8 @@ namespace KvHttp.Connections;
 
 /// <summary>
 /// Reports the end of the input only after the caller has examined all earlier bytes. Kestrel's body readers treat the
-/// end as a disconnect, even when the whole body arrived with it.
+/// end as a disconnect, even when the whole body arrived with it. It also returns a connection to the thread pool
+/// after <see cref="NodeParts.QueueResponse"/>, or a client that pipelines requests could keep the other thread.
 /// </summary>
 internal sealed class LateEndReader(PipeReader inner) : PipeReader
 {
@@ -28,7 +29,9 @@ internal sealed class LateEndReader(PipeReader inner) : PipeReader
     public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
         var read = inner.ReadAsync(cancellationToken);
-        return read.IsCompletedSuccessfully ? new ValueTask<ReadResult>(Seen(read.Result)) : WaitAsync(read);
+        return read.IsCompletedSuccessfully && Thread.CurrentThread.IsThreadPoolThread
+            ? new ValueTask<ReadResult>(Seen(read.Result))
+            : WaitAsync(read);
     }
 
     public override void AdvanceTo(SequencePosition consumed)
@@ -47,7 +50,13 @@ internal sealed class LateEndReader(PipeReader inner) : PipeReader
     public override void Complete(Exception? exception = null) => inner.Complete(exception);
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    private async ValueTask<ReadResult> WaitAsync(ValueTask<ReadResult> read) => Seen(await read);
+    private async ValueTask<ReadResult> WaitAsync(ValueTask<ReadResult> read)
+    {
+        var result = await read;
+        if (!Thread.CurrentThread.IsThreadPoolThread)
+            await Task.Yield();
+        return Seen(result);
+    }
 
     private ReadResult Seen(ReadResult result)
     {

@@ -17,7 +17,9 @@ namespace KvHttp.Store;
 /// <c>/v0/entity</c>: checks a request, reads its body, asks the front actor, and turns the reply into the response.
 /// Once the front has a request, it runs to completion even if the client disconnects; only the response is dropped.
 /// </summary>
-internal sealed class EntityRoute(HttpSettings settings, IActorRef front, ILogger log)
+/// <param name="queue">Queues the writing of a response.</param>
+internal sealed class EntityRoute(
+    HttpSettings settings, IActorRef front, Action<IThreadPoolWorkItem> queue, ILogger log)
 {
     /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
@@ -67,7 +69,7 @@ internal sealed class EntityRoute(HttpSettings settings, IActorRef front, ILogge
         ClientReply? reply = null;
         try
         {
-            return reply = await new PendingReply(front, _time).AskAsync(request, request.Timeout + Grace);
+            return reply = await new PendingReply(front, _time, queue).AskAsync(request, request.Timeout + Grace);
         }
         catch (TimeoutException)
         {

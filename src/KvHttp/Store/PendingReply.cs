@@ -9,7 +9,8 @@ namespace KvHttp.Store;
 /// would account for a tenth of a request's allocations. The request goes on behind all work that is queued, so a busy
 /// node writes its responses in batches.
 /// </summary>
-internal sealed class PendingReply(IActorRef front, TimeProvider time)
+/// <param name="queue">See <see cref="NodeParts.QueueResponse"/>.</param>
+internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IThreadPoolWorkItem> queue)
     : MinimalActorRef, IValueTaskSource<ClientReply>, IThreadPoolWorkItem
 {
     private ManualResetValueTaskSourceCore<ClientReply> _reply;
@@ -55,6 +56,6 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time)
     private void End(object outcome)
     {
         if (Interlocked.CompareExchange(ref _outcome, outcome, null) is null)
-            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
+            queue(this);
     }
 }

@@ -5,6 +5,7 @@ using KvHttp.Front;
 using KvHttp.Settings;
 using KvHttp.Traffic;
 using KvNode.Lifecycle;
+using KvNode.Remoting.Sockets;
 using KvNode.Requests;
 using KvNode.Settings;
 
@@ -45,6 +46,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Health = new NodeHealth(node.Status),
             Traffic = traffic,
             Meter = node.Meter,
+            QueueResponse = static response => ReaderThread.Queue(response),
         };
         var server = await KvHttpServer.StartAsync(ServerSettings(), parts, node.Loggers);
         node.Stop.Add(StopPhase.Drain, "http", settings.DrainTimeout, () => server.StopAsync(settings.DrainTimeout));

@@ -20,6 +20,9 @@ internal interface IRemoting
     /// <summary>Maximum message size, in bytes.</summary>
     int MaxFrame { get; }
 
+    /// <summary>Whether the calling thread also reads a peer's connection, and so must not block.</summary>
+    bool IsReading => false;
+
     /// <summary>
     /// Resolves a top-level actor. A remote reference survives restarts of its node; a local actor must already exist.
     /// </summary>

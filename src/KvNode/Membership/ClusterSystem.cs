@@ -62,6 +62,7 @@ internal sealed class ClusterSystem
               remote.dot-netty.tcp {
                 port = {{settings.Port.ToString(CultureInfo.InvariantCulture)}}
                 public-port = 0
+                reader-threads = 0
               }
               coordinated-shutdown {
                 terminate-actor-system = on

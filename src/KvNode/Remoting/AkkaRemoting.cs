@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Remote;
 using KvNode.Lifecycle;
+using KvNode.Remoting.Sockets;
 
 namespace KvNode.Remoting;
 
@@ -20,6 +21,8 @@ internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
 
     public int MaxFrame { get; } =
         (int)(system.Settings.Config.GetByteSize(Tcp + "maximum-frame-size", null) ?? int.MaxValue);
+
+    public bool IsReading => ReaderThread.Current is not null;
 
     public IActorRef Resolve(string node, string name) => _provider.ResolveActorRef($"{SystemAt(node)}/user/{name}");
 

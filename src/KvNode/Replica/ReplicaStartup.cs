@@ -33,6 +33,7 @@ internal static class ReplicaStartup
             ? new DirectState(direct, DirectState.FlushBytesOf(settings.MemtableSize))
             {
                 Cache = EntryCache.Of(settings),
+                MustNotBlock = () => node.Remoting.IsReading,
                 Stopping = stopping,
             }
             : BufferedStateStartup.Start(system, table, damage, settings, syncJournal, stopping);

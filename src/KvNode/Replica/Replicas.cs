@@ -10,6 +10,8 @@ internal sealed class Replicas : UntypedActor
 {
     public const string Name = "replicas";
 
+    private const string Dispatcher = "akka.actor.replica-dispatcher";
+
     private readonly IActorRef[] _replicas = new IActorRef[Key.Partitions];
 
     /// <param name="publish">Called with the reference of each replica.</param>
@@ -18,7 +20,7 @@ internal sealed class Replicas : UntypedActor
         for (var partition = 0; partition < _replicas.Length; partition++)
         {
             var props = PartitionReplica.Props(clock, store, new ReplicaState(store.State.Highest));
-            _replicas[partition] = Context.ActorOf(props, NameOf(partition));
+            _replicas[partition] = Context.ActorOf(props.WithDispatcher(Dispatcher), NameOf(partition));
             publish(partition, _replicas[partition]);
         }
     }

@@ -19,6 +19,9 @@ internal sealed class DirectState(IDirectTable table, long flushBytes) : IEntryS
 
     public EntryCache? Cache { get; init; }
 
+    /// <summary>Whether the calling thread must not wait for the disk. It then finds only what is cached.</summary>
+    public Func<bool> MustNotBlock { get; init; } = static () => false;
+
     public IEntryIndex Index => _index;
 
     public bool CanPurge => table.CanPurge;
@@ -48,6 +51,8 @@ internal sealed class DirectState(IDirectTable table, long flushBytes) : IEntryS
         entry = Cache?.Find(key, out seen);
         if (entry is not null)
             return true;
+        if (MustNotBlock())
+            return false;
         entry = table.Find(key);
         if (entry is not null)
             Cache?.Keep(entry, seen);
@@ -56,8 +61,9 @@ internal sealed class DirectState(IDirectTable table, long flushBytes) : IEntryS
 
     public Version CachedVersion(Key key) => Cache?.VersionOf(key) ?? Version.None;
 
+    /// <summary>Only sends the request again, from the thread pool, where its replica may read the table.</summary>
     public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica) =>
-        throw new NotSupportedException("what is in the table is found at once");
+        ThreadPool.UnsafeQueueUserWorkItem(_ => replica.Tell(request, asker), null);
 
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {

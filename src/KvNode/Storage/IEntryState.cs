@@ -47,8 +47,8 @@ internal interface IEntryState
     Version CachedVersion(Key key);
 
     /// <summary>
-    /// Loads the key's row in the background, then sends the request back to the replica as a
-    /// <see cref="Buffered.RowRequest"/>. If the load fails, the asker gets the failure.
+    /// Sends the request back to the replica when its row can be found, in a <see cref="Buffered.RowRequest"/> if that
+    /// had to be loaded in the background. If the load fails, the asker gets the failure.
     /// </summary>
     void Load(ReplicaRequest request, IActorRef asker, IActorRef replica);
 

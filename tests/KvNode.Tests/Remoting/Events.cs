@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using Akka.Remote.Transport;
+using KvNode.Remoting.Sockets;
 
 namespace KvNode.Tests.Remoting;
 
@@ -11,7 +12,14 @@ internal sealed class Events<T> : IHandleEventListener, IAssociationEventListene
 
     private readonly Channel<object> _events = Channel.CreateUnbounded<object>();
 
-    public void Notify(IHandleEvent ev) => _events.Writer.TryWrite(ev);
+    /// <summary>The reader thread that has told the latest event; null for any other thread.</summary>
+    public ReaderThread? Reader { get; private set; }
+
+    public void Notify(IHandleEvent ev)
+    {
+        Reader = ReaderThread.Current;
+        _events.Writer.TryWrite(ev);
+    }
 
     public void Notify(IAssociationEvent ev) => _events.Writer.TryWrite(ev);
 

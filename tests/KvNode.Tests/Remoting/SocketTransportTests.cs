@@ -22,10 +22,12 @@ public sealed class SocketTransportTests : ActorTest
     public SocketTransportTests()
         : base(ConfigLayers.Reference) => (_near, _far) = (Transport(), Transport());
 
-    [Fact]
-    public async Task Frames_of_all_sizes_arrive_in_order()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Frames_of_all_sizes_arrive_in_order(bool hasThread)
     {
-        var (sender, received) = await Connect();
+        var (sender, received) = await Connect(hasThread);
         int[] sizes = [0, 1, 5, 100_000, MaxFrame, 3];
 
         foreach (var size in sizes)
@@ -33,12 +35,15 @@ public sealed class SocketTransportTests : ActorTest
 
         foreach (var size in sizes)
             Assert.Equal(size, (await received.Next<InboundPayload>()).Payload.Length);
+        Assert.Equal(hasThread, received.Reader is not null);
     }
 
-    [Fact]
-    public async Task What_was_written_before_the_end_arrives_and_then_the_end()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task What_was_written_before_the_end_arrives_and_then_the_end(bool hasThread)
     {
-        var (sender, received) = await Connect();
+        var (sender, received) = await Connect(hasThread);
 
         Assert.True(sender.Write(ByteString.CopyFromUtf8("farewell")));
         ((SocketConnection)sender).Close();
@@ -46,6 +51,31 @@ public sealed class SocketTransportTests : ActorTest
         Assert.Equal("farewell", (await received.Next<InboundPayload>()).Payload.ToStringUtf8());
         await received.Next<Disassociated>();
         Assert.False(sender.Write(ByteString.CopyFromUtf8("too late")));
+    }
+
+    [Fact]
+    public async Task Closing_wakes_the_thread_of_a_silent_peer_and_frees_it_for_the_next()
+    {
+        var (address, incoming) = await _far.Listen();
+        var connections = new Events<InboundAssociation>();
+        incoming.SetResult(connections);
+        using var silent = new TcpClient();
+        await silent.ConnectAsync(address.Host, address.Port!.Value);
+        var first = (SocketConnection)(await connections.Next<InboundAssociation>()).Association;
+        var received = Listen(first);
+        await silent.GetStream().WriteAsync(new byte[sizeof(int)]);
+        await received.Next<InboundPayload>();
+        Assert.NotNull(received.Reader);
+
+        first.Close();
+
+        await first.Ended.WaitAsync(Limit);
+        await _near.Listen();
+        await AwaitConditionAsync(async () =>
+        {
+            await _near.Associate(address);
+            return (await connections.Next<InboundAssociation>()).Association is SocketConnection { Reader: not null };
+        });
     }
 
     [Fact]
@@ -117,16 +147,24 @@ public sealed class SocketTransportTests : ActorTest
     }
 
     private SocketTransport Transport() => new(Sys, ConfigurationFactory.ParseString(
-        $"hostname = 127.0.0.1, port = 0, maximum-frame-size = {MaxFrame}b, connection-timeout = 5s"));
+        $"hostname = 127.0.0.1, port = 0, maximum-frame-size = {MaxFrame}b, connection-timeout = 5s, "
+        + "reader-threads = 1"));
 
     private static Address AddressOf(IPEndPoint endpoint) => new("tcp", "kv", $"{endpoint.Address}", endpoint.Port);
 
-    private async Task<(AssociationHandle Sender, Events<IHandleEvent> Received)> Connect()
+    private async Task<(AssociationHandle Sender, Events<IHandleEvent> Received)> Connect(bool hasThread)
     {
         var (address, incoming) = await _far.Listen();
         var connections = new Events<InboundAssociation>();
         incoming.SetResult(connections);
         await _near.Listen();
+        if (!hasThread)
+        {
+            // This connection takes the only thread.
+            await _near.Associate(address);
+            await connections.Next<InboundAssociation>();
+        }
+
         var sender = await _near.Associate(address);
         return (sender, Listen((await connections.Next<InboundAssociation>()).Association));
     }

@@ -10,6 +10,8 @@ namespace KvNode.Peers.Links;
 /// <param name="maxOnTheWay">The most bytes of values that may be in flight to one peer as answers.</param>
 internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
 {
+    private const string Dispatcher = "akka.actor.link-dispatcher";
+
     private readonly ConcurrentDictionary<string, Lazy<IActorRef>> _links = new(StringComparer.OrdinalIgnoreCase);
     private IActorRef? _replicas;
 
@@ -20,7 +22,7 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
     public void Serve(IActorRef replicas)
     {
         _replicas = replicas;
-        node.System.ActorOf(Props.Create(() => new ParcelRouter(To)), ParcelRouter.Name);
+        node.System.ActorOf(Props.Create(() => new ParcelRouter(To)).WithDispatcher(Dispatcher), ParcelRouter.Name);
     }
 
     /// <summary>The actor that takes questions for a node's replicas.</summary>
@@ -33,6 +35,6 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
         var link = Props.Create(() => new PeerLink(node.Remoting, peer, maxOnTheWay, Own));
         // Actor names cannot contain the brackets of an IPv6 address.
         var name = peer.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
-        return node.System.ActorOf(link.WithDispatcher("akka.actor.link-dispatcher"), $"link-{name}");
+        return node.System.ActorOf(link.WithDispatcher(Dispatcher), $"link-{name}");
     }
 }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Pipelines;
+using System.Net.Sockets;
 using Akka.Actor;
 using Akka.Remote.Transport;
 using Google.Protobuf;
@@ -24,7 +25,7 @@ internal sealed class SocketConnection : AssociationHandle
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Pipe _unsent = new(new PipeOptions(
         pauseWriterThreshold: MostUnsent, resumeWriterThreshold: MostUnsent / 2, minimumSegmentSize: SegmentSize,
-        useSynchronizationContext: false));
+        readerScheduler: ReaderScheduler.Instance, useSynchronizationContext: false));
 
     private readonly Lock _writing = new();
 
@@ -38,6 +39,9 @@ internal sealed class SocketConnection : AssociationHandle
 
     /// <summary>Completes when reading and sending have stopped and the stream is disposed.</summary>
     public Task Ended => _ended.Task;
+
+    /// <summary>The thread of the <see cref="ReaderStream"/> below; null = the pool reads.</summary>
+    public ReaderThread? Reader { get; init; }
 
     public void Begin() => _ = RunAsync();
 
@@ -84,7 +88,7 @@ internal sealed class SocketConnection : AssociationHandle
     private async Task RunAsync()
     {
         using var patience = new CancellationTokenSource();
-        var (reading, sending) = (ReadAsync(), SendAsync(patience.Token));
+        var (reading, sending) = (ListenAsync(), SendAsync(patience.Token));
         await _closed.Task;
         patience.CancelAfter(Linger);
         await sending;
@@ -117,12 +121,17 @@ internal sealed class SocketConnection : AssociationHandle
         Close();
     }
 
-    private async Task ReadAsync()
+    private async Task ListenAsync()
     {
         // Remoting may close the connection before it registers a listener.
         if (await Task.WhenAny(ReadHandlerSource.Task, _closed.Task) == _closed.Task)
             return;
         var listener = await ReadHandlerSource.Task;
+        await (Reader is null ? ReadAsync(listener) : Reader.RunAsync(() => ReadAsync(listener)));
+    }
+
+    private async Task ReadAsync(IHandleEventListener listener)
+    {
         var reader = PipeReader.Create(_stream, new StreamPipeReaderOptions(bufferSize: SegmentSize, leaveOpen: true));
         try
         {
@@ -137,7 +146,8 @@ internal sealed class SocketConnection : AssociationHandle
                     break;
             }
         }
-        catch (Exception e) when (e is IOException or ObjectDisposedException or InvalidDataException)
+        catch (Exception e)
+            when (e is IOException or SocketException or ObjectDisposedException or InvalidDataException)
         {
             // The connection is of no use any more, whatever the reason.
         }

@@ -19,6 +19,9 @@ internal sealed class SocketSettings(Config config)
 
     public int Backlog { get; } = config.GetInt("backlog", 4096);
 
+    /// <summary>The most connections that get a <see cref="ReaderThread"/>.</summary>
+    public int ReaderThreads { get; } = config.GetInt("reader-threads", 0);
+
     /// <summary>From the first packet to the end of the handshake.</summary>
     public TimeSpan ConnectionTimeout { get; } = config.GetTimeSpan("connection-timeout", TimeSpan.FromSeconds(15));
 

@@ -27,6 +27,9 @@ internal sealed class SocketTransport : Transport, IDisposable
     private Socket? _listener;
     private Address? _local;
 
+    /// <summary>The open connections that have a thread.</summary>
+    private int _readers;
+
     /// <param name="config">The section <c>akka.remote.dot-netty.tcp</c>.</param>
     public SocketTransport(ActorSystem system, Config config)
     {
@@ -78,7 +81,7 @@ internal sealed class SocketTransport : Transport, IDisposable
             Stream stream = new NetworkStream(socket, ownsSocket: true);
             if (_tls is not null)
                 stream = await _tls.AuthenticateAsync(stream, remoteAddress.Host, _log, patience.Token);
-            return Begin(socket, stream, remoteAddress);
+            return Begin(socket, stream, remoteAddress, reader: null);
         }
         catch (Exception e) when (IsOfConnection(e))
         {
@@ -142,11 +145,12 @@ internal sealed class SocketTransport : Transport, IDisposable
         try
         {
             var from = (IPEndPoint)socket.RemoteEndPoint!;
-            Stream stream = new NetworkStream(socket, ownsSocket: true);
+            var inner = new ReaderStream(socket);
+            Stream stream = inner;
             if (_tls is not null)
                 stream = await _tls.WelcomeAsync(stream, from.ToString(), _log, patience.Token);
             var remote = new Address(SchemeIdentifier, System.Name, from.Address.ToString(), from.Port);
-            events.Notify(new InboundAssociation(Begin(socket, stream, remote)));
+            events.Notify(new InboundAssociation(Begin(socket, stream, remote, inner.Reader)));
         }
         catch (Exception e) when (IsOfConnection(e))
         {
@@ -155,14 +159,23 @@ internal sealed class SocketTransport : Transport, IDisposable
         }
     }
 
-    private SocketConnection Begin(Socket socket, Stream stream, Address remote)
+    /// <param name="reader">Null for an outbound connection: peers send over those that they have opened.</param>
+    private SocketConnection Begin(Socket socket, Stream stream, Address remote, ReaderThread? reader)
     {
         socket.NoDelay = true;
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
         LimitRetransmission(socket);
-        var connection = new SocketConnection(stream, _settings.MaxFrame, _local!, remote);
+        SocketConnection connection;
         lock (_open)
+        {
+            connection = new SocketConnection(stream, _settings.MaxFrame, _local!, remote)
+            {
+                Reader = _readers < _settings.ReaderThreads ? reader : null,
+            };
+            _readers += connection.Reader is null ? 0 : 1;
             _open.Add(connection);
+        }
+
         _ = ForgetAsync(connection);
         connection.Begin();
         return connection;
@@ -191,6 +204,9 @@ internal sealed class SocketTransport : Transport, IDisposable
     {
         await connection.Ended;
         lock (_open)
+        {
             _open.Remove(connection);
+            _readers -= connection.Reader is null ? 0 : 1;
+        }
     }
 }

@@ -1,0 +1,25 @@
+using System.Net.Sockets;
+
+namespace KvNode.Remoting.Sockets;
+
+/// <summary>
+/// A socket's stream whose reads block its <see cref="Reader"/> until there are bytes. They then complete at once, so
+/// the asynchronous code above, TLS included, stays on that thread. On other threads it is a plain stream.
+/// </summary>
+internal sealed class ReaderStream(Socket socket) : NetworkStream(socket, ownsSocket: true)
+{
+    /// <summary>Not started by the stream.</summary>
+    public ReaderThread Reader { get; } = new();
+
+    public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
+    {
+        if (ReaderThread.Current == Reader)
+        {
+            Reader.FinishTurn();
+            // Disposing the stream shuts the socket down, which ends the wait.
+            Socket.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectRead);
+        }
+
+        return base.ReadAsync(buffer, cancellationToken);
+    }
+}
