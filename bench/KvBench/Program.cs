@@ -4,6 +4,7 @@ using KvBench.Moves;
 using KvBench.OpenLoop;
 using KvBench.Outage;
 using KvBench.Profiling;
+using KvBench.Shapes;
 using KvBench.Storage;
 
 var seconds = new Option<int>("--seconds") { Description = "length of each run", DefaultValueFactory = _ => 10 };
@@ -28,6 +29,7 @@ var outage = OutageCommand.Create([seconds, connections, output], Options, Repos
 var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kestrel in the same run.")
 {
     seconds, connections, rounds, nodes, output, ceiling, profile, storage, outage,
+    ShapeCommand.Create(output, RepositoryRoot, Report),
 };
 foreach (var command in OpenLoopCommands.Create(output, RepositoryRoot, Report))
     root.Add(command);

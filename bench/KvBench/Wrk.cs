@@ -21,6 +21,9 @@ internal sealed class Wrk(
     /// <summary>Returns a runner with one thread, for scripts that keep a counter.</summary>
     public Wrk Single() => new(scripts, 1, connections, environment);
 
+    /// <summary>Returns a runner with so many connections. Each thread needs one.</summary>
+    public Wrk Over(int count) => new(scripts, Math.Min(threads, count), count, environment);
+
     public async Task<LoadResult> Run(string script, Uri target, TimeSpan duration, string query = "")
     {
         string[] arguments =

@@ -24,13 +24,16 @@ end
 local value_size = tonumber(os.getenv("KV_VALUE_SIZE") or "0")
 local long_values = {}
 
+-- Longer values repeat so many random bytes: drawing them all would take seconds of the run.
+local BLOCK = 8192
+
 local function make_long_values()
   for number = 1, 64 do
     local bytes = {}
-    for i = 1, value_size do
+    for i = 1, math.min(value_size, BLOCK) do
       bytes[i] = string.char(math.random(97, 122))
     end
-    long_values[number] = table.concat(bytes)
+    long_values[number] = table.concat(bytes):rep(math.ceil(value_size / BLOCK)):sub(1, value_size)
   end
 end
 

@@ -44,8 +44,8 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
         {
             foreach (var load in new[] { "put", "get" })
             {
-                result.Reference[load].Add(await Take(reference, load));
-                result.Subject[load].Add(await Take(subject, load));
+                result.Reference[load].Add(await reference.Measure(load, options.Windows.Seconds));
+                result.Subject[load].Add(await subject.Measure(load, options.Windows.Seconds));
             }
         }
 
@@ -76,17 +76,6 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
         await ring.Load("put", WarmUpSeconds);
         await ring.Load("get", WarmUpSeconds);
         await ring.Settle();
-    }
-
-    private async Task<Window> Take(StorageRing ring, string load)
-    {
-        var before = ring.Processor;
-        var measured = await ring.Load(load, options.Windows.Seconds);
-        var loaded = ring.Processor;
-        var afterwards = await ring.Settle();
-        Console.WriteLine(
-            $"  {load} of {ring.Data.Count:N0} keys: {measured}, {afterwards.TotalSeconds:F1} s of work afterwards");
-        return new Window(measured, loaded - before + afterwards, afterwards);
     }
 
     private static async Task Restart(StorageRing ring, SizeResult result)

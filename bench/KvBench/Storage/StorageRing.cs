@@ -62,6 +62,20 @@ internal sealed class StorageRing : IDisposable
 
     public Task<LoadResult> Load(string load, int seconds) => _wrk.Run(load, Url, TimeSpan.FromSeconds(seconds));
 
+    /// <summary>Runs a load, and then waits for the work that it has left behind.</summary>
+    /// <param name="connections">Null = as many as the ring was started with.</param>
+    public async Task<Window> Measure(string load, int seconds, int? connections = null)
+    {
+        var wrk = connections is { } count ? _wrk.Over(count) : _wrk;
+        var before = Processor;
+        var measured = await wrk.Run(load, Url, TimeSpan.FromSeconds(seconds));
+        var loaded = Processor;
+        var afterwards = await Settle();
+        Console.WriteLine(
+            $"  {load} of {Data.Count:N0} keys: {measured}, {afterwards.TotalSeconds:F1} s of work afterwards");
+        return new Window(measured, loaded - before + afterwards, afterwards);
+    }
+
     /// <summary>Waits for the end of flushes and compactions, which would slow down the other ring's turn.</summary>
     /// <returns>The processor time that they took.</returns>
     /// <exception cref="TimeoutException">The nodes stay busy.</exception>
