@@ -21,9 +21,14 @@ internal static class NodeStorage
     /// <summary>Takes over what a former release has stored, opens the entry table, and replays the journal.</summary>
     /// <exception cref="IOException">The data is unusable, or a peer still runs that release.</exception>
     public static async Task<LocalReplica> RecoverAsync(
-        NodeContext node, StorageSettings settings, INodeStorage storage, RingState ring) =>
-        await ReplicaStartup.RecoverAsync(
-            node, settings, await OpenTableAsync(node, settings, storage, ring), storage.SyncJournal);
+        NodeContext node, StorageSettings settings, INodeStorage storage, RingState ring)
+    {
+        var table = await OpenTableAsync(node, settings, storage, ring);
+        // A node that is about to join gets the next ordinal.
+        var ordinal = ring.Find(node.Remoting.Address)?.Ordinal ?? ring.Nodes.Length;
+        return await ReplicaStartup.RecoverAsync(
+            node, settings with { FlushHeadStart = FlushTurns.HeadStartOf(ordinal) }, table, storage.SyncJournal);
+    }
 
     private static async Task<IEntryTable> OpenTableAsync(
         NodeContext node, StorageSettings settings, INodeStorage storage, RingState ring)

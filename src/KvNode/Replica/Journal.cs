@@ -38,7 +38,7 @@ internal sealed class Journal(
 
     private bool _hasEverFailed;
     private long _committingSince;
-    private long _unflushed;
+    private long _unflushed = (long)(settings.FlushAfterEvents * settings.FlushHeadStart);
 
     /// <summary>Ends the group delay. The actor system's own timers are too coarse for that.</summary>
     private ITimer? _groupDue;

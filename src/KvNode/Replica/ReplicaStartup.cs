@@ -30,7 +30,7 @@ internal static class ReplicaStartup
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
         var stopping = StartStopSignal(system);
         IEntryState state = table is IDirectTable direct
-            ? new DirectState(direct, DirectState.FlushBytesOf(settings.MemtableSize))
+            ? new DirectState(direct, DirectState.FlushBytesOf(settings.MemtableSize), settings.FlushHeadStart)
             {
                 Cache = EntryCache.Of(settings),
                 MustNotBlock = () => node.Remoting.IsReading,

@@ -31,7 +31,7 @@ internal sealed class StateFlusher(
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart() => Timers.StartPeriodicTimer(
-        "interval", FlushDue.Instance, settings.FlushInterval, settings.FlushInterval);
+        "interval", FlushDue.Instance, settings.FlushInterval * (1 - settings.FlushHeadStart), settings.FlushInterval);
 
     protected override void OnReceive(object message)
     {

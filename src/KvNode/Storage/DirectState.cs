@@ -9,10 +9,11 @@ namespace KvNode.Storage;
 /// <summary>The state for a table that is fast enough to need no write buffer.</summary>
 /// <param name="flushBytes">A flush is due after this many bytes, because the journal must keep whatever the table
 /// holds only in memory.</param>
-internal sealed class DirectState(IDirectTable table, long flushBytes) : IEntryState
+/// <param name="headStart">The share of those bytes by which the first flush comes sooner.</param>
+internal sealed class DirectState(IDirectTable table, long flushBytes, double headStart = 0) : IEntryState
 {
     private readonly StampIndex _index = new(table.OpenStamps(), table);
-    private long _applied;
+    private long _applied = (long)(flushBytes * headStart);
 
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
     public CancellationToken Stopping { get; init; }

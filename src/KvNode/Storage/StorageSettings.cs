@@ -22,6 +22,9 @@ public sealed record StorageSettings
     /// <summary>The time between periodic flushes.</summary>
     public required TimeSpan FlushInterval { get; init; }
 
+    /// <summary>The share, below 1, by which the first flush after the start comes before its limits.</summary>
+    internal double FlushHeadStart { get; init; }
+
     /// <summary>The most entries in one transaction of a flush.</summary>
     public required int FlushBatch { get; init; }
 
