@@ -16,6 +16,8 @@ internal sealed class FakeRemoting(Func<string, IActorRef> at) : IRemoting
 
     public int MaxFrame { get; init; }
 
+    public bool IsReading { get; init; }
+
     public ConcurrentQueue<string> Disconnected { get; init; } = [];
 
     public IActorRef Resolve(string node, string name) => at(node);

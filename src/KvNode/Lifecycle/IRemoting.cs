@@ -21,7 +21,7 @@ internal interface IRemoting
     int MaxFrame { get; }
 
     /// <summary>Whether the calling thread also reads a peer's connection, and so must not block.</summary>
-    bool IsReading => false;
+    bool IsReading { get; }
 
     /// <summary>
     /// Resolves a top-level actor. A remote reference survives restarts of its node; a local actor must already exist.

@@ -4,6 +4,7 @@ using KvNode.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Cache;
 using KvNode.Storage.Rocks;
+using KvNode.Tests.Storage;
 using KvNode.Tests.Storage.Rocks;
 
 namespace KvNode.Tests.Replica;
@@ -12,6 +13,7 @@ namespace KvNode.Tests.Replica;
 public sealed class DeferredLookupTests : PartitionTest
 {
     private readonly RocksFolder _folder = new();
+    private readonly RocksFolder _empty = new();
     private readonly RocksTable _table;
     private readonly DirectState _state;
 
@@ -58,11 +60,25 @@ public sealed class DeferredLookupTests : PartitionTest
         Assert.IsType<Superseded>(Write(StartOnTable(), Value(4)));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_node_defers_the_lookups_of_a_thread_that_reads_a_connection(bool isReading)
+    {
+        var node = TestNode.In(Sys, new FakeRemoting(_ => ActorRefs.Nobody) { IsReading = isReading });
+        var table = _empty.Open();
+
+        var store = await ReplicaStartup.RecoverAsync(node, Samples.Settings, table, syncJournal: () => { });
+
+        Assert.Equal(!isReading, store.State.TryFind(Key, Version.None, out _));
+    }
+
     protected override void AfterAll()
     {
         base.AfterAll();
         _table.Dispose();
         _folder.Dispose();
+        _empty.Dispose();
     }
 
     private IActorRef StartOnTable() =>
