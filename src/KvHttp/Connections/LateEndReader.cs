@@ -29,9 +29,8 @@ internal sealed class LateEndReader(PipeReader inner) : PipeReader
     public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
         var read = inner.ReadAsync(cancellationToken);
-        return read.IsCompletedSuccessfully && Thread.CurrentThread.IsThreadPoolThread
-            ? new ValueTask<ReadResult>(Seen(read.Result))
-            : WaitAsync(read);
+        var seen = read.IsCompletedSuccessfully ? new ValueTask<ReadResult>(Seen(read.Result)) : WaitAsync(read);
+        return Thread.CurrentThread.IsThreadPoolThread ? seen : ResumeElsewhere<ReadResult>.After(seen);
     }
 
     public override void AdvanceTo(SequencePosition consumed)
@@ -50,13 +49,7 @@ internal sealed class LateEndReader(PipeReader inner) : PipeReader
     public override void Complete(Exception? exception = null) => inner.Complete(exception);
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    private async ValueTask<ReadResult> WaitAsync(ValueTask<ReadResult> read)
-    {
-        var result = await read;
-        if (!Thread.CurrentThread.IsThreadPoolThread)
-            await Task.Yield();
-        return Seen(result);
-    }
+    private async ValueTask<ReadResult> WaitAsync(ValueTask<ReadResult> read) => Seen(await read);
 
     private ReadResult Seen(ReadResult result)
     {
