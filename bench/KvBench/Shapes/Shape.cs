@@ -14,7 +14,7 @@ internal sealed record Shape(string Topic, int Nodes, DataSet Data, int[] Connec
         Usual with { Topic = "values", Data = new DataSet(100_000, 1_000) },
         // More connections would only wait, and come close to the deadline.
         Usual with { Topic = "values", Data = new DataSet(1_000, 100_000), Connections = [16] },
-        Usual with { Topic = "values", Data = new DataSet(100, 1_000_000), Connections = [2] },
+        Usual with { Topic = "values", Data = new DataSet(100, 1_000_000), Connections = [8, 2] },
         // The second number gives each node as many requests at a time as one of three has.
         Usual with { Topic = "nodes", Nodes = 5, Connections = [64, 106] },
         Usual with { Topic = "nodes", Nodes = 7, Connections = [64, 150] },
