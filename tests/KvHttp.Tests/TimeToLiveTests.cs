@@ -24,6 +24,19 @@ public sealed class TimeToLiveTests
     }
 
     [Theory]
+    [InlineData("", null)]
+    [InlineData("&ttl=0", null)]
+    [InlineData("&ttl=600000", 600_000L)]
+    public async Task TheCoordinatorIsGivenTheTimeToLiveItself(string query, long? timeToLive)
+    {
+        await using var listener = await Listener.StartAsync();
+
+        await listener.SendAsync("PUT", "/v0/entity?id=k" + query, "v");
+
+        Assert.Equal(timeToLive, listener.OnlyRequest<PutEntity>().TimeToLive);
+    }
+
+    [Theory]
     [InlineData("GET", 404)]
     [InlineData("DELETE", 202)]
     public async Task OtherMethodsHaveNoUseForOne(string method, int status)

@@ -43,7 +43,10 @@ internal sealed class EntityCheck(HttpSettings settings)
 
         var timeout = query.Timeout == 0 ? settings.DefaultTimeout : TimeSpan.FromMilliseconds(query.Timeout);
         options = new EntityOptions(
-            operation, query.Key, quorum, timeout, ExpiryOf(operation, query.Ttl), new Quorum(query.Ack, query.From));
+            operation, query.Key, quorum, timeout, ExpiryOf(operation, query.Ttl), new Quorum(query.Ack, query.From))
+        {
+            TimeToLive = query.Ttl == 0 ? null : query.Ttl,
+        };
         return null;
     }
 

@@ -8,9 +8,16 @@ namespace KvHttp.Store;
 internal readonly record struct EntityOptions(
     Operation Operation, Key Key, Quorum Quorum, TimeSpan Timeout, long? ExpiresAt, Quorum Given)
 {
+    /// <inheritdoc cref="PutEntity.TimeToLive"/>
+    public long? TimeToLive { get; init; }
+
     public ClientRequest ToRequest(ReadOnlyMemory<byte> value) => Operation switch
     {
-        Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt) { Given = Given },
+        Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt)
+        {
+            Given = Given,
+            TimeToLive = TimeToLive,
+        },
         Operation.Delete => new DeleteEntity(Key, Quorum, Timeout) { Given = Given },
         _ => new GetEntity(Key, Quorum, Timeout) { Given = Given },
     };

@@ -23,7 +23,14 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
 
 /// <param name="ExpiresAt">When the value expires, in milliseconds since the Unix epoch; null = never.</param>
 public sealed record PutEntity(Key Key, Quorum Quorum, TimeSpan Timeout, ReadOnlyMemory<byte> Value, long? ExpiresAt)
-    : ClientRequest(Key, Quorum, Timeout);
+    : ClientRequest(Key, Quorum, Timeout)
+{
+    /// <summary>
+    /// Milliseconds to live. If set, the coordinator ignores <see cref="ExpiresAt"/> and counts from the ring's time at
+    /// which it stamps the write.
+    /// </summary>
+    public long? TimeToLive { get; init; }
+}
 
 public sealed record DeleteEntity(Key Key, Quorum Quorum, TimeSpan Timeout) : ClientRequest(Key, Quorum, Timeout);
 

@@ -54,7 +54,7 @@ internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings setting
 
         if (!_answers.IsComplete)
             return;
-        asker.Tell(_answers.Report(shared.Now), Context.Parent);
+        asker.Tell(_answers.Report(shared.Clock.Expiry.Now), Context.Parent);
         Context.Stop(Self);
     }
 

@@ -12,10 +12,11 @@ internal sealed record ClockComparison
         Difference = 0,
         AtLeast = RingTime.Own,
         AtMost = RingTime.Own,
+        Confirmed = RingTime.Own,
     };
 
     /// <summary>The result until a peer has answered.</summary>
-    public static readonly ClockComparison None = Alone with { IsMade = false };
+    public static readonly ClockComparison None = Alone with { IsMade = false, Confirmed = null };
 
     public required ClockVerdict Verdict { get; init; }
 
@@ -34,6 +35,18 @@ internal sealed record ClockComparison
     /// <summary>The time that a majority may have reached, so it may have stamped versions near this.</summary>
     public required RingTime AtMost { get; init; }
 
+    /// <summary>
+    /// The time that the wall clocks of a majority show at least, without any <see cref="Holdover"/>; null = fewer are
+    /// heard.
+    /// </summary>
+    public required RingTime? Confirmed { get; init; }
+
+    /// <summary>
+    /// The latest time that the ring may turn out to have when more of it is heard, minus the steady clock; null = no
+    /// peer's clock is known.
+    /// </summary>
+    public long? Utmost { get; init; }
+
     /// <param name="members">The size of the ring, this node included.</param>
     /// <param name="own">The local wall clock minus the steady clock.</param>
     /// <param name="peers">The peers whose clocks were measured.</param>
@@ -49,6 +62,7 @@ internal sealed record ClockComparison
         var named = isOutvoted ? united : away;
         // A silent peer's clock may have been set back since, so it must not move the time forward.
         var earliest = peers.Select(peer => peer.Reading.Lowest).Append(own).Min();
+        long[] heard = [.. peers.Where(peer => peer.IsHeard).Select(peer => peer.Reading.Lowest)];
         return new ClockComparison
         {
             Verdict = isOutvoted ? ClockVerdict.OddOneOut
@@ -60,6 +74,7 @@ internal sealed record ClockComparison
             AtLeast = RingTime.Of(members, peers.Select(peer => peer.IsHeard ? peer.Reading.Lowest : earliest)),
             AtMost = RingTime.Of(members, peers.Select(peer =>
                 peer.IsHeard ? peer.Reading.Highest : Math.Min(peer.Reading.Highest, own))),
+            Confirmed = heard.Length >= members / 2 ? RingTime.Of(members, heard) : null,
         };
     }
 

@@ -8,6 +8,9 @@ namespace KvNode.Clock;
 /// <param name="restored">A time that the ring had reached when this node last ran.</param>
 internal sealed class Holdover(long restored)
 {
+    /// <summary>A majority of clocks has agreed in this run.</summary>
+    private bool _wasAgreed;
+
     /// <summary>The ring's time when a peer was last heard; null before that.</summary>
     public long? Reached { get; private set; }
 
@@ -22,7 +25,9 @@ internal sealed class Holdover(long restored)
         var agreeing = 1 + heard.Length - comparison.Nodes.Count;
         var least = comparison.AtLeast.With(own);
         var most = least;
-        if (comparison.Verdict != ClockVerdict.OddOneOut && agreeing <= members / 2)
+        var isAgreed = comparison.Verdict == ClockVerdict.OddOneOut || agreeing > members / 2;
+        _wasAgreed |= isAgreed;
+        if (!isAgreed)
         {
             least = Math.Max(least, Held(own, heard, reading => reading.Lowest));
             most = Math.Max(least, Held(own, heard, reading => reading.Highest));
@@ -44,6 +49,8 @@ internal sealed class Holdover(long restored)
         {
             AtLeast = comparison.AtLeast.NotBefore(least),
             AtMost = comparison.AtMost.NotBefore(most),
+            // Until a majority has agreed, the time that is held may be that of a slow clock.
+            Utmost = _wasAgreed ? Reached : peers.Select(peer => peer.Reading.Lowest).Append(own).Max(),
         };
     }
 

@@ -104,6 +104,8 @@ public sealed class HybridClock : IDisposable
         }
     }
 
+    internal ExpiryClock Expiry => new(this);
+
     /// <summary>The provisional time used before a peer has answered, and its mapping to real time.</summary>
     internal LoneTime Lone => _lone;
 
@@ -211,11 +213,11 @@ public sealed class HybridClock : IDisposable
     {
         lock (_saving)
         {
-            var (now, steady) = (Read(first.AtLeast).Now, Steady);
+            var (now, steady, lag) = (Read(first.AtLeast).Now, Steady, Expiry.LagBy(first));
             for (; ; )
             {
                 var last = Volatile.Read(ref _last);
-                var settled = _lone.Settled(last >> CounterBits, now, steady, _maxDrift);
+                var settled = _lone.Settled(last >> CounterBits, now, steady, _maxDrift, lag);
                 var next = Math.Max(last, settled.End << CounterBits);
                 if (Interlocked.CompareExchange(ref _last, next, last) != last)
                     continue;
@@ -271,7 +273,7 @@ public sealed class HybridClock : IDisposable
     private long StampTime => _comparison.IsMade ? Now : _lone.Now(Steady);
 
     /// <summary>The time to use as the wall clock, and the ring's time.</summary>
-    private (long Now, long RingTime) Read(RingTime others)
+    internal (long Now, long RingTime) Read(RingTime others)
     {
         var wall = WallClock();
         if (others == Clock.RingTime.Own)
@@ -284,5 +286,5 @@ public sealed class HybridClock : IDisposable
         return (isTrusted ? wall : steady + ringTime, steady + ringTime);
     }
 
-    private long WallClock() => _time.GetUtcNow().ToUnixTimeMilliseconds();
+    internal long WallClock() => _time.GetUtcNow().ToUnixTimeMilliseconds();
 }

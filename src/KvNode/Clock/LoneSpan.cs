@@ -1,3 +1,5 @@
+using KvMessages;
+
 namespace KvNode.Clock;
 
 /// <summary>
@@ -12,10 +14,18 @@ internal sealed record LoneSpan(long From, long To, long Shift, LoneStage Stage)
     /// <summary>The <see cref="To"/> of a span that is still in use.</summary>
     public const long NoEnd = long.MaxValue;
 
+    /// <summary>Milliseconds by which the wall clock was behind when it set the expiries of this span.</summary>
+    public long Lag { get; init; }
+
     public bool Has(Version version) =>
         version.Milliseconds >= From && version.Milliseconds < To && int.IsOddInteger(version.Counter);
 
     /// <summary>The version with the time at which it was made.</summary>
     public Version Timed(Version version) =>
         Version.Of(version.Milliseconds + Shift, version.Counter - 1, version.Node);
+
+    /// <summary>The entry as it would be if the node had known the time.</summary>
+    public Entry Timed(Entry entry) => entry.ExpiresAt is { } expiry
+        ? Entry.Put(entry.Key, Timed(entry.Version), entry.Value, Math.Min(expiry, long.MaxValue - Lag) + Lag)
+        : entry.Restamp(Timed(entry.Version));
 }

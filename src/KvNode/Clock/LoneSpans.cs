@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using KvMessages;
 
 namespace KvNode.Clock;
 
@@ -29,16 +30,17 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
         node,
         [
             .. (text ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' '))
-                .Select(field => new LoneSpan(Number(field[0]), Number(field[1]), Number(field[2]),
-                    Enum.Parse<LoneStage>(field[3]))),
+                .Select(SpanOf),
         ]);
 
-    public override string ToString() => string.Concat(spans.Select(span =>
-        string.Create(CultureInfo.InvariantCulture, $"{span.From} {span.To} {span.Shift} {span.Stage}\n")));
+    public override string ToString() => string.Concat(spans.Select(span => string.Create(
+        CultureInfo.InvariantCulture, $"{span.From} {span.To} {span.Shift} {span.Stage} {span.Lag}\n")));
 
     /// <summary>The final version for a provisional one; null = the version is in no settled span.</summary>
-    public Version? TimeOf(Version version) => version.Node != node ? null
-        : spans.LastOrDefault(span => span.Stage != LoneStage.Open && span.Has(version))?.Timed(version);
+    public Version? TimeOf(Version version) => SettledSpanOf(version)?.Timed(version);
+
+    /// <summary>The entry with its final version and expiry; unchanged if it is in no settled span.</summary>
+    public Entry Timed(Entry entry) => SettledSpanOf(entry.Version)?.Timed(entry) ?? entry;
 
     /// <summary>Closes the span that was in use when the previous run ended.</summary>
     /// <param name="ceiling">No version was above this, in milliseconds.</param>
@@ -62,7 +64,8 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
     /// <param name="shift">Milliseconds from a version of this run to its real time.</param>
     /// <param name="began">When this run began, by the ring's time.</param>
     /// <param name="tolerance">How much a wall clock may be wrong.</param>
-    public LoneSpans Settle(long last, long shift, long began, long tolerance)
+    /// <param name="lag">How far the wall clock is behind. Earlier runs are taken to have had the same error.</param>
+    public LoneSpans Settle(long last, long shift, long began, long tolerance, long lag = 0)
     {
         var settled = new List<LoneSpan>();
         var limit = began;
@@ -75,7 +78,7 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
             // Versions that are not behind their real time need no restamping.
             if (known.Shift <= 0)
                 continue;
-            settled.Add(known);
+            settled.Add(span.Stage == LoneStage.Open ? known with { Lag = lag } : known);
             limit = Math.Min(limit, known.From + known.Shift);
         }
 
@@ -86,6 +89,16 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
         span.Stage == LoneStage.Settled ? span with { Stage = LoneStage.Done } : span));
 
     private LoneSpans With(IEnumerable<LoneSpan> changed) => new(node, [.. changed]);
+
+    private LoneSpan? SettledSpanOf(Version version) => version.Node != node ? null
+        : spans.LastOrDefault(span => span.Stage != LoneStage.Open && span.Has(version));
+
+    /// <summary>Earlier releases write no lag, and skip it when they read.</summary>
+    private static LoneSpan SpanOf(string[] field) =>
+        new(Number(field[0]), Number(field[1]), Number(field[2]), Enum.Parse<LoneStage>(field[3]))
+        {
+            Lag = field.Length > 4 ? Number(field[4]) : 0,
+        };
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 }

@@ -16,6 +16,7 @@ internal sealed class LoneTime
 
     private long _from;
     private long _begunAt;
+    private long _wallAtBegin;
 
     /// <param name="node">The node's ordinal in the ring.</param>
     /// <param name="ceiling">The ceiling of the previous run, in milliseconds.</param>
@@ -41,6 +42,9 @@ internal sealed class LoneTime
     /// <summary>Milliseconds; 0 before the first version.</summary>
     public long Now(long steady) => IsBegun ? _from + steady - _begunAt : 0;
 
+    /// <summary>What the wall clock would show if it had not been set since the first version; null before.</summary>
+    public long? WallClock(long steady) => IsBegun ? _wallAtBegin + steady - _begunAt : null;
+
     /// <summary>Begins a span before the first version is stamped. Returns once the span is saved.</summary>
     /// <param name="last">Milliseconds of the newest version that is known; 0 = there is none.</param>
     /// <param name="wall">The wall clock. With no known version the span starts at half of it, which is safely in the
@@ -53,15 +57,16 @@ internal sealed class LoneTime
         var spans = _spans.Begin(from, wall - from);
         _store.Save(spans.ToString());
         _spans = spans;
-        _begunAt = steady;
+        (_begunAt, _wallAtBegin) = (steady, wall);
         Volatile.Write(ref _from, from);
     }
 
     /// <summary>Computes the settled spans once the time is known, without adopting them.</summary>
     /// <param name="last">Milliseconds of the last version.</param>
-    public LoneSpans Settled(long last, long now, long steady, long tolerance) =>
+    /// <param name="lag">See <see cref="LoneSpan.Lag"/>.</param>
+    public LoneSpans Settled(long last, long now, long steady, long tolerance, long lag) =>
         // The last version is ahead of lone time if it had to supersede an entry seen meanwhile.
-        _spans.Settle(last, now - Math.Max(last, Now(steady)), now - steady, tolerance);
+        _spans.Settle(last, now - Math.Max(last, Now(steady)), now - steady, tolerance, lag);
 
     public void Settle(LoneSpans settled) => _spans = settled;
 
@@ -86,6 +91,6 @@ internal sealed class LoneTime
     /// <inheritdoc cref="LoneSpans.TimeOf"/>
     public Version? TimeOf(Version version) => _known.TimeOf(version);
 
-    /// <summary>The entry with the time at which it was written, as far as that is known.</summary>
-    public Entry Timed(Entry entry) => TimeOf(entry.Version) is { } version ? entry.Restamp(version) : entry;
+    /// <inheritdoc cref="LoneSpans.Timed"/>
+    public Entry Timed(Entry entry) => _known.Timed(entry);
 }

@@ -1,11 +1,11 @@
 namespace KvNode.Clock;
 
-/// <summary>Provides <see cref="HybridClock.Now"/> to code that would do harm with a badly wrong wall clock.</summary>
+/// <summary>Provides <see cref="ExpiryClock.Now"/> to code that would do harm with a badly wrong wall clock.</summary>
 internal sealed class RingTimeProvider(HybridClock clock, TimeProvider time) : TimeProvider
 {
     public override long TimestampFrequency => time.TimestampFrequency;
 
-    public override DateTimeOffset GetUtcNow() => DateTimeOffset.FromUnixTimeMilliseconds(clock.Now);
+    public override DateTimeOffset GetUtcNow() => DateTimeOffset.FromUnixTimeMilliseconds(clock.Expiry.Now);
 
     public override long GetTimestamp() => time.GetTimestamp();
 

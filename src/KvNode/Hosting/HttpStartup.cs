@@ -4,6 +4,7 @@ using KvHttp;
 using KvHttp.Front;
 using KvHttp.Settings;
 using KvHttp.Traffic;
+using KvNode.Clock;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Sockets;
 using KvNode.Requests;
@@ -77,7 +78,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         return new HttpSettings
         {
             NodesInRing = () => replication.Ring.Members.Length,
-            TimeProvider = replication.Time,
+            TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFrom = settings.Replication.DefaultFrom,
             DefaultTimeout = settings.Replication.Deadline,
             Host = http.Host,

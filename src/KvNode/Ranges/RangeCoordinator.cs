@@ -47,7 +47,7 @@ internal sealed class RangeCoordinator : UntypedActor
         _plan = plan;
         _request = plan.Request;
         _chunkSize = plan.Own.Settings.ChunkSize;
-        _now = plan.Shared.Now;
+        _now = plan.Shared.Clock.Expiry.Now;
         _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now);
         _asker = plan.ReplyTo;
     }

@@ -218,9 +218,9 @@ internal sealed class PartitionReplica : UntypedActor
             return;
         if (_state.IsJournaling(restamp.Key))
             _waiting.Add(restamp, asker);
-        else if (held is not null && _clock.Lone.TimeOf(held.Version) is { } version)
+        else if (held is not null && _clock.Lone.TimeOf(held.Version) is not null)
         {
-            var timed = held.Restamp(version);
+            var timed = _clock.Lone.Timed(held);
             _state.Begin(timed);
             _store.Journal.Tell(new JournalWrite(timed, Self, asker, IsShown: true), Self);
         }

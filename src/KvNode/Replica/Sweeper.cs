@@ -22,7 +22,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private long _now;
+    private long _upTo;
     private Entry? _last;
     private int _unanswered;
     private bool _isSweeping;
@@ -37,9 +37,8 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     {
         switch (message)
         {
-            // Wait for the clock comparison: a value swept by a wrong clock is lost on all replicas.
-            case IntervalPassed when !_isSweeping && clock.Comparison.IsMade:
-                Begin();
+            case IntervalPassed when !_isSweeping && clock.Expiry.SweepUpTo is { } upTo:
+                Begin(upTo);
                 break;
             case IntervalPassed:
                 break;
@@ -58,12 +57,10 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
         }
     }
 
-    private void Begin()
+    private void Begin(long upTo)
     {
         _isSweeping = true;
-        (_last, _fault) = (null, null);
-        // Other nodes' clocks may be behind.
-        _now = clock.Now - clock.MaxDrift;
+        (_upTo, _last, _fault) = (upTo, null, null);
         SetReceiveTimeout(AnswerTimeout);
         BuryPage();
     }
@@ -74,7 +71,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
         try
         {
             using var reader = table.OpenReader();
-            expired = reader.Expired(_last, _now, settings.SweepBatch);
+            expired = reader.Expired(_last, _upTo, settings.SweepBatch);
         }
         catch (EntryTableException e)
         {

@@ -132,7 +132,7 @@ internal sealed class ReadCoordinator : UntypedActor
                     WriteBack(replica, _quorum.Newest!);
                     break;
                 case ReadAction.Answer:
-                    Answer(_quorum.Response(_shared.Now, NameOf));
+                    Answer(_quorum.Response(_shared.Clock.Expiry.Now, NameOf));
                     break;
                 default:
                     return;

@@ -227,10 +227,14 @@ internal sealed class WriteCoordinator : UntypedActor
     private bool TryStamp([NotNullWhen(true)] out Entry? entry)
     {
         entry = !_keepsVersion && _shared.Clock.TryNext(out var version) && version > _quorum.Newest
-            ? _entry!.Restamp(version)
+            ? Restamped(version)
             : null;
         return entry is not null;
     }
+
+    /// <summary>A lone write's expiry is provisional, and would not be corrected under a final version.</summary>
+    private Entry Restamped(Version version) =>
+        _isLone && _quorum.Verdict == WriteVerdict.StampAnew ? _plan.Stamp(version) : _entry!.Restamp(version);
 
     /// <summary>Begins a round with the restamped entry; the previous version is dead.</summary>
     private void Begin(Entry entry)

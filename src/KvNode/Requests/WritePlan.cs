@@ -25,11 +25,13 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
         ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From);
 
     public Entry Stamp(Version version) => Request is PutEntity put
-        ? Entry.Put(put.Key, version, put.Value, put.ExpiresAt)
+        ? Entry.Put(put.Key, version, put.Value, ExpiryOf(put))
         : Entry.Tombstone(Request.Key, version);
 
     /// <summary>The same request on the current ring.</summary>
     public WritePlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring);
 
     public ActorBase Produce() => new WriteCoordinator(this);
+
+    private long? ExpiryOf(PutEntity put) => put.TimeToLive is { } ttl ? Shared.Clock.Expiry.After(ttl) : put.ExpiresAt;
 }

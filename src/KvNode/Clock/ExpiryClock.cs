@@ -1,0 +1,55 @@
+namespace KvNode.Clock;
+
+/// <summary>
+/// The times by which expiry is set, judged and made final, in milliseconds since the Unix epoch. While all clocks are
+/// right, each is the wall clock's. When in doubt each errs towards a longer life, and the more harm an error would do,
+/// the more proof is needed: a read only hides a value, but a sweep destroys it on all replicas.
+/// </summary>
+internal readonly struct ExpiryClock(HybridClock clock)
+{
+    /// <summary>The ring's time, by which reads judge. Until a peer has answered, it is the wall clock's.</summary>
+    public long Now => NowBy(clock.Comparison);
+
+    /// <summary>
+    /// Values that had expired by then may become tombstones; null = none may, since no majority of clocks confirms the
+    /// time, or provisional expiries are still to be corrected.
+    /// </summary>
+    public long? SweepUpTo
+    {
+        get
+        {
+            var comparison = clock.Comparison;
+            if (clock.IsApart || comparison.Confirmed is not { } confirmed)
+                return null;
+            // Other nodes may be behind, and must not miss a value that they still take for live.
+            var now = Math.Min(clock.Read(comparison.AtLeast).RingTime, clock.Read(confirmed).RingTime);
+            return now - clock.MaxDrift;
+        }
+    }
+
+    /// <summary>When a value expires that has just been given its version; null = beyond all time.</summary>
+    /// <param name="timeToLive">In milliseconds.</param>
+    public long? After(long timeToLive)
+    {
+        var start = StartBy(clock.Comparison);
+        return timeToLive > long.MaxValue - start ? null : start + timeToLive;
+    }
+
+    /// <summary>How much too early the expiries of lone writes are, as the first comparison shows.</summary>
+    public long LagBy(ClockComparison first) =>
+        Math.Max(0, StartBy(first) - (clock.Lone.WallClock(clock.Steady) ?? clock.WallClock()));
+
+    /// <summary>The time from which a time to live counts.</summary>
+    private long StartBy(ClockComparison comparison)
+    {
+        var other = comparison.IsMade ? comparison.Utmost + clock.Steady : clock.Lone.WallClock(clock.Steady);
+        return Math.Max(NowBy(comparison), other ?? 0);
+    }
+
+    /// <summary>The measurements bound the ring's time from both sides; between them the local clock decides.</summary>
+    private long NowBy(ClockComparison comparison)
+    {
+        var (now, least) = clock.Read(comparison.AtLeast);
+        return now <= least ? least : Math.Max(least, Math.Min(now, clock.Read(comparison.AtMost).RingTime));
+    }
+}
