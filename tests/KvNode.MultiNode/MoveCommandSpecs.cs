@@ -69,6 +69,20 @@ public sealed class MoveCommandSpecs : IAsyncLifetime
         await First.AssertFilled(Keys);
     }
 
+    [Fact]
+    public async Task The_copies_are_planned_and_changed_and_the_status_names_who_is_configured_otherwise()
+    {
+        await Run("copies none", 2, "not a number of copies");
+        await Run("plan --copies 1", 0, "Copies of each key: 2");
+
+        await Run("copies 1", 0, "a lost disk loses its keys");
+
+        await Run("moves --wait", 0, "No move");
+        await _cluster.Nodes.Hold(Keys);
+        await Run("status", 0, $"{Second.Address} has kv.replication.default-from = all");
+        await Run("copies 1", 0, "already");
+    }
+
     private async Task Run(string command, int exitCode, string text)
     {
         var answer = await Send(command);

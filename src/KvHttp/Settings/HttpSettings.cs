@@ -26,6 +26,11 @@ public sealed record HttpSettings
     /// </summary>
     public int? DefaultFrom { get; init; }
 
+    /// <summary>Takes the place of <see cref="DefaultFrom"/> where that can change while the node runs.</summary>
+    public Func<int>? DefaultFromInRing { get; init; }
+
+    internal int? CurrentDefaultFrom => DefaultFromInRing?.Invoke() ?? DefaultFrom;
+
     /// <summary>Maximum number of requests waiting for the front actor; further ones get 503.</summary>
     public int MaxInFlight { get; init; } = 8192;
 

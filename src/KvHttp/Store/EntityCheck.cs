@@ -38,7 +38,8 @@ internal sealed class EntityCheck(HttpSettings settings)
         var nodes = settings.NodesInRing();
         if (nodes < 1)
             return Problems.NotReady("the node does not know its ring yet", settings.RetryAfter);
-        if (QuorumRule.Resolve(query.Ack, query.From, settings.DefaultFrom, nodes, out var quorum) is { } unfit)
+        var defaultFrom = settings.CurrentDefaultFrom;
+        if (QuorumRule.Resolve(query.Ack, query.From, defaultFrom, nodes, out var quorum) is { } unfit)
             return Problems.BadParameter(unfit);
 
         var timeout = query.Timeout == 0 ? settings.DefaultTimeout : TimeSpan.FromMilliseconds(query.Timeout);

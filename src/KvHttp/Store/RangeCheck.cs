@@ -23,7 +23,7 @@ internal sealed class RangeCheck(HttpSettings settings)
             return Problems.NotReady("the node does not know its ring yet", settings.RetryAfter);
 
         var quorum = query.IsCluster
-            ? Quorum.Majority(Math.Min(settings.DefaultFrom ?? nodes, nodes))
+            ? Quorum.Majority(Math.Min(settings.CurrentDefaultFrom ?? nodes, nodes))
             : new Quorum(1, 1);
         // A HEAD response has no body, so one entry is enough.
         var limit = context.Request.Method is "HEAD" ? 1 : query.Limit;

@@ -19,6 +19,12 @@ public sealed record RingReport(string Id, string Version, IReadOnlyList<IReadOn
 {
     /// <summary><c>copying</c> or <c>catching-up</c>; null while the members are not changing.</summary>
     public string? Stage { get; init; }
+
+    /// <summary>Random, in 16 hex digits; null until all nodes have run together with a release that has one.</summary>
+    public string? Identity { get; init; }
+
+    /// <summary>Copies of each key after all moves: a number or <c>all</c>; null while there is no identity.</summary>
+    public string? Copies { get; init; }
 }
 
 /// <summary>A node of the ring.</summary>

@@ -2,7 +2,17 @@ namespace KvMessages.Peer;
 
 /// <summary>What the ring keepers of two nodes tell each other.</summary>
 /// <param name="Node">Where the sender's remoting listens, as <c>host:port</c>: its name in the ring.</param>
-public abstract record RingMessage(string Node);
+public abstract record RingMessage(string Node)
+{
+    /// <summary>The highest level of a ring that the sender understands; 0 = its release has no levels.</summary>
+    public int Level { get; init; }
+
+    /// <summary>
+    /// The sender's <c>kv.replication.default-from</c>; 1,024 for <c>all</c>. 0 = its data is not open yet, or its
+    /// release does not say.
+    /// </summary>
+    public int DefaultFrom { get; init; }
+}
 
 /// <summary>
 /// Announces the sender's ring version. A receiver with another version answers with <see cref="RingNews"/>.

@@ -24,7 +24,11 @@ public sealed record Confirmed(Version Version) : ReplicaReply;
 /// </summary>
 /// <param name="Ring">The version of its ring.</param>
 /// <param name="Id">The id of its ring. Rings with different ids never merge.</param>
-public sealed record OtherRing(ulong Ring, ulong Id) : ReplicaReply;
+public sealed record OtherRing(ulong Ring, ulong Id) : ReplicaReply
+{
+    /// <summary>Tells rings with the same id apart; 0 = the replica's ring has none yet.</summary>
+    public ulong Identity { get; init; }
+}
 
 /// <summary>The replica cannot do it (journal failure, drift, stopping); nothing is promised.</summary>
 public sealed record ReplicaFailed(string Reason) : ReplicaReply;

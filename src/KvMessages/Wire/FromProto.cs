@@ -50,7 +50,7 @@ internal static class FromProto
 
     public static Superseded Map(Proto.Superseded proto) => new(Valid.Version(proto.Version), proto.MayHaveBeenShown);
 
-    public static OtherRing Map(Proto.OtherRing proto) => new(proto.Ring, proto.Id);
+    public static OtherRing Map(Proto.OtherRing proto) => new(proto.Ring, proto.Id) { Identity = proto.Identity };
 
     public static FlushedUpTo Map(Proto.FlushedUpTo proto) =>
         new(proto.Table.Length > 0 ? proto.Table : throw new SerializationException("a FlushedUpTo without table"));
@@ -73,9 +73,17 @@ internal static class FromProto
         Valid.Node(proto.Node), proto.Incarnation, proto.Seat, (int)proto.Members, proto.Leader, proto.KnowsReceiver,
         proto.WantsAnswer);
 
-    public static RingDigest Map(Proto.RingDigest proto) => new(Valid.Node(proto.Node), proto.Ring);
+    public static RingDigest Map(Proto.RingDigest proto) => new(Valid.Node(proto.Node), proto.Ring)
+    {
+        Level = (int)Math.Min(proto.Level, int.MaxValue),
+        DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
+    };
 
-    public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer);
+    public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer)
+    {
+        Level = (int)Math.Min(proto.Level, int.MaxValue),
+        DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
+    };
 
     public static HintsDelivered Map(Proto.HintsDelivered proto) =>
         new(Valid.Node(proto.Node), (int)Math.Min(proto.Count, int.MaxValue));

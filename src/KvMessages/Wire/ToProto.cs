@@ -27,7 +27,7 @@ internal static class ToProto
             MayHaveBeenShown = superseded.MayHaveBeenShown,
         },
         ReplicaFailed failed => new Proto.ReplicaFailed { Reason = failed.Reason },
-        OtherRing other => new Proto.OtherRing { Ring = other.Ring, Id = other.Id },
+        OtherRing other => new Proto.OtherRing { Ring = other.Ring, Id = other.Id, Identity = other.Identity },
         ScanPage scan => Map(scan, now),
         ScannedPage { Next: { } next } => new Proto.ScannedPage { Next = Wrap(next) },
         ScannedPage => new Proto.ScannedPage(),
@@ -37,8 +37,8 @@ internal static class ToProto
         PeerHello hello => Map(hello),
         PeerAlive alive => Map(alive),
         PeerCluster cluster => Map(cluster),
-        RingDigest digest => new Proto.RingDigest { Node = digest.Node, Ring = digest.Ring },
-        RingNews news => new Proto.RingNews { Node = news.Node, State = news.State, IsAnswer = news.IsAnswer },
+        RingDigest digest => Map(digest),
+        RingNews news => Map(news),
         HintsPlease please => new Proto.HintsPlease { Node = please.Node },
         HintsDelivered delivered => new Proto.HintsDelivered { Node = delivered.Node, Count = (uint)delivered.Count },
         DescribeNode => new Proto.DescribeNode(),
@@ -156,4 +156,21 @@ internal static class ToProto
     public static ByteString Wrap(Key? key) => key is null ? ByteString.Empty : Wrap(key.Utf8);
 
     private static ByteString Wrap(ReadOnlyMemory<byte> bytes) => UnsafeByteOperations.UnsafeWrap(bytes);
+
+    private static Proto.RingDigest Map(RingDigest digest) => new()
+    {
+        Node = digest.Node,
+        Ring = digest.Ring,
+        Level = (uint)digest.Level,
+        DefaultFrom = (uint)digest.DefaultFrom,
+    };
+
+    private static Proto.RingNews Map(RingNews news) => new()
+    {
+        Node = news.Node,
+        State = news.State,
+        IsAnswer = news.IsAnswer,
+        Level = (uint)news.Level,
+        DefaultFrom = (uint)news.DefaultFrom,
+    };
 }

@@ -43,7 +43,12 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
     /// <param name="from">The number of replicas per key.</param>
     public ClusterReport Report(long now, int from) => new(
         self.Address, now,
-        new RingReport(Hex(ring.Id), Hex(ring.Version), Owners(from)) { Stage = RepairReadings.StageOf(ring) },
+        new RingReport(Hex(ring.Id), Hex(ring.Version), Owners(from))
+        {
+            Stage = RepairReadings.StageOf(ring),
+            Identity = ring.State is { Identity: not 0 and var identity } ? Hex(identity) : null,
+            Copies = ring.State?.Header.Copies is { } copies ? RingCopies.TextOf(copies.Wanted) : null,
+        },
         [.. _nodes.Select(node => _members[node.Address] with { Place = Places.Of(ring, node.Address) })])
     {
         Moving = ring.IsMoving || _members.Values.Any(member => member.Report?.Transfer is not null),

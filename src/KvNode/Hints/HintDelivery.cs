@@ -99,7 +99,8 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         {
             _unanswered.Add(i);
             var entry = shared.Clock.Lone.Timed(page.Hints[i].Entry);
-            var request = new WriteReplica(entry, IsWriteBack: true) { RingId = shared.Ring.Id, Deadline = deadline };
+            var request =
+                new WriteReplica(entry, IsWriteBack: true) { RingId = shared.Ring.Name, Deadline = deadline };
             _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i)));
         }
     }

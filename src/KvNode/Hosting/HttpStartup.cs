@@ -79,7 +79,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         {
             NodesInRing = () => replication.Ring.Members.Length,
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
-            DefaultFrom = settings.Replication.DefaultFrom,
+            DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
             DefaultTimeout = settings.Replication.Deadline,
             Host = http.Host,
             Port = http.Port,

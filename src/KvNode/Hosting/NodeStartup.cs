@@ -39,7 +39,7 @@ internal static class NodeStartup
         var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, ring.State);
         var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         store = store with { Marks = marks.Of };
-        ring.HasData = () => store.State.Highest > Version.None;
+        ringKeeper.Tell(Describe(store.State, settings, time));
         var repair = new RepairStartup(new RepairContext(node, settings.Repair, shared, store.State, marks));
         await repair.AdmitDamageAsync(store, ringKeeper);
         var partitions =
@@ -78,6 +78,10 @@ internal static class NodeStartup
         return new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers);
     }
 
+    private static OwnData Describe(IEntryState state, NodeSettings settings, TimeProvider time) => new(
+        () => state.Highest > Version.None,
+        () => ForeignData.Check(state.Table, settings.Repair.Grace, time.GetUtcNow()));
+
     /// <returns>The ring, and the local data if a join had to look at it.</returns>
     private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
         NodeContext node, NodeSettings settings, INodeStorage storage)
@@ -104,7 +108,7 @@ internal static class NodeStartup
         var peers = new PeerStartup(node, settings.Replication.Health, ring.Ring, ring.Self, clock);
         var shared = new Replication(peers.Table, clock, settings.Replication, node.Time);
         var ringKeeper = ring.Start(
-            node, settings.RingKeeping, settings.Ring, peers.Table, settings.Replication.AskAgainAfter,
+            node, settings.RingKeeping, settings.Ring, peers.Table, settings.Replication,
             settings.Storage.NewBackoff());
         return (peers, shared, ringKeeper);
     }

@@ -9,6 +9,9 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
 {
     private readonly RingMember _self = start.Self;
 
+    /// <summary>Why the node's entries cannot go along to another ring. Finding that out reads them all.</summary>
+    private string? _whyDataStays;
+
     /// <summary>The saved ring is for the node's next run, and must stay as it is.</summary>
     public bool IsRestarting => node.Stop.IsRestart;
 
@@ -29,19 +32,23 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
             Restart();
     }
 
-    /// <summary>Gives up a ring of one without data for a ring that an operator has told to take this node.</summary>
-    public bool TryAccept(RingState own, RingState other)
+    /// <summary>Gives up the node's ring for that of a caller, if <see cref="RingEntry"/> says so.</summary>
+    /// <param name="data">Null while the node starts.</param>
+    /// <returns>False if the node stays in its ring. If it still starts, a later call decides.</returns>
+    public bool TryEnter(RingState own, RingState other, string caller, OwnData? data)
     {
-        if (own.Nodes.Length > 1 || other.Find(_self.Address) is not { Status: RingStatus.Joining, IsWanted: true })
+        var hasData = data?.HasEntries() == true;
+        var verdict = RingEntry.Judge(own, other, _self.Address, caller, hasData);
+        SetRejoining(verdict == EntryVerdict.Rejoin ? caller : null);
+        if (verdict == EntryVerdict.Stay)
             return false;
-        // Whether the node has data is not known yet. The offer will come again.
-        if (!node.Status.HasStarted)
+        if (data is null || !node.Status.HasStarted)
             return true;
-        if (start.HasData())
-            return false;
+        if (hasData && !CanBringAlong(data, caller))
+            return true;
         try
         {
-            start.Store.Save(RingJoin.Enter(other, _self.Address, node.Time, hasData: false).ToString());
+            start.Store.Save(RingJoin.Enter(other, _self.Address, node.Time, hasData).ToString());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
@@ -49,9 +56,33 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
             return false;
         }
 
+        if (verdict == EntryVerdict.Rejoin)
+            log.Warning(MembershipEvents.Rejoins, caller);
         Restart();
         return true;
     }
+
+    private bool CanBringAlong(OwnData data, string caller)
+    {
+        try
+        {
+            if (_whyDataStays is null)
+                data.CheckForOtherRing();
+        }
+        catch (IOException e)
+        {
+            _whyDataStays = e.Message;
+            log.Error(MembershipEvents.RejoinRefused, caller, e.Message);
+            SetRejoining(caller);
+        }
+
+        return _whyDataStays is null;
+    }
+
+    private void SetRejoining(string? caller) => node.Status.Set("rejoin", caller is null
+        ? null
+        : new Obstacle($"this node has a new data folder, but is a member of the ring of {caller}: "
+            + (_whyDataStays ?? "it is about to rejoin that ring")));
 
     /// <summary>The clock stamps the ordinal with which the node started, so a new one needs a new run.</summary>
     private void Restart()

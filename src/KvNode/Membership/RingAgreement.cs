@@ -15,49 +15,87 @@ internal sealed class RingAgreement(
     private const string WayOut = "start this node with --join and the address of one of those";
 
     private readonly Dictionary<string, Stranger> _strangers = [];
+    private readonly HashSet<string> _sharers = [self];
 
-    /// <param name="hasSelf">Whether this node is a member of the other ring.</param>
     /// <returns>True when this is worth logging: the first time, then at most once per <c>memory</c>.</returns>
-    public bool RecordOtherRing(string node, bool hasSelf)
+    public bool RecordOtherRing(string node, RingState its)
     {
         var now = time.GetTimestamp();
         var isNews = !_strangers.TryGetValue(node, out var former)
             || time.GetElapsedTime(former.ToldAt, now) >= memory;
-        _strangers[node] = new Stranger(hasSelf, now, isNews ? now : former!.ToldAt);
+        _strangers[node] = new Stranger(its, now, isNews ? now : former!.ToldAt);
+        _sharers.Remove(node);
         return isNews;
     }
 
-    public void RecordSameRing(string node) => _strangers.Remove(node);
+    public void RecordSameRing(string node)
+    {
+        _strangers.Remove(node);
+        _sharers.Add(node);
+    }
 
     /// <summary>Why a node with this ring must not serve; null when it may.</summary>
     public string? WhyApart(RingState ring)
     {
         string[] members = [.. ring.Members.Select(member => member.Address)];
+        return WhyMisconfigured(ring, members) ?? WhySuperseded(ring, members) ?? WhyOutvoted(members)
+            ?? WhyClaimed(members);
+    }
+
+    private string? WhyMisconfigured(RingState ring, string[] members)
+    {
         string[] peers = [.. configured.Where(node => node != self)];
         string[] missing = [.. peers.Except(members)];
         // The configuration names only the first members, so it says nothing about a ring that has changed.
-        if (!ring.HasChanged && missing.Length * 2 > peers.Length)
-        {
-            return $"the ring of this node's data folder is {Names(members)}, without {Names(missing)}, which "
-                + $"kv.ring.nodes names: it was first started alone, or with others. If that list is right, {WayOut}";
-        }
+        return !ring.HasChanged && missing.Length * 2 > peers.Length
+            ? $"the ring of this node's data folder is {Names(members)}, without {Names(missing)}, which "
+                + $"kv.ring.nodes names: it was first started alone, or with others. If that list is right, {WayOut}"
+            : null;
+    }
 
+    /// <summary>Clocks decide which ring is the later one, so a majority that shares this one prevails.</summary>
+    private string? WhySuperseded(RingState ring, string[] members)
+    {
+        string[] later =
+        [
+            .. _strangers.Where(one => members.Contains(one.Key) || IsRecent(one.Value))
+                .Where(one => RingLineage.IsSuperseded(ring, one.Value.Ring, self)).Select(one => one.Key),
+        ];
+        var isShared = members.Length > 1 && members.Count(_sharers.Contains) * 2 > members.Length;
+        return later.Length > 0 && !isShared
+            ? $"this node's data folder belongs to an earlier ring: {self} has since been a member of the ring of "
+                + $"{Names(later)}, with another folder. Start it with that folder, or with an empty one and --join"
+            : null;
+    }
+
+    private string? WhyOutvoted(string[] members)
+    {
         string[] apart = [.. members.Where(_strangers.ContainsKey)];
-        if (apart.Length * 2 > members.Length)
-            return $"{Names(apart)}, most of this node's ring, have another ring. If that is the right one, {WayOut}";
-        string[] callers = [.. _strangers.Where(one => IsCaller(one.Value)).Select(one => one.Key)];
-        return members is [var only] && only == self && callers.Length > 1
-            ? $"this node is a ring of its own, but a member of the ring of {Names(callers)}. To join them, {WayOut}"
+        return apart.Length * 2 > members.Length
+            ? $"{Names(apart)}, most of this node's ring, have another ring. If that is the right one, {WayOut}"
+            : null;
+    }
+
+    private string? WhyClaimed(string[] members)
+    {
+        var callers = _strangers.Where(one => IsRecent(one.Value) && one.Value.Ring.Find(self) is not null).ToList();
+        var names = Names(callers.Select(one => one.Key));
+        if (members is [var only] && only == self && callers.Count > 1)
+            return $"this node is a ring of its own, but a member of the ring of {names}. To join them, {WayOut}";
+        var claimants = callers.ConvertAll(one => one.Value.Ring)
+            .FindAll(ring => RingLineage.KnownMember(ring, self) is not null);
+        return claimants.Exists(ring => claimants.Count * 2 > ring.Members.Length)
+            ? $"this node has been a member of the ring of {names}, most of which is still running. To return there, "
+                + "start it with an empty folder and --join"
             : null;
     }
 
     /// <summary>Callers expire, as they may have dropped this node. Members do not: they may just be down.</summary>
-    private bool IsCaller(Stranger stranger) =>
-        stranger.HasSelf && time.GetElapsedTime(stranger.HeardAt) < memory;
+    private bool IsRecent(Stranger stranger) => time.GetElapsedTime(stranger.HeardAt) < memory;
 
     private static string Names(IEnumerable<string> nodes) =>
         string.Join(", ", nodes.Order(StringComparer.Ordinal));
 
     /// <param name="HeardAt">When the node last reported; <paramref name="ToldAt"/>: when that was news.</param>
-    private sealed record Stranger(bool HasSelf, long HeardAt, long ToldAt);
+    private sealed record Stranger(RingState Ring, long HeardAt, long ToldAt);
 }

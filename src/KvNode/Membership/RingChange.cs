@@ -77,19 +77,32 @@ internal sealed record DeclareDead(string Address) : RingChange
             : Change(ring, Address, node => node with { IsDead = true });
 }
 
-/// <summary>Withdraws the joins and leaves that have not switched yet.</summary>
+/// <summary>Withdraws the joins, leaves and changes of the copies that have not switched yet.</summary>
 internal sealed record CancelMove : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now)
     {
-        var changed = ring.WithEach(node => node.IsDead || node.Status > RingStatus.Up
-            ? node
-            : node.Turn(isWanted: node.Status != RingStatus.Joining));
+        var copies = ring.Header.Copies;
+        var changed = ring.With(ring.Header with { Copies = copies?.Want(copies.Current) })
+            .WithEach(node => node.IsDead || node.Status > RingStatus.Up
+                ? node
+                : node.Turn(isWanted: node.Status != RingStatus.Joining));
         return changed.Version != ring.Version
             ? changed
             : throw new InvalidOperationException(
                 "nothing can be cancelled: a move that has switched, and the removal of a dead node, run to their end");
     }
+}
+
+/// <summary>Changes the number of copies of each key, by a move.</summary>
+/// <param name="Copies">1 to <see cref="RingCopies.All"/>.</param>
+internal sealed record SetCopies(int Copies) : RingChange
+{
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) => ring.Header.Copies is { } copies
+        ? ring.With(ring.Header with { Copies = copies.Want(Copies) })
+        : throw new InvalidOperationException(
+            "the ring does not hold the number of copies yet. It will once all its nodes run this release, and have "
+            + "been up together");
 }
 
 /// <summary>Several changes as one move.</summary>

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
+using KvNode.Ring;
 
 namespace KvNode.Membership;
 
@@ -14,7 +15,8 @@ internal sealed class RingInquiry(
     protected override void PreStart()
     {
         // No ring has the version 0, so whoever gets this answers with its own.
-        Timers.StartPeriodicTimer("ask", new RingDigest(node.Remoting.Address, 0), TimeSpan.Zero, interval);
+        var question = new RingDigest(node.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
+        Timers.StartPeriodicTimer("ask", question, TimeSpan.Zero, interval);
         Timers.StartSingleTimer("end", new TimeUp(), limit);
     }
 

@@ -27,15 +27,12 @@ internal static class RingJoin
             throw new IOException($"kv.ring.join: no answer from {string.Join(", ", members)}. Is it a remote port?");
         if (ring is null || (stored is not null && stored.WhyForeign(ring) is null))
             return;
-        if (stored is { Nodes.Length: > 1 } && ring.Find(address) is null)
+        if (stored is not null)
         {
-            throw new IOException(
-                "kv.ring.join: this node's data folder belongs to another ring. To bring the node over with its data, "
-                + $"first run 'pbm kv join {address}' on a member of the ring that it is to join");
+            CheckFolder(stored, ring, address);
+            await checkData(ring);
         }
 
-        if (stored is not null)
-            await checkData(ring);
         store.Save(Enter(ring, address, node.Time, hasData: stored is not null).ToString());
         node.System.Log.Info(MembershipEvents.RingChanged, $"this node joins {string.Join(", ", ring.Members)}");
     }
@@ -58,6 +55,26 @@ internal static class RingJoin
         var self = ring.Find(address)!;
         self = self.Renew(Math.Max(time.GetUtcNow().ToUnixTimeMilliseconds(), self.Incarnation + 1));
         return ring.With(hasData ? self.Renew(self.Incarnation + 1) : self);
+    }
+
+    /// <summary>A command line that always has <c>--join</c> must not mix in a folder mounted by mistake.</summary>
+    private static void CheckFolder(RingState stored, RingState ring, string address)
+    {
+        if (stored.Nodes.Length > 1 && ring.Find(address) is null)
+        {
+            throw new IOException(
+                "kv.ring.join: this node's data folder belongs to another ring. To bring the node over with its data, "
+                + $"first run 'pbm kv join {address}' on a member of the ring that it is to join");
+        }
+
+        var isNamesake = stored.Nodes.Length > 1 && stored.Id == ring.Id;
+        if (RingLineage.IsSuperseded(stored, ring, address)
+            || (isNamesake && RingLineage.KnownMember(ring, address) is not null))
+        {
+            throw new IOException(
+                $"kv.ring.join: this node's data folder belongs to another ring, and {address} has been a member of "
+                + "the ring to join with another folder. Start the node with that folder, or with an empty one");
+        }
     }
 
     /// <summary>Asks at least once. Null when nobody has answered.</summary>

@@ -16,16 +16,17 @@ namespace KvNode.Membership;
 /// </summary>
 internal sealed class RingKeeper(
     NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
-    TimeSpan askAgainAfter, Backoff backoff) : UntypedActor
+    ReplicationSettings replication, Backoff backoff) : UntypedActor
 {
     public const string Name = "ring";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly string _address = start.Self.Address;
     private readonly OwnPlace _place = new(node, start, Context.GetLogger());
-
-    /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
-    private readonly Dictionary<string, long> _told = [];
+    private readonly RingGate _gate = new(start.Self.Address);
+    private readonly RingGossip _gossip = new(node, peers, start.Self.Address, replication.AskAgainAfter, Context.Self);
+    private readonly RingWarnings _warnings =
+        new(node, settings.RemindInterval, replication.ConfiguredCopies, Context.GetLogger());
 
     /// <summary>The saved state, which this node uses and gossips.</summary>
     private RingState _ring = start.State;
@@ -36,23 +37,23 @@ internal sealed class RingKeeper(
     /// <summary>The incarnation of this node's data folder; peers may still know of earlier folders.</summary>
     private long _incarnation = start.State.Find(start.Self.Address)!.Incarnation;
 
-    /// <summary>Why this node must not serve, as last logged at <see cref="_toldAt"/>.</summary>
-    private string? _whyApart;
+    /// <summary>The news of another ring that this node is about to enter.</summary>
+    private RingNews? _offer;
 
-    private long _toldAt;
+    private OwnData? _data;
     private bool _waitsForDisk;
-    private int _turn;
     private ICancelable? _tick;
     private ICancelable? _again;
 
-    /// <param name="reason">Why the ring keeps the node from serving; null when it does not.</param>
-    public static void SetApart(NodeStatus status, string? reason) =>
-        status.Set("ring", reason is null ? null : new Obstacle(reason));
+    /// <summary>The run is drawn at random, and the start's time fills the other half.</summary>
+    private ulong NewIdentity =>
+        ((ulong)node.Remoting.Run << 32) | (uint)node.Status.StartedAt.ToUnixTimeMilliseconds();
 
     protected override void PreStart()
     {
+        Context.System.EventStream.Subscribe(Self, typeof(MetOtherRing));
         Judge();
-        TellNext(peers.Others.Length, Digest);
+        _gossip.TellAll(_gossip.Digest(_ring));
         var interval = settings.GossipInterval;
         _tick = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
             interval, interval, Self, Tick.Instance, Self);
@@ -65,10 +66,12 @@ internal sealed class RingKeeper(
         switch (message)
         {
             case RingDigest digest when digest.Ring != _ring.Version:
-                Sender.Tell(News, Self);
+                _gate.Record(digest, digest.Ring);
+                _gossip.Answer(digest, _ring, Sender);
                 break;
             case RingDigest same:
-                agreement.RecordSameRing(same.Node);
+                RecordSameRing(same, same.Ring);
+                Save();
                 Judge();
                 break;
             case RingNews news:
@@ -77,13 +80,17 @@ internal sealed class RingKeeper(
             case RingChange change:
                 Change(change);
                 break;
+            case OwnData data:
+                (_data, _gossip.DefaultFrom) = (data, replication.ConfiguredCopies);
+                Save();
+                _gossip.TellAll(_gossip.Digest(_ring));
+                break;
             case MetOtherRing met:
                 if (met.Address.HasGlobalScope)
-                    TellAtOnce($"{met.Address.Host}:{met.Address.Port}");
+                    _gossip.TellAtOnce($"{met.Address.Host}:{met.Address.Port}", _ring);
                 break;
             case Tick:
-                TellNext(1, Digest);
-                Judge();
+                OnTick();
                 break;
             case SaveAgain:
                 _waitsForDisk = false;
@@ -101,11 +108,17 @@ internal sealed class RingKeeper(
         _again?.Cancel();
     }
 
-    private RingDigest Digest => new(_address, _ring.Version);
+    private void OnTick()
+    {
+        if (_offer is not null)
+        {
+            Hear(_offer with { IsAnswer = true });
+            return;
+        }
 
-    private RingNews News => new(_address, _ring.ToString());
-
-    private IActorRef KeeperOf(RingMember member) => node.Remoting.Resolve(member.Address, Name);
+        _gossip.TellNext(1, _gossip.Digest(_ring));
+        Judge();
+    }
 
     private void Hear(RingNews news)
     {
@@ -121,32 +134,46 @@ internal sealed class RingKeeper(
         }
 
         if (_known.WhyForeign(other) is { } reason)
-        {
-            if (!_place.TryAccept(_known, other))
-                HearForeign(news, other, reason);
-            return;
-        }
+            HearForeign(news, other, reason);
+        else if (news.Level < (int)_known.Level)
+            _warnings.ReportOutdated(news.Node);
+        else
+            Merge(news, other);
+    }
 
-        agreement.RecordSameRing(news.Node);
+    private void Merge(RingNews news, RingState other)
+    {
         if (!IsDead(news.Node, other))
             _known = WithOwnIncarnation(_known.Merge(other));
+        RecordSameRing(news, other.Version);
         Save();
         if (!news.IsAnswer && !other.Includes(_ring))
-            Sender.Tell(News with { IsAnswer = true }, Self);
+            Sender.Tell(_gossip.News(_ring) with { IsAnswer = true }, Self);
+    }
+
+    private void RecordSameRing(RingMessage message, ulong version)
+    {
+        agreement.RecordSameRing(message.Node);
+        _gate.Record(message, version);
+        _warnings.CheckCopiesOf(message, _known);
     }
 
     private void HearForeign(RingNews news, RingState other, string reason)
     {
-        var isNews = agreement.RecordOtherRing(news.Node, hasSelf: other.Find(_address) is not null);
+        if (_offer is null || _offer.Node == news.Node)
+            _offer = _place.TryEnter(_known, other, news.Node, _data) ? news : null;
+        if (_offer is not null)
+            return;
+        var isNews = agreement.RecordOtherRing(news.Node, other);
         Judge();
         if (isNews && _known.Find(news.Node) is { Status: RingStatus.Joining })
             _log.Info(MembershipEvents.JoinerHasRing, news.Node);
         // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
-        else if (isNews && _whyApart is null)
+        else if (isNews && _warnings.WhyApart is null)
             _log.Warning(MembershipEvents.RingIsOther, news.Node, reason);
         // Answer, or a node whose ring lacks this one would never hear of the difference.
         if (!news.IsAnswer)
-            Sender.Tell(News with { IsAnswer = true }, Self);
+            Sender.Tell(_gossip.News(_ring) with { IsAnswer = true }, Self);
     }
 
     /// <summary>Moves go on without a node that was declared dead, so what it has decided no longer counts.</summary>
@@ -183,8 +210,10 @@ internal sealed class RingKeeper(
         }
     }
 
+    /// <summary>Saves what is known, together with the changes that all nodes have consented to.</summary>
     private void Save()
     {
+        _known = _gate.Apply(_known, _gossip.DefaultFrom, NewIdentity);
         if (_waitsForDisk || _known.Version == _ring.Version)
             return;
         try
@@ -213,44 +242,16 @@ internal sealed class RingKeeper(
         if (ring.Find(_address) is not { } own || own.Ordinal == start.Self.Ordinal)
             peers.Follow(HashRing.Of(ring, peers.Ring));
         Judge();
-        TellNext(settings.FanOut, News);
+        _gossip.TellNext(settings.FanOut, _gossip.News(ring));
         Context.System.EventStream.Publish(new RingChanged(ring.Version));
     }
 
-    /// <summary>
-    /// Sends the ring to a peer whose requests carry another version. Thousands of requests may be waiting, but one
-    /// message for each retry pause is enough.
-    /// </summary>
-    private void TellAtOnce(string address)
-    {
-        if (_told.TryGetValue(address, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
-            return;
-        _told[address] = node.Time.GetTimestamp();
-        node.Remoting.Resolve(address, Name).Tell(News, Self);
-    }
-
-    /// <summary>Sends the message to the next peers, round-robin.</summary>
-    private void TellNext(int count, RingMessage message)
-    {
-        var others = peers.Others;
-        for (var i = 0; i < Math.Min(count, others.Length); i++)
-            KeeperOf(others[(int)((uint)_turn++ % others.Length)].Member).Tell(message, Self);
-    }
-
-    /// <summary>Updates whether the node may serve. Logs each change, and rare reminders while it may not.</summary>
+    /// <summary>Updates whether the node may serve.</summary>
     private void Judge()
     {
         _place.Follow(_ring);
-        var reason = agreement.WhyApart(_ring);
-        if (reason == _whyApart && (reason is null
-            || node.Time.GetElapsedTime(_toldAt) < settings.RemindInterval))
-            return;
-        (_whyApart, _toldAt) = (reason, node.Time.GetTimestamp());
-        SetApart(node.Status, reason);
-        if (reason is null)
-            _log.Info(MembershipEvents.RingShared);
-        else
-            _log.Error(MembershipEvents.RingApart, reason);
+        _warnings.ReportApart(agreement.WhyApart(_ring));
+        _warnings.CheckOwnCopies(_ring);
     }
 
     private sealed class Tick : INoSerializationVerificationNeeded

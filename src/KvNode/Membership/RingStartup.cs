@@ -24,9 +24,6 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
 
     public RingMember Self { get; } = state.Find(address)!.Member;
 
-    /// <summary>Whether the node has ever stored an entry; true until its state is open.</summary>
-    public Func<bool> HasData { get; set; } = static () => true;
-
     /// <param name="store">Where the ring is kept.</param>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
     /// <param name="address">This node's address.</param>
@@ -36,8 +33,10 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         IRingStore store, IReadOnlyList<string> configured, string address, TimeProvider time, ILoggingAdapter log)
     {
         var first = RingState.Of(configured.Count > 0 ? configured : [address]);
-        if (Read(store) is not { } stored || IsAlone(stored, first))
-            return Begin(store, first, address, time);
+        if (Read(store) is not { } stored)
+            return Begin(store, first, address, time.GetUtcNow().ToUnixTimeMilliseconds());
+        if (IsAlone(stored, first))
+            return Begin(store, first.With(stored.Header), address, stored.Nodes[0].Incarnation);
 
         if (stored.Find(address) is null && stored.Nodes.Any(node => node.Address == address))
             throw new IOException($"{address} has left the ring. To add it again, give it an empty folder and --join");
@@ -52,18 +51,17 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
 
     /// <summary>Starts the actor that maintains the ring and keeps the peer table in step with it.</summary>
     /// <param name="configured">The first members that the configuration names.</param>
-    /// <param name="askAgainAfter">The pause before asking a replica with another ring version again.</param>
     /// <param name="backoff">The pauses between attempts to save the ring.</param>
     /// <returns>The <see cref="RingKeeper"/>.</returns>
     public IActorRef Start(
         NodeContext node, RingSettings settings, IReadOnlyList<string> configured, PeerTable peers,
-        TimeSpan askAgainAfter, Backoff backoff)
+        ReplicationSettings replication, Backoff backoff)
     {
         var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
         // Before the keeper runs: a node with a wrong ring must not be ready even for a moment.
-        RingKeeper.SetApart(node.Status, agreement.WhyApart(State));
+        RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
         new OwnPlace(node, this, node.System.Log).Follow(State);
-        var keeper = Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, askAgainAfter, backoff));
+        var keeper = Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, replication, backoff));
         return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingKeeper.Name);
     }
 
@@ -79,11 +77,11 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         }
     }
 
-    /// <summary>Saves the first ring of a data folder, always with a new incarnation of this node.</summary>
-    private static RingStartup Begin(IRingStore store, RingState first, string address, TimeProvider time)
+    /// <summary>Saves the first ring of a data folder at this address.</summary>
+    private static RingStartup Begin(IRingStore store, RingState first, string address, long incarnation)
     {
         var node = first.Find(address) ?? throw new IOException($"{address} is not in the ring {Names(first)}");
-        var state = first.With(node.Renew(time.GetUtcNow().ToUnixTimeMilliseconds()));
+        var state = first.With(node.Renew(incarnation));
         store.Save(state.ToString());
         return new RingStartup(store, state, address);
     }

@@ -29,7 +29,7 @@ internal sealed class RingGuard(
         if (isApart() && asker.Path.Address.HasGlobalScope)
         {
             // An asker that names a ring asks again a little later.
-            asker.Tell(request.Ring == 0 ? TooEarly : new OtherRing(ring.Version, ring.Id), this);
+            asker.Tell(request.Ring == 0 ? TooEarly : Describe(ring), this);
         }
         else if (request.Ring == 0 && !IsForeignHint(request, ring))
         {
@@ -44,12 +44,15 @@ internal sealed class RingGuard(
         }
         else
         {
-            asker.Tell(new OtherRing(ring.Version, ring.Id), this);
+            asker.Tell(Describe(ring), this);
             keeper.Tell(new MetOtherRing(asker.Path.Address), this);
         }
     }
 
+    private static OtherRing Describe(HashRing ring) =>
+        new(ring.Version, ring.Id) { Identity = ring.State?.Identity ?? 0 };
+
     /// <summary>The address of a former member may serve another ring by now.</summary>
     private static bool IsForeignHint(ReplicaRequest request, HashRing ring) =>
-        request is WriteReplica { RingId: not 0 and var id } && id != ring.Id;
+        request is WriteReplica { RingId: not 0 and var id } && id != ring.Name;
 }

@@ -36,8 +36,8 @@ internal sealed class TreeServer(RepairContext repair) : UntypedActor
     private ReplicaReply Answer(TreeRequest request) => request switch
     {
         ReadRoots roots => new Roots(
-            [.. roots.Partitions.Select(Summary)], repair.Shared.Settings.Copies, repair.State.Highest,
-            HasMoved(roots.Ring)),
+            [.. roots.Partitions.Select(Summary)], repair.Shared.Settings.CopiesIn(repair.Ring),
+            repair.State.Highest, HasMoved(roots.Ring)),
         ReadLeaves leaves => new Leaves(repair.State.Index.Leaves(leaves.Partition)),
         ReadStamps stamps => Page(stamps),
         _ => Raise((RaiseMarks)request),

@@ -20,10 +20,11 @@ internal static class FormerQuorums
     {
         var former = ring.Former!;
         var same = Over(Math.Min(quorum.From, former.Members.Length));
-        // In a ring that has shrunk, the default may have stood for more replicas than it does now.
-        return quorum.From == settings.ReplicasIn(ring) && settings.ReplicasIn(former) > same.From
-            ? [same, Over(settings.ReplicasIn(former))]
-            : [same];
+        // The default may have stood for more replicas than it does now, or for fewer.
+        var before = settings.ReplicasIn(former);
+        if (quorum.From != settings.ReplicasIn(ring) || before == same.From)
+            return [same];
+        return before > same.From ? [same, Over(before)] : [Over(before), same];
 
         Quorum Over(int from)
         {

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Akka.Actor;
 using KvMessages.Replica;
+using KvNode.Ring;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 
@@ -80,7 +81,7 @@ internal sealed class ReplicaAsk : UntypedActor
     /// <summary>Schedules a retry; meanwhile the two nodes exchange their ring states.</summary>
     private void OnOtherRing(OtherRing other)
     {
-        if (_question is not { Ring: { } ring, Shared: { } shared } || other.Id != ring.Id)
+        if (_question is not { Ring: { } ring, Shared: { } shared } || IsForeign(other, ring))
         {
             Finish(new NotAsked("belongs to another ring, see docs/ring.md"));
             return;
@@ -89,6 +90,10 @@ internal sealed class ReplicaAsk : UntypedActor
         _pause = _pause == TimeSpan.Zero ? shared.Settings.AskAgainAfter : 2 * _pause;
         _again = Context.System.Scheduler.ScheduleTellOnceCancelable(_pause, Self, AskAgain.Instance, Self);
     }
+
+    /// <summary>A node without an identity may just not have heard it yet.</summary>
+    private static bool IsForeign(OtherRing other, HashRing ring) => other.Id != ring.Id
+        || (other.Identity != 0 && ring.State is { Identity: not 0 and var identity } && other.Identity != identity);
 
     private void Finish(ReplicaReply reply)
     {

@@ -35,7 +35,15 @@ public sealed record Replication(
     /// The ring version to send to a replica chosen from <paramref name="taken"/>: the current version if every key
     /// still has the same replicas, else the old one.
     /// </summary>
-    public ulong VersionOf(HashRing taken) => Ring is var now && now.HasPlacesOf(taken) ? now.Version : taken.Version;
+    public ulong VersionOf(HashRing taken) =>
+        Ring is var now && HasReplicasOf(now, taken) ? now.Version : taken.Version;
+
+    /// <summary>
+    /// Whether a request has the same replicas in both rings. The number of copies changes without a move once: on a
+    /// node that is configured otherwise, when it learns the ring's.
+    /// </summary>
+    internal bool HasReplicasOf(HashRing now, HashRing taken) =>
+        now.HasPlacesOf(taken) && Settings.ReplicasIn(now) == Settings.ReplicasIn(taken);
 
     /// <summary>Milliseconds since the Unix epoch.</summary>
     public long Now => Time.GetUtcNow().ToUnixTimeMilliseconds();

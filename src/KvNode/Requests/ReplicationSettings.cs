@@ -19,10 +19,13 @@ public sealed record ReplicationSettings(
     public TimeSpan AskAgainAfter { get; init; } = TimeSpan.FromMilliseconds(5);
 
     /// <summary>The number of replicas of a key when the request names none.</summary>
-    internal int ReplicasIn(Ring.HashRing ring) => Math.Min(Copies, ring.Members.Length);
+    internal int ReplicasIn(Ring.HashRing ring) => Math.Min(CopiesIn(ring), ring.Members.Length);
 
     /// <summary>The replicas of each key that repairs and moves keep complete, if the ring has as many nodes.</summary>
-    internal int Copies => DefaultFrom ?? Ring.HashRing.MaxMembers;
+    internal int CopiesIn(Ring.HashRing ring) => ring.Copies ?? ConfiguredCopies;
+
+    /// <summary>Applies only until the ring holds the number.</summary>
+    internal int ConfiguredCopies => DefaultFrom ?? Ring.RingCopies.All;
 
     /// <summary>The request's quorum, with the defaults of this ring.</summary>
     internal Quorum QuorumOf(ClientRequest request, Ring.HashRing ring) => request.Given switch

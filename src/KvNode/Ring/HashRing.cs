@@ -32,6 +32,12 @@ public sealed class HashRing
     /// <summary>The version of the state that it is made of; 0 when it is made of addresses alone.</summary>
     public ulong Version { get; private init; }
 
+    /// <summary>Tells the ring from others: its identity, or its id while it has none.</summary>
+    internal ulong Name => State is { Identity: not 0 and var identity } ? identity : Id;
+
+    /// <summary>The copies of each key in this placement; null while the ring does not hold that number.</summary>
+    internal int? Copies { get; private init; }
+
     /// <summary>The placement to come, while nodes copy their future shares (<see cref="RingMove"/>).</summary>
     internal HashRing? Next { get; private init; }
 
@@ -64,15 +70,16 @@ public sealed class HashRing
     /// <param name="former">A ring whose placement is taken over if it has the same members.</param>
     public static HashRing Of(RingState state, HashRing? former = null)
     {
-        var placed = Place(state.Members, former)!;
+        var (placed, copies) = (Place(state.Members, null, former)!, state.Header.Copies);
         return new HashRing(placed.Members, placed._lists)
         {
             Id = state.Id,
             Version = state.Version,
             State = state,
             Era = state.Era,
-            Next = Place(RingMove.Next(state), former),
-            Former = Place(RingMove.Former(state), former),
+            Copies = copies?.Current,
+            Next = Place(RingMove.Next(state), copies?.Wanted, former),
+            Former = Place(RingMove.Former(state), copies?.Former, former),
             Harmed = state.Nodes.Where(node => node.IsDead || node.HasLostData).ToDictionary(node => node.Ordinal),
         };
     }
@@ -119,6 +126,9 @@ public sealed class HashRing
     internal PreferenceList Owners(int partition, int copies) =>
         new(_lists[partition], Math.Min(copies, Members.Length));
 
+    /// <inheritdoc cref="RingState.Allows"/>
+    internal bool Allows(RingLevel level) => State?.Allows(level) == true;
+
     internal bool IsDead(RingMember node) => Harmed.TryGetValue(node.Ordinal, out var harmed) && harmed.IsDead;
 
     /// <summary>The incarnation with which the node last lost its data; 0 = it never has.</summary>
@@ -126,11 +136,11 @@ public sealed class HashRing
         Harmed.TryGetValue(node.Ordinal, out var harmed) && harmed.HasLostData ? harmed.Incarnation : 0;
 
     /// <param name="known">Its placements are reused, since computing one is slow.</param>
-    private static HashRing? Place(ImmutableArray<RingMember> members, HashRing? known)
+    private static HashRing? Place(ImmutableArray<RingMember> members, int? copies, HashRing? known)
     {
         HashRing?[] placed = [known, known?.Next, known?.Former];
         var same = Array.Find(placed, ring => ring?.Members.SequenceEqual(members) == true);
-        return members.IsEmpty ? null : new HashRing(members, same?._lists ?? Lists(members));
+        return members.IsEmpty ? null : new HashRing(members, same?._lists ?? Lists(members)) { Copies = copies };
     }
 
     private static RingMember[][] Lists(ImmutableArray<RingMember> members)

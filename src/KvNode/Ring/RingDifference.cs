@@ -6,7 +6,15 @@ internal static class RingDifference
     public static IEnumerable<string> Between(RingState former, RingState current) =>
         current.Nodes
             .Select(node => Describe(former.Nodes.FirstOrDefault(before => before.Ordinal == node.Ordinal), node))
+            .Append(former.Identity == current.Identity ? null : $"it has the identity {current.Identity:x16}")
+            .Append(Describe(former.Header.Copies, current.Header.Copies))
             .OfType<string>();
+
+    private static string? Describe(RingCopies? former, RingCopies? copies) =>
+        copies is null ? null
+        : former?.Current != copies.Current ? $"copies of each key from now on: {RingCopies.TextOf(copies.Current)}"
+        : former.Wanted != copies.Wanted ? $"copies of each key after the next move: {RingCopies.TextOf(copies.Wanted)}"
+        : null;
 
     /// <returns>Null when nothing worth a line has happened.</returns>
     private static string? Describe(RingNode? former, RingNode node)

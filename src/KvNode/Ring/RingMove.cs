@@ -3,14 +3,18 @@ using System.Collections.Immutable;
 namespace KvNode.Ring;
 
 /// <summary>
-/// The two stages of a change of the members. While nodes <em>copy</em>, requests use the old members. Once the ring is
-/// <em>switched</em> they use the new ones, which catch up. docs/moves.md explains why this is safe.
+/// The two stages of a change of the members, or of the number of copies. While nodes <em>copy</em>, requests use the
+/// old owners. Once the ring is <em>switched</em> they use the new ones, which catch up. docs/moves.md explains why
+/// this is safe.
 /// </summary>
 internal static class RingMove
 {
     /// <summary>The members to come, while nodes copy; else empty.</summary>
     public static ImmutableArray<RingMember> Next(RingState ring) =>
-        !IsSwitched(ring) && Wanted(ring) is var next && !next.SequenceEqual(ring.Members) ? next : [];
+        !IsSwitched(ring) && Wanted(ring) is var next
+        && (!next.SequenceEqual(ring.Members) || ring.Header.Copies?.Wanted != ring.Header.Copies?.Current)
+            ? next
+            : [];
 
     /// <summary>The members before the switch, while nodes catch up; else empty.</summary>
     public static ImmutableArray<RingMember> Former(RingState ring) =>
@@ -20,9 +24,15 @@ internal static class RingMove
     public static RingState Advance(RingState ring)
     {
         if (IsSwitched(ring))
-            return ring.WithEach(node => IsInTransit(node) ? Step(node) : node);
+        {
+            return ring.WithEach(node => IsInTransit(node) ? Step(node) : node)
+                .With(ring.Header with { Copies = ring.Header.Copies?.Settle() });
+        }
+
         var next = Next(ring);
-        return next.IsEmpty ? ring : ring.WithEach(node =>
+        if (next.IsEmpty)
+            return ring;
+        return ring.With(ring.Header with { Copies = ring.Header.Copies?.Switch() }).WithEach(node =>
             node.Status == (next.Contains(node.Member) ? RingStatus.Joining : RingStatus.Up) ? Step(node) : node);
     }
 
@@ -32,7 +42,8 @@ internal static class RingMove
             ? wanted
             : ring.MembersWhere(node => node is { Status: RingStatus.Up, IsDead: false });
 
-    private static bool IsSwitched(RingState ring) => ring.Nodes.Any(IsInTransit);
+    private static bool IsSwitched(RingState ring) =>
+        ring.Nodes.Any(IsInTransit) || ring.Header.Copies?.IsSwitched == true;
 
     private static bool IsInTransit(RingNode node) => node.Status is RingStatus.Arriving or RingStatus.Departing;
 

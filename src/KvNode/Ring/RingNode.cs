@@ -23,6 +23,9 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
     /// <summary>Whether the node is to be a member once all moves are over.</summary>
     public bool IsWanted => Turns % 2 == 0 && !IsDead && Status < RingStatus.Departing;
 
+    /// <summary>The last incarnation for which an operator has given up what no intact copy is left of.</summary>
+    internal long AcceptedLoss { get; init; }
+
     internal RingMember Member => new(Address, Ordinal) { PlacedAs = PlacedAs };
 
     /// <summary>Merges two records of one ordinal: commutative, associative, idempotent.</summary>
@@ -44,6 +47,7 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
     {
         Turns = Math.Max(Turns, other.Turns),
         IsDead = IsDead || other.IsDead,
+        AcceptedLoss = Math.Max(AcceptedLoss, other.AcceptedLoss),
         Status = Status > other.Status ? Status : other.Status,
         First = First == 0 || other.First == 0 ? Math.Max(First, other.First) : Math.Min(First, other.First),
         Incarnation = Math.Max(Incarnation, other.Incarnation),

@@ -13,10 +13,10 @@ public sealed class RingState
 {
     private readonly string _text;
 
-    internal RingState(ulong id, int founders, ImmutableArray<RingNode> nodes)
+    internal RingState(ulong id, int founders, RingHeader header, ImmutableArray<RingNode> nodes)
     {
-        (Id, Founders, Nodes) = (id, founders, nodes);
-        _text = RingText.Write(Id, Founders, Nodes);
+        (Id, Founders, Header, Nodes) = (id, founders, header, nodes);
+        _text = RingText.Write(Id, Founders, Header, Nodes);
         // 0 stands for no ring at all.
         Version = Math.Max(1, HashOf(_text));
     }
@@ -31,19 +31,18 @@ public sealed class RingState
     public ImmutableArray<RingNode> Nodes { get; }
 
     /// <summary>Whether anybody has asked to add or remove a member since the ring began.</summary>
-    public bool HasChanged => Changes > 0;
+    public bool HasChanged => MemberChanges > 0;
 
-    /// <summary>Grows with every step of a change of the members.</summary>
-    public long Changes => Nodes.Sum(node => (long)node.Turns + (node.IsDead ? 1 : 0)
-        + (node.Ordinal < Founders ? node.Status - RingStatus.Up : (int)node.Status + 1));
+    /// <summary>Grows with every step of a change of the members, or of the number of copies.</summary>
+    public long Changes => MemberChanges + (Header.Copies?.Step ?? 0);
 
     /// <summary>
-    /// Grows whenever replicas' earlier answers stop counting: when requests switch to other members, and when a node
-    /// has lost its data.
+    /// Grows whenever replicas' earlier answers stop counting: when requests switch to other members or another
+    /// number of copies, and when a node has lost its data.
     /// </summary>
     public long Era => Nodes.Where(node => node.Status != RingStatus.Joining).Sum(node =>
         (node.Ordinal < Founders ? 0 : 1) + (node.Status > RingStatus.Up ? 1 : 0)
-        + (node.HasLostData ? node.Incarnation : 0));
+        + (node.HasLostData ? node.Incarnation : 0)) + (Header.Copies?.Switches ?? 0);
 
     /// <summary>The hash of the whole state; never 0.</summary>
     public ulong Version { get; }
@@ -56,10 +55,20 @@ public sealed class RingState
             ? members
             : [Nodes[0].Member];
 
+    internal RingHeader Header { get; }
+
+    internal RingLevel Level => Header.Level;
+
+    /// <inheritdoc cref="RingHeader.Identity"/>
+    internal ulong Identity => Header.Identity;
+
     /// <summary>One record for each address that is not gone for good.</summary>
     internal IEnumerable<RingNode> Present => Nodes
         .Where(node => node is not ({ Status: RingStatus.Removed } or { Status: RingStatus.Joining, IsDead: true }))
         .OrderByDescending(node => node.Status).DistinctBy(node => node.Address);
+
+    private long MemberChanges => Nodes.Sum(node => (long)node.Turns + (node.IsDead ? 1 : 0)
+        + (node.Ordinal < Founders ? node.Status - RingStatus.Up : (int)node.Status + 1));
 
     /// <summary>The ring of its first members; the order does not matter.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than
@@ -68,7 +77,7 @@ public sealed class RingState
     {
         var members = HashRing.FirstMembers(addresses);
         return new RingState(
-            IdOf(members.Select(member => member.Address)), members.Length,
+            IdOf(members.Select(member => member.Address)), members.Length, RingHeader.Initial,
             [.. members.Select(member => new RingNode(member.Ordinal, member.Address, RingStatus.Up, 0, 0))]);
     }
 
@@ -80,24 +89,13 @@ public sealed class RingState
     }
 
     /// <summary>Why this state and another one must not be merged; null when they may.</summary>
-    public string? WhyForeign(RingState other)
-    {
-        if (Id != other.Id || Founders != other.Founders)
-            return $"its ring began with {Beginning(other)}, this node's with {Beginning(this)}";
-        return Nodes.Join(
-            other.Nodes, node => node.Ordinal, node => node.Ordinal,
-            (mine, its) => mine.Address == its.Address
-                    || mine.Status == RingStatus.Joining || its.Status == RingStatus.Joining
-                ? null
-                : $"its ring has {its.Address} as number {its.Ordinal}, this node's has {mine.Address}")
-            .FirstOrDefault(reason => reason is not null);
-    }
+    public string? WhyForeign(RingState other) => RingLineage.WhyForeign(this, other);
 
     /// <summary>Combines two states of the same ring (<see cref="WhyForeign"/>).</summary>
     public RingState Merge(RingState other) => Version == other.Version
         ? this
         : With(Nodes.Concat(other.Nodes).GroupBy(node => node.Ordinal)
-            .Select(same => same.Aggregate((one, two) => one.Merge(two))));
+            .Select(same => same.Aggregate((one, two) => one.Merge(two)))).With(Header.Merge(other.Header));
 
     /// <summary>True when the other one would add nothing.</summary>
     public bool Includes(RingState other) => Merge(other).Version == Version;
@@ -112,6 +110,14 @@ public sealed class RingState
     internal static ulong IdOf(IEnumerable<string> founders) =>
         HashOf(string.Join('\n', founders.Order(StringComparer.Ordinal)));
 
+    /// <summary>Whether every node understands what this level has added.</summary>
+    internal bool Allows(RingLevel level) => Level >= level;
+
+    internal RingState With(RingHeader header) => header == Header ? this : new(Id, Founders, header, Nodes);
+
+    /// <summary>A copy that a release without levels can read.</summary>
+    internal RingState AtInitialLevel() => WithEach(node => node with { AcceptedLoss = 0 }).With(RingHeader.Initial);
+
     internal ImmutableArray<RingMember> MembersWhere(Func<RingNode, bool> condition) =>
     [
         .. Present.Where(condition).OrderBy(node => node.PlacedAs, StringComparer.Ordinal).Select(node => node.Member),
@@ -120,11 +126,8 @@ public sealed class RingState
     /// <summary>A copy in which every record is changed.</summary>
     internal RingState WithEach(Func<RingNode, RingNode> change) => With(Nodes.Select(change));
 
-    private static string Beginning(RingState state) =>
-        string.Join(", ", state.Nodes.Take(state.Founders).Select(node => node.Address));
-
     private static ulong HashOf(string text) => XxHash64.Hash(Encoding.UTF8.GetBytes(text));
 
     private RingState With(IEnumerable<RingNode> nodes) =>
-        new(Id, Founders, [.. nodes.OrderBy(node => node.Ordinal)]);
+        new(Id, Founders, Header, [.. nodes.OrderBy(node => node.Ordinal)]);
 }

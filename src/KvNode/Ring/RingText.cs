@@ -5,24 +5,34 @@ namespace KvNode.Ring;
 
 /// <summary>
 /// A <see cref="RingState"/> as text, for gossip and for the file <c>ring</c>. Its hash is the ring's version. The
-/// first line holds the ring's id and the number of its first members. Each further line is a node: ordinal, status,
-/// first and present incarnation, address. The status may be followed by <c>,turns=N</c> and <c>,dead</c>.
+/// first line holds the ring's id and the number of its first members. Above the initial level, two lines hold the
+/// <see cref="RingHeader"/>. Each further line is a node: ordinal, status, first and present incarnation, address. The
+/// status may be followed by <c>,turns=N</c>, <c>,accepted=N</c> and <c>,dead</c>.
 /// </summary>
 internal static class RingText
 {
     private const string Head = "ring";
     private const string Turns = "turns=";
+    private const string Accepted = "accepted=";
     private const string Dead = "dead";
     private const int WordsOfHead = 3;
     private const int WordsOfNode = 5;
 
-    public static string Write(ulong id, int founders, IEnumerable<RingNode> nodes)
+    public static string Write(ulong id, int founders, RingHeader header, IEnumerable<RingNode> nodes)
     {
         var text = new StringBuilder(FormattableString.Invariant($"{Head} {id:x16} {founders}\n"));
+        if (header.Copies is var (current, former, step, wanted, configured, turn))
+        {
+            text.Append(CultureInfo.InvariantCulture, $"level {(int)header.Level} identity {header.Identity:x16}\n")
+                .Append(CultureInfo.InvariantCulture, $"copies {current} former {former} step {step} ")
+                .Append(CultureInfo.InvariantCulture, $"wanted {wanted} configured {configured} turn {turn}\n");
+        }
+
         foreach (var node in nodes)
         {
             var status = node.Status.ToString().ToLowerInvariant()
                 + (node.Turns > 0 ? FormattableString.Invariant($",{Turns}{node.Turns}") : "")
+                + (node.AcceptedLoss > 0 ? FormattableString.Invariant($",{Accepted}{node.AcceptedLoss}") : "")
                 + (node.IsDead ? $",{Dead}" : "");
             text.Append(CultureInfo.InvariantCulture, $"{node.Ordinal} {status} {node.First} {node.Incarnation} ")
                 .Append(node.PlacedAs).Append('\n');
@@ -41,13 +51,36 @@ internal static class RingText
         if (!ulong.TryParse(head[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var id))
             throw new FormatException($"no ring state: its id is '{head[1]}'");
 
-        var nodes = lines[1..^1].Select(NodeIn).DistinctBy(node => node.Ordinal).OrderBy(node => node.Ordinal).ToList();
+        var header = HeaderIn(lines);
+        var nodes = lines[..^1].Skip(header.Level == RingLevel.Initial ? 1 : 3).Select(NodeIn)
+            .DistinctBy(node => node.Ordinal).OrderBy(node => node.Ordinal).ToList();
         var founders = NumberIn(head[2], 1, HashRing.MaxMembers);
         // The text must round-trip, or its hash would change and unknown content would be lost.
-        if (nodes.Count == 0 || Write(id, founders, nodes) != text)
+        if (nodes.Count == 0 || Write(id, founders, header, nodes) != text)
             throw new FormatException("no ring state that this release writes");
-        return new RingState(IdOf(id, nodes.Take(founders).ToList()), founders, [.. nodes]);
+        return new RingState(IdOf(id, nodes.Take(founders).ToList()), founders, header, [.. nodes]);
     }
+
+    private static RingHeader HeaderIn(string[] lines)
+    {
+        if (lines is not [_, var second, var third, ..] || second.Split(' ') is not ["level", var level, .. var rest])
+            return RingHeader.Initial;
+        var known = (RingLevel)NumberIn(level, 1, int.MaxValue);
+        if (known > RingHeader.Supported)
+            throw new FormatException($"the ring is at level {level}, this release at {(int)RingHeader.Supported}");
+        if (rest is not ["identity", var hex]
+            || !ulong.TryParse(hex, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var identity)
+            || identity == 0)
+            throw new FormatException($"no identity of a ring: '{second}'");
+        return new RingHeader(known, identity, CopiesIn(third));
+    }
+
+    private static RingCopies CopiesIn(string line) =>
+        line.Split(' ') is [_, var current, _, var former, _, var step, _, var wanted, _, var configured, _, var turn]
+            ? new RingCopies(
+                CountIn(current), CountIn(former), NumberIn(step, 0, int.MaxValue), CountIn(wanted),
+                CountIn(configured), NumberIn(turn, 0, int.MaxValue))
+            : throw new FormatException($"no number of copies: '{line}'");
 
     /// <summary>Converts the id of a former release, which hashed the addresses as they were typed.</summary>
     private static ulong IdOf(ulong written, IReadOnlyCollection<RingNode> founders) =>
@@ -66,12 +99,16 @@ internal static class RingText
             ordinal, NodeAddress.Canonical(words[4]), status, TimeIn(words[2]), TimeIn(words[3]))
         {
             PlacedAs = words[4],
-            Turns = flags is [_, var turns, ..] && turns.StartsWith(Turns, StringComparison.Ordinal)
-                ? NumberIn(turns[Turns.Length..], 1, int.MaxValue)
-                : 0,
+            Turns = ValueOf(Turns, flags) is { } turns ? NumberIn(turns, 1, int.MaxValue) : 0,
+            AcceptedLoss = ValueOf(Accepted, flags) is { } accepted ? TimeIn(accepted) : 0,
             IsDead = flags[^1] == Dead,
         };
     }
+
+    private static string? ValueOf(string flag, string[] flags) =>
+        Array.Find(flags, one => one.StartsWith(flag, StringComparison.Ordinal))?[flag.Length..];
+
+    private static int CountIn(string word) => NumberIn(word, 1, RingCopies.All);
 
     private static int NumberIn(string word, int least, int most) =>
         int.TryParse(word, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most

@@ -25,7 +25,7 @@ internal static class MoveMutants
             "The new owners do not fetch what was written after their copy",
             new Edit(
                 "src/KvNode/Repair/Moves/TransferRules.cs",
-                "CatchingUp => survey.Ring.Owners(partition, survey.Copies).Contains(self)",
+                "CatchingUp => survey.Owners(survey.Ring, partition).Contains(self)",
                 "CatchingUp => false"))
         {
             ChangesMembers = true,

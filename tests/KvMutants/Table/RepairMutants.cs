@@ -41,7 +41,7 @@ internal static class RepairMutants
             "refill-from-one-replica",
             "A node is refilled from a single replica, which may be stale",
             new Edit(
-                "src/KvNode/Repair/Moves/TransferRules.cs",
+                "src/KvNode/Repair/Moves/RefillRules.cs",
                 "whole <= from - Quorum.Majority(from).Ack",
                 "whole < Quorum.Majority(1).Ack"))
         {

@@ -1,5 +1,6 @@
 using KvNode.Membership;
 using KvNode.Ring;
+using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
 
@@ -7,6 +8,9 @@ namespace KvNode.Tests.Membership;
 public sealed class RingAgreementTests
 {
     private static readonly TimeSpan Memory = TimeSpan.FromMinutes(10);
+
+    private static readonly RingState WithSelf = RingState.Of("a:1", "b:1", "c:1", "d:1");
+    private static readonly RingState WithoutSelf = RingState.Of("b:1", "x:1");
 
     private readonly ManualTime _time = new();
 
@@ -55,9 +59,9 @@ public sealed class RingAgreementTests
         var ring = RingState.Of("a:1", "b:1", "c:1");
         var agreement = Agreement("a:1", "b:1", "c:1");
 
-        agreement.RecordOtherRing("b:1", hasSelf: true);
+        agreement.RecordOtherRing("b:1", WithSelf);
         Assert.Null(agreement.WhyApart(ring));
-        agreement.RecordOtherRing("c:1", hasSelf: true);
+        agreement.RecordOtherRing("c:1", WithSelf);
         Assert.Contains("b:1, c:1, most of this node's ring, have another ring", agreement.WhyApart(ring));
 
         agreement.RecordSameRing("b:1");
@@ -69,7 +73,7 @@ public sealed class RingAgreementTests
     {
         var agreement = Agreement("a:1", "b:1");
 
-        agreement.RecordOtherRing("b:1", hasSelf: false);
+        agreement.RecordOtherRing("b:1", WithoutSelf);
 
         Assert.Null(agreement.WhyApart(RingState.Of("a:1", "b:1")));
     }
@@ -80,10 +84,10 @@ public sealed class RingAgreementTests
         var ring = RingState.Of("a:1");
         var agreement = Agreement();
 
-        agreement.RecordOtherRing("b:1", hasSelf: true);
-        agreement.RecordOtherRing("x:1", hasSelf: false);
+        agreement.RecordOtherRing("b:1", WithSelf);
+        agreement.RecordOtherRing("x:1", WithoutSelf);
         Assert.Null(agreement.WhyApart(ring));
-        agreement.RecordOtherRing("c:1", hasSelf: true);
+        agreement.RecordOtherRing("c:1", WithSelf);
         Assert.Contains("a member of the ring of b:1, c:1", agreement.WhyApart(ring));
 
         _time.Milliseconds += (long)Memory.TotalMilliseconds;
@@ -95,7 +99,7 @@ public sealed class RingAgreementTests
     {
         var agreement = Agreement("a:1", "b:1");
         foreach (var stranger in (string[])["w:1", "x:1", "y:1", "z:1"])
-            agreement.RecordOtherRing(stranger, hasSelf: true);
+            agreement.RecordOtherRing(stranger, WithSelf);
 
         Assert.Null(agreement.WhyApart(RingState.Of("a:1", "b:1")));
     }
@@ -105,12 +109,56 @@ public sealed class RingAgreementTests
     {
         var agreement = Agreement();
 
-        Assert.True(agreement.RecordOtherRing("b:1", hasSelf: false));
+        Assert.True(agreement.RecordOtherRing("b:1", WithoutSelf));
         _time.Milliseconds += (long)Memory.TotalMilliseconds - 1;
-        Assert.False(agreement.RecordOtherRing("b:1", hasSelf: false));
+        Assert.False(agreement.RecordOtherRing("b:1", WithoutSelf));
         _time.Milliseconds++;
-        Assert.True(agreement.RecordOtherRing("b:1", hasSelf: false));
-        Assert.False(agreement.RecordOtherRing("b:1", hasSelf: false));
+        Assert.True(agreement.RecordOtherRing("b:1", WithoutSelf));
+        Assert.False(agreement.RecordOtherRing("b:1", WithoutSelf));
+    }
+
+    [Theory]
+    [InlineData("a:1")]
+    [InlineData("a:1 b:1")]
+    [InlineData("a:1 b:1 c:1")]
+    public void One_word_of_a_later_ring_stops_the_folder_of_an_earlier_one_but_not_the_reverse(string members)
+    {
+        var earlier = RingState.Of(members.Split(' ')).Started(at: 100);
+        var later = RingState.Of("a:1", "b:1", "c:1").Started(at: 200);
+        var (inEarlier, inLater) = (Agreement(), Agreement());
+
+        inEarlier.RecordOtherRing("b:1", later);
+        inLater.RecordOtherRing("b:1", RingState.Of("a:1", "b:1").Started(at: 100));
+
+        Assert.Contains("belongs to an earlier ring", inEarlier.WhyApart(earlier));
+        Assert.Null(inLater.WhyApart(later));
+    }
+
+    [Fact]
+    public void A_majority_that_shares_its_ring_serves_on_beside_a_folder_that_claims_to_be_later()
+    {
+        var ring = RingState.Of("a:1", "b:1", "c:1");
+        var agreement = Agreement();
+
+        agreement.RecordSameRing("c:1");
+        agreement.RecordOtherRing("b:1", ring.Started(at: 200));
+
+        Assert.Null(agreement.WhyApart(ring.Started(at: 100)));
+    }
+
+    [Fact]
+    public void Founders_that_began_anew_stop_when_most_of_their_former_ring_calls()
+    {
+        var founders = RingState.Of("a:1", "b:1");
+        var former = founders.Moved(new TakeIn("c:1"), new TakeIn("d:1"), new TakeIn("e:1")).Started(at: 100);
+        var agreement = Agreement("a:1", "b:1");
+
+        agreement.RecordOtherRing("c:1", former);
+        agreement.RecordOtherRing("d:1", former);
+        Assert.Null(agreement.WhyApart(founders.Started(at: 200)));
+        agreement.RecordOtherRing("e:1", former);
+
+        Assert.Contains("a member of the ring of c:1, d:1, e:1", agreement.WhyApart(founders.Started(at: 200)));
     }
 
     private RingAgreement Agreement(params string[] configured) => new("a:1", configured, Memory, _time);

@@ -38,8 +38,8 @@ public sealed class RingKeeperTests : ActorTest
     {
         Start();
 
-        Assert.Equal(new RingDigest("a:1", _ring.Version), _b.ExpectMsg<RingDigest>());
-        Assert.Equal(new RingDigest("a:1", _ring.Version), _c.ExpectMsg<RingDigest>());
+        Assert.Equal(new RingDigest("a:1", _ring.Version) { Level = 1 }, _b.ExpectMsg<RingDigest>());
+        Assert.Equal(new RingDigest("a:1", _ring.Version) { Level = 1 }, _c.ExpectMsg<RingDigest>());
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class RingKeeperTests : ActorTest
         keeper.Tell(new RingDigest("b:1", _ring.Version), TestActor);
         keeper.Tell(new RingDigest("b:1", 5), TestActor);
 
-        Assert.Equal(new RingNews("a:1", _ring.ToString()), ExpectMsg<RingNews>());
+        Assert.Equal(new RingNews("a:1", _ring.ToString()) { Level = 1 }, ExpectMsg<RingNews>());
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 
@@ -203,7 +203,7 @@ public sealed class RingKeeperTests : ActorTest
         keeper.Tell(new RingNews("b:1", foreign, IsAnswer: true), TestActor);
         keeper.Tell(new RingNews("b:1", foreign), TestActor);
 
-        Assert.Equal(new RingNews("a:1", _ring.ToString(), IsAnswer: true), ExpectMsg<RingNews>());
+        Assert.Equal(new RingNews("a:1", _ring.ToString(), IsAnswer: true) { Level = 1 }, ExpectMsg<RingNews>());
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 
@@ -239,7 +239,7 @@ public sealed class RingKeeperTests : ActorTest
     {
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
         return new RingStartup(_store, _ring, "a:1").Start(
-            _node, settings.RingKeeping, ["a:1", "b:1", "c:1"], _peers, settings.Replication.AskAgainAfter,
+            _node, settings.RingKeeping, ["a:1", "b:1", "c:1"], _peers, settings.Replication,
             settings.Storage.NewBackoff());
     }
 }

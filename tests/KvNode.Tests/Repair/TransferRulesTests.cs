@@ -31,7 +31,7 @@ public sealed class TransferRulesTests
 
         var parties = TransferRules.Parties(TransferStage.Refilling, survey, self, 0);
 
-        Assert.Equal(isEnough, TransferRules.CanRefill(survey, self, 0, parties));
+        Assert.Equal(isEnough, RefillRules.CanRefill(survey, self, 0, parties));
     }
 
     /// <param name="self">Who catches up on a partition that moves from a, b and c to a, b and d.</param>
@@ -62,8 +62,8 @@ public sealed class TransferRulesTests
         var large = new PartitionSummary(default(TreeRoot) with { Entries = 10 * settings.Batch }, default, true);
         Party[] parties = [new(HashRing.Of(["a:1"]).Members[0], Role.Source, true, large)];
 
-        Assert.Equal(1, TransferRules.AtOnce(TransferStage.Copying, parties, settings));
-        Assert.Equal(settings.Batch, TransferRules.AtOnce(TransferStage.CatchingUp, parties, settings));
+        Assert.Equal(1, RefillRules.AtOnce(TransferStage.Copying, parties, settings));
+        Assert.Equal(settings.Batch, RefillRules.AtOnce(TransferStage.CatchingUp, parties, settings));
     }
 
     [Theory]

@@ -124,10 +124,14 @@ public sealed class RingStateTests
                 {
                     Turns = one,
                     IsDead = other == 2,
+                    AcceptedLoss = one % 3,
                     PlacedAs = $"{(char)((one == 1 ? 'A' : 'a') + ordinal)}:{(other == 1 ? "01" : "1")}",
                 }))));
-            return Gen.ListOf(node)
-                .Select(nodes => nodes.Aggregate(Three, (state, known) => state.With(known))).ToArbitrary();
+            var header = Gen.ArrayOf(Gen.Choose(1, 3), 7).Select(n => n[6] == 1
+                ? RingHeader.Initial
+                : new RingHeader(RingLevel.Identified, 7, new RingCopies(n[0], n[1], n[2], n[3], n[4], n[5])));
+            return header.SelectMany(head => Gen.ListOf(node)
+                .Select(nodes => nodes.Aggregate(Three.With(head), (state, known) => state.With(known)))).ToArbitrary();
         }
     }
 }

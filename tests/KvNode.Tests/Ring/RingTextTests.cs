@@ -1,3 +1,4 @@
+using KvNode.Membership;
 using KvNode.Ring;
 
 namespace KvNode.Tests.Ring;
@@ -63,10 +64,29 @@ public sealed class RingTextTests
     [InlineData("ring 0000000000000001 1\n0 up 0 0 a:1", "no ring state that this release writes")]
     [InlineData("ring 0000000000000001 1\n1 up 0 0 a:1\n0 up 0 0 b:1\n", "no ring state that this release writes")]
     [InlineData("ring 0000000000000001 1\n0 up 0 0 a:1\n0 up 0 0 b:1\n", "no ring state that this release writes")]
+    [InlineData("ring 0000000000000001 1\nlevel 99 more\nand more\n0 up 0 0 a:1\n", "the ring is at level 99")]
+    [InlineData("ring 0000000000000001 1\nlevel 1 identity 0\ncopies\n0 up 0 0 a:1\n", "no identity of a ring")]
+    [InlineData("ring 0000000000000001 1\nlevel 1 identity 7\n0 up 0 0 a:1\n", "no number of copies")]
     public void Anything_else_is_refused_with_a_reason(string text, string reason) =>
         Assert.Contains(reason, Assert.Throws<FormatException>(() => RingText.Read(text)).Message);
 
+    [Fact]
+    public void The_header_and_an_accepted_loss_are_written_and_read()
+    {
+        var ring = RingState.Of("a:1").Started().Identified(copies: 3).Switched(new SetCopies(2));
+        ring = ring.With(ring.Nodes[0] with { Turns = 2, AcceptedLoss = 9, IsDead = true });
+
+        Assert.Equal(
+            [
+                "level 1 identity 0000000000000007", "copies 2 former 3 step 1 wanted 2 configured 3 turn 1",
+                "0 up,turns=2,accepted=9,dead 100 100 a:1", "",
+            ],
+            ring.ToString().Split('\n')[1..]);
+        Assert.Equal(ring.Header, RingText.Read(ring.ToString()).Header);
+        Assert.Equal(ring.Nodes[0], RingText.Read(ring.ToString()).Nodes[0]);
+    }
+
     private static string Former(params string[] sorted) => RingText.Write(
-        RingState.IdOf(sorted), sorted.Length,
+        RingState.IdOf(sorted), sorted.Length, RingHeader.Initial,
         sorted.Select((address, ordinal) => new RingNode(ordinal, address, RingStatus.Up, 0, 0)));
 }

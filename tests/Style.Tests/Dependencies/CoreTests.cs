@@ -15,6 +15,7 @@ public sealed class CoreTests
         "BoundedPlacement", "Entry", "HashRing", "Key", "LatencyEstimate", "PreferenceList", "Quorum", "ReadQuorum",
         "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
         "MoveGuards", "MoveNotes", "MovePlan", "MarkRules", "ExchangeRules", "StampMerge", "TransferRules", "Horizon",
+        "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
         "RingMove", "FormerQuorums", "HandoverTally", "KeeperPlacement",
     ];
 

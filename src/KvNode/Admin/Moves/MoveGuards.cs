@@ -11,7 +11,7 @@ namespace KvNode.Admin.Moves;
 /// change may go ahead. Addresses are canonical. Read <see cref="MoveNotes"/> next, for what is only worth a warning.
 /// </summary>
 /// <param name="cluster">Who answers now, and whom they reach.</param>
-/// <param name="copies">Of each key, if the ring has that many nodes.</param>
+/// <param name="copies">Of each key, if the ring does not hold that number.</param>
 internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copies)
 {
     public string? WhyNotLeave(string address) => ring.State!.Find(address) switch
@@ -54,7 +54,8 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         return cluster.ReportOf(old) is null ? WhyNotRemove(old, isForced) : WhyNotLeave(old);
     }
 
-    public string? WhyNotCancel() => ring.IsMoving ? null : "nothing can be cancelled: no node is joining or leaving";
+    public string? WhyNotCancel() =>
+        ring.IsMoving ? null : "nothing can be cancelled: no node is joining or leaving";
 
     private string? RiskOfSplit()
     {
@@ -78,7 +79,7 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
 
     private bool LosesMajority(HashRing placement, int partition, RingMember removed)
     {
-        var owners = placement.Owners(partition, copies).AsSpan().ToArray();
+        var owners = placement.Owners(partition, placement.Copies ?? copies).AsSpan().ToArray();
         return owners.Contains(removed)
             && IsMajority(owners.Count(owner => owner == removed || HasLostData(owner)), owners.Length);
     }

@@ -6,22 +6,27 @@ namespace KvNode.Admin.Moves;
 
 /// <summary>Tells the operator what a change of the ring does, and what they may not expect of it.</summary>
 /// <param name="cluster">From just before the change.</param>
-/// <param name="defaultFrom">Null = all.</param>
+/// <param name="defaultFrom">This node's, for a ring that does not hold the number of copies; null = all.</param>
 internal sealed class MoveNotes(RingState before, RingState after, ClusterReport cluster, int? defaultFrom)
 {
     private const int UsualCopies = 3;
     private const string Setting = "kv.replication.default-from";
 
+    private int Copies => after.Header.Copies?.Wanted ?? defaultFrom ?? RingCopies.All;
+
     /// <param name="named">The nodes that the command names.</param>
     public IEnumerable<string> Effects(IEnumerable<string> named) => named
         .Union(before.Present.Select(node => node.Address).Where(HasChanged))
-        .Select(address => $"{address} {EffectOn(address)}");
+        .Select(address => $"{address} {EffectOn(address)}")
+        .Concat(before.Header.Copies is { Wanted: var had } && had != Copies
+            ? [$"Copies of each key: {RingCopies.TextOf(had)} -> {RingCopies.TextOf(Copies)}"]
+            : []);
 
     /// <param name="joiners">The report of each node that is to join; null if it does not answer.</param>
     public IEnumerable<string> Warnings(IReadOnlyDictionary<string, NodeReport?> joiners) => joiners
         .SelectMany(joiner => new[] { OnEntry(joiner.Key, joiner.Value), OnSetting(joiner.Value) })
         .Concat(cluster.Members.Where(member => !joiners.ContainsKey(member.Address)).Select(OnAbsence))
-        .Append(OnCopies()).OfType<string>();
+        .Append(OnCopies()).Append(OnFewerCopies()).OfType<string>();
 
     private bool HasChanged(string address) => Places.Of(before, address) != Places.Of(after, address);
 
@@ -44,10 +49,16 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
             + $"data, restart it with --join {cluster.Node}",
     };
 
-    private string? OnSetting(NodeReport? report) => report is null || report.DefaultFrom == defaultFrom
-        ? null
-        : $"{report.Address} has {Setting} = {TextOf(report.DefaultFrom)}, this node has {TextOf(defaultFrom)}. The "
-            + "move waits until it is restarted with the same";
+    private string? OnSetting(NodeReport? report)
+    {
+        if (report is null || (report.DefaultFrom ?? RingCopies.All) == Copies)
+            return null;
+        var difference = $"{report.Address} has {Setting} = {RingCopies.TextOf(report.DefaultFrom ?? RingCopies.All)}";
+        return after.Header.Copies is null
+            ? $"{difference}, this node has {RingCopies.TextOf(Copies)}. The move waits until it is restarted with "
+                + "the same"
+            : $"{difference}, but the ring's value applies: {RingCopies.TextOf(Copies)}";
+    }
 
     private string? OnAbsence(MemberReport member) =>
         !member.IsReachable && RingMove.Advance(after).Version != after.Version
@@ -58,13 +69,21 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
     private string? OnCopies()
     {
         var (had, nodes) = (before.Present.Count(node => node.IsWanted), after.Present.Count(node => node.IsWanted));
-        if (nodes < before.Members.Length && nodes < defaultFrom)
-            return $"fewer nodes remain ({nodes}) than {Setting} = {defaultFrom}, so each key has fewer copies";
-        return defaultFrom is null && nodes > Math.Max(had, before.Members.Length) && nodes > UsualCopies
+        if (Copies != RingCopies.All)
+        {
+            return nodes < before.Members.Length && nodes < Copies
+                ? $"fewer nodes remain ({nodes}) than {Setting} = {Copies}, so each key has fewer copies"
+                : null;
+        }
+
+        return nodes > Math.Max(had, before.Members.Length) && nodes > UsualCopies
             ? $"{Setting} = all makes the ring keep {nodes} copies of each key, so more nodes add no capacity. "
-                + $"To spread the keys, set it to {UsualCopies} on all nodes first"
+                + $"To spread the keys, run 'pbm kv copies {UsualCopies}'"
             : null;
     }
 
-    private static string TextOf(int? from) => from is null ? "all" : $"{from}";
+    private string? OnFewerCopies() => Copies < before.Header.Copies?.Wanted && Copies < UsualCopies
+        ? $"with fewer than {UsualCopies} copies, requests fail while any of a key's replicas is down"
+            + (Copies == 1 ? ", and a lost disk loses its keys" : "")
+        : null;
 }

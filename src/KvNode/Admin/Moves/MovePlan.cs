@@ -12,13 +12,13 @@ internal sealed record MovePlan(IReadOnlyList<NodeShare> Nodes, int CopiesBefore
 
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <param name="copies">Of each key, if the ring has that many nodes.</param>
+    /// <param name="copies">Of each key, in a placement that does not hold that number.</param>
     /// <param name="sizes">The bytes of each partition.</param>
     public static MovePlan Between(HashRing before, HashRing after, int copies, long[] sizes, long moveRate)
     {
         return new MovePlan(
             [.. before.Members.Union(after.Members).Select(ShareOf)],
-            before.Owners(0, copies).Count, after.Owners(0, copies).Count, moveRate);
+            Owners(before, 0).Count, Owners(after, 0).Count, moveRate);
 
         NodeShare ShareOf(RingMember node)
         {
@@ -28,7 +28,9 @@ internal sealed record MovePlan(IReadOnlyList<NodeShare> Nodes, int CopiesBefore
         }
 
         int[] Owned(HashRing ring, RingMember node) =>
-            [.. Enumerable.Range(0, Key.Partitions).Where(partition => ring.Owners(partition, copies).Contains(node))];
+            [.. Enumerable.Range(0, Key.Partitions).Where(partition => Owners(ring, partition).Contains(node))];
+
+        PreferenceList Owners(HashRing ring, int partition) => ring.Owners(partition, ring.Copies ?? copies);
 
         long SizeOf(int[] partitions) => partitions.Sum(partition => sizes[partition]);
     }

@@ -16,8 +16,8 @@ internal sealed class Survey(
     /// <summary>Which nodes have not answered, and why; null = all have.</summary>
     public string? Absence => absence;
 
-    /// <summary>The copies to keep of each key. If the nodes are configured differently, the most.</summary>
-    public int Copies { get; } = answers.Select(answer => answer.Roots.Copies).DefaultIfEmpty(1).Max();
+    /// <summary>The copies to keep while the ring does not hold that number: the most that a node asks for.</summary>
+    private int Configured { get; } = answers.Select(answer => answer.Roots.Copies).DefaultIfEmpty(1).Max();
 
     /// <summary>Asks each of the nodes that was not declared dead.</summary>
     public static async Task<Survey> TakeAsync(Caller caller, IEnumerable<RingMember> nodes, int[] partitions)
@@ -31,9 +31,16 @@ internal sealed class Survey(
             faults.Length > 0 ? faults : null);
     }
 
+    /// <param name="placement">The ring, or its next or former placement.</param>
+    public int CopiesIn(HashRing placement) => placement.Copies ?? Configured;
+
+    /// <inheritdoc cref="CopiesIn"/>
+    public PreferenceList Owners(HashRing placement, int partition) => placement.Owners(partition, CopiesIn(placement));
+
     /// <summary>Whether the node serves the partition, or did so until the switch that is under way.</summary>
     public bool IsOwner(RingMember node, int partition) =>
-        ring.Owners(partition, Copies).Contains(node) || ring.Former?.Owners(partition, Copies).Contains(node) == true;
+        Owners(ring, partition).Contains(node)
+        || (ring.Former is { } former && Owners(former, partition).Contains(node));
 
     public Party[] Parties(int partition, Func<RingMember, Role> roleOf)
     {

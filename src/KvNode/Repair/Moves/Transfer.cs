@@ -43,7 +43,7 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
         var survey = await Survey.TakeAsync(caller, ring.Nodes.Union([self]), [.. _left]);
-        var isRefill = stage == TransferStage.Refilling && TransferRules.IsConfirmed(survey, self);
+        var isRefill = stage == TransferStage.Refilling && RefillRules.IsConfirmed(survey, self);
         if (survey.Absence is { } absence && !isRefill)
             throw new RepairException(absence);
         if (stage == TransferStage.Copying && TransferRules.Misconfigured(survey) is { } joiner)
@@ -53,7 +53,7 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
         var work = _left.Select(one => (Partition: one, Parties: TransferRules.Parties(stage, survey, self, one)))
             .ToList();
         Meter.Expect(work.Count, work.Sum(one => TransferRules.Bytes(one.Parties, self)));
-        work.RemoveAll(one => isRefill && !TransferRules.CanRefill(survey, self, one.Partition, one.Parties));
+        work.RemoveAll(one => isRefill && !RefillRules.CanRefill(survey, self, one.Partition, one.Parties));
         repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
         if (work.Exists(HasFloorRisen))
         {
@@ -76,7 +76,7 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
         var throttle = new Throttle(repair.Settings.MoveRate, share, repair.Node);
         var exchange = new PartitionExchange(repair, caller, throttle);
         string? fault = null;
-        var atOnce = TransferRules.AtOnce(stage, work.SelectMany(one => one.Parties), repair.Settings);
+        var atOnce = RefillRules.AtOnce(stage, work.SelectMany(one => one.Parties), repair.Settings);
         foreach (var group in work.Chunk(atOnce))
         {
             await Task.WhenAll(group.Select(one => OneAsync(one.Partition, one.Parties)));

@@ -7,8 +7,8 @@ using KvNode.Ring;
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>
-/// The commands of the palette <c>kv</c> that change the members. Each asks the <see cref="MoveGuards"/>, and returns
-/// once the change is saved; the data moves afterwards.
+/// The commands of the palette <c>kv</c> that change the members or the number of copies. Each asks the
+/// <see cref="MoveGuards"/>, and returns once the change is saved; the data moves afterwards.
 /// </summary>
 internal sealed class MemberCommands(MoveSources sources)
 {
@@ -27,6 +27,8 @@ internal sealed class MemberCommands(MoveSources sources)
     private readonly Argument<string[]> _new =
         Addresses.Argument("new", "the node that comes, as host:remote-port", ArgumentArity.ExactlyOne);
 
+    private readonly Argument<int> _copies = CopyCounts.Argument("count", "a number, or all = one copy on every node");
+
     private readonly Option<bool> _force = new("--force")
     {
         Description = "declares it dead even if the ring may split, or writes may be lost",
@@ -39,7 +41,10 @@ internal sealed class MemberCommands(MoveSources sources)
         new NodeCommand("leave", "Has nodes hand over their data and leave the ring", LeaveAsync) { _leavers },
         new NodeCommand("remove", "Takes a dead node out of the ring, for good", RemoveAsync) { _dead, _force },
         new NodeCommand("replace", "Takes a node out and another in, in one move", ReplaceAsync) { _old, _new, _force },
-        new NodeCommand("cancel", "Withdraws the joins and leaves that are still copying",
+        new NodeCommand("copies", "Changes how many copies of each key the ring keeps, by a move",
+            (given, end) => ChangeAsync([], [], (_, _) => new SetCopies(given.GetRequiredValue(_copies)), end))
+            { _copies },
+        new NodeCommand("cancel", "Withdraws the changes that are still copying",
             (_, end) => ChangeAsync([], [], (guards, _) => Unless(guards.WhyNotCancel(), new CancelMove()), end)),
     ];
 
@@ -82,7 +87,7 @@ internal sealed class MemberCommands(MoveSources sources)
         var joiners = await sources.ProbeAsync(coming, end);
         var cluster = await sources.DescribeAsync(end);
         var (ring, settings) = (sources.Context.Ring, sources.Context.Shared.Settings);
-        var change = decide(new MoveGuards(ring, cluster, settings.Copies), cluster);
+        var change = decide(new MoveGuards(ring, cluster, settings.ConfiguredCopies), cluster);
         var after = sources.Preview(ring.State!, change);
         await sources.ChangeAsync(change, end);
 
@@ -90,7 +95,7 @@ internal sealed class MemberCommands(MoveSources sources)
         var lines = notes.Effects([.. coming, .. going]).Concat(notes.Warnings(joiners).Select(MoveTables.Warning));
         if (RingMove.Advance(after).Version != after.Version)
             lines = lines.Append("Follow the move with 'pbm kv moves --wait'");
-        return new Answer(string.Join('\n', lines));
+        return new Answer(string.Join('\n', lines.DefaultIfEmpty("The ring is already set that way")));
     }
 
     private static RingChange Unless(string? refusal, RingChange change) =>

@@ -15,6 +15,7 @@ internal sealed class MoveCommands(MoveSources sources)
 {
     private readonly Option<string[]> _join = Addresses.Option("--join", "as if these nodes joined");
     private readonly Option<string[]> _leave = Addresses.Option("--leave", "as if these nodes left, or were removed");
+    private readonly Option<int?> _copies = CopyCounts.Option("--copies", "as if each key had this many copies");
     private readonly Option<bool> _wait = new("--wait")
     {
         Description = "returns when no move, refill or shedding is left",
@@ -24,7 +25,7 @@ internal sealed class MoveCommands(MoveSources sources)
     public Command[] Create() =>
     [
         new NodeCommand("plan", "Shows what a change would move, or the one under way; changes nothing", PlanAsync)
-            { _join, _leave },
+            { _join, _leave, _copies },
         new NodeCommand("moves", "Shows each node's progress in a move or a refill", WatchAsync) { _wait },
         new NodeCommand("repair", "Compares all replicas now, and copies what they lack", (_, end) => RepairAsync(end)),
     ];
@@ -36,6 +37,7 @@ internal sealed class MoveCommands(MoveSources sources)
         [
             .. (given.GetValue(_join) ?? []).Select(node => new TakeIn(node)),
             .. (given.GetValue(_leave) ?? []).Select(node => new TakeOut(node)),
+            .. given.GetValue(_copies) is { } wanted ? [new SetCopies(wanted)] : Array.Empty<RingChange>(),
         ];
         var (before, state) = changes.Length == 0
             ? (ring.Former ?? ring, ring.State!)
@@ -49,8 +51,8 @@ internal sealed class MoveCommands(MoveSources sources)
         var warnings = notes.Warnings(new Dictionary<string, NodeReport?>());
         if (survey.Absence is { } absence && ring.Members.Except(survey.Answers.Select(one => one.Node)).Any())
             warnings = warnings.Append($"the sizes may be too low, since they lack {absence}");
-        var after = HashRing.Of(MovePlan.EndOf(state), ring);
-        var plan = MovePlan.Between(before, after, survey.Copies, SizesIn(survey), context.Settings.MoveRate);
+        var (after, copies) = (HashRing.Of(MovePlan.EndOf(state), ring), survey.CopiesIn(ring));
+        var plan = MovePlan.Between(before, after, copies, SizesIn(survey), context.Settings.MoveRate);
         plan = plan with { Warnings = [.. warnings] };
         return new Answer(MoveTables.Plan(plan), JsonSerializer.Serialize(plan, JsonSerializerOptions.Web));
     }

@@ -1,0 +1,20 @@
+using KvMessages.Admin;
+using KvNode.Ring;
+
+namespace KvNode.Admin.Commands;
+
+/// <summary>What <c>pbm kv status</c> says of the whole ring, below its table.</summary>
+internal static class RingNotes
+{
+    public static string Of(ClusterReport cluster)
+    {
+        if (cluster.Ring is not { Identity: { } identity, Copies: { } copies })
+            return "\nThe ring has no identity yet: it gets one once all its nodes are up, and run this release";
+        var others = cluster.Members.Select(member => member.Report).OfType<NodeReport>()
+            .Select(report => (report.Address, Its: RingCopies.TextOf(report.DefaultFrom ?? RingCopies.All)))
+            .Where(node => node.Its != copies)
+            .Select(node => "\n" + MoveTables.Warning(
+                $"{node.Address} has kv.replication.default-from = {node.Its}, but the ring's value applies"));
+        return $"\nRing identity {identity}; copies of each key: {copies}{string.Concat(others)}";
+    }
+}

@@ -1,0 +1,65 @@
+using Akka.Actor;
+using KvMessages.Peer;
+using KvNode.Lifecycle;
+using KvNode.Peers;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>The part of the <see cref="RingKeeper"/> that sends the ring, or its version, to other keepers.</summary>
+/// <param name="address">This node's.</param>
+/// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
+internal sealed class RingGossip(
+    NodeContext node, PeerTable peers, string address, TimeSpan askAgainAfter, IActorRef keeper)
+{
+    /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
+    private readonly Dictionary<string, long> _told = [];
+
+    private int _turn;
+
+    /// <inheritdoc cref="RingMessage.DefaultFrom"/>
+    public int DefaultFrom { get; set; }
+
+    public RingDigest Digest(RingState ring) =>
+        new(address, ring.Version) { Level = (int)RingHeader.Supported, DefaultFrom = DefaultFrom };
+
+    public RingNews News(RingState ring) =>
+        new(address, ring.ToString()) { Level = (int)RingHeader.Supported, DefaultFrom = DefaultFrom };
+
+    /// <summary>Sends the message to the next peers, round-robin.</summary>
+    public void TellNext(int count, RingMessage message)
+    {
+        var others = peers.Others;
+        for (var i = 0; i < Math.Min(count, others.Length); i++)
+            KeeperOf(others[(int)((uint)_turn++ % others.Length)].Member.Address).Tell(message, keeper);
+    }
+
+    public void TellAll(RingMessage message) => TellNext(peers.Others.Length, message);
+
+    /// <summary>
+    /// Sends the ring to a peer whose requests carry another version. Thousands of requests may be waiting, but one
+    /// message for each retry pause is enough.
+    /// </summary>
+    public void TellAtOnce(string peer, RingState ring)
+    {
+        if (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
+            return;
+        _told[peer] = node.Time.GetTimestamp();
+        KeeperOf(peer).Tell(News(ring), keeper);
+    }
+
+    /// <summary>Answers a node whose ring has another version.</summary>
+    public void Answer(RingDigest digest, RingState ring, IActorRef sender)
+    {
+        var canRead = digest.Level >= (int)ring.Level;
+        // The level may have risen just because this node has left, and it still has to learn that it has.
+        var hasLeft = ring.Find(digest.Node) is null or { IsDead: true }
+            && ring.Nodes.Any(known => known.Address == digest.Node);
+        sender.Tell(News(!canRead && hasLeft ? ring.AtInitialLevel() : ring), keeper);
+        // It will not answer what it cannot read, but its ring may be the one that this node belongs to.
+        if (!canRead && digest.Ring != 0)
+            sender.Tell(Digest(ring), keeper);
+    }
+
+    private IActorRef KeeperOf(string peer) => node.Remoting.Resolve(peer, RingKeeper.Name);
+}

@@ -1,0 +1,77 @@
+using Akka.Event;
+using KvMessages.Peer;
+using KvNode.Lifecycle;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// The part of the <see cref="RingKeeper"/> that reports what disagrees with the ring: each finding when it is new, and
+/// then as a rare reminder.
+/// </summary>
+/// <param name="defaultFrom">This node's <c>kv.replication.default-from</c>.</param>
+internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, int defaultFrom, ILoggingAdapter log)
+{
+    private readonly Dictionary<(string Event, string Node), (string Finding, long At)> _told = [];
+
+    /// <summary>Why this node must not serve; null = it may.</summary>
+    public string? WhyApart { get; private set; }
+
+    /// <param name="reason">Why the ring keeps the node from serving; null when it does not.</param>
+    public static void SetApart(NodeStatus status, string? reason) =>
+        status.Set("ring", reason is null ? null : new Obstacle(reason));
+
+    /// <summary>Updates whether the node may serve.</summary>
+    public void ReportApart(string? reason)
+    {
+        var former = WhyApart;
+        WhyApart = reason;
+        if (reason != former)
+            SetApart(node.Status, reason);
+        if (IsDue(MembershipEvents.RingApart, "", reason))
+            log.Error(MembershipEvents.RingApart, reason);
+        else if (reason is null && former is not null)
+            log.Info(MembershipEvents.RingShared);
+    }
+
+    public void CheckOwnCopies(RingState ring)
+    {
+        var held = ring.Header.Copies is { Wanted: var wanted } && wanted != defaultFrom
+            ? RingCopies.TextOf(wanted)
+            : null;
+        if (IsDue(MembershipEvents.CopiesConfiguredOtherwise, "", held))
+            log.Warning(MembershipEvents.CopiesConfiguredOtherwise, RingCopies.TextOf(defaultFrom), held);
+    }
+
+    /// <summary>Until the ring holds the number of copies, each node follows its own configuration.</summary>
+    public void CheckCopiesOf(RingMessage peer, RingState ring)
+    {
+        var its = ring.Header.Copies is null && peer.DefaultFrom > 0 && peer.DefaultFrom != defaultFrom
+            ? RingCopies.TextOf(peer.DefaultFrom)
+            : null;
+        if (IsDue(MembershipEvents.CopiesDiffer, peer.Node, its))
+            log.Warning(MembershipEvents.CopiesDiffer, peer.Node, its, RingCopies.TextOf(defaultFrom));
+    }
+
+    public void ReportOutdated(string peer)
+    {
+        if (IsDue(MembershipEvents.PeerOutdated, peer, ""))
+            log.Warning(MembershipEvents.PeerOutdated, peer);
+    }
+
+    /// <param name="finding">Null = nothing is wrong any more.</param>
+    private bool IsDue(string logEvent, string peer, string? finding)
+    {
+        if (finding is null)
+        {
+            _told.Remove((logEvent, peer));
+            return false;
+        }
+
+        if (_told.TryGetValue((logEvent, peer), out var told) && told.Finding == finding
+            && node.Time.GetElapsedTime(told.At) < remindInterval)
+            return false;
+        _told[(logEvent, peer)] = (finding, node.Time.GetTimestamp());
+        return true;
+    }
+}

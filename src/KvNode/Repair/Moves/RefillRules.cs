@@ -1,0 +1,50 @@
+using KvMessages;
+using KvNode.Repair.Exchange;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Moves;
+
+/// <summary>Decides when a node that has lost its data has enough sources for a partition.</summary>
+internal static class RefillRules
+{
+    /// <summary>
+    /// Whether a member shares this node's ring. An emptied node may have got an old one from an outsider, and would
+    /// take the partitions that it did not own there for refilled.
+    /// </summary>
+    public static bool IsConfirmed(Survey survey, RingMember self) =>
+        survey.Answers.Any(answer => answer.Node == self)
+        && survey.Answers.Any(answer => answer.Node != self && survey.Ring.Members.Contains(answer.Node));
+
+    /// <summary>
+    /// Whether the parties hold every write that a quorum with this node has acknowledged, whatever its <c>from</c>.
+    /// If all other replicas are there, nothing better can be had.
+    /// </summary>
+    public static bool CanRefill(Survey survey, RingMember self, int partition, Party[] parties) =>
+        new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>().All(placement =>
+        {
+            var (from, whole, isAnyAbsent, isReplica) = (0, 0, false, false);
+            foreach (var node in survey.Owners(placement, partition).AsSpan())
+            {
+                var party = Array.Find(parties, one => one.Node == node);
+                from++;
+                isReplica |= node == self;
+                isAnyAbsent |= party is null && !survey.Ring.IsDead(node);
+                whole += party is { Summary.IsWhole: true } ? 1 : 0;
+                if (isReplica && isAnyAbsent && whole <= from - Quorum.Majority(from).Ack)
+                    return false;
+            }
+
+            return true;
+        });
+
+    /// <summary>How many partitions fill a batch together. Small ones then share their round trips.</summary>
+    public static int AtOnce(TransferStage stage, IEnumerable<Party> parties, RepairSettings settings)
+    {
+        // The copy is done, so a partition lacks only the last writes.
+        if (stage == TransferStage.CatchingUp)
+            return settings.Batch;
+        var batches = parties.Select(party => party.Summary.Root).Where(root => root.Entries > 0)
+            .Select(root => Math.Max((double)root.Entries / settings.Batch, (double)root.Bytes / settings.BatchSize));
+        return (int)Math.Ceiling(1 / batches.DefaultIfEmpty(1).Average());
+    }
+}

@@ -1,0 +1,14 @@
+namespace KvNode.Ring;
+
+/// <summary>
+/// What all nodes of a ring understand. A node uses a new message, ring field or format only if the ring
+/// <see cref="RingState.Allows"/> its level. The level only rises, and a node that lacks it cannot read the ring.
+/// </summary>
+internal enum RingLevel
+{
+    /// <summary>Some node may run a release that announces no level.</summary>
+    Initial,
+
+    /// <summary>The ring has an identity, holds the number of copies, and records accepted losses.</summary>
+    Identified,
+}
