@@ -12,6 +12,8 @@ public static class ConfigLayers
     public static Config Reference { get; } =
         ConfigurationFactory.FromResource("KvNode.reference.conf", typeof(ConfigLayers).Assembly);
 
+    private static Lazy<ConfigValue> Defaults { get; } = new(() => AkkaValues.FromAkka(Reference.Root));
+
     /// <param name="files">Paths of HOCON files.</param>
     /// <param name="assignments"><c>key=value</c>, in order; the value is HOCON, or a plain text.</param>
     /// <exception cref="SettingsException">A file cannot be read or parsed, or an assignment has no key.</exception>
@@ -22,13 +24,11 @@ public static class ConfigLayers
     internal static Config Load(
         IEnumerable<string> files, IEnumerable<string> assignments, Func<string, string?> variable)
     {
-        var config = Reference;
-        foreach (var file in files)
-            config = new HoconText(ConfigFile.Read(file)).Parse(variable).WithFallback(config);
-        config = Variables.Over(config, variable);
-        foreach (var assignment in assignments)
-            config = Assign(assignment).Parse(variable).WithFallback(config);
-        return config;
+        var given = files.Select(file => new HoconText(ConfigFile.Read(file)))
+            .Concat(Variables.Texts(variable))
+            .Concat(assignments.Select(Assign))
+            .Aggregate((ConfigValue)Section.Empty, (weaker, text) => text.Over(weaker, Defaults, variable));
+        return AkkaValues.ToConfig(given).WithFallback(Reference);
     }
 
     /// <summary>A text as a quoted HOCON value.</summary>
@@ -40,15 +40,15 @@ public static class ConfigLayers
         var split = assignment.IndexOf('=');
         if (split <= 0)
             throw new SettingsException($"'{assignment}' is not key=value");
-        var (key, value) = (assignment[..split].Trim(), assignment[(split + 1)..].Trim());
+        var (head, value) = (assignment[..(split + 1)].TrimStart(), assignment[(split + 1)..].Trim());
         try
         {
-            return OfCommandLine($"{key} = {value}");
+            return OfCommandLine($"{head} {value}");
         }
         catch (SettingsException)
         {
             // A path or an address may hold characters that HOCON wants quoted.
-            return OfCommandLine($"{key} = {Quote(value)}");
+            return OfCommandLine($"{head} {Quote(value)}");
         }
     }
 

@@ -25,10 +25,16 @@ internal static class Quantity
         var word => Of(word).GetBoolean(),
     };
 
+    /// <summary>Akka would take the comma in <c>0,1</c> for a thousands separator, and read 1.</summary>
+    public static double Fraction(HoconValue value) =>
+        double.Parse(value.GetString(), NumberStyles.Float, CultureInfo.InvariantCulture);
+
     /// <summary>Rewrites the unit <c>us</c>, which Akka recognizes but rejects.</summary>
     public static TimeSpan Duration(HoconValue value)
     {
         var text = value.GetString().ToLowerInvariant();
+        if (text.Contains(','))
+            throw new FormatException("a comma in a number");
         var known = text.EndsWith("us", StringComparison.Ordinal) ? $"{text[..^2]}micros" : text;
         return Of(known).GetTimeSpan(allowInfinite: false);
     }

@@ -8,6 +8,7 @@ namespace KvNode.Settings;
 internal static class RetiredKeys
 {
     private const string DoneBySqlite = "SQLite's own defaults are used";
+    private const string OwnShutdown = "the node runs its own shutdown, see kv.shutdown";
 
     /// <summary>Each retired key or section, with an explanation.</summary>
     public static IReadOnlyDictionary<string, string> All { get; } = new Dictionary<string, string>
@@ -20,7 +21,22 @@ internal static class RetiredKeys
         ["akka.persistence.snapshot-store.sql"] = "the state in kv.node.data stands for snapshots",
     };
 
-    /// <summary>One line for each retired key in the configuration.</summary>
+    /// <summary>Keys of Akka.NET that the node sets itself, whatever the configuration says.</summary>
+    private static IReadOnlyDictionary<string, string> Overruled { get; } = new Dictionary<string, string>
+    {
+        ["akka.actor.range-dispatcher.dedicated-thread-pool.thread-count"] = "kv.range.threads decides",
+        ["akka.actor.background-dispatcher.nice"] = "kv.storage.background-nice decides",
+        ["akka.coordinated-shutdown.terminate-actor-system"] = OwnShutdown,
+        ["akka.coordinated-shutdown.run-by-actor-system-terminate"] = OwnShutdown,
+        ["akka.coordinated-shutdown.run-by-clr-shutdown-hook"] = OwnShutdown,
+        ["akka.coordinated-shutdown.exit-clr"] = OwnShutdown,
+    };
+
+    /// <summary>One line for each retired key in the configuration, and each overruled one that was changed.</summary>
     public static IReadOnlyList<string> In(Config config) =>
-        [.. All.Where(key => config.HasPath(key.Key)).Select(key => $"{key.Key}: {key.Value}")];
+    [
+        .. All.Where(key => config.HasPath(key.Key))
+            .Concat(Overruled.Where(key => config.GetString(key.Key) != ConfigLayers.Reference.GetString(key.Key)))
+            .Select(key => $"{key.Key}: {key.Value}"),
+    ];
 }

@@ -35,7 +35,7 @@ internal sealed class SettingsReader(Config config)
         Within(path, Read(path, "a whole number", value => value.GetInt(), least), least, most);
 
     public double Number(string path, double least, double most) =>
-        Within(path, Read(path, "a number", value => value.GetDouble(), least), least, most);
+        Within(path, Read(path, "a number", Quantity.Fraction, least), least, most);
 
     /// <param name="most">A day, unless given.</param>
     public TimeSpan Duration(string path, TimeSpan least, TimeSpan? most = null) =>
@@ -102,11 +102,12 @@ internal sealed class SettingsReader(Config config)
 
     private T Read<T>(string path, string wanted, Func<HoconValue, T> read, T otherwise)
     {
-        if (config.GetValue(path) is not { } value || (value.IsString() && value.GetString() is null))
+        if (config.GetValue(path) is not { } value)
             return otherwise;
         try
         {
-            if (value.IsString())
+            // Null is an empty text, but no number, duration or switch.
+            if (value.IsString() && (value.GetString() is not null || otherwise is string))
                 return read(value);
         }
         catch (Exception e) when (e is FormatException or NotSupportedException or OverflowException)
@@ -114,7 +115,7 @@ internal sealed class SettingsReader(Config config)
             // Reported below, with the key and the value.
         }
 
-        Fault(path, $"{path}: '{(value.IsString() ? value.GetString() : value)}' is not {wanted}");
+        Fault(path, $"{path}: '{(value.IsString() ? value.GetString() ?? "null" : value)}' is not {wanted}");
         return otherwise;
     }
 }

@@ -1,4 +1,3 @@
-using Akka.Configuration;
 using KvNode.Settings.Hocon;
 
 namespace KvNode.Settings;
@@ -28,18 +27,15 @@ internal static class Variables
         ["KV_PBM_PORT"] = "petabridge.cmd.port",
     };
 
-    /// <summary>Layers the variables that are set over <paramref name="weaker"/>.</summary>
-    public static Config Over(Config weaker, Func<string, string?> variable)
+    /// <summary>One assignment for each variable that is set.</summary>
+    public static IEnumerable<HoconText> Texts(Func<string, string?> variable)
     {
         foreach (var (name, key) in Keys)
         {
             if (variable(name) is not { } value)
                 continue;
             var text = key == DataKey ? TypedText.Folder(value) : TypedText.Meant(value);
-            var source = new ConfigSource(name, $"{key} = {ConfigLayers.Quote(text)}");
-            weaker = new HoconText(source).Parse(variable).WithFallback(weaker);
+            yield return new HoconText(new ConfigSource(name, $"{key} = {ConfigLayers.Quote(text)}"));
         }
-
-        return weaker;
     }
 }

@@ -63,6 +63,69 @@ public sealed class HoconTextTests
         Assert.Equal(expected, Parse(text).GetString("kv.http.host"));
 
     [Theory]
+    [InlineData("a = ${c} { y = 7 }", "a.x=1 a.y=7")]
+    [InlineData("a = { y = 7, z = 8 } ${c}", "a.x=1 a.y=2 a.z=8")]
+    [InlineData("a.z = 8, a.x = 9, a = ${c}", "a.x=1 a.y=2 a.z=8")]
+    [InlineData("a = ${c}, a.y = 7", "a.x=1 a.y=7")]
+    [InlineData("a = ${c}, a { y = 7 }", "a.x=1 a.y=7")]
+    [InlineData("d.z = 3, a = ${c} ${d}", "a.x=1 a.y=2 a.z=3")]
+    [InlineData("a = { x = 1 } { y = 2 } { x = 3 }", "a.x=3 a.y=2")]
+    [InlineData("a = ${?KV_NONE} { x = 1 }", "a.x=1")]
+    [InlineData("a { b { x = 0, z = 3 } }, d.b = ${c}, a = ${d}", "a.b.x=1 a.b.y=2 a.b.z=3")]
+    [InlineData("a = ${d}, d = ${c} { z = ${d.x} }", "a.x=1 a.y=2 a.z=1")]
+    [InlineData("a.x = 1, a = null, a.y = 2", "a.y=2")]
+    [InlineData("a.z = 1, a = 5, a = ${c}", "a.x=1 a.y=2")]
+    [InlineData("a = ${c}, a = 5", "a=5")]
+    [InlineData("d = 5, d.x = 1, a.y = 2, a = ${d}", "a.x=1 a.y=2")]
+    [InlineData("a = x, a = ${a}y, a = ${a}z", "a=xyz")]
+    [InlineData("a = ${?a}x", "a=x")]
+    [InlineData("a.x = 1, a = ${a} { y = 2 }", "a.x=1 a.y=2")]
+    [InlineData("a.x = 0, a = { x = 1 } ${a}", "a.x=0")]
+    [InlineData("a { b { c = 1 } }, a = ${a.b}, a { b = 2 }", "a.b=2 a.c=1")]
+    [InlineData("a { x = 1, y = ${a.x} }, a.x = 2", "a.x=2 a.y=2")]
+    [InlineData("a { x = ${d.q}, y = 1 }, a.y = 3, d { p = ${a.y}, q = 2 }, d.q = 4", "a.x=4 a.y=3")]
+    [InlineData("d = ${a}, d = 1, a = ${d}", "a=1")]
+    [InlineData("a = [1], a = ${a} [2], a += 3", "a=[1, 2, 3]")]
+    [InlineData("d { l = [1] }, a = ${d}, a.l += 2", "a.l=[1, 2]")]
+    [InlineData("a { l = [1] }, a = null, a.l += 2", "a.l=[2]")]
+    [InlineData("\"p.q\" { r = 1 }, a = ${?\"p.q\".r}", "a=1")]
+    [InlineData("d = ${c}, a = ${?d.x}", "a=1")]
+    [InlineData("a = ${?KV_NONE} x ${c.x} ${?KV_NONE}", "a=x 1")]
+    public void Values_merge_as_the_specification_says_and_leave_their_source_alone(string text, string expected)
+    {
+        var config = Parse($"c {{ x = 1, y = 2 }}\n{text}");
+
+        Assert.Equal((expected, "c.x=1 c.y=2"), (Shown("a"), Shown("c")));
+
+        string Shown(string key) => string.Join(' ', EffectiveConfig.Values(key, config.GetValue(key))
+            .Select(leaf => $"{leaf.Path}={EffectiveConfig.TextOf(leaf.Value)}"));
+    }
+
+    [Fact]
+    public void An_object_in_a_list_merges_too_and_sets_no_key_outside()
+    {
+        var config = Parse("c { x = 1, y = 2 }, a = [${c} { y = 3 }], b = ${?a.y}");
+
+        var element = Assert.Single(config.GetValue("a").GetArray());
+        Assert.Equal((1, 3), (element.GetChildObject("x").GetInt(), element.GetChildObject("y").GetInt()));
+        Assert.False(config.HasPath("b"));
+    }
+
+    [Fact]
+    public void A_chain_of_too_many_references_is_refused() => Assert.Contains(
+        "more than 100 references",
+        Assert.Throws<SettingsException>(
+            () => Parse(string.Concat(Enumerable.Range(0, 1_000).Select(i => $"k{i} = ${{k{i + 1}}}\n")))).Message);
+
+    [Theory]
+    [InlineData("c = 1\na = ${c} {x=1}", "line 2: a: only texts, only objects or only lists can stand side by side")]
+    [InlineData("c.x = 1\na = ${c} y", "line 2: a: only texts, only objects or only lists can stand side by side")]
+    [InlineData("c = [1]\na = y ${c}", "line 2: a: only texts, only objects or only lists can stand side by side")]
+    [InlineData("c = 1\na = ${c} [2]", "line 2: a: only texts, only objects or only lists can stand side by side")]
+    [InlineData("c = 1, a = ${c}\na += 2", "line 2: a is no list: += cannot add to it")]
+    [InlineData("a = [1]\na = [${a}]", "line 2: a refers to itself")]
+    [InlineData("\na = [{ b += 1 }]", "line 2: += cannot be used within a list: give the whole list with =")]
+    [InlineData("\na + = 1", "line 2: write += without a space between the two signs")]
     [InlineData("a = 1\nb = [1, 2", "line 2: this list is not closed")]
     [InlineData("a {\n  b = 1\n", "line 1: this object is not closed")]
     [InlineData("a = [1}\n", "line 1: this list is not closed")]
@@ -82,7 +145,7 @@ public sealed class HoconTextTests
     [InlineData("\na = “b”", "line 2: '“' has to stand in quotes here")]
     [InlineData("\na = ${b", "line 2: this reference is not closed")]
     [InlineData("\na = ${}", "line 2: this reference names nothing")]
-    [InlineData("\na = ${KV_NONE}", "line 2: ${KV_NONE} is neither a key of this text nor an environment variable")]
+    [InlineData("\na = ${KV_NONE}", "line 2: ${KV_NONE} is neither a key nor an environment variable")]
     [InlineData("\na = ${a}", "line 2: a refers to itself")]
     [InlineData("a = ${b}\nb = ${a}", "line 1: a refers to itself")]
     [InlineData("\na { b = ${a} }", "line 2: a.b refers to itself")]
@@ -100,6 +163,7 @@ public sealed class HoconTextTests
         "more than 100 levels",
         Assert.Throws<SettingsException>(() => Parse(begin + string.Concat(Enumerable.Repeat(level, 99_999)))).Message);
 
-    private static Config Parse(string text) => new HoconText(new ConfigSource("x.conf", text))
-        .Parse(name => name == "KV_TEST_TEXT" ? "a \"b\" # ${c}" : null);
+    private static Config Parse(string text) => AkkaValues.ToConfig(
+        new HoconText(new ConfigSource("x.conf", text)).Over(
+            Section.Empty, new(Section.Empty), name => name == "KV_TEST_TEXT" ? "a \"b\" # ${c}" : null));
 }

@@ -92,6 +92,62 @@ public sealed class LayersTests : IDisposable
     }
 
     [Theory]
+    [InlineData("kv.hints = ${c} { batch = 7 }")]
+    [InlineData("kv.hints.batch = 7\nkv.hints = ${c}")]
+    public void A_section_that_is_referred_to_merges_with_other_keys_and_with_the_defaults(string text)
+    {
+        var file = Write("one.conf", $"c {{ window = 1h }}\n{text}");
+
+        var hints = NodeSettings.Read(ConfigLayers.Load([file], [])).Hints;
+
+        Assert.Equal((TimeSpan.FromHours(1), 7, 4000), (hints.Window, hints.Batch, hints.MaxRate));
+    }
+
+    [Fact]
+    public void References_and_additions_see_the_weaker_layers()
+    {
+        var one = Write("one.conf", "c.batch = 7, kv.ring.nodes = [\"a:1\"]");
+        var two = Write("two.conf", "kv.hints = ${?c}, kv.ring.nodes += \"b:1\", kv.http.host = ${?kv.node.host}");
+
+        var config = ConfigLayers.Load([one, two], ["kv.ring.nodes+=c:1", "akka.loggers += Mine"]);
+
+        Assert.Equal(7, config.GetInt("kv.hints.batch"));
+        Assert.Equal("127.0.0.1", config.GetString("kv.http.host"));
+        Assert.Equal(["a:1", "b:1", "c:1"], config.GetStringList("kv.ring.nodes"));
+        Assert.Equal(["KvNode.Logging.HostLogger, KvNode", "Mine"], config.GetStringList("akka.loggers"));
+    }
+
+    [Fact]
+    public void A_section_that_is_set_to_null_and_begun_anew_has_its_defaults_again()
+    {
+        var one = Write("one.conf", "kv.hints.window = 1h");
+
+        var config = ConfigLayers.Load([one], ["kv.hints=null", "kv.hints.batch=7"]);
+
+        var hints = NodeSettings.Read(config).Hints;
+        Assert.Equal((TimeSpan.FromHours(3), 7, true), (hints.Window, hints.Batch, hints.Enabled));
+    }
+
+    [Theory]
+    [InlineData("kv.tombstones.gc-grace = null", "'null' is not a duration")]
+    [InlineData("kv.hints.enabled = null", "'null' is not on or off")]
+    [InlineData("kv.http.port = null", "'null' is not a whole number")]
+    [InlineData("kv.http.max-value-size = null", "'null' is not a size")]
+    [InlineData("kv.replication.hedge-budget = \"0,1\"", "'0,1' is not a number")]
+    [InlineData("kv.replication.deadline = \"1,5\"", "'1,5' is not a duration")]
+    public void A_value_that_would_be_taken_for_another_one_is_refused(string line, string message) =>
+        Assert.Contains(message, Refusal(Write("one.conf", line)));
+
+    [Fact]
+    public void A_key_that_the_node_overrules_is_told()
+    {
+        var config = ConfigLayers.Load([], ["akka.coordinated-shutdown.exit-clr=on"]);
+
+        Assert.False(AkkaLayer.For(NodeSettings.Read(config)).GetBoolean("akka.coordinated-shutdown.exit-clr"));
+        Assert.StartsWith("akka.coordinated-shutdown.exit-clr: the node", Assert.Single(RetiredKeys.In(config)));
+    }
+
+    [Theory]
     [InlineData("utf-8")]
     [InlineData("utf-16")]
     [InlineData("utf-16BE")]

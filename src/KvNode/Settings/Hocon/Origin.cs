@@ -1,4 +1,3 @@
-using Akka.Configuration;
 using Akka.Configuration.Hocon;
 
 namespace KvNode.Settings.Hocon;
@@ -8,7 +7,7 @@ namespace KvNode.Settings.Hocon;
 /// </summary>
 internal sealed class Origin : HoconLiteral
 {
-    private Origin(string place)
+    public Origin(string place)
     {
         Value = "";
         Place = place;
@@ -19,20 +18,6 @@ internal sealed class Origin : HoconLiteral
 
     /// <summary>The location as a suffix for an error message; empty when it is unknown.</summary>
     public static string Of(HoconValue? value) => Find(value) is { } origin ? $" ({origin.Place})" : "";
-
-    public static Config Mark(Config config, ConfigSource source, IEnumerable<Field> fields)
-    {
-        foreach (var field in fields)
-        {
-            var value = config.Root;
-            foreach (var key in field.Path)
-                value = value?.GetChildObject(key);
-            value?.Values.RemoveAll(element => element is Origin);
-            value?.AppendValue(new Origin(source.Place(field.Start)));
-        }
-
-        return config;
-    }
 
     /// <summary>A section without a location of its own takes that of its first key.</summary>
     private static Origin? Find(HoconValue? value) => value?.Values.OfType<Origin>().LastOrDefault()
