@@ -109,6 +109,14 @@ groups:
           summary: "{{ $labels.instance }} has had no complete repair for {{ $value | humanizeDuration }}"
           description: "Replicas may differ, and tombstones stay. 'pbm kv repair' says which node is missing."
 
+      - alert: KvPartitionsLost
+        expr: max_over_time(kv_transfer_lost_partitions[2m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} cannot refill {{ $value }} partitions: a majority of their copies is lost"
+          description: "Their requests fail, and acknowledged writes may be gone. Restore a backup if there is one, then run 'pbm kv accept-loss'. See docs/repair.md."
+
       - alert: KvMoveStalled
         expr: sum(kv_transfer_waiting) > 0 and sum(kv_transfer_waiting) == sum(kv_transfer_active)
         for: 10m

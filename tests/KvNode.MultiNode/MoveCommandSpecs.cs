@@ -1,4 +1,3 @@
-using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using KvMessages.Admin;
 using KvNode.MultiNode.Support;
@@ -12,7 +11,7 @@ public sealed class MoveCommandSpecs : IAsyncLifetime
 
     private readonly TestCluster _cluster = TestCluster.Empty();
     private readonly HttpClient _client = new() { Timeout = Repairs.Patience };
-    private readonly int _port = FreePorts.Next();
+    private readonly Pbm _pbm = new();
 
     private TestNode First => _cluster[0];
 
@@ -20,7 +19,7 @@ public sealed class MoveCommandSpecs : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        await _cluster.Add().Start([], [.. Repairs.Quick, "kv.pbm.enabled=on", $"petabridge.cmd.port={_port}"]);
+        await _cluster.Add().Start([], [.. Repairs.Quick, .. _pbm.Settings]);
         await First.Fill(Keys);
         await _cluster.Add().Join(First);
         await Repairs.AreTheRing(First, Second);
@@ -29,19 +28,20 @@ public sealed class MoveCommandSpecs : IAsyncLifetime
     public async Task DisposeAsync()
     {
         _client.Dispose();
+        _pbm.Dispose();
         await _cluster.DisposeAsync();
     }
 
     [Fact]
     public async Task A_node_leaves_as_planned_and_still_reports_afterwards()
     {
-        await Run("join nowhere", 2, "host:remote-port");
-        await Run("repair", 0, "256 of 256");
-        await Run($"plan --leave {First.Address}", 0, "256 (50 B)");
-        await Run("cancel", 1, "no node is joining or leaving");
+        await _pbm.Run("join nowhere", 2, "host:remote-port");
+        await _pbm.Run("repair", 0, "256 of 256");
+        await _pbm.Run($"plan --leave {First.Address}", 0, "256 (50 B)");
+        await _pbm.Run("cancel", 1, "no node is joining or leaving");
 
-        await Run("leave", 0, $"{First.Address} leaves");
-        await Run("moves --wait", 0, "No move");
+        await _pbm.Run("leave", 0, $"{First.Address} leaves");
+        await _pbm.Run("moves --wait", 0, "No move");
 
         var cluster = (await _client.GetFromJsonAsync(
             new Uri($"{First.Host.Urls[0]}/v0/cluster"), AdminJson.Default.ClusterReport))!;
@@ -56,44 +56,28 @@ public sealed class MoveCommandSpecs : IAsyncLifetime
     [Fact]
     public async Task A_node_is_removed_only_when_it_is_dead_and_by_half_of_the_ring_only_with_force()
     {
-        await Run($"remove {Second.Address} --force", 1, "pbm kv leave");
+        await _pbm.Run($"remove {Second.Address} --force", 1, "pbm kv leave");
         await Second.Stop();
-        await Run("repair", 1, "incomplete");
-        await Eventually.Holds(
-            () => Send($"remove {Second.Address}"), answer => answer.Contains("no majority"), "it is seen down",
-            Repairs.Patience);
+        await _pbm.Run("repair", 1, "incomplete");
+        await _pbm.Says($"remove {Second.Address}", "no majority");
 
-        await Run($"remove {Second.Address} --force", 0, "is declared dead");
+        await _pbm.Run($"remove {Second.Address} --force", 0, "is declared dead");
 
-        await Run("moves --wait", 0, "No move");
+        await _pbm.Run("moves --wait", 0, "No move");
         await First.AssertFilled(Keys);
     }
 
     [Fact]
     public async Task The_copies_are_planned_and_changed_and_the_status_names_who_is_configured_otherwise()
     {
-        await Run("copies none", 2, "not a number of copies");
-        await Run("plan --copies 1", 0, "Copies of each key: 2");
+        await _pbm.Run("copies none", 2, "not a number of copies");
+        await _pbm.Run("plan --copies 1", 0, "Copies of each key: 2");
 
-        await Run("copies 1", 0, "a lost disk loses its keys");
+        await _pbm.Run("copies 1", 0, "a lost disk loses its keys");
 
-        await Run("moves --wait", 0, "No move");
+        await _pbm.Run("moves --wait", 0, "No move");
         await _cluster.Nodes.Hold(Keys);
-        await Run("status", 0, $"{Second.Address} has kv.replication.default-from = all");
-        await Run("copies 1", 0, "already");
-    }
-
-    private async Task Run(string command, int exitCode, string text)
-    {
-        var answer = await Send(command);
-        Assert.True(answer.Contains(text) && answer.Contains($"\"exitCode\":{exitCode}"), $"kv {command}: {answer}");
-    }
-
-    /// <returns>The last reply, as JSON.</returns>
-    private async Task<string> Send(string command)
-    {
-        using var words = JsonContent.Create($"kv {command}".Split(' '), new MediaTypeHeaderValue("application/json"));
-        using var answer = await _client.PostAsync(new Uri($"http://127.0.0.1:{_port}/commands"), words);
-        return (await answer.Content.ReadAsStringAsync()).TrimEnd().Split('\n')[^1];
+        await _pbm.Run("status", 0, $"{Second.Address} has kv.replication.default-from = all");
+        await _pbm.Run("copies 1", 0, "already");
     }
 }

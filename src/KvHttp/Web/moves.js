@@ -23,6 +23,7 @@ export function transfer(report) {
     if (!report.transfer)
         return null;
     const { stage, partitionsDone, partitions, bytesDone, bytes: total, timeLeftMs, waitsFor } = report.transfer;
+    const { partitionsLost } = report.transfer;
     const name = stages[stage] ?? stage;
     const figures = [
         partitions > 0 && `${count(partitionsDone)} of ${counted(partitions, 'partition')}`,
@@ -32,5 +33,7 @@ export function transfer(report) {
     return h('div', { class: 'transfer' },
         (partitions > 0 || !waitsFor) && h('p', null, h('strong', null, name), ` ${figures.join(', ')}`),
         partitions > 0 && h('progress', { max: partitions, value: partitionsDone, 'aria-label': name }),
+        partitionsLost > 0 && h('p', { class: 'loss' },
+            `Data loss: most copies of ${counted(partitionsLost, 'partition')} are gone. See pbm kv accept-loss.`),
         waitsFor && h('p', { class: 'quiet' }, `${name} waits for ${waitsFor}`));
 }

@@ -11,4 +11,9 @@ public sealed record TransferReport(string Stage, int PartitionsDone, int Partit
 
     /// <summary>What keeps the node from going on; null = nothing.</summary>
     public string? WaitsFor { get; init; }
+
+    /// <summary>
+    /// The partitions that have lost a majority of their copies, and wait for <c>pbm kv accept-loss</c>; null = none.
+    /// </summary>
+    public int? PartitionsLost { get; init; }
 }

@@ -19,9 +19,11 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
     /// <summary>Started first, so that it sees the node's earliest connections.</summary>
     private readonly IActorRef _connections = node.System.ActorOf(RemoteConnections.Props(), RemoteConnections.Name);
 
+    /// <summary>Starts the reports, and makes the node's readiness depend on its data.</summary>
     /// <param name="hints">Null when the node keeps none.</param>
     public IActorRef StartReporter(RepairContext repair, LocalReplica store, HintCounters? hints)
     {
+        node.Status.AddCheck(() => Readiness.WhyIncomplete(repair));
         var (shared, self) = (repair.Shared, new NodeDescription(repair, store, hints));
         return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
     }
@@ -45,7 +47,12 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
             Time = node.Time,
         }).Create();
         var moves = new MoveSources(repair, ringKeeper, settings);
-        foreach (var command in new MemberCommands(moves).Create().Concat(new MoveCommands(moves).Create()))
+        Command[] more =
+        [
+            .. new MemberCommands(moves).Create(), .. new MoveCommands(moves).Create(),
+            .. new SafetyCommands(moves).Create(),
+        ];
+        foreach (var command in more)
             store.Add(command);
         List<Command> palettes = [store, new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
         if (cluster is not null)

@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using System.Net;
+using System.Net.Http.Json;
+using KvMessages.Admin;
 
 namespace KvNode.Commands;
 
@@ -69,7 +71,7 @@ internal sealed class NodeProcess : IDisposable
                 }
 
                 var status = await StatusAsync(http, deadline.Token);
-                if (status == HttpStatusCode.OK)
+                if (status == HttpStatusCode.OK || (status is not null && await IsFetchingAsync(http, deadline.Token)))
                     return true;
                 if (status is not null && ++refusals == MostRefusals)
                 {
@@ -121,6 +123,22 @@ internal sealed class NodeProcess : IDisposable
         catch (HttpRequestException)
         {
             return null;
+        }
+    }
+
+    /// <summary>A node that is being refilled serves, but is not ready for long, or until an operator acts.</summary>
+    private async Task<bool> IsFetchingAsync(HttpClient http, CancellationToken deadline)
+    {
+        try
+        {
+            var cluster = await http.GetFromJsonAsync(
+                $"{_node.Url}/v0/cluster", AdminJson.Default.ClusterReport, deadline);
+            return cluster!.Members.Any(member => member.Address == cluster.Node
+                && member.Report?.Transfer?.Stage is "refilling" or "catching-up");
+        }
+        catch (HttpRequestException)
+        {
+            return false;
         }
     }
 

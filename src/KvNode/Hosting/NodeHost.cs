@@ -18,9 +18,9 @@ public sealed class NodeHost : IAsyncDisposable
     private readonly KvHttpServer? _http;
 
     internal NodeHost(
-        ActorSystem system, IActorRef front, Coordinators coordinators, KvHttpServer? http, Replication replication)
+        NodeContext node, IActorRef front, Coordinators coordinators, KvHttpServer? http, Replication replication)
     {
-        System = system;
+        (System, Status) = (node.System, node.Status);
         Front = front;
         Coordinators = coordinators;
         _http = http;
@@ -34,6 +34,8 @@ public sealed class NodeHost : IAsyncDisposable
     public int HttpPort => _http?.Port ?? 0;
 
     internal ActorSystem System { get; }
+
+    internal NodeStatus Status { get; }
 
     /// <summary>Takes client requests, whether they come through the listener or not.</summary>
     internal IActorRef Front { get; }

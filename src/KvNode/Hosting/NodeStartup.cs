@@ -68,7 +68,7 @@ internal static class NodeStartup
         var backup = new LiveBackup(node, settings, store.Table);
         await admin.StartCommandsAsync(settings.Pbm, repair, ringKeeper, store.Journal, cluster, backup.Take);
         http.Announce(listener);
-        return new NodeHost(system, front, coordinators, listener, shared);
+        return new NodeHost(node, front, coordinators, listener, shared);
     }
 
     private static NodeContext ContextOf(

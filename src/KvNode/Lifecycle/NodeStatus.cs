@@ -17,13 +17,14 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     private volatile string _state = "starting";
     private volatile string? _url;
     private ImmutableSortedDictionary<string, Obstacle> _obstacles = ImmutableSortedDictionary<string, Obstacle>.Empty;
+    private ImmutableList<Func<string?>> _checks = [];
 
     public DateTimeOffset StartedAt => startedAt;
 
     public ITraffic Traffic => traffic;
 
     /// <summary><c>starting</c>, <c>ready</c>, <c>not-ready</c> or <c>stopping</c>.</summary>
-    public string State => _state == Ready && Obstacles.Count > 0 ? NotReady : _state;
+    public string State => _state == Ready && Reasons.Any() ? NotReady : _state;
 
     /// <summary>As <c>http://host:port</c>; null without a listener.</summary>
     public string? Url => _url;
@@ -35,10 +36,11 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public bool IsStopping => _state == Stopping;
 
-    /// <summary>The reasons of all obstacles; null when there are none.</summary>
-    public string? Reason => Obstacles is { Count: > 0 } obstacles
-        ? string.Join("; ", obstacles.Values.Select(obstacle => obstacle.Reason))
-        : null;
+    /// <summary>The reasons of all obstacles and failing checks; null when there are none.</summary>
+    public string? Reason => string.Join("; ", Reasons) is { Length: > 0 } reasons ? reasons : null;
+
+    private IEnumerable<string> Reasons => Obstacles.Values.Select(obstacle => obstacle.Reason)
+        .Concat(Volatile.Read(ref _checks).Select(check => check()).OfType<string>());
 
     private ImmutableSortedDictionary<string, Obstacle> Obstacles => Volatile.Read(ref _obstacles);
 
@@ -56,6 +58,10 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     public void Set(string subject, Obstacle? obstacle) => ImmutableInterlocked.Update(
         ref _obstacles,
         former => obstacle is null ? former.Remove(subject) : former.SetItem(subject, obstacle));
+
+    /// <summary>While a check fails, the node is not ready, but carries out all requests.</summary>
+    /// <param name="check">Gives the reason, or null. Called from any thread, so it is never out of date.</param>
+    public void AddCheck(Func<string?> check) => ImmutableInterlocked.Update(ref _checks, all => all.Add(check));
 
     /// <summary>Why this request must not be carried out now; null = it may.</summary>
     public string? WhyRefused(ClientRequest request)

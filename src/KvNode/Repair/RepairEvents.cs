@@ -24,4 +24,18 @@ internal static class RepairEvents
 
     [LogEvent(2713, "reason")]
     public const string TransferWaits = "a move or a refill waits for {0}";
+
+    [LogEvent(2714, "partitions")]
+    public const string MajorityLost =
+        "{0} partitions cannot be refilled: a majority of their copies is lost, and acknowledged writes may be gone. "
+        + "Their requests fail until an operator runs 'pbm kv accept-loss'";
+
+    [LogEvent(2715, "partitions")]
+    public const string LossAccepted =
+        "an operator has accepted the loss: {0} partitions are refilled from the copies that are left";
+
+    [LogEvent(2716, "partitions")]
+    public const string MajorityDead =
+        "this node takes over {0} partitions of which most owners were removed by force: acknowledged writes may be "
+        + "lost";
 }

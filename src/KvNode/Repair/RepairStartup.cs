@@ -14,6 +14,8 @@ namespace KvNode.Repair;
 /// </summary>
 internal sealed class RepairStartup(RepairContext repair)
 {
+    private readonly Task _contact = MakeContact(repair);
+
     public RepairContext Context { get; } = repair;
 
     /// <summary>The <see cref="TreeServer"/>.</summary>
@@ -22,6 +24,9 @@ internal sealed class RepairStartup(RepairContext repair)
 
     /// <summary>The <see cref="Repairer"/>.</summary>
     public IActorRef Rounds { get; } = repair.Node.System.ActorOf(Props.Create<Repairer>(repair), Repairer.Name);
+
+    /// <summary>The <see cref="Surveyor"/>.</summary>
+    public IActorRef Surveys { get; } = repair.Node.System.ActorOf(Props.Create<Surveyor>(repair), Surveyor.Name);
 
     public Props KeeperOf(int partition) => Props.Create<PartitionKeeper>(partition, Context, Rounds);
 
@@ -39,7 +44,7 @@ internal sealed class RepairStartup(RepairContext repair)
     }
 
     /// <summary>Starts the background work. Call it after greeting the peers.</summary>
-    /// <param name="patience">How long to wait for a refill, so that a small store is whole when it is ready.</param>
+    /// <param name="patience">How long to wait for a refill, so that a small store is whole when it serves.</param>
     public async Task StartAsync(IActorRef ringKeeper, TimeSpan patience)
     {
         var system = Context.Node.System;
@@ -47,12 +52,23 @@ internal sealed class RepairStartup(RepairContext repair)
             system.ActorOf(Props.Create<TombstoneCollector>(Context, grace), TombstoneCollector.Name);
         var mover = system.ActorOf(
             Props.Create<Mover>(Context, ringKeeper).WithDispatcher(StorageDispatchers.Background), Mover.Name);
+        var over = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using var timer = Context.Node.Time.CreateTimer(
+            _ => over.TrySetResult(), null, patience, Timeout.InfiniteTimeSpan);
+        await Task.WhenAny(_contact, over.Task);
         if (Context.Marks.Lost(Context.Ring).Length == 0)
             return;
-        var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        mover.Tell(new Mover.Look(looked), ActorRefs.NoSender);
-        using var timer = Context.Node.Time.CreateTimer(
-            _ => looked.TrySetResult(), null, patience, Timeout.InfiniteTimeSpan);
-        await looked.Task;
+        mover.Tell(new Mover.Look(over), ActorRefs.NoSender);
+        await over.Task;
+    }
+
+    private static Task MakeContact(RepairContext repair)
+    {
+        repair.Status.Unheard = FirstContact.UnheardIn(repair.Ring, repair.Self);
+        if (repair.Status.Unheard.Count == 0)
+            return Task.CompletedTask;
+        var settled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        repair.Node.System.ActorOf(Props.Create<FirstContact>(repair, settled), FirstContact.Name);
+        return settled.Task;
     }
 }

@@ -1,9 +1,12 @@
+using KvNode.Ring;
+
 namespace KvNode.Repair;
 
 /// <summary>What this node's repairs and moves are doing, and have done since its start. Thread-safe.</summary>
 internal sealed class RepairStatus
 {
     private volatile TransferProgress? _transfer;
+    private volatile IReadOnlyList<RingMember> _unheard = [];
     private ulong _movedFor;
     private long _changedAt;
     private long _copied;
@@ -12,6 +15,9 @@ internal sealed class RepairStatus
 
     /// <summary>The node's part in a move or a refill; null = it has none.</summary>
     public TransferProgress? Transfer { get => _transfer; set => _transfer = value; }
+
+    /// <summary>The members that may yet tell this node of a loss of its data (<see cref="FirstContact"/>).</summary>
+    public IReadOnlyList<RingMember> Unheard { get => _unheard; set => _unheard = value; }
 
     /// <summary>The version of the ring with which the node has finished a stage of a move.</summary>
     public ulong MovedFor { get => Volatile.Read(ref _movedFor); set => Volatile.Write(ref _movedFor, value); }

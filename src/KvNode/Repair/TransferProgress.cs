@@ -7,6 +7,9 @@ internal sealed record TransferProgress(TransferStage Stage)
 
     public int Partitions { get; init; }
 
+    /// <summary>Those whose refill waits for an operator to accept a loss (<see cref="Moves.LossRules"/>).</summary>
+    public int PartitionsLost { get; init; }
+
     public long BytesDone { get; init; }
 
     /// <summary>Estimated from the sizes of the replicas.</summary>

@@ -25,6 +25,8 @@ internal static class MoveMetrics
             "How long this stage will take at its pace so far; 0 without an estimate.");
         Add("kv.transfer.waiting", now => now.WaitsFor is null ? 0 : 1, unit: null,
             "1 = this node's move or refill waits, usually for another node.");
+        Add("kv.transfer.lost_partitions", now => now.PartitionsLost ?? 0, "{partition}",
+            "Partitions that have lost a majority of their copies; their refill waits for 'pbm kv accept-loss'.");
 
         void Add(string name, Func<TransferReport, double> read, string? unit, string description) =>
             meter.CreateObservableGauge(

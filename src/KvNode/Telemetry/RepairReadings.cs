@@ -29,6 +29,7 @@ internal static class RepairReadings
         {
             TimeLeftMs = (long?)now.TimeLeft?.TotalMilliseconds,
             WaitsFor = now.WaitsFor,
+            PartitionsLost = now.PartitionsLost > 0 ? now.PartitionsLost : null,
         };
     }
 

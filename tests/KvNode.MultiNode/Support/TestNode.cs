@@ -1,4 +1,5 @@
 using KvNode.Settings;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode.Support;
@@ -17,6 +18,9 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
 
     /// <summary>How wrong its wall clock is from the next start on.</summary>
     public TimeSpan ClockOffset { get; set; } = clockOffset;
+
+    /// <summary>Gets its errors from the next start on.</summary>
+    public ILoggerFactory Loggers { get; set; } = NullLoggerFactory.Instance;
 
     public NodeHost Host => _host ?? throw new InvalidOperationException($"{Address} does not run");
 
@@ -44,7 +48,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
             .. more,
         ];
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
-        _host = await NodeHost.StartAsync(settings, NullLoggerFactory.Instance, new ShiftedTime(ClockOffset));
+        _host = await NodeHost.StartAsync(settings, Loggers, new ShiftedTime(ClockOffset));
         _client = new KvClient(new Uri($"http://127.0.0.1:{_host.HttpPort}"));
     }
 

@@ -58,6 +58,13 @@ public sealed class MoveGuardsTests
         Assert.Contains(Loss, Guards(Three, Three.Report("c:1"), copies: 1).WhyNotRemove("c:1", isForced: false));
 
     [Fact]
+    public void A_forced_removal_says_what_it_gives_up()
+    {
+        Assert.Contains("have lost a majority", Guards(Three, Three.Report("c:1"), copies: 1).OnRemoval("c:1"));
+        Assert.Null(Guards(Three, "c:1").OnRemoval("c:1"));
+    }
+
+    [Fact]
     public void An_owner_that_is_being_refilled_counts_as_lost()
     {
         var cluster = Three.Report("c:1").Doing("b:1", new TransferReport("refilling", 0, 256, 0, 0));

@@ -25,7 +25,7 @@ internal static class Reports
     public static ClusterReport Doing(this ClusterReport cluster, string node, TransferReport transfer) =>
         cluster.With(node, report => report with { Transfer = transfer });
 
-    private static ClusterReport With(this ClusterReport cluster, string node, Func<NodeReport, NodeReport> change)
+    public static ClusterReport With(this ClusterReport cluster, string node, Func<NodeReport, NodeReport> change)
     {
         var all = cluster.Members.Select(one => one.Address == node ? one with { Report = change(one.Report!) } : one);
         return cluster with { Members = [.. all] };

@@ -51,6 +51,20 @@ public sealed class NodeStatusTests
     }
 
     [Fact]
+    public void A_failing_check_makes_the_node_not_ready_but_refuses_nothing()
+    {
+        var reason = (string?)"it is being refilled";
+        _status.AddCheck(() => reason);
+
+        Assert.Equal(("not-ready", reason), (_status.State, _status.Reason));
+        Assert.Null(_status.WhyRefused(Put));
+
+        reason = null;
+
+        Assert.True(_status.IsReady);
+    }
+
+    [Fact]
     public void Of_several_obstacles_each_is_named_and_the_last_one_to_go_frees_the_node()
     {
         _status.Set("clock", new Obstacle("a wrong clock", OnlyWrites: true));

@@ -26,7 +26,7 @@ internal static class ClusterTables
                 : Unknown,
             member.Report?.RingVersion ?? Unknown, member.Place ?? Unknown, RepairAge(member.Report),
             MoveTables.Brief(member.Report?.Transfer), member.Reason ?? member.Report?.Reason ?? "",
-        ])) + RepairTotals(cluster) + RingNotes.Of(cluster);
+        ])) + RepairTotals(cluster) + RingNotes.Of(cluster) + MoveTables.Losses(cluster);
 
     /// <summary>How many partitions each node is the first replica of, and how many it holds.</summary>
     public static string Ring(ClusterReport cluster)

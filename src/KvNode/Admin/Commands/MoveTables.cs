@@ -12,7 +12,14 @@ internal static class MoveTables
     public static string Moves(ClusterReport cluster) => TextTable.Of(
         ["NODE", "PLACE", "STAGE", "PARTITIONS", "BYTES", "TIME LEFT", "WAITS FOR"],
         cluster.Members.Select(member => (string[])[member.Address, member.Place ?? None, .. CellsOf(member)]))
-        + $"\n{Summary(cluster)}";
+        + $"\n{Summary(cluster)}{Losses(cluster)}";
+
+    /// <summary>A further line for each node whose refill waits for an operator; usually empty.</summary>
+    public static string Losses(ClusterReport cluster) => string.Concat(cluster.Members.Select(member =>
+        member.Report?.Transfer?.PartitionsLost is { } lost
+            ? $"\nDATA LOSS: {member.Address} cannot refill {Quantity.Partitions(lost)}, of which most copies are "
+                + "lost. See 'pbm kv accept-loss'"
+            : ""));
 
     /// <summary>The stage, and the progress of all nodes together, in one line.</summary>
     /// <param name="withTime">False gives a text that changes only with the progress.</param>

@@ -17,6 +17,8 @@ internal static class Quantity
         return string.Create(CultureInfo.InvariantCulture, $"{Math.Round(value, unit == 0 ? 0 : 1)} {Units[unit]}");
     }
 
+    public static string Partitions(int count) => count == 1 ? "1 partition" : $"{count} partitions";
+
     public static string Duration(TimeSpan time) => time switch
     {
         { TotalSeconds: < 1 } => string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds:0.#} ms"),

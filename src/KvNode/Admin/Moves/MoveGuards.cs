@@ -57,6 +57,13 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
     public string? WhyNotCancel() =>
         ring.IsMoving ? null : "nothing can be cancelled: no node is joining or leaving";
 
+    /// <summary>What a forced removal gives up; null = nothing.</summary>
+    public string? OnRemoval(string address) =>
+        ring.State!.Find(address) is { IsDead: false } node && Harmed(node.Member) is > 0 and var harmed
+            ? $"{harmed} of {Key.Partitions} partitions have lost a majority of their owners, and so possibly "
+                + "acknowledged writes. If another owner is being refilled, it waits for 'pbm kv accept-loss'"
+            : null;
+
     private string? RiskOfSplit()
     {
         var answering = ring.Members.Count(node => !ring.IsDead(node) && cluster.ReportOf(node.Address) is not null);
@@ -66,16 +73,14 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
                 + "alive behind a cut link, and the ring would split in two";
     }
 
+    private string? RiskOfLoss(RingMember removed) => Harmed(removed) is > 0 and var harmed
+        ? $"{harmed} of {Key.Partitions} partitions would lose a majority of their owners, and so possibly "
+            + "acknowledged writes"
+        : null;
+
     /// <summary>After a switch, a write may still be only on the former owners.</summary>
-    private string? RiskOfLoss(RingMember removed)
-    {
-        var harmed = Enumerable.Range(0, Key.Partitions).Count(partition =>
-            LosesMajority(ring, partition, removed) || LosesMajority(ring.Former ?? ring, partition, removed));
-        return harmed == 0
-            ? null
-            : $"{harmed} of {Key.Partitions} partitions would lose a majority of their owners, and so possibly "
-                + "acknowledged writes";
-    }
+    private int Harmed(RingMember removed) => Enumerable.Range(0, Key.Partitions).Count(partition =>
+        LosesMajority(ring, partition, removed) || LosesMajority(ring.Former ?? ring, partition, removed));
 
     private bool LosesMajority(HashRing placement, int partition, RingMember removed)
     {

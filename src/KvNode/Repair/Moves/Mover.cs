@@ -87,7 +87,7 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
         _toldAt = repair.Node.Time.GetTimestamp();
         var partitions =
             stage == TransferStage.Refilling ? repair.Marks.Lost(ring) : Enumerable.Range(0, Key.Partitions);
-        _transfer = new Transfer(repair, ring, stage, partitions);
+        _transfer = new Transfer(repair, ring, stage, partitions, new LossLog(_log, repair.Self));
         _transfer.Meter.Wait(null);
         return _transfer;
     }

@@ -9,10 +9,15 @@ namespace KvNode.Repair.Moves;
 /// This node's work in one stage, with one version of the ring. It keeps no position on the disk: after a crash, the
 /// trees show what is there already.
 /// </summary>
-internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStage stage, IEnumerable<int> partitions)
+internal sealed class Transfer(
+    RepairContext repair, HashRing ring, TransferStage stage, IEnumerable<int> partitions, LossLog losses)
 {
+    /// <summary>How long one run salvages, in <see cref="RepairSettings.LookInterval"/>s.</summary>
+    private const int SalvageLooks = 10;
+
     private readonly SortedSet<int> _left = [.. partitions];
-    private readonly List<(int Partition, Party[] Parties)> _unsaved = [];
+    private readonly HashSet<int> _salvaged = [];
+    private readonly List<Job> _unsaved = [];
     private long _savedAt = repair.Node.Time.GetTimestamp();
 
     /// <summary>The partitions that were shed, until they have had their second look.</summary>
@@ -29,6 +34,8 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
 
     public TransferMeter Meter { get; } = new(stage, repair.Status, repair.Node.Time);
 
+    private bool IsRefill => stage == TransferStage.Refilling;
+
     /// <exception cref="IOException">Some partitions are left for the next call.</exception>
     public async Task RunAsync()
     {
@@ -43,17 +50,12 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
         var survey = await Survey.TakeAsync(caller, ring.Nodes.Union([self]), [.. _left]);
-        var isRefill = stage == TransferStage.Refilling && RefillRules.IsConfirmed(survey, self);
-        if (survey.Absence is { } absence && !isRefill)
+        if (survey.Absence is { } absence && !(IsRefill && RefillRules.IsConfirmed(survey, self)))
             throw new RepairException(absence);
         if (stage == TransferStage.Copying && TransferRules.Misconfigured(survey) is { } joiner)
             throw new RepairException($"{joiner}: restart it with the members' kv.replication.default-from");
 
-        _left.RemoveWhere(partition => !TransferRules.Concerns(stage, survey, self, partition));
-        var work = _left.Select(one => (Partition: one, Parties: TransferRules.Parties(stage, survey, self, one)))
-            .ToList();
-        Meter.Expect(work.Count, work.Sum(one => TransferRules.Bytes(one.Parties, self)));
-        work.RemoveAll(one => isRefill && !RefillRules.CanRefill(survey, self, one.Partition, one.Parties));
+        var work = Plan(survey);
         repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
         if (work.Exists(HasFloorRisen))
         {
@@ -65,42 +67,83 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
         var fault = await ExchangeAsync(caller, work);
         Save();
         if (_left.Count > 0)
-            throw new RepairException(fault ?? survey.Absence!);
+            throw new RepairException(fault ?? survey.Absence ?? "an operator to run 'pbm kv accept-loss'");
+    }
+
+    /// <summary>The exchanges to run now. Those that complete their partition come first.</summary>
+    private List<Job> Plan(Survey survey)
+    {
+        var self = repair.Self;
+        _left.RemoveWhere(partition => !TransferRules.Concerns(stage, survey, self, partition));
+        List<Job> all = [.. _left.Select(JobOf)];
+        Meter.Expect(all.Count, all.Sum(job => TransferRules.Bytes(job.Parties, self)));
+        if (IsRefill)
+            Meter.CountLost(losses.ReviewRefill(survey, _left));
+        else if (stage == TransferStage.CatchingUp)
+            losses.ReviewCatchUp(survey, _left);
+        all.RemoveAll(job => job.IsSalvage && _salvaged.Contains(job.Partition));
+        return [.. all.OrderBy(job => job.IsSalvage)];
+
+        Job JobOf(int partition)
+        {
+            var parties = TransferRules.Parties(stage, survey, self, partition);
+            return new Job(partition, parties, IsSalvage: IsRefill
+                && (!RefillRules.CanRefill(survey, self, partition, parties)
+                    || LossRules.NeedsConsent(survey, self, partition)));
+        }
     }
 
     /// <returns>The first failure. It does not hold up the other partitions.</returns>
-    private async Task<string?> ExchangeAsync(Caller caller, List<(int Partition, Party[] Parties)> work)
+    private async Task<string?> ExchangeAsync(Caller caller, List<Job> work)
     {
         // Requests cost twice as much while the owners catch up, so pauses would only prolong that.
         var share = stage == TransferStage.CatchingUp ? 1 : repair.Settings.TimeShare;
         var throttle = new Throttle(repair.Settings.MoveRate, share, repair.Node);
         var exchange = new PartitionExchange(repair, caller, throttle);
+        var began = repair.Node.Time.GetTimestamp();
         string? fault = null;
-        var atOnce = RefillRules.AtOnce(stage, work.SelectMany(one => one.Parties), repair.Settings);
-        foreach (var group in work.Chunk(atOnce))
+        var atOnce = RefillRules.AtOnce(stage, work.SelectMany(job => job.Parties), repair.Settings);
+        foreach (var group in work.TakeWhile(job => !job.IsSalvage || MaySalvage(began)).Chunk(atOnce))
         {
-            await Task.WhenAll(group.Select(one => OneAsync(one.Partition, one.Parties)));
+            await Task.WhenAll(group.Select(OneAsync));
             if (repair.Node.Time.GetElapsedTime(_savedAt) >= repair.Settings.LookInterval)
                 Save();
         }
 
         return fault;
 
-        async Task OneAsync(int partition, Party[] parties)
+        async Task OneAsync(Job job)
         {
             try
             {
-                await exchange.RunAsync(partition, parties);
-                _left.Remove(partition);
-                _shed?.Add(partition);
-                _unsaved.Add((partition, parties));
-                Meter.Finish(TransferRules.Bytes(parties, repair.Self));
+                await exchange.RunAsync(job.Partition, job.Parties);
+                Finish(job);
             }
             catch (RepairException e) when (!caller.IsOver)
             {
                 fault ??= e.Message;
             }
         }
+    }
+
+    /// <summary>A missing source may be back by now, and the next survey would let partitions be completed.</summary>
+    private bool MaySalvage(long began) =>
+        repair.Node.Time.GetElapsedTime(began) < SalvageLooks * repair.Settings.LookInterval;
+
+    private void Finish(Job job)
+    {
+        var bytes = TransferRules.Bytes(job.Parties, repair.Self);
+        if (job.IsSalvage)
+        {
+            _salvaged.Add(job.Partition);
+            Meter.Salvage(bytes);
+            return;
+        }
+
+        _left.Remove(job.Partition);
+        _shed?.Add(job.Partition);
+        _unsaved.Add(job);
+        Meter.Finish(bytes);
     }
 
     private void Save()
@@ -111,26 +154,35 @@ internal sealed class Transfer(RepairContext repair, HashRing ring, TransferStag
         _savedAt = repair.Node.Time.GetTimestamp();
     }
 
-    /// <summary>A new copy turns old hints away from the start. One that is shed vouches for nothing.</summary>
-    private MarkSheet Before(MarkSheet sheet, (int Partition, Party[] Parties) one) => stage switch
+    /// <summary>
+    /// A new copy turns old hints away from the start. One that is shed vouches for nothing, nor does one that is
+    /// refilled: its marks may be from another history.
+    /// </summary>
+    private MarkSheet Before(MarkSheet sheet, Job job)
     {
-        TransferStage.Shedding => sheet.With(one.Partition, sheet.Marks[one.Partition] with { Settled = Version.None }),
-        TransferStage.CatchingUp => sheet,
-        _ => sheet.Raise(one.Partition, new RepairMark(0, FloorOf(one.Parties), Version.None)),
-    };
+        if (stage is TransferStage.Shedding or TransferStage.Refilling)
+            sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });
+        return stage is TransferStage.Copying or TransferStage.Refilling
+            ? sheet.Raise(job.Partition, new RepairMark(0, FloorOf(job.Parties), Version.None))
+            : sheet;
+    }
 
-    private MarkSheet After(MarkSheet sheet, (int Partition, Party[] Parties) one)
+    private MarkSheet After(MarkSheet sheet, Job job)
     {
-        var (partition, parties) = one;
+        var (partition, parties, _) = job;
         if (parties.Any(party => party.Node == repair.Self && party.IsOwner))
             sheet = sheet.Raise(partition, new RepairMark(0, FloorOf(parties), new ExchangeRules(parties).Settled));
-        return stage == TransferStage.Refilling
+        return IsRefill
             ? sheet with { Refilled = sheet.Refilled.SetItem(partition, ring.LossOf(repair.Self)) }
             : sheet;
     }
 
-    private bool HasFloorRisen((int Partition, Party[] Parties) one) => one.Parties.Any(
-        party => party.Node == repair.Self && party.Summary.Mark.Floor < repair.Marks.Of(one.Partition).Floor);
+    private bool HasFloorRisen(Job job) => job.Parties.Any(
+        party => party.Node == repair.Self && party.Summary.Mark.Floor < repair.Marks.Of(job.Partition).Floor);
 
     private static Version FloorOf(Party[] parties) => parties.Max(party => party.Summary.Mark.Floor);
+
+    /// <param name="IsSalvage">The sources do not suffice to end the partition's refill. What they have is fetched all
+    /// the same, since they may fail too.</param>
+    private sealed record Job(int Partition, Party[] Parties, bool IsSalvage);
 }

@@ -21,6 +21,11 @@ internal sealed class TransferMeter(TransferStage stage, RepairStatus status, Ti
             Progress with { Partitions = Progress.PartitionsDone + partitions, Bytes = Progress.BytesDone + bytes });
     }
 
+    public void CountLost(int partitions) => Publish(Progress with { PartitionsLost = partitions });
+
+    /// <summary>A partition has got what there is so far, but is not done.</summary>
+    public void Salvage(long bytes) => Publish(Progress with { BytesDone = Progress.BytesDone + bytes });
+
     /// <summary>One partition is done.</summary>
     public void Finish(long bytes)
     {

@@ -87,12 +87,15 @@ internal sealed class MemberCommands(MoveSources sources)
         var joiners = await sources.ProbeAsync(coming, end);
         var cluster = await sources.DescribeAsync(end);
         var (ring, settings) = (sources.Context.Ring, sources.Context.Shared.Settings);
-        var change = decide(new MoveGuards(ring, cluster, settings.ConfiguredCopies), cluster);
+        var guards = new MoveGuards(ring, cluster, settings.ConfiguredCopies);
+        var change = decide(guards, cluster);
         var after = sources.Preview(ring.State!, change);
         await sources.ChangeAsync(change, end);
 
         var notes = new MoveNotes(ring.State!, after, cluster, settings.DefaultFrom);
-        var lines = notes.Effects([.. coming, .. going]).Concat(notes.Warnings(joiners).Select(MoveTables.Warning));
+        var losses = going.Where(node => after.Find(node) is { IsDead: true }).Select(guards.OnRemoval);
+        var lines = notes.Effects([.. coming, .. going])
+            .Concat(losses.OfType<string>().Concat(notes.Warnings(joiners)).Select(MoveTables.Warning));
         if (RingMove.Advance(after).Version != after.Version)
             lines = lines.Append("Follow the move with 'pbm kv moves --wait'");
         return new Answer(string.Join('\n', lines.DefaultIfEmpty("The ring is already set that way")));

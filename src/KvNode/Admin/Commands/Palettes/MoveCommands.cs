@@ -32,7 +32,8 @@ internal sealed class MoveCommands(MoveSources sources)
 
     private async Task<Answer> PlanAsync(ParseResult given, CancellationToken end)
     {
-        var (context, ring) = (sources.Context, sources.Context.Ring);
+        var survey = await sources.SurveyAsync(end);
+        var (context, ring) = (sources.Context, survey.Ring);
         RingChange[] changes =
         [
             .. (given.GetValue(_join) ?? []).Select(node => new TakeIn(node)),
@@ -42,7 +43,6 @@ internal sealed class MoveCommands(MoveSources sources)
         var (before, state) = changes.Length == 0
             ? (ring.Former ?? ring, ring.State!)
             : (ring, sources.Preview(ring.State!, new Together(changes)));
-        var survey = await sources.SurveyAsync(ring);
         if (!survey.Answers.Any(answer => ring.Members.Contains(answer.Node)))
             throw new CommandFailedException($"no member has told the sizes of its partitions: {survey.Absence}");
 

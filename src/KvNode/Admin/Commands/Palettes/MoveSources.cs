@@ -1,5 +1,4 @@
 using Akka.Actor;
-using KvMessages;
 using KvMessages.Admin;
 using KvNode.Membership;
 using KvNode.Repair;
@@ -11,7 +10,7 @@ using KvNode.Settings;
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>
-/// The calls into the node that <see cref="MemberCommands"/> and <see cref="MoveCommands"/> make. Failures are
+/// The calls into the node that the commands about members, moves and refills make. Failures are
 /// <see cref="CommandFailedException"/>s.
 /// </summary>
 internal sealed class MoveSources(RepairStartup repair, IActorRef ringKeeper, AdminSettings settings)
@@ -36,14 +35,9 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef ringKeeper, Ad
         return (await Task.WhenAll(asked)).ToDictionary();
     }
 
-    public async Task<Survey> SurveyAsync(HashRing ring)
-    {
-        var survey =
-            await Survey.TakeAsync(new Caller(Context, ring), ring.Nodes, [.. Enumerable.Range(0, Key.Partitions)]);
-        // The last answer resumes this method on the thread of a link, which has requests to carry.
-        await Task.Yield();
-        return survey;
-    }
+    /// <summary>Of all partitions on all nodes. Its questions have their own timeout.</summary>
+    public async Task<Survey> SurveyAsync(CancellationToken end) =>
+        (await repair.Surveys.Ask<Surveyor.Taken>(new Surveyor.Take(), Timeout.InfiniteTimeSpan, end)).Survey;
 
     /// <summary>What a change would make of a state.</summary>
     public RingState Preview(RingState ring, RingChange change)

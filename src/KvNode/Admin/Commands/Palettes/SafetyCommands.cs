@@ -1,0 +1,92 @@
+using System.CommandLine;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using KvMessages;
+using KvNode.Admin.Moves;
+using KvNode.Repair.Moves;
+
+namespace KvNode.Admin.Commands.Palettes;
+
+/// <summary>The commands of the palette <c>kv</c> that prevent a loss of data, or accept one.</summary>
+internal sealed class SafetyCommands(MoveSources sources)
+{
+    private readonly Argument<string[]> _node =
+        Addresses.Argument("address", "host:remote-port of the node [default: this one]", ArgumentArity.ZeroOrOne);
+
+    private readonly Option<bool> _wait = new("--wait")
+    {
+        Description = "returns when the node can stop",
+        Arity = ArgumentArity.Zero,
+    };
+
+    private readonly Option<bool> _force = new("--force")
+    {
+        Description = "gives the writes up; without it, the command only describes the loss",
+        Arity = ArgumentArity.Zero,
+    };
+
+    public Command[] Create() =>
+    [
+        new NodeCommand("can-stop", "Succeeds if every partition keeps an intact majority without a node", CanStopAsync)
+            { _node, _wait },
+        new NodeCommand("accept-loss", "Ends the refills of partitions that have lost most copies", AcceptLossAsync)
+            { _force },
+    ];
+
+    private async IAsyncEnumerable<Answer> CanStopAsync(
+        ParseResult given, [EnumeratorCancellation] CancellationToken end)
+    {
+        var node = given.GetValue(_node) is [var named] ? named : sources.Context.Self.Address;
+        string? told = null;
+        while (await JudgeAsync(node, end) is ({ } refusal, var isFinal))
+        {
+            if (isFinal || !given.GetValue(_wait))
+                throw new CommandFailedException($"{node} cannot stop: {refusal}");
+            if (refusal != told && NodeCommand.JsonIn(given) is null)
+                yield return new Answer($"{node} cannot stop yet: {refusal}");
+            told = refusal;
+            await sources.PauseAsync(end);
+        }
+
+        yield return new Answer(
+            $"{node} can stop: every partition keeps an intact majority without it",
+            JsonSerializer.Serialize(new { node, canStop = true }));
+    }
+
+    /// <summary>The survey comes last, since the report may wait for a silent node.</summary>
+    private async Task<StopRules.Verdict> JudgeAsync(string node, CancellationToken end)
+    {
+        var unfit = StopRules.UnfitIn(await sources.DescribeAsync(end));
+        return StopRules.Judge(await sources.SurveyAsync(end), node, unfit);
+    }
+
+    private async Task<Answer> AcceptLossAsync(ParseResult given, CancellationToken end)
+    {
+        var survey = await sources.SurveyAsync(end);
+        var loss = LossRules.Unaccepted(survey) ?? throw new CommandFailedException(
+            "there is no loss to accept" + (survey.Absence is { } absence ? $" without an answer from {absence}" : ""));
+        if (loss.Absent.Length > 0)
+        {
+            throw new CommandFailedException(
+                $"{Describe(loss)}\nNothing was accepted, because {survey.Absence}. A node that does not answer may "
+                + "still hold these writes: bring it back, or remove it with 'pbm kv remove'");
+        }
+
+        sources.Preview(survey.Ring.State!, loss.Acceptance);
+        if (!given.GetValue(_force))
+        {
+            throw new CommandFailedException(
+                $"{Describe(loss)}\nNothing was accepted. If one of these nodes has a backup, restore it first: the "
+                + "refills keep what it holds. To give the writes up for good, add --force");
+        }
+
+        await sources.ChangeAsync(loss.Acceptance, end);
+        return new Answer($"{Describe(loss)}\nThe loss is accepted. Follow the refills with 'pbm kv moves --wait'");
+    }
+
+    private static string Describe(Loss loss) =>
+        $"{loss.Partitions} of {Key.Partitions} partitions have lost a majority of their copies, on "
+        + $"{string.Join(", ", loss.Nodes.Select(node => node.Address).Order(StringComparer.Ordinal))}. "
+        + $"{loss.WithoutIntactCopy} of them have no intact copy left.\nWrites and deletions that only those nodes "
+        + "held are gone: their keys will be missing, or have an older value.";
+}

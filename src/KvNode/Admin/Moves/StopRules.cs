@@ -1,0 +1,77 @@
+using KvMessages;
+using KvMessages.Admin;
+using KvNode.Repair.Exchange;
+using KvNode.Ring;
+
+namespace KvNode.Admin.Moves;
+
+/// <summary>
+/// Decides whether a node may stop: every partition must keep a majority of intact owners without it, in a move under
+/// both placements. Quorum requests then go on, and no acknowledged write depends on that node's disk.
+/// </summary>
+internal static class StopRules
+{
+    /// <param name="survey">Of all partitions.</param>
+    /// <param name="address">Canonical.</param>
+    /// <param name="unfit">The nodes that do not count although they answer, each with the reason.</param>
+    public static Verdict Judge(Survey survey, string address, IReadOnlyDictionary<string, string> unfit)
+    {
+        var ring = survey.Ring;
+        if (!ring.State!.Nodes.Any(node => node.Address == address))
+            return new Verdict($"it is no node of the ring ({string.Join(", ", ring.Nodes)})", IsFinal: true);
+        if (ring.State.Find(address) is { Status: RingStatus.Up, IsDead: false, Incarnation: 0 })
+            return new Verdict("the asked node has never heard from it, so it may hold the only copy of some writes");
+
+        var answers = survey.Answers.ToDictionary(answer => answer.Node, answer => answer.Roots.Partitions);
+        var endangered = (
+            from placement in new[] { ring, ring.Next, ring.Former }.OfType<HashRing>()
+            from partition in Enumerable.Range(0, Key.Partitions)
+            let owners = survey.Owners(placement, partition).AsSpan().ToArray()
+            let others = Array.FindAll(owners, node => node.Address != address)
+            let faults = others.Select(node => FaultOf(node, partition)).OfType<string>().ToArray()
+            let majority = Quorum.Majority(owners.Length).Ack
+            where others.Length - faults.Length < majority
+            select new Shortage(partition, owners.Length, others.Length < majority, faults)).ToList();
+        return endangered.Count == 0 ? new Verdict(Refusal: null) : Refuse(survey, endangered);
+
+        string? FaultOf(RingMember node, int partition) =>
+            ring.IsDead(node) ? $"{node} is dead, and its partitions have not been moved yet"
+            : !answers.TryGetValue(node, out var copies) ? $"{node} does not answer"
+            : !copies[partition].IsWhole ? $"{node} is being refilled"
+            : unfit.TryGetValue(node.Address, out var reason) ? $"{node} {reason}"
+            : null;
+    }
+
+    /// <summary>The nodes whose copies cannot be relied on, by their own reports.</summary>
+    public static Dictionary<string, string> UnfitIn(ClusterReport cluster) => cluster.Members
+        .Select(member => (member.Address, Reason: WhyUnfit(member.Report)))
+        .Where(member => member.Reason is not null).ToDictionary(member => member.Address, member => member.Reason!);
+
+    private static string? WhyUnfit(NodeReport? report) => report switch
+    {
+        null => "does not answer",
+        { State: "starting" or "stopping" } => $"is {report.State}",
+        { Storage.DamagedRows: > 0 } => "has damaged rows",
+        _ => null,
+    };
+
+    private static Verdict Refuse(Survey survey, List<Shortage> endangered)
+    {
+        var reasons = endangered.SelectMany(one => one.Faults).Distinct().Order(StringComparer.Ordinal).ToList();
+        var tooFew = endangered.Find(one => one.HasTooFewCopies);
+        if (tooFew is not null)
+            reasons.Add($"a majority needs all copies of a key, since the ring keeps only {tooFew.Copies}");
+        var partitions = endangered.DistinctBy(one => one.Partition).Count();
+        return new Verdict(
+            $"{partitions} of {Key.Partitions} partitions would have no intact majority: {string.Join("; ", reasons)}"
+            + (survey.Absence is { } absence ? $" ({absence})" : ""),
+            IsFinal: tooFew is not null && !survey.Ring.IsMoving && survey.Answers.Count > 0);
+    }
+
+    /// <param name="Refusal">Why the node must not stop; null = it may.</param>
+    /// <param name="IsFinal">Waiting does not help.</param>
+    internal sealed record Verdict(string? Refusal, bool IsFinal = false);
+
+    /// <param name="HasTooFewCopies">Even if all other owners were intact, they would be no majority.</param>
+    private sealed record Shortage(int Partition, int Copies, bool HasTooFewCopies, string[] Faults);
+}

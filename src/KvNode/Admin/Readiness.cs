@@ -1,0 +1,48 @@
+using KvNode.Admin.Commands;
+using KvNode.Repair;
+using KvNode.Ring;
+
+namespace KvNode.Admin;
+
+/// <summary>
+/// Whoever sees a node ready may stop the next one, or replace its disk. So a node is not ready while the others hold
+/// data for it, although it coordinates requests.
+/// </summary>
+internal static class Readiness
+{
+    /// <returns>Null when the node holds its share. Thread-safe.</returns>
+    public static string? WhyIncomplete(RepairContext repair)
+    {
+        // Before the ring is read: a member is struck off only after the ring that tells of a loss is in use.
+        if (repair.Status.Unheard is { Count: > 0 } unheard)
+        {
+            return "this node has a new data folder, and waits to hear from "
+                + $"{string.Join(", ", unheard)} whether it has lost an earlier one";
+        }
+
+        var ring = repair.Ring;
+        var stage = repair.StageIn(ring);
+        var progress = repair.Status.Transfer is { } begun && begun.Stage == stage ? begun : null;
+        if (stage == TransferStage.Refilling)
+            return OfRefill(repair.Marks.Lost(ring).Length, progress);
+        // Only the new node: all members may gain partitions at once, and a load balancer would then have none left.
+        return ring.State!.Find(repair.Self.Address) is { Status: RingStatus.Arriving } ? OfArrival(progress) : null;
+    }
+
+    private static string OfRefill(int partitions, TransferProgress? progress) =>
+        $"this node has lost its data, and is being refilled: {Left(partitions, progress)}{Wait(progress)}";
+
+    private static string OfArrival(TransferProgress? progress) => "this node has joined the ring, and the move is "
+        + (progress?.Partitions - progress?.PartitionsDone is > 0 and var left
+            ? $"catching up: {Left(left, progress)}"
+            : "catching up")
+        + Wait(progress);
+
+    private static string Left(int partitions, TransferProgress? progress) =>
+        $"{Quantity.Partitions(partitions)} left"
+        + (progress?.Bytes - progress?.BytesDone is > 0 and var bytes ? $", about {Quantity.Bytes(bytes)}" : "")
+        + (progress?.TimeLeft is { TotalSeconds: >= 1 } time ? $", {Quantity.Duration(time)}" : "");
+
+    private static string Wait(TransferProgress? progress) =>
+        progress?.WaitsFor is { } reason ? $"; it waits for {reason}" : "";
+}

@@ -1,0 +1,19 @@
+using KvNode.Membership;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Moves;
+
+/// <summary>Gives up the writes that only these nodes' lost data folders held (<see cref="LossRules"/>).</summary>
+/// <param name="Incarnations">By ordinal: the incarnations that the operator was told about.</param>
+internal sealed record AcceptLoss(IReadOnlyDictionary<int, long> Incarnations) : RingChange
+{
+    public override RingState ApplyTo(RingState ring, RingNode self, long now) => ring.Allows(RingLevel.Identified)
+        ? ring.WithEach(node => Incarnations.TryGetValue(node.Ordinal, out var seen) ? Accept(node, seen) : node)
+        : throw new InvalidOperationException(
+            "the ring cannot record an accepted loss until all its nodes run this release and have been up together. "
+            + "Finish the upgrade first");
+
+    private static RingNode Accept(RingNode node, long incarnation) => node.Incarnation == incarnation
+        ? node with { AcceptedLoss = incarnation }
+        : throw new InvalidOperationException($"{node.Address} has just lost its data again. Repeat the command");
+}

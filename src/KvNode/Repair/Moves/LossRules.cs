@@ -1,0 +1,72 @@
+using KvMessages;
+using KvNode.Repair.Exchange;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Moves;
+
+/// <summary>
+/// Decides where acknowledged writes may be lost. A write is acknowledged by a majority of its partition's owners, so
+/// it may be gone once a majority has lost its copy. In a move that holds for the former owners as well.
+/// </summary>
+internal static class LossRules
+{
+    /// <summary>
+    /// The owners that are dead or wait for the partition's refill, if they are a majority; else none. An owner that
+    /// has not answered may be intact, and is not among them.
+    /// </summary>
+    public static RingMember[] LostMajority(Survey survey, int partition)
+    {
+        var parties = survey.Parties(partition, _ => Role.Source);
+        return
+        [
+            .. OwnersOf(survey, partition).SelectMany(owners => Array.FindAll(owners, HasLostCopy) is var lost
+                && lost.Length >= Quorum.Majority(owners.Length).Ack ? lost : []).Distinct(),
+        ];
+
+        bool HasLostCopy(RingMember node) =>
+            survey.Ring.IsDead(node) || Array.Exists(parties, party => party.Node == node && !party.Summary.IsWhole);
+    }
+
+    /// <summary>
+    /// Whether the node's refill of the partition needs an operator's consent. A consent covers only the losses that
+    /// were known when it was given: one more emptied owner needs a new one.
+    /// </summary>
+    public static bool NeedsConsent(Survey survey, RingMember self, int partition) =>
+        LostMajority(survey, partition) is var lost && lost.Contains(self) && !IsAccepted(survey.Ring, lost);
+
+    /// <summary>
+    /// Whether a majority of the owners was declared dead, which an operator can only do by force. No refill waits
+    /// then, and the move goes on with the remaining copies.
+    /// </summary>
+    public static bool HasDeadMajority(Survey survey, int partition) => OwnersOf(survey, partition)
+        .Any(owners => owners.Count(survey.Ring.IsDead) >= Quorum.Majority(owners.Length).Ack);
+
+    /// <param name="survey">Of all partitions.</param>
+    /// <returns>The loss for which refills wait; null = there is none.</returns>
+    public static Loss? Unaccepted(Survey survey)
+    {
+        var ring = survey.Ring;
+        int[] partitions =
+            [.. Enumerable.Range(0, Key.Partitions).Where(one => !IsAccepted(ring, LostMajority(survey, one)))];
+        if (partitions.Length == 0)
+            return null;
+        RingMember[] lost = [.. partitions.SelectMany(one => LostMajority(survey, one)).Distinct()];
+        var owners = partitions.SelectMany(one => OwnersOf(survey, one)).SelectMany(nodes => nodes);
+        var absent = owners.Except(survey.Answers.Select(answer => answer.Node)).Where(node => !ring.IsDead(node));
+        return new Loss(
+            partitions.Length, partitions.Count(one => !HasIntactOwner(survey, one)), lost, [.. absent],
+            new AcceptLoss(lost.Where(node => !ring.IsDead(node)).ToDictionary(node => node.Ordinal, ring.LossOf)));
+    }
+
+    private static bool IsAccepted(HashRing ring, RingMember[] lost) => Array.TrueForAll(lost, node =>
+        ring.IsDead(node) || ring.State!.Nodes.Any(
+            known => known.Ordinal == node.Ordinal && known.AcceptedLoss == known.Incarnation));
+
+    private static bool HasIntactOwner(Survey survey, int partition) => Array.Exists(
+        survey.Parties(partition, _ => Role.Source), party => party is { IsOwner: true, Summary.IsWhole: true });
+
+    /// <summary>One list for each placement under which writes may have been acknowledged.</summary>
+    private static IEnumerable<RingMember[]> OwnersOf(Survey survey, int partition) =>
+        new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>()
+            .Select(placement => survey.Owners(placement, partition).AsSpan().ToArray());
+}
