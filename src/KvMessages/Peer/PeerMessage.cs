@@ -38,4 +38,10 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
 
     /// <summary>What the sender takes for the ring's time, in the same unit; null = it does not know.</summary>
     public long? RingTime { get; init; }
+
+    /// <summary>
+    /// The sender's settings that should be the same on all nodes, one <c>key=value</c> a line; null = its release
+    /// announces none.
+    /// </summary>
+    public string? Settings { get; init; }
 }

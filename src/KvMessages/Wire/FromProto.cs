@@ -67,6 +67,7 @@ internal static class FromProto
         AskedAt = proto.HasAskedAt ? proto.AskedAt : null,
         Time = proto.Time,
         RingTime = proto.HasRingTime ? proto.RingTime : null,
+        Settings = proto.HasSettings ? proto.Settings : null,
     };
 
     public static PeerCluster Map(Proto.PeerCluster proto) => new(

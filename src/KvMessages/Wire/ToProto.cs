@@ -129,6 +129,8 @@ internal static class ToProto
         var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
         if (alive.RingTime is { } ringTime)
             proto.RingTime = ringTime;
+        if (alive.Settings is { } settings)
+            proto.Settings = settings;
         if (alive.AskedAt is { } askedAt)
             proto.AskedAt = askedAt;
         return proto;

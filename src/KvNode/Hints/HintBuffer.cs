@@ -9,7 +9,7 @@ namespace KvNode.Hints;
 /// Hints on their way from the coordinators to the disk. Coordinators never wait: a full buffer drops new hints and
 /// counts them. Safe to use from all threads.
 /// </summary>
-/// <param name="capacity">In bytes of memory.</param>
+/// <param name="capacity">In bytes of memory. A single hint may be larger.</param>
 public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvider time) : IHintSink
 {
     /// <summary>Bytes that a hint's objects take in addition to its record size.</summary>
@@ -29,7 +29,7 @@ public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvide
         bool isFirst;
         lock (_lock)
         {
-            if (_bytes + size > capacity)
+            if (_bytes + size > capacity && _hints.Count > 0)
             {
                 counters.Add(HintOutcome.DiskSlow);
                 return;

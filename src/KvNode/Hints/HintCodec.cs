@@ -17,15 +17,10 @@ internal static class HintCodec
 
     private const int FixedSize = sizeof(long) + (2 * sizeof(ushort));
     private const int ChecksumAt = sizeof(uint);
-    private const int MaxOverhead = 2 * Key.MaxBytes;
 
     /// <summary>The size of the whole record, in bytes.</summary>
     public static int SizeOf(Entry entry) =>
         HeaderSize + FixedSize + entry.Key.Utf8.Length + EntryCodec.SizeOf(entry);
-
-    /// <summary>An upper bound on the size of a record, even with the longest key.</summary>
-    /// <param name="maxValue">The size of the longest value, in bytes.</param>
-    public static int MaxSizeOf(int maxValue) => maxValue + MaxOverhead;
 
     public static byte[] ToBytes(Hint hint)
     {

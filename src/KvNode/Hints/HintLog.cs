@@ -266,7 +266,7 @@ internal sealed class HintLog : IDisposable
         .Select(digits => int.Parse(digits, CultureInfo.InvariantCulture))
         .Order();
 
-    private HintSegment Segment(int number) => new(_folder, NameOf(number), number, _limits.MaxRecord);
+    private HintSegment Segment(int number) => new(_folder, NameOf(number), number);
 
     private string NameOf(int number) => string.Create(CultureInfo.InvariantCulture, $"{_prefix}{number:D8}{Suffix}");
 }

@@ -2,5 +2,4 @@ namespace KvNode.Hints;
 
 /// <param name="MaxSize">The most bytes in the log of one peer.</param>
 /// <param name="SegmentSize">The most bytes in a segment, unless it holds a single larger hint.</param>
-/// <param name="MaxRecord">A record that claims more bytes than this is damaged.</param>
-internal sealed record HintLogLimits(long MaxSize, long SegmentSize, int MaxRecord);
+internal sealed record HintLogLimits(long MaxSize, long SegmentSize);

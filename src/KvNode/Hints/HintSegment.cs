@@ -3,7 +3,7 @@ using System.Buffers;
 namespace KvNode.Hints;
 
 /// <summary>One file of a log: a sequence of records. The segment ends at the first torn or damaged record.</summary>
-internal sealed class HintSegment(IHintFolder folder, string name, int number, int maxRecord) : IDisposable
+internal sealed class HintSegment(IHintFolder folder, string name, int number) : IDisposable
 {
     /// <summary>Bytes read at a time, since most hints are small.</summary>
     private const int BlockSize = 64 * 1024;
@@ -116,7 +116,7 @@ internal sealed class HintSegment(IHintFolder folder, string name, int number, i
             return null;
         if (Bytes(position, HintCodec.HeaderSize) is not { Length: > 0 } header)
             return null;
-        var length = HintCodec.LengthIn(header.Span, Math.Min(maxRecord, end - position));
+        var length = HintCodec.LengthIn(header.Span, Math.Min(Array.MaxLength, end - position));
         if (length == 0 || Bytes(position, (int)length) is not { Length: > 0 } record)
             return null;
         // Copy the record, or the entry would keep the whole block in memory.

@@ -23,12 +23,11 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
 
     /// <summary>Call this before greeting the peers, which then ask for their hints.</summary>
     /// <returns>Where coordinators leave hints; null when none are kept.</returns>
-    public HintBuffer? Start(IHintFolder folder, int maxValueSize)
+    public HintBuffer? Start(IHintFolder folder)
     {
         var time = new RingTimeProvider(shared.Clock, node.Time);
         var buffer = settings.Enabled ? new HintBuffer(settings.MaxWaiting, _counters, time) : null;
-        var limits = new HintLogLimits(
-            settings.MaxSize, Math.Min(LargestSegment, settings.MaxSize / 4), HintCodec.MaxSizeOf(maxValueSize));
+        var limits = new HintLogLimits(settings.MaxSize, Math.Min(LargestSegment, settings.MaxSize / 4));
         var retention = new HintRetention(settings.Window, time, (peer, hint) => IsReplica(shared.Ring, peer, hint))
         {
             IsGone = peer => peer != shared.Peers.Self.Member.Address && shared.Peers.FindOther(peer) is null,

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Akka.Configuration;
 using KvNode.Files;
+using KvNode.Remoting;
 using KvNode.Settings;
 using KvNode.Storage;
 
@@ -12,9 +13,6 @@ namespace KvNode.Hosting;
 /// </summary>
 internal static class AkkaLayer
 {
-    /// <summary>Room in a remoting frame besides the value or page: key, version, actor paths.</summary>
-    private const int FrameOverhead = 64 * 1024;
-
     public static Config For(NodeSettings settings)
     {
         var plugin = Plugin(settings);
@@ -25,7 +23,7 @@ internal static class AkkaLayer
               remote.dot-netty.tcp {
                 hostname = {{ConfigLayers.Quote(settings.Host)}}
                 port = {{settings.RemotePort.ToString(CultureInfo.InvariantCulture)}}
-                maximum-frame-size = {{FrameOf(settings)}}b
+                maximum-frame-size = {{FrameSize.Default}}b
               }
               persistence.journal.sql { {{plugin}} }
             }
@@ -59,10 +57,6 @@ internal static class AkkaLayer
     /// <summary>True for a custom journal database, in which <see cref="JournalFile"/> has created no table.</summary>
     private static bool IsElsewhere(NodeSettings settings) =>
         settings.Config.HasPath("akka.persistence.journal.sql.connection-string");
-
-    /// <summary>A page of a range is as large as a chunk, unless it holds a single value.</summary>
-    private static long FrameOf(NodeSettings settings) =>
-        (long)Math.Max(settings.Http.MaxValueSize, settings.Range.ChunkSize) + FrameOverhead;
 
     private static string AkkaLevel(LogSettings log) => log.Level switch
     {

@@ -1,4 +1,5 @@
 using System.Net;
+using KvNode.Remoting;
 using KvNode.Ring;
 
 namespace KvNode.Settings;
@@ -53,7 +54,7 @@ public sealed record ListenerSettings
         Enabled = reader.Switch("kv.http.enabled"),
         Host = HostOf(reader),
         Port = reader.Number("kv.http.port", 0, ushort.MaxValue),
-        MaxValueSize = reader.Size("kv.http.max-value-size", 1, 1 << 30),
+        MaxValueSize = reader.Size("kv.http.max-value-size", 1, FrameSize.LargestContent),
         MaxTimeout = reader.Duration("kv.http.max-timeout", AMillisecond),
         MaxInFlight = reader.Number("kv.http.max-in-flight", 1, int.MaxValue),
         OverloadWait = reader.DurationOr("off", "kv.http.overload-wait", AMillisecond),

@@ -2,6 +2,7 @@ using Akka.Configuration;
 using KvNode.Clock;
 using KvNode.Hosting;
 using KvNode.Membership;
+using KvNode.Remoting;
 using KvNode.Repair;
 
 namespace KvNode.Settings;
@@ -71,6 +72,21 @@ public sealed record NodeSettings
     /// <summary>This node's name in the ring, unless <see cref="RemotePort"/> is 0.</summary>
     public string Address => $"{Host}:{RemotePort}";
 
+    /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
+    internal int FormerFrame => Config.HasPath(FrameSize.Key)
+        ? (int)Config.GetByteSize(FrameSize.Key)!.Value
+        : Math.Max(Http.MaxValueSize, Range.ChunkSize) + FrameSize.Overhead;
+
+    /// <summary>The keys that should have the same value on all nodes, with their values in one spelling.</summary>
+    internal IReadOnlyDictionary<string, string> Common => new Dictionary<string, string>
+    {
+        ["kv.clock.max-drift"] = TextOf(Clock.MaxDrift),
+        ["kv.tombstones.gc-grace"] = TextOf(Repair.Grace),
+        ["kv.repair.interval"] = TextOf(Repair.Interval),
+        ["kv.cluster.sharding"] = Membership.Sharding ? "on" : "off",
+        [FrameSize.Key] = $"{Config.GetByteSize(FrameSize.Key, FrameSize.Default)}b",
+    };
+
     /// <exception cref="SettingsException">Lists every unknown key or invalid value.</exception>
     public static NodeSettings Read(Config config)
     {
@@ -117,4 +133,6 @@ public sealed record NodeSettings
         reader.ThrowIfFaulty();
         return settings;
     }
+
+    private static string TextOf(TimeSpan? duration) => duration is { } some ? Quantity.Text(some) : "off";
 }

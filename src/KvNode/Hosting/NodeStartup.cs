@@ -49,10 +49,10 @@ internal static class NodeStartup
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
         peers.Serve(ringKeeper, partitions, ranges.Pages, repair.Trees, marks.Refusal);
         var handoff = new HintStartup(node, settings.Hints, shared);
-        var hints = handoff.Start(storage.OpenHints(), settings.Http.MaxValueSize);
+        var hints = handoff.Start(storage.OpenHints());
         shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };
         var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
-        await peers.GreetAsync(settings.Peers, settings.Replication.SlowAfter);
+        await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter);
         await handoff.CatchUpAsync();
         await repair.StartAsync(ringKeeper, settings.Hints.CatchUpTimeout);
         var cluster = ClusterStartup.Start(
@@ -105,7 +105,8 @@ internal static class NodeStartup
         var clock = ClockStartup.Start(
             node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
             ring.Ring.Members.Union([ring.Self]).Count());
-        var peers = new PeerStartup(node, settings.Replication.Health, ring.Ring, ring.Self, clock);
+        var peers = new PeerStartup(
+            node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
         var shared = new Replication(peers.Table, clock, settings.Replication, node.Time);
         var ringKeeper = ring.Start(
             node, settings.RingKeeping, settings.Ring, peers.Table, settings.Replication,

@@ -44,4 +44,10 @@ internal static class PeerEvents
     [LogEvent(2123, "peers", "difference")]
     public const string ClocksDiffer =
         "the clocks of this node and of {0} are {1} s apart, and nobody can tell which is right: set them";
+
+    [LogEvent(2131, "peer", "difference")]
+    public const string SettingsDiffer = "{0} is configured differently: {1}. Give all nodes the same value";
+
+    [LogEvent(2132, "peer")]
+    public const string SettingsAgree = "the configuration of {0} agrees with this node's again";
 }

@@ -13,11 +13,12 @@ namespace KvNode.Peers;
 /// a steady pace, notes broken connections and closes dead ones. It records its findings in the <see cref="Peer"/>s,
 /// which the coordinators read.
 /// </summary>
+/// <param name="common">The settings that should be the same on all nodes.</param>
 /// <param name="slowAfter">A question that is open this long counts as slow.</param>
 /// <param name="settled">Done when each peer has answered the first hello or is down, or at its timeout.</param>
 internal sealed class PeerMonitor(
-    NodeContext node, PeerSettings settings, PeerTable peers, HybridClock clock, TimeSpan slowAfter,
-    TaskCompletionSource settled) : UntypedActor
+    NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
+    HybridClock clock, TimeSpan slowAfter, TaskCompletionSource settled) : UntypedActor
 {
     public const string Name = "peers";
 
@@ -29,6 +30,7 @@ internal sealed class PeerMonitor(
         reason => node.Status.Set("clock", reason is null ? null : new Obstacle(reason, OnlyWrites: true)),
         Context.GetLogger());
 
+    private readonly SettingsWatch _settings = new(common, Context.GetLogger());
     private readonly PeerConnections _connections = new(node.Remoting.LongestDial + settings.SilentAfter, node.Time);
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
     private readonly Dictionary<Peer, ulong> _incarnations = [];
@@ -65,11 +67,12 @@ internal sealed class PeerMonitor(
         {
             case PeerHello hello:
                 Heard(hello, isAnswer: false);
-                Sender.Tell(_clocks.Answer(_alive, hello), Self);
+                Sender.Tell(_clocks.Answer(_settings.Answer(_alive), hello), Self);
                 break;
             case PeerAlive alive:
                 Heard(alive, isAnswer: true);
                 _clocks.Hear(alive);
+                _settings.Hear(alive);
                 break;
             case Tick:
                 Look();

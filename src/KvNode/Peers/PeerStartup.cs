@@ -21,9 +21,14 @@ internal sealed class PeerStartup
     private readonly HybridClock _clock;
     private readonly PeerLinks _links;
 
-    public PeerStartup(NodeContext node, HealthSettings settings, HashRing ring, RingMember self, HybridClock clock)
+    /// <param name="formerFrame">A node of an earlier release drops its connection at a larger message.</param>
+    public PeerStartup(
+        NodeContext node, HealthSettings settings, HashRing ring, RingMember self, HybridClock clock, int formerFrame)
     {
-        (_node, _clock, _links) = (node, clock, new PeerLinks(node, settings.MaxBytesInFlight));
+        (_node, _clock) = (node, clock);
+        _links = new PeerLinks(
+            node, settings.MaxBytesInFlight,
+            () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : formerFrame);
         var answers = Durations.Histogram(
             node.Meter, "kv.replica.request.duration", "Time from a question to a replica to its answer, by its node.");
         Table = new PeerTable(ring, self, member => new Peer(member, settings, node.Time, _links.ReplicasAt)
@@ -59,14 +64,15 @@ internal sealed class PeerStartup
     /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.
     /// </summary>
     /// <param name="slowAfter">A question that is open this long counts as slow.</param>
-    public async Task GreetAsync(PeerSettings settings, TimeSpan slowAfter)
+    /// <param name="common">The settings that should be the same on all nodes.</param>
+    public async Task GreetAsync(PeerSettings settings, IReadOnlyDictionary<string, string> common, TimeSpan slowAfter)
     {
         var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var releases = _node.System.ActorOf(
             Props.Create(() => new ReleaseWatch(_node, Table, settings.SilentAfter, looked)), ReleaseWatch.Name);
-        _node.System.ActorOf(
-            Props.Create(() => new PeerMonitor(_node, settings, Table, _clock, slowAfter, greeted)), PeerMonitor.Name);
+        var monitor = Props.Create(() => new PeerMonitor(_node, settings, common, Table, _clock, slowAfter, greeted));
+        _node.System.ActorOf(monitor, PeerMonitor.Name);
         await greeted.Task;
         releases.Tell(ReleaseWatch.Look.Instance);
         await looked.Task;

@@ -1,3 +1,5 @@
+using KvNode.Remoting;
+
 namespace KvNode.Settings;
 
 /// <summary>The section <c>kv.range</c>.</summary>
@@ -21,7 +23,7 @@ public sealed record RangeSettings(
 
     internal static RangeSettings Read(SettingsReader reader) => new(
         reader.Number("kv.range.max-open", 1, int.MaxValue),
-        reader.Size("kv.range.chunk-size", 1, 1 << 30),
+        reader.Size("kv.range.chunk-size", 1, FrameSize.LargestContent),
         reader.Number("kv.range.scan-limit", 1, int.MaxValue),
         reader.Duration("kv.range.snapshot-age", TimeSpan.Zero),
         reader.Duration("kv.range.page-timeout", AMillisecond),

@@ -18,6 +18,12 @@ internal static class Quantity
         "mebibytes", "g", "GiB", "gibibyte", "gibibytes", "t", "TiB", "tebibyte", "tebibytes",
     ];
 
+    private static readonly (long Ticks, string Name)[] DurationUnits =
+    [
+        (TimeSpan.TicksPerDay, "d"), (TimeSpan.TicksPerHour, "h"), (TimeSpan.TicksPerMinute, "m"),
+        (TimeSpan.TicksPerSecond, "s"), (TimeSpan.TicksPerMillisecond, "ms"),
+    ];
+
     public static bool Switch(HoconValue value) => value.GetString().ToLowerInvariant() switch
     {
         "yes" => true,
@@ -48,6 +54,13 @@ internal static class Quantity
         var unit = text[end..].Trim();
         unit = Array.Find(SizeUnits, known => known.Equals(unit, StringComparison.OrdinalIgnoreCase)) ?? unit;
         return (long)(number * Of($"1{unit}").GetByteSize()!.Value);
+    }
+
+    /// <summary>A duration in the largest unit that gives a whole number, as <c>90s</c>.</summary>
+    public static string Text(TimeSpan duration)
+    {
+        var (ticks, unit) = Array.Find(DurationUnits, unit => duration.Ticks % unit.Ticks == 0);
+        return unit is null ? $"{duration.Ticks * TimeSpan.NanosecondsPerTick}ns" : $"{duration.Ticks / ticks}{unit}";
     }
 
     private static HoconValue Of(string text) => new([new HoconLiteral { Value = text }]);

@@ -131,6 +131,7 @@ internal static class Samples
         ["HintsDelivered.none"] = new HintsDelivered("127.0.0.1:4053", 0),
         ["RingNews.answer"] = new RingNews("127.0.0.1:4053", "ring", IsAnswer: true),
         ["PeerAlive"] = new PeerAlive("127.0.0.1:4053", 1),
+        ["PeerAlive.settings"] = new PeerAlive("127.0.0.1:4053", 1) { Settings = "a=1m\nb=off" },
         ["PeerAlive.time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1_700_000_000_000 },
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
         ["PeerCluster"] = new PeerCluster(

@@ -26,6 +26,18 @@ public sealed class HintBufferTests : ActorTest
     }
 
     [Fact]
+    public void A_single_hint_may_be_larger_than_the_capacity()
+    {
+        var box = new HintBuffer(capacity: 10, _counters, TimeProvider.System);
+
+        box.Add(Replica, HintSamples.Hint(1).Entry, from: 3);
+        box.Add(Replica, HintSamples.Hint(2).Entry, from: 3);
+
+        Assert.Single(box.Take());
+        Assert.Equal(1, _counters[HintOutcome.DiskSlow]);
+    }
+
+    [Fact]
     public void The_store_is_told_once_each_time_that_there_is_something_again()
     {
         var box = new HintBuffer(capacity: 3_000, _counters, TimeProvider.System);

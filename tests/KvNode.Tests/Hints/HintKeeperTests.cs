@@ -152,7 +152,7 @@ public sealed class HintKeeperTests : ActorTest
     private IActorRef Start(bool isOn = true, TimeSpan? patience = null)
     {
         var settings = HintSettings.Read(new SettingsReader(ConfigLayers.Reference));
-        var limits = new HintLogLimits(MaxSize: 1_000_000, SegmentSize: 100_000, MaxRecord: 5_000);
+        var limits = new HintLogLimits(MaxSize: 1_000_000, SegmentSize: 100_000);
         var retention = new HintRetention(settings.Window, TimeProvider.System, (_, _) => true);
         var store = HintStore.Props(_buffer, new HintFolder(_folder), limits, retention, settings.SyncInterval);
         var shared = _stage.Shared with { Settings = _stage.Shared.Settings with { Deadline = patience ?? Patience } };

@@ -181,7 +181,7 @@ public sealed class HintLogTests : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private static HintLogLimits Limits { get; } = new(MaxSize: 10_000, SegmentSize: 700, MaxRecord: 5_000);
+    private static HintLogLimits Limits { get; } = new(MaxSize: 10_000, SegmentSize: 700);
 
     private static IEnumerable<int> NumbersOf(HintPage page) =>
         page.Hints.Select(hint => (int)hint.Entry.Version.Value - 1);

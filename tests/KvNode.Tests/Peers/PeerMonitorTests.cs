@@ -76,9 +76,15 @@ public sealed class PeerMonitorTests : ActorTest
 
         monitor.Tell(new PeerHello("b:1", 1), TestActor);
 
-        Assert.Equal(new PeerAlive("a:1", 77), FishForMessage(message => message is PeerAlive));
+        Assert.Equal(
+            new PeerAlive("a:1", 77) { Settings = "key=own" }, FishForMessage(message => message is PeerAlive));
         Assert.Equal(HealthState.Closed, _peer.State);
     }
+
+    [Fact]
+    public void A_peer_with_other_settings_is_named() => EventFilter
+        .Warning(contains: "b:1 is configured differently: key is other there and own here")
+        .ExpectOne(() => Start().Tell(new PeerAlive("b:1", 1) { Settings = "key=other" }));
 
     [Fact]
     public void A_peer_that_is_heard_and_does_not_answer_stays_down()
@@ -218,8 +224,9 @@ public sealed class PeerMonitorTests : ActorTest
             Disconnected = _disconnected,
         });
         node.Stop.Add(StopPhase.Announce, "test", TimeSpan.Zero, () => Task.FromResult(_ended.TrySetResult()));
-        return Sys.ActorOf(Props.Create(
-            () => new PeerMonitor(node, settings, _stage.Peers, _stage.Shared.Clock, Stage.Deadline, _settled)));
+        var common = new Dictionary<string, string> { ["key"] = "own" };
+        return Sys.ActorOf(Props.Create(() => new PeerMonitor(
+            node, settings, common, _stage.Peers, _stage.Shared.Clock, Stage.Deadline, _settled)));
     }
 
     private void Publish(object @event)

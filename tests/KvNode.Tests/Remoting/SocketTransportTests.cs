@@ -95,8 +95,10 @@ public sealed class SocketTransportTests : ActorTest
         await sender.Ended.WaitAsync(Limit);
     }
 
-    [Fact]
-    public async Task Who_sends_something_else_is_cut_off_and_others_are_served()
+    [Theory]
+    [InlineData("GET / HTTP/1.1\r\n\r\n")]
+    [InlineData("\0\0\u0002\0 a first frame of 128 KiB is no handshake")]
+    public async Task Who_sends_something_else_is_cut_off_and_others_are_served(string sent)
     {
         var (address, incoming) = await _far.Listen();
         var connections = new Events<InboundAssociation>();
@@ -105,7 +107,7 @@ public sealed class SocketTransportTests : ActorTest
         await stranger.ConnectAsync(address.Host, address.Port!.Value);
         var received = Listen((await connections.Next<InboundAssociation>()).Association);
 
-        await stranger.GetStream().WriteAsync("GET / HTTP/1.1\r\n\r\n"u8.ToArray());
+        await stranger.GetStream().WriteAsync(System.Text.Encoding.ASCII.GetBytes(sent));
 
         Assert.Equal(0, await stranger.GetStream().ReadAsync(new byte[1]).AsTask().WaitAsync(Limit));
         await received.Next<Disassociated>();

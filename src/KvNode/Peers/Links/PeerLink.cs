@@ -5,6 +5,7 @@ using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Lifecycle;
+using KvNode.Remoting;
 
 namespace KvNode.Peers.Links;
 
@@ -14,8 +15,10 @@ namespace KvNode.Peers.Links;
 /// </summary>
 /// <param name="peer">The other node, as <c>host:port</c>.</param>
 /// <param name="maxOnTheWay">The most bytes of values that may be in flight to the peer as answers.</param>
+/// <param name="maxFrame">The largest message that the peer is known to take now, in bytes.</param>
 /// <param name="replicas">Receives the peer's questions.</param>
-internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay, IActorRef replicas) : UntypedActor
+internal sealed class PeerLink(
+    IRemoting remoting, string peer, long maxOnTheWay, Func<int> maxFrame, IActorRef replicas) : UntypedActor
 {
     /// <summary>
     /// A parcel is sent at this many bytes. A longer message travels alone, and does not hold up short ones.
@@ -30,7 +33,6 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly IScheduler _clock = Context.System.Scheduler;
     private readonly IActorRef _other = remoting.Resolve(peer, ParcelRouter.Name);
-    private readonly int _maxParcel = remoting.MaxFrame - Overhead;
     private readonly uint _run = remoting.Run;
     private readonly ParcelWriter _parcel = new(remoting.Run);
     private readonly LinkFlow _flow = new(maxOnTheWay);
@@ -42,6 +44,13 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
 
     private TimeSpan _lookedAt;
     private bool _isDue;
+
+    private int MaxParcel => maxFrame() - Overhead;
+
+    private string TooLarge => $"a message of more than {MaxParcel} bytes is not sent: " + (
+        maxFrame() < remoting.MaxFrame
+            ? "raise kv.http.max-value-size on all nodes, or have all of them run this release"
+            : $"raise or remove {FrameSize.Key} on all nodes");
 
     protected override void OnReceive(object message)
     {
@@ -100,12 +109,10 @@ internal sealed class PeerLink(IRemoting remoting, string peer, long maxOnTheWay
     {
         try
         {
-            while (!_parcel.TryAdd(
-                number, message, _clock.MonotonicClock, limit: _parcel.IsEmpty ? _maxParcel : FullAt))
+            while (!_parcel.TryAdd(number, message, _clock.MonotonicClock, _parcel.IsEmpty ? MaxParcel : FullAt))
             {
                 if (_parcel.IsEmpty)
-                    return $"a message of more than {_maxParcel} bytes is not sent: is kv.http.max-value-size the "
-                        + "same on all nodes?";
+                    return TooLarge;
                 Send();
             }
         }

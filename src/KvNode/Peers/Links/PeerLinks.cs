@@ -8,7 +8,8 @@ namespace KvNode.Peers.Links;
 /// This node's links, one to each node that it asks or that asks it. Safe to use from all threads.
 /// </summary>
 /// <param name="maxOnTheWay">The most bytes of values that may be in flight to one peer as answers.</param>
-internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
+/// <param name="maxFrame">The largest message that all nodes are known to take now, in bytes.</param>
+internal sealed class PeerLinks(NodeContext node, long maxOnTheWay, Func<int> maxFrame)
 {
     private const string Dispatcher = "akka.actor.link-dispatcher";
 
@@ -32,7 +33,7 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay)
 
     private IActorRef Start(string peer)
     {
-        var link = Props.Create(() => new PeerLink(node.Remoting, peer, maxOnTheWay, Own));
+        var link = Props.Create(() => new PeerLink(node.Remoting, peer, maxOnTheWay, maxFrame, Own));
         // Actor names cannot contain the brackets of an IPv6 address.
         var name = peer.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
         return node.System.ActorOf(link.WithDispatcher(Dispatcher), $"link-{name}");

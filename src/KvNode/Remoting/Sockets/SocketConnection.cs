@@ -34,6 +34,9 @@ internal sealed class SocketConnection : AssociationHandle
 
     private bool _isClosed;
 
+    /// <summary>The first frame is a handshake. Its low limit cuts off callers that speak another protocol.</summary>
+    private bool _hasRead;
+
     public SocketConnection(Stream stream, int maxFrame, Address local, Address remote)
         : base(local, remote) => (_stream, _maxFrame) = (stream, maxFrame);
 
@@ -163,14 +166,16 @@ internal sealed class SocketConnection : AssociationHandle
         var reader = new SequenceReader<byte>(rest);
         if (!reader.TryReadLittleEndian(out int length))
             return false;
-        if (length < 0 || length > _maxFrame)
-            throw new InvalidDataException($"a frame of {length} bytes, where {_maxFrame} are the most");
+        var limit = _hasRead ? _maxFrame : Math.Min(_maxFrame, FrameSize.Overhead);
+        if (length < 0 || length > limit)
+            throw new InvalidDataException($"a frame of {length} bytes, where {limit} are the most");
         if (reader.Remaining < length)
             return false;
         payload = UnsafeByteOperations.UnsafeWrap(reader.UnreadSequence.Slice(0, length).ToArray());
         if (FormerRelease.IsQuestion(payload.Span))
             throw new InvalidDataException("a hello in the former protocol");
         rest = rest.Slice(sizeof(int) + length);
+        _hasRead = true;
         return true;
     }
 }

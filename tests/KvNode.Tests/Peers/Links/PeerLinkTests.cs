@@ -29,13 +29,14 @@ public sealed class PeerLinkTests : ActorTest
     public PeerLinkTests()
     {
         (_other, _replica, _asker) = (CreateTestProbe(), CreateTestProbe(), CreateTestProbe());
-        var remoting = new FakeRemoting(_ => _other) { Run = Run, MaxFrame = MaxParcel + PeerLink.Overhead };
+        var remoting = new FakeRemoting(_ => _other) { Run = Run, MaxFrame = int.MaxValue };
         var replicas = new RingGuard(new Stage(this).Peers, TestActor, () => false, _ =>
         {
             _mayGoOn.Wait(TimeSpan.FromSeconds(20));
             return _replica;
         });
-        _link = Sys.ActorOf(Props.Create(() => new PeerLink(remoting, "b:1", MaxOnTheWay, replicas)));
+        var maxFrame = () => MaxParcel + PeerLink.Overhead;
+        _link = Sys.ActorOf(Props.Create(() => new PeerLink(remoting, "b:1", MaxOnTheWay, maxFrame, replicas)));
     }
 
     [Fact]
