@@ -177,8 +177,13 @@ internal sealed class RingKeeper(
     }
 
     /// <summary>Moves go on without a node that was declared dead, so what it has decided no longer counts.</summary>
-    private bool IsDead(string sender, RingState its) => _known.Nodes.Any(known =>
-        known.IsDead && known.Address == sender && (its.Find(sender) ?? known).Ordinal == known.Ordinal);
+    private bool IsDead(string sender, RingState its)
+    {
+        // A node that has left has no record in its own ring. It is not an earlier node that died at its address.
+        var record = its.Find(sender) ?? (_known.Find(sender) is { First: > 0 } started ? started : null);
+        return _known.Nodes.Any(
+            known => known.IsDead && known.Address == sender && (record ?? known).Ordinal == known.Ordinal);
+    }
 
     /// <summary>Keeps this node's incarnation above that of any lost data folder that the peers remember.</summary>
     private RingState WithOwnIncarnation(RingState ring)

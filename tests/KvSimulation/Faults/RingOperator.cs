@@ -120,6 +120,12 @@ internal sealed class RingOperator(SimulationWorld world, Cluster cluster, RunOp
             machine.Erase();
             Start(machine, Joining(machine));
         }
+        else if (own is not null && node is { Status: RingStatus.Joining, IsWanted: false } && IsOrphaned(own))
+        {
+            history.Add(new Event(world.Ticks, $"operator: n{machine.Number} is not to join, and is switched off"));
+            machine.Erase();
+            machine.IsInUse = false;
+        }
         else if (machine.IsInUse && own is null && machine.Config.Join.Count > 0)
         {
             machine.Config = Joining(machine);
@@ -147,6 +153,10 @@ internal sealed class RingOperator(SimulationWorld world, Cluster cluster, RunOp
         Pick(cluster.Members.Where(machine => !machine.Hardware.Process.IsStopped), pick)?.Change(command);
 
     private bool IsWanted(Machine machine) => _rings.Merged.Find(machine.Address)?.IsWanted == true;
+
+    /// <summary>No member calls a node whose join was cancelled, and all that this one would call are gone.</summary>
+    private bool IsOrphaned(RingState own) => own.Members.All(
+        member => _rings.Merged.Find(member.Address) is null && !cluster.MachineAt(member.Address).IsUp);
 
     private bool IsUnknown(Machine machine) =>
         cluster.InUse.All(other => other == machine || _rings.Of(other)?.Find(machine.Address) is null);
