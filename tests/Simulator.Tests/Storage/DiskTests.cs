@@ -19,6 +19,26 @@ public class DiskTests
     }
 
     [SimulatedFact]
+    public void An_image_keeps_what_was_synced_whatever_happens_to_the_disks_that_load_it()
+    {
+        using var world = new SimulationWorld(1);
+        var (original, other) = (world.Node("a"), world.Node("b"));
+        Open(original).Write(list => list.Add(1));
+        Open(original).Sync();
+        Open(original).Write(list => list.Add(2));
+        var image = original.Disk.Image();
+
+        Open(original).Sync();
+        other.Disk.Load(image);
+        Open(other).Write(list => list.Add(3));
+        Open(other).Sync();
+        original.Disk.Load(image);
+
+        Assert.Equal([1], Open(original).State);
+        Assert.Equal([1, 3], Open(other).State);
+    }
+
+    [SimulatedFact]
     public void The_death_of_a_process_loses_nothing_that_was_written()
     {
         using var world = new SimulationWorld(1);

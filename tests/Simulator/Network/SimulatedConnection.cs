@@ -150,5 +150,12 @@ internal sealed class SimulatedConnection(SimulatedNetwork network, SimulatedPro
             owner.MakeReady(new ActionRunnable(Deliver));
     }
 
-    private void Deliver() => _reader!.Notify(_unread.Dequeue());
+    private void Deliver()
+    {
+        var next = _unread.Dequeue();
+        if (network.Received is { } received && next is InboundPayload { Payload: var frame }
+            && RemoteFrame.CarriesMessages(frame) && RemoteFrame.MessageIn(frame) is { } message)
+            received(owner, message);
+        _reader!.Notify(next);
+    }
 }

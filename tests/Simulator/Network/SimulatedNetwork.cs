@@ -19,6 +19,9 @@ internal sealed class SimulatedNetwork(SimulationWorld world)
     /// <summary>Gets each message that an actor sends to another node, before a link may lose it.</summary>
     public Action<RemoteMessage>? Sent { get; set; }
 
+    /// <summary>Gets each message that a process has read from one of its connections.</summary>
+    public Action<SimulatedProcess, RemoteMessage>? Received { get; set; }
+
     /// <summary>Connections that stand; each counts once.</summary>
     public int ConnectionCount => _connections.Count / 2;
 

@@ -18,6 +18,9 @@ internal abstract class DiskFile
     /// </summary>
     public abstract void Discard();
 
+    /// <summary>An independent file with what is durable in this one.</summary>
+    public abstract DiskFile CopyDurable();
+
     /// <summary>The process ends, or the machine with it.</summary>
     internal void Crash(UnsyncedLoss loss, SimulationRandom random)
     {

@@ -61,6 +61,17 @@ internal sealed class SimulatedDisk(SimulatedNode node)
     /// <summary>Removes all files. No process may be running.</summary>
     public void Erase() => _files.Clear();
 
+    /// <summary>A snapshot: what a loss of power at this moment would certainly leave.</summary>
+    public DiskImage Image() => new(_files.ToDictionary(file => file.Key, file => file.Value.CopyDurable()));
+
+    /// <summary>Replaces all files by those of an image, of any disk. No process may be running.</summary>
+    public void Load(DiskImage image)
+    {
+        Erase();
+        foreach (var (name, file) in image.Files)
+            _files[name] = file.CopyDurable();
+    }
+
     public void Stall() => IsStalled = true;
 
     /// <summary>Answers what has come in since <see cref="Stall"/>.</summary>

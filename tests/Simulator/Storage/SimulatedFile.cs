@@ -45,6 +45,12 @@ internal sealed class SimulatedFile<T>(Func<T> create, Func<T, T> copy) : DiskFi
         Keep(0);
     }
 
+    public override DiskFile CopyDurable()
+    {
+        var durable = copy(_durable);
+        return new SimulatedFile<T>(() => copy(durable), copy);
+    }
+
     protected override void BringBack(int doubtful)
     {
         var back = _doubtful.GetRange(0, doubtful);
