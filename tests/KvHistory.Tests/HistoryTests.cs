@@ -39,7 +39,7 @@ public sealed class HistoryTests
         Assert.Equal("0.000..0.001 ms c1 n1 get k 2/3: not found", Get(null, 0, 10).ToString());
         Assert.Equal("0.000..0.001 ms c1 n1 get k 2/3: a", Get("a", 0, 10).ToString());
         Assert.Equal(
-            "0.000..0.001 ms c1 n1 get k 2/3: a expires 70 clock 40..50 swept 10",
-            (Get("a", 0, 10) with { ExpiresAt = 70, Clocks = new ClockReadings(40, 50, 10) }).ToString());
+            "0.000..0.001 ms c1 n1 get k 2/3: a expires 70 clock 40..50",
+            (Get("a", 0, 10) with { ExpiresAt = 70, Clocks = new ClockReadings(40, 50) }).ToString());
     }
 }

@@ -46,6 +46,11 @@ public sealed record Operation : HistoryEntry
     /// </summary>
     public long? ExpiresAt { get; init; }
 
+    /// <summary>
+    /// Of a put with a time to live: by how many milliseconds the expiry may be later than <see cref="ExpiresAt"/>.
+    /// </summary>
+    public long ExpirySlack { get; init; }
+
     /// <summary>Of a read where values expire; null elsewhere.</summary>
     public ClockReadings? Clocks { get; init; }
 
@@ -99,7 +104,8 @@ public sealed record Operation : HistoryEntry
             : Outcome.ToString().ToLowerInvariant();
         var version = Version is { } known ? $" version {known:x16}" : "";
         var expiry = ExpiresAt is { } expiresAt ? $" expires {expiresAt}" : "";
-        var clocks = Clocks is { } read ? $" clock {read.Earliest}..{read.Latest} swept {read.Swept}" : "";
-        return answer + version + (Status is { } status ? $" ({status})" : "") + expiry + clocks;
+        var slack = ExpirySlack > 0 ? $"+{ExpirySlack}" : "";
+        var clocks = Clocks is { } read ? $" clock {read.Earliest}..{read.Latest}" : "";
+        return answer + version + (Status is { } status ? $" ({status})" : "") + expiry + slack + clocks;
     }
 }

@@ -66,7 +66,7 @@ public sealed record RangeRead : HistoryEntry
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"{new TimeSpan(Start).TotalMilliseconds:F3}..{new TimeSpan(End).TotalMilliseconds:F3} ms c{Client} n{Node} "
-        + $"{Question}: {Answer} clock {Clocks.Earliest}..{Clocks.Latest} swept {Clocks.Swept}");
+        + $"{Question}: {Answer} clock {Clocks.Earliest}..{Clocks.Latest}");
 
     internal string Question => $"{(IsCluster ? "cluster's" : "own")} range {FirstKey}..{EndKey}"
         + (Limit is { } limit ? $" limit {limit}" : "");

@@ -8,7 +8,7 @@ namespace KvHistory.Tests.Files;
 public sealed class HistoryFileTests
 {
     private const string Sample = """
-        kv-history 1
+        kv-history 2
         seed -42
         option "faults" "all"
         option "hours" "1"
@@ -16,10 +16,10 @@ public sealed class HistoryFileTests
         op 100 200 c2 n0 get "k" - 1/3 acknowledged - 404
         fault 150 "node 2 crashes"
         op 300 400 c1 n0 delete "k" - 2/3 unknown - -
-        op 420 430 c1 n0 put "b" "v" 2/3 unknown - - expires 1767225600100
-        op 440 450 c2 n0 get "b" - 2/3 acknowledged - - clocks 1767225600140 1767225600150 1767225540150
-        range 500 600 c1 n0 cluster "a" - 7 complete 1 2 -3 2 "b" "v" 000000000000002a - "k" "" 000000000000002b 99
-        range 500 600 c1 n0 own "a" "b" - broken 1 2 -3 0
+        op 420 430 c1 n0 put "b" "v" 2/3 unknown - - expires 1767225600100 slack 12
+        op 440 450 c2 n0 get "b" - 2/3 acknowledged - - clocks 1767225600140 1767225600150
+        range 500 600 c1 n0 cluster "a" - 7 complete 1 2 2 "b" "v" 000000000000002a - "k" "" 000000000000002b 99
+        range 500 600 c1 n0 own "a" "b" - broken 1 2 0
         event 500 "healed"
 
         """;
@@ -42,7 +42,7 @@ public sealed class HistoryFileTests
         from version in Gen.Elements<ulong?>(null, 0, 42, ulong.MaxValue)
         from status in Gen.Elements<int?>(null, 201, 504)
         from expiresAt in Gen.Elements<long?>(null, 0, 1_767_225_600_100)
-        from clocks in Gen.Elements<ClockReadings?>(null, new ClockReadings(1, 2, -3))
+        from clocks in Gen.Elements<ClockReadings?>(null, new ClockReadings(-1, 2))
         select (HistoryEntry)new Operation
         {
             Client = client,
@@ -58,6 +58,7 @@ public sealed class HistoryFileTests
             Version = version,
             Status = status,
             ExpiresAt = expiresAt,
+            ExpirySlack = expiresAt ?? 0,
             Clocks = clocks,
         };
 
@@ -95,24 +96,24 @@ public sealed class HistoryFileTests
     public void The_digest_is_that_of_the_bytes()
     {
         Assert.Equal(
-            "f37e812871797f790e4228a4cb130fff296bb7ad2df480687bf80b0fb319e8ab", HistoryFile.Digest(Read(Sample)));
+            "31818378dc64e24a1da6bf806e90d6680b911ade3ee64c9a21bce64d9bdbdda0", HistoryFile.Digest(Read(Sample)));
         Assert.NotEqual(
             HistoryFile.Digest(Read(Sample)), HistoryFile.Digest(Read(Sample.Replace("404", "405"))));
     }
 
     [Theory]
-    [InlineData("kv-history 2", "line 1: \"kv-history 2\" is not \"kv-history 1\"")]
-    [InlineData("kv-history 1\nseed x", "line 2:")]
-    [InlineData("kv-history 1\nseed 99999999999999999999", "line 2:")]
-    [InlineData("kv-history 1\nseed 1\nflaw 1 \"x\"", "line 3: \"flaw\" is unknown")]
-    [InlineData("kv-history 1\nfault 1 x", "line 2: x is not in quotes")]
-    [InlineData("kv-history 1\nfault 1 \"x\\n\"", "line 2: \"x\\n\" has a backslash without uXXXX")]
-    [InlineData("kv-history 1\nfault 1 \"x\\u00\"", "line 2:")]
-    [InlineData("kv-history 1\nfault 1 \"x\" 2", "line 2: the line is too long")]
-    [InlineData("kv-history 1\nop 1 2 c1 n1 get \"k\"", "line 2: the line is too short")]
-    [InlineData("kv-history 1\nop 1 2 c1 n1 get \"k\" - 2/3 unknown - - clocks 1 2", "line 2: the line is too short")]
-    [InlineData("kv-history 1\nop 1 2 n1 c1 get \"k\"", "line 2: \"n1\" does not begin with c")]
-    [InlineData("kv-history 1\nop 1 2 c1 n1 got \"k\"", "line 2: \"got\" is no OperationKind")]
+    [InlineData("kv-history 1", "line 1: \"kv-history 1\" is not \"kv-history 2\"")]
+    [InlineData("kv-history 2\nseed x", "line 2:")]
+    [InlineData("kv-history 2\nseed 99999999999999999999", "line 2:")]
+    [InlineData("kv-history 2\nseed 1\nflaw 1 \"x\"", "line 3: \"flaw\" is unknown")]
+    [InlineData("kv-history 2\nfault 1 x", "line 2: x is not in quotes")]
+    [InlineData("kv-history 2\nfault 1 \"x\\n\"", "line 2: \"x\\n\" has a backslash without uXXXX")]
+    [InlineData("kv-history 2\nfault 1 \"x\\u00\"", "line 2:")]
+    [InlineData("kv-history 2\nfault 1 \"x\" 2", "line 2: the line is too long")]
+    [InlineData("kv-history 2\nop 1 2 c1 n1 get \"k\"", "line 2: the line is too short")]
+    [InlineData("kv-history 2\nop 1 2 c1 n1 get \"k\" - 2/3 unknown - - clocks 1", "line 2: the line is too short")]
+    [InlineData("kv-history 2\nop 1 2 n1 c1 get \"k\"", "line 2: \"n1\" does not begin with c")]
+    [InlineData("kv-history 2\nop 1 2 c1 n1 got \"k\"", "line 2: \"got\" is no OperationKind")]
     public void What_is_no_history_is_refused_with_its_line(string text, string message) =>
         Assert.StartsWith(message, Assert.Throws<FormatException>(() => Read(text)).Message);
 

@@ -4,7 +4,7 @@ using static KvHistory.Tests.Ops;
 
 namespace KvHistory.Tests.Promises;
 
-/// <summary>Where nothing else is said, clocks show the time of the operations, and nothing was swept.</summary>
+/// <summary>Where nothing else is said, clocks show the time of the operations.</summary>
 public sealed class ExpiryTests
 {
     /// <summary>Put at 0, gone at 50.</summary>
@@ -16,7 +16,7 @@ public sealed class ExpiryTests
         { "gone when it has expired", [Brief, Missed(50)] },
         { "the clock passed the expiry meanwhile", [Brief, Missed(45, latest: 55), Found(Brief, 45, latest: 55)] },
         { "the second node's clock is behind", [Brief, Missed(60), Found(Brief, 70, earliest: 20, latest: 21)] },
-        { "swept by a node whose clock is ahead", [Brief, Missed(10, swept: 50)] },
+        { "swept by a node whose clock is ahead", [Brief, Missed(10, latest: 50)] },
         { "deleted before it has expired", [Brief, Delete(5, 6) with { Version = 6 }, Missed(10)] },
         { "perhaps deleted", [Brief, Delete(5, 6, Outcome.Unknown), Missed(10)] },
         { "being deleted", [Brief, Delete(9, 30) with { Version = 6 }, Missed(10)] },
@@ -33,7 +33,7 @@ public sealed class ExpiryTests
         { "found after it had expired", [Brief, Found(Brief, 50)] },
         { "also below the quorum", [Brief, Found(Brief, 50) with { Ack = 1 }] },
         { "missed before it has expired", [Brief, Missed(49)] },
-        { "missed, though nothing can have been swept", [Brief, Missed(10, swept: 49)] },
+        { "missed, though nothing can have been swept", [Brief, Missed(10, latest: 49)] },
         { "an overwrite without expiry is missed", [Brief, Lasting(5), Missed(90)] },
         { "the overwrite has the expiry of what was there", [Brief, Lasting(5), Found(Lasting(5), 20, expiresAt: 50)] },
         { "a read has made it live longer", [Brief, Found(Brief, 60, expiresAt: 80)] },
@@ -118,9 +118,9 @@ public sealed class ExpiryTests
         {
             Version = put.Version,
             ExpiresAt = expiresAt ?? put.ExpiresAt,
-            Clocks = new ClockReadings(earliest ?? at, latest ?? at, Swept: 0),
+            Clocks = new ClockReadings(earliest ?? at, latest ?? at),
         };
 
-    private static Operation Missed(long at, long? latest = null, long swept = 0) =>
-        Get(null, at, at + 1) with { Clocks = new ClockReadings(at, latest ?? at, swept) };
+    private static Operation Missed(long at, long? latest = null) =>
+        Get(null, at, at + 1) with { Clocks = new ClockReadings(at, latest ?? at) };
 }

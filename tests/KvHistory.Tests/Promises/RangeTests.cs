@@ -71,7 +71,7 @@ public sealed class RangeTests
         Outcome = RangeOutcome.Complete,
         Start = 10,
         End = 20,
-        Clocks = new ClockReadings(10, 20, Swept: 0),
+        Clocks = new ClockReadings(10, 20),
         Items = [.. entries.Select(entry => new RangeItem(entry.Key, $"{entry.Key}{entry.Version}", entry.Version))],
     };
 

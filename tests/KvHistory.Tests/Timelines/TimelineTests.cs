@@ -48,7 +48,7 @@ public sealed class TimelineTests
     public void Where_values_expire_it_says_when_and_what_clocks_showed()
     {
         var put = Put("a", 0, 1) with { ExpiresAt = 70 };
-        var read = Get(null, 2, 3) with { Clocks = new ClockReadings(60, 80, 0) };
+        var read = Get(null, 2, 3) with { Clocks = new ClockReadings(60, 80) };
         var lines = Timeline.Of([put, read], "k");
         Assert.Contains("┌ put = a expires 70 2/3", lines);
         Assert.Contains("└ not found clock 80", lines);
@@ -70,7 +70,7 @@ public sealed class TimelineTests
                 Outcome = RangeOutcome.Complete,
                 Start = 0,
                 End = 1,
-                Clocks = new ClockReadings(0, 0, 0),
+                Clocks = new ClockReadings(0, 0),
                 Items = [new RangeItem("k", "v", 1)],
             },
         ];

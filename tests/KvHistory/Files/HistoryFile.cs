@@ -9,17 +9,17 @@ namespace KvHistory.Files;
 /// entries as they were recorded, one a line:
 /// <code>
 /// op START END cCLIENT nNODE put|delete|get "KEY" "VALUE"|- ACK/FROM acknowledged|refused|unknown VERSION|- STATUS|-
-/// range START END cCLIENT nNODE own|cluster "FIRST" "END"|- LIMIT|- complete|broken|left EARLIEST LATEST SWEPT COUNT
+/// range START END cCLIENT nNODE own|cluster "FIRST" "END"|- LIMIT|- complete|broken|left EARLIEST LATEST COUNT
 /// fault AT "WHAT"
 /// event AT "WHAT"
 /// </code>
-/// Times are ticks of 100 ns, a version has 16 hex digits, a dash is nothing. Where values expire, <c>expires AT</c>
-/// and <c>clocks EARLIEST LATEST SWEPT</c> (<see cref="ClockReadings"/>) follow, in milliseconds since the Unix epoch.
+/// Times are ticks of 100 ns, a version has 16 hex digits, a dash is nothing. Where values expire, <c>expires AT</c>,
+/// <c>slack LENGTH</c> and <c>clocks EARLIEST LATEST</c> (<see cref="ClockReadings"/>) follow, in milliseconds.
 /// Behind the COUNT of a range its entries follow, each as <c>"KEY" "VALUE" VERSION EXPIRES|-</c>.
 /// </summary>
 public static class HistoryFile
 {
-    internal const string FirstLine = "kv-history 1";
+    internal const string FirstLine = "kv-history 2";
 
     // A byte order mark would be two files of one history.
     private static readonly Encoding Ascii = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);

@@ -82,8 +82,7 @@ internal sealed class HistoryReader
             word => ulong.Parse(word, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)),
         Status = words.NextOptional<int?>(word => int.Parse(word, CultureInfo.InvariantCulture)),
         ExpiresAt = words.TrySkip("expires") ? words.NextNumber() : null,
-        Clocks = words.TrySkip("clocks")
-            ? new ClockReadings(words.NextNumber(), words.NextNumber(), words.NextNumber())
-            : null,
+        ExpirySlack = words.TrySkip("slack") ? words.NextNumber() : 0,
+        Clocks = words.TrySkip("clocks") ? new ClockReadings(words.NextNumber(), words.NextNumber()) : null,
     };
 }

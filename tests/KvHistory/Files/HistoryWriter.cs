@@ -32,7 +32,8 @@ internal static class HistoryWriter
         + $"{operation.Version?.ToString("x16", CultureInfo.InvariantCulture) ?? "-"} "
         + $"{operation.Status?.ToString(CultureInfo.InvariantCulture) ?? "-"}"
         + $"{(operation.ExpiresAt is { } expiresAt ? $" expires {expiresAt}" : "")}"
-        + $"{(operation.Clocks is { } read ? $" clocks {read.Earliest} {read.Latest} {read.Swept}" : "")}");
+        + $"{(operation.ExpirySlack > 0 ? $" slack {operation.ExpirySlack}" : "")}"
+        + $"{(operation.Clocks is { } read ? $" clocks {read.Earliest} {read.Latest}" : "")}");
 
     private static string Word<T>(T value)
         where T : struct, Enum => value.ToString().ToLowerInvariant();

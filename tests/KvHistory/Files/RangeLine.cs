@@ -12,7 +12,7 @@ internal static class RangeLine
         $"range {range.Start} {range.End} c{range.Client} n{range.Node} {(range.IsCluster ? Cluster : "own")} "
         + $"{QuotedText.Quote(range.FirstKey)} {(range.EndKey is { } end ? QuotedText.Quote(end) : "-")} "
         + $"{range.Limit?.ToString(CultureInfo.InvariantCulture) ?? "-"} {range.Outcome.ToString().ToLowerInvariant()} "
-        + $"{range.Clocks.Earliest} {range.Clocks.Latest} {range.Clocks.Swept} {range.Items.Count}")
+        + $"{range.Clocks.Earliest} {range.Clocks.Latest} {range.Items.Count}")
         + string.Concat(range.Items.Select(Write));
 
     // In the order of the words.
@@ -27,7 +27,7 @@ internal static class RangeLine
         EndKey = words.NextOptional(QuotedText.Unquote),
         Limit = words.NextOptional<int?>(word => int.Parse(word, CultureInfo.InvariantCulture)),
         Outcome = words.NextEnum<RangeOutcome>(),
-        Clocks = new ClockReadings(words.NextNumber(), words.NextNumber(), words.NextNumber()),
+        Clocks = new ClockReadings(words.NextNumber(), words.NextNumber()),
         Items = [.. Enumerable.Range(0, (int)words.NextNumber()).Select(_ => ReadItem(words))],
     };
 

@@ -5,7 +5,7 @@ namespace KvHistory.Promises;
 /// <summary>
 /// A value with a time to live is found until it has expired, and not any more from then on; nothing changes when that
 /// is. What comes later, also without a time to live, takes its place. Clocks are wrong, so a read's own
-/// <see cref="ClockReadings"/> say what may have expired for it.
+/// <see cref="ClockReadings"/> say what may have expired for it. <see cref="TimesToLive"/> judges inexact expiries.
 /// <para>
 /// Judged by versions: a quorum's operation sees one that is not older than any that quorums saw or acknowledged before
 /// it. A read that finds nothing has seen the version of some deletion, or of a value that may have expired.
@@ -24,7 +24,7 @@ public static class Expiry
     private static IEnumerable<string> OfKey(Operation[] operations)
     {
         var writes = operations.Where(operation => operation.IsWrite && operation.Outcome != Outcome.Refused).ToArray();
-        var expiries = writes.Where(write => write.Value is not null)
+        var expiries = writes.Where(write => write is { Value: not null, ExpirySlack: 0 })
             .ToDictionary(put => put.Value!, put => put.ExpiresAt);
         foreach (var read in operations.Where(operation => operation is { Kind: OperationKind.Get, Value: not null }))
         {

@@ -15,6 +15,9 @@ internal sealed record Answer(int Node, Outcome? Outcome, string? Value = null, 
     /// <summary>When the value that was written or read expires, in milliseconds since the Unix epoch.</summary>
     public long? ExpiresAt { get; init; }
 
+    /// <inheritdoc cref="Operation.ExpirySlack"/>
+    public long ExpirySlack { get; init; }
+
     /// <summary>Of a read of a key whose values expire.</summary>
     public ClockReadings? Clocks { get; init; }
 

@@ -94,6 +94,7 @@ internal sealed class Client
         Version = answer.Version,
         Status = answer.Status,
         ExpiresAt = answer.ExpiresAt,
+        ExpirySlack = answer.ExpirySlack,
         Clocks = answer.Clocks,
     };
 }

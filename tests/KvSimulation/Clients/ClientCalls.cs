@@ -8,16 +8,17 @@ namespace KvSimulation.Clients;
 /// <summary>Between what a client wants and knows, and the messages of the store.</summary>
 internal static class ClientCalls
 {
-    /// <param name="now">By the clock of the node that is asked, in milliseconds since the Unix epoch.</param>
-    public static ClientRequest RequestOf(Call call, long now)
+    public static ClientRequest RequestOf(Call call)
     {
         var planned = call.Planned;
         var key = Key.Of(planned.Key);
         ClientRequest request = planned.Kind switch
         {
             OperationKind.Put => new PutEntity(
-                key, planned.Quorum, planned.Timeout, Encoding.ASCII.GetBytes(call.Value),
-                planned.TimeToLive is { } ttl ? now + (long)ttl.TotalMilliseconds : null),
+                key, planned.Quorum, planned.Timeout, Encoding.ASCII.GetBytes(call.Value), ExpiresAt: null)
+            {
+                TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
+            },
             OperationKind.Delete => new DeleteEntity(key, planned.Quorum, planned.Timeout),
             _ => new GetEntity(key, planned.Quorum, planned.Timeout),
         };

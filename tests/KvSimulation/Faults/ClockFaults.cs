@@ -7,7 +7,7 @@ namespace KvSimulation.Faults;
 /// Sets clocks wrong: any number of them by so little that nodes take each other's versions, and one at a time by more
 /// (<see cref="Plans.FaultKinds.FarClock"/>).
 /// </summary>
-internal sealed class ClockFaults(SimulationWorld world)
+internal sealed class ClockFaults(SimulationWorld world, ClockErrors errors)
 {
     /// <summary>By then all nodes know that a clock is right again.</summary>
     private static readonly TimeSpan Heard = TimeSpan.FromSeconds(2);
@@ -16,35 +16,37 @@ internal sealed class ClockFaults(SimulationWorld world)
 
     public void Jump(Machine machine, TimeSpan by)
     {
-        var room = MostAhead(machine) - AheadOf(machine);
+        var room = MostAhead(machine) - errors.ErrorOf(machine);
         machine.Clock.Jump(by < room ? by : room);
     }
 
     /// <summary>
-    /// Nothing happens while another clock is far ahead, or was just now: two that agree would be right.
-    /// Nor when another one is ahead by so much that the two would agree.
+    /// Nothing happens while another clock is far off, or was just now: two that agree would be right.
+    /// Nor when another one is wrong by so much that the two would agree.
     /// </summary>
     public void SetFar(IEnumerable<Machine> all, Machine machine, TimeSpan by)
     {
-        if (all.All(other => other.Clock.FarAhead == TimeSpan.Zero) && world.Now - _lastFar > Heard
-            && all.All(other => other == machine || AheadOf(machine) + by - AheadOf(other) > machine.MaxDrift))
+        var error = errors.ErrorOf(machine) + by;
+        if (all.All(other => other.Clock.FarError == TimeSpan.Zero) && world.Now - _lastFar > Heard
+            && all.All(other => other == machine
+                || (error - errors.ErrorOf(other)) * Math.Sign(by.Ticks) > machine.MaxDrift))
             machine.Clock.JumpFar(by);
     }
 
     public void EndFar(Machine machine)
     {
-        if (machine.Clock.FarAhead == TimeSpan.Zero)
+        if (machine.Clock.FarError == TimeSpan.Zero)
             return;
-        machine.Clock.JumpFar(-machine.Clock.FarAhead);
+        machine.Clock.JumpFar(-machine.Clock.FarError);
         _lastFar = world.Now;
     }
 
-    public void Drift(Machine machine, int partsPerMillion) => machine.Hardware.Clock.Drift(
-        AheadOf(machine) < MostAhead(machine) ? partsPerMillion : -Math.Abs(partsPerMillion));
-
-    /// <summary>Without what it is far ahead.</summary>
-    public TimeSpan AheadOf(Machine machine) =>
-        machine.Hardware.Clock.Now - machine.Clock.FarAhead - (world.Options.Epoch + world.Now);
+    public void Drift(Machine machine, int partsPerMillion, TimeSpan length)
+    {
+        errors.NoteDrift(length * partsPerMillion / 1_000_000);
+        machine.Hardware.Clock.Drift(
+            errors.ErrorOf(machine) < MostAhead(machine) ? partsPerMillion : -Math.Abs(partsPerMillion));
+    }
 
     /// <summary>After a crash a node's versions are ahead of its clock, too.</summary>
     private static TimeSpan MostAhead(Machine machine) => machine.MaxDrift / 2;

@@ -12,7 +12,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     private readonly Dictionary<PlannedFault, RollingRestart> _restarts = [];
     private readonly NetworkFaults _network = new(world, cluster);
     private readonly DiskFaults _disks = new(cluster);
-    private readonly ClockFaults _clocks = new(world);
+    private readonly ClockFaults _clocks = new(world, cluster.Clocks);
 
     /// <summary>Lets them happen, each at its time from now on.</summary>
     public void Plan(IEnumerable<PlannedFault> faults)
@@ -21,20 +21,14 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
             world.After(fault.At, () => Begin(fault));
     }
 
-    /// <summary>
-    /// How far a wall clock was ever ahead of the true time and not seen through: so long there may be versions that
-    /// right clocks refuse.
-    /// </summary>
-    public TimeSpan MostAhead { get; private set; }
-
     /// <summary>Ends what still goes on, and sets the clocks right.</summary>
     public void MendAll()
     {
         foreach (var fault in _active.ToArray())
             End(fault);
+        cluster.Clocks.Note();
         foreach (var machine in cluster.Machines)
         {
-            NoteClocks();
             machine.Hardware.Clock.Drift(0);
             machine.Clock.Jump(world.Options.Epoch + world.Now - machine.Hardware.Clock.Now);
             machine.StartUnlessRunning();
@@ -46,6 +40,17 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         history.Add(new KvHistory.Fault(
             world.Ticks, $"{planned.Fault} for {planned.For.TotalMilliseconds.ToString("F3", null)} ms"));
         _active.Add(planned);
+        cluster.Clocks.Note();
+        Inject(planned);
+        cluster.Clocks.Note();
+        if (planned.Fault is Pause or Cut or BadLink or Congestion)
+            cluster.Clocks.NoteDelay(planned.For);
+        Refresh();
+        world.After(planned.For, () => End(planned));
+    }
+
+    private void Inject(PlannedFault planned)
+    {
         switch (planned.Fault)
         {
             case Crash crash:
@@ -78,21 +83,8 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
                 _clocks.SetFar(cluster.Machines, cluster.Machines[far.Node], far.By);
                 break;
             case ClockDrift drift:
-                _clocks.Drift(cluster.Machines[drift.Node], drift.PartsPerMillion);
+                _clocks.Drift(cluster.Machines[drift.Node], drift.PartsPerMillion, planned.For);
                 break;
-        }
-
-        NoteClocks();
-        Refresh();
-        world.After(planned.For, () => End(planned));
-    }
-
-    private void NoteClocks()
-    {
-        foreach (var machine in cluster.Machines)
-        {
-            var ahead = _clocks.AheadOf(machine);
-            MostAhead = ahead > MostAhead ? ahead : MostAhead;
         }
     }
 
@@ -100,6 +92,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     {
         if (!_active.Remove(planned))
             return;
+        cluster.Clocks.Note();
         switch (planned.Fault)
         {
             case Rolling:

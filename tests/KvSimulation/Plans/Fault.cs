@@ -78,7 +78,8 @@ internal sealed record ClockJump(int Node, TimeSpan By) : Fault(FaultKinds.Clock
 /// <summary>Is set right again.</summary>
 internal sealed record FarClock(int Node, TimeSpan By) : Fault(FaultKinds.FarClock)
 {
-    public override string ToString() => $"clock of n{Node} is {Number(By.TotalMilliseconds)} ms ahead";
+    public override string ToString() =>
+        $"clock of n{Node} is {Number(By.Duration().TotalMilliseconds)} ms {(By < TimeSpan.Zero ? "behind" : "ahead")}";
 }
 
 internal sealed record ClockDrift(int Node, int PartsPerMillion) : Fault(FaultKinds.Clock)

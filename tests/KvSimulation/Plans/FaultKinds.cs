@@ -43,7 +43,7 @@ internal enum FaultKinds
     Ring = 1024,
 
     /// <summary>
-    /// A clock is so far ahead that other nodes would refuse its versions, and is set right later.
+    /// A clock is further ahead or behind than the nodes tolerate, and is set right later.
     /// </summary>
     FarClock = 2048,
 

@@ -73,7 +73,7 @@ internal sealed class FaultPlanner(
         FaultKinds.Rolling => new Rolling(_chance.Between(TimeSpan.Zero, TimeSpan.FromMilliseconds(500))),
         FaultKinds.Congestion => DrawCongestion(),
         FaultKinds.Ring => new RingChange(AnyNode()),
-        FaultKinds.FarClock => new FarClock(AnyNode(), _chance.Between(FarAhead, 1.5 * FarAhead)),
+        FaultKinds.FarClock => new FarClock(AnyNode(), DrawFarError()),
         _ => new DiskTrouble(AnyNode(), (DiskTroubleKind)_chance.Next(3)),
     };
 
@@ -115,6 +115,9 @@ internal sealed class FaultPlanner(
     private Fault DrawClock() => _chance.Chance(0.3)
         ? new ClockDrift(AnyNode(), _chance.Next(100_001) - 50_000)
         : new ClockJump(AnyNode(), (_chance.NextDouble() * 2 - 1) * DrawJump());
+
+    /// <summary>A delayed reading makes a clock seem less far behind than it is.</summary>
+    private TimeSpan DrawFarError() => _chance.Between(FarAhead, 1.5 * FarAhead) * (_chance.Chance(0.35) ? -1.3 : 1);
 
     /// <summary>From what separates two messages to beyond what nodes accept of each other.</summary>
     private TimeSpan DrawJump() => _chance.Next(4) switch

@@ -18,6 +18,7 @@ internal sealed class Cluster : IService
     private readonly SimulationRandom _ways;
     private readonly HashRing _ring;
     private readonly RunOptions _options;
+    private readonly ExpiryWatch _expiry;
 
     public Cluster(SimulationWorld world, RunOptions options, History history, TextWriter? log = null)
     {
@@ -38,6 +39,8 @@ internal sealed class Cluster : IService
         foreach (var spare in Machines.Skip(options.Nodes))
             spare.IsInUse = false;
         Rings = new StoredRings(Machines);
+        Clocks = new ClockErrors(world, Machines);
+        _expiry = new ExpiryWatch(world, Clocks);
     }
 
     public IReadOnlyList<Machine> Machines { get; }
@@ -53,6 +56,8 @@ internal sealed class Cluster : IService
         machine.Node is { } node && !(machine.Config.IsAlone && node.Replication.Ring.State!.Nodes.Length == 1));
 
     public StoredRings Rings { get; }
+
+    public ClockErrors Clocks { get; }
 
     public Tally Reached { get; } = new();
 
@@ -87,9 +92,8 @@ internal sealed class Cluster : IService
         }
 
         var process = machine.Hardware.Process;
-        // The front does this when the request arrives. Now, a client that leaves before that knows of it, too.
-        var request = ClientCalls.RequestOf(call, machine.Clock.Now);
-        var open = new OpenCall(_world, machine.Number, WithTimes(call, request, machine, answer));
+        var (request, withTimes) = (ClientCalls.RequestOf(call), _expiry.Watch(call, machine));
+        var open = new OpenCall(_world, machine.Number, told => answer(withTimes(told)));
         open.GiveUpAfter(call.Planned.Patience);
         process.Died += () => _world.After(Way(), open.Break);
         _world.After(Way(), () => Deliver(machine, request, open), process);
@@ -104,7 +108,7 @@ internal sealed class Cluster : IService
             return;
         }
 
-        var (start, shown) = (_world.Ticks, machine.Clock.Watch());
+        var (start, clocks) = (_world.Ticks, _expiry.WatchRange(machine));
         var open = new OpenRange(_world, machine, range, Way, (outcome, items) => done(new RangeRead
         {
             Client = range.Client,
@@ -116,26 +120,12 @@ internal sealed class Cluster : IService
             Outcome = outcome,
             Start = start,
             End = _world.Ticks,
-            Clocks = ReadingsOf(shown()),
+            Clocks = clocks(),
             Items = items,
         }));
         var request = RangeCalls.RequestOf(range, _options.Copies);
         open.Ask(usesDefaults && range.IsCluster ? request with { Given = new Quorum(0, 0) } : request);
     }
-
-    /// <summary>Adds what clocks have to do with an answer.</summary>
-    private Action<Answer> WithTimes(Call call, ClientRequest request, Machine machine, Action<Answer> answer)
-    {
-        if (request is PutEntity put)
-            return told => answer(told with { ExpiresAt = put.ExpiresAt });
-        if (request is not GetEntity || !call.Planned.IsOfBriefKey)
-            return answer;
-        var shown = machine.Clock.Watch();
-        return told => answer(told with { Clocks = ReadingsOf(shown()) });
-    }
-
-    private ClockReadings ReadingsOf((long Earliest, long Latest) shown) =>
-        new(shown.Earliest, shown.Latest, Machines.Max(machine => machine.SweptUpTo));
 
     private void Deliver(Machine machine, ClientRequest request, OpenCall open)
     {

@@ -61,13 +61,6 @@ internal sealed class Machine
     /// <summary>What its node takes for the time of day.</summary>
     public WallClock Clock { get; }
 
-    /// <summary>
-    /// What expires later than this has never been made a tombstone here; milliseconds since the Unix epoch. When its
-    /// clock is far ahead, those of the others are what counts: they may be ahead by half of the drift.
-    /// </summary>
-    public long SweptUpTo =>
-        Clock.Highest + (long)(Clock.WasFarAhead ? MaxDrift / 2 : -MaxDrift).TotalMilliseconds;
-
     /// <summary>Its node refuses versions that are further ahead.</summary>
     public TimeSpan MaxDrift { get; private set; }
 

@@ -98,7 +98,7 @@ internal sealed class SimulationRun
         _reached.Add("tombstone dropped under load", _disks.DroppedTombstones());
         injector.MendAll();
         Wait(() => _cluster.AllUp, "the cluster has not healed");
-        _world.RunFor((_healing is null ? Settling : Settling / 2) + injector.MostAhead);
+        _world.RunFor((_healing is null ? Settling : Settling / 2) + _cluster.Clocks.MostAhead);
         _healing?.Await();
         // Else one could arrive at some of the replicas while they are compared.
         Wait(() => _cluster.Machines.All(machine => machine.HasNoHints), "hints are not delivered");

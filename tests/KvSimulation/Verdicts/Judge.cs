@@ -31,37 +31,67 @@ internal sealed class Judge(
     /// <summary>When a disk was last destroyed, in ticks; 0 = never.</summary>
     public long LastLoss { get; init; }
 
+    /// <summary>The times at which an operator has given up writes, in their order.</summary>
+    public IReadOnlyList<Setback> Setbacks { get; init; } = [];
+
     /// <summary>A line or more for each promise that was not kept.</summary>
     public IReadOnlyList<string> Objections()
     {
-        IReadOnlyList<Operation> all = [.. operations, .. lastReads];
-        IReadOnlyList<Operation> withRanges = [.. all, .. ranges.SelectMany(range => range.Reads)];
-        return
+        IReadOnlyList<Operation> reads = [.. lastReads, .. ranges.SelectMany(range => range.Reads)];
+        var lives = new TimesToLive([.. operations, .. reads], [.. snapshots, .. disks]);
+        IReadOnlyList<Operation> load = [.. operations.Select(lives.Resolve)];
+        List<string> objections =
         [
             .. ReplicaOrder.Objections(RowsGo ? [] : disks),
+            .. lives.Objections(),
+            .. UniqueVersions.Objections([.. load, .. reads], [.. snapshots, .. disks]),
+        ];
+        var since = long.MinValue;
+        foreach (var setback in Setbacks)
+        {
+            objections.AddRange(OfAnswers(setback.Before(load), RangesBetween(since, setback.At), held: []));
+            (load, since) = (setback.After(load), setback.At);
+        }
+
+        objections.AddRange(OfAnswers([.. load, .. lastReads], RangesBetween(since, long.MaxValue), snapshots));
+        return [.. objections.Concat(OfEnd(load)).Distinct()];
+    }
+
+    private IEnumerable<string> OfAnswers(
+        IReadOnlyList<Operation> all, IReadOnlyList<RangeRead> read, IReadOnlyList<ReplicaSnapshot> held)
+    {
+        IReadOnlyList<Operation> withRanges = [.. all, .. read.SelectMany(range => range.Reads)];
+        return
+        [
             .. LinearizabilityChecker.Check(all).Select(verdict => verdict.Message),
-            .. LostWrites.Objections(operations, lastReads),
             .. VersionOrder.Objections(all),
-            .. Comebacks.Objections(all, snapshots, bound),
+            .. Comebacks.Objections(all, held, bound),
             .. Expiry.Objections(withRanges),
             .. KnownReads.Objections(withRanges),
-            .. UniqueVersions.Objections(withRanges, [.. snapshots, .. disks]),
-            .. Ranges.Objections(ranges, operations, RowsGo ? _ => [] : replicasOf),
-            .. Convergence.Objections(RowsGo ? [.. snapshots.Select(ValuesOf)] : snapshots, replicasOf),
-            .. Copies.Objections(RowsGo ? snapshots : [.. snapshots, .. disks], replicasOf),
-            .. Durability.Objections(RowsGo ? Lasting() : all, snapshots, replicasOf),
-            .. Unanswered(),
+            .. Ranges.Objections(read, all, RowsGo ? _ => [] : replicasOf),
         ];
     }
+
+    private IEnumerable<string> OfEnd(IReadOnlyList<Operation> load) =>
+    [
+        .. LostWrites.Objections(load, lastReads),
+        .. Convergence.Objections(RowsGo ? [.. snapshots.Select(ValuesOf)] : snapshots, replicasOf),
+        .. Copies.Objections(RowsGo ? snapshots : [.. snapshots, .. disks], replicasOf),
+        .. Durability.Objections(RowsGo ? Lasting(load) : load, snapshots, replicasOf),
+        .. Unanswered(),
+    ];
+
+    private List<RangeRead> RangesBetween(long start, long end) =>
+        [.. ranges.Where(range => range.Start > start && range.End < end)];
 
     /// <summary>Values still expire, and their tombstones go from one replica after the other.</summary>
     private static ReplicaSnapshot ValuesOf(ReplicaSnapshot snapshot) =>
         snapshot with { Entries = snapshot.Entries.Where(entry => entry.Value.Value is not null).ToDictionary() };
 
     /// <summary>The writes that every owner must hold in the end, or something newer.</summary>
-    private IEnumerable<Operation> Lasting()
+    private IEnumerable<Operation> Lasting(IReadOnlyList<Operation> load)
     {
-        var writes = operations.Where(operation => operation.IsWrite && operation.Outcome != Outcome.Refused).ToList();
+        var writes = load.Where(operation => operation.IsWrite && operation.Outcome != Outcome.Refused).ToList();
         var ends = writes.Where(write => write.Value is null || write.ExpiresAt is not null).ToLookup(end => end.Key);
         return writes
             .Where(write => (write.IsQuorum || write.Start > LastLoss)
