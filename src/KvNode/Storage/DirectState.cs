@@ -70,11 +70,9 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
     {
         table.Apply(entries, sequenceNr);
         _index.Enqueue(entries);
+        Cache?.PutCommit(entries);
         foreach (var entry in entries)
-        {
-            Cache?.Put(entry);
             Interlocked.Add(ref _applied, entry.Value.Length + entry.Key.Utf8.Length);
-        }
     }
 
     public long Flush()

@@ -91,9 +91,9 @@ internal sealed class BufferedState(
         {
             _buffers.Filling.Put(entries);
             Stamps.Enqueue(entries);
+            Cache?.PutCommit(entries);
             foreach (var entry in entries)
             {
-                Cache?.Put(entry);
                 _gathered += EntryBuffer.SizeOf(entry);
                 _highest = Math.Max(_highest, entry.Version.Value);
             }

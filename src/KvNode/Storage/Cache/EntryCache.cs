@@ -18,6 +18,9 @@ internal sealed class EntryCache
 
     private readonly CacheShard[] _shards;
 
+    /// <summary>The keys of the commit that is being put. Kept between commits to spare allocations.</summary>
+    private readonly HashSet<Key> _committed = [];
+
     /// <param name="limit">Bytes of memory for the entries and their index.</param>
     /// <param name="versions">Bytes of memory for versions; 0 = none are kept.</param>
     public EntryCache(long limit, long versions = 0)
@@ -44,6 +47,21 @@ internal sealed class EntryCache
 
     /// <summary>The entry is the newest one of its key from now on. A purge removes the key.</summary>
     public void Put(Entry written) => ShardOf(written.Key).Put(written);
+
+    /// <summary>
+    /// Puts the last entry of each key. Reads may already have found it in the table, so an earlier one must not be
+    /// cached even for a moment. Called by one thread at a time.
+    /// </summary>
+    public void PutCommit(IReadOnlyList<Entry> entries)
+    {
+        for (var i = entries.Count - 1; i >= 0; i--)
+        {
+            if (_committed.Add(entries[i].Key))
+                Put(entries[i]);
+        }
+
+        _committed.Clear();
+    }
 
     /// <summary>The top bits of the hash choose the key's nodes, and the low half its place in a shard.</summary>
     private CacheShard ShardOf(Key key) => _shards[(ushort)(key.Hash >> 32) % _shards.Length];

@@ -1,0 +1,62 @@
+using System.Collections;
+using KvMessages;
+using KvNode.Storage;
+using KvNode.Storage.Cache;
+using KvNode.Tests.Storage.Buffered;
+using KvNode.Tests.Storage.Rocks;
+
+namespace KvNode.Tests.Storage.Cache;
+
+/// <summary>One commit has several entries of a key, and reads run beside it.</summary>
+public sealed class CommitCacheTests
+{
+    [Fact]
+    public void A_direct_state_never_shows_the_older_one_after_the_newer_one()
+    {
+        using var folder = new RocksFolder();
+        using var table = folder.Open();
+
+        ReadsNeverGoBack(new DirectState(table, flushBytes: 1 << 20) { Cache = new EntryCache(1 << 20) });
+    }
+
+    [Fact]
+    public void Nor_does_a_buffered_state() =>
+        ReadsNeverGoBack(TestState.Of(new MemoryTable(), entries: new EntryCache(1 << 20)));
+
+    private static void ReadsNeverGoBack(IEntryState state)
+    {
+        var seen = new List<long>();
+        Entry[] commit = [Samples.Put("k", 1), Samples.Put("other", 1), Samples.Put("k", 2), Samples.Put("last", 1)];
+
+        state.Apply(new WatchedCommit(commit, Read), sequenceNr: 1);
+        Read();
+
+        Assert.Equal(seen.Order(), seen);
+        Assert.Equal(2, seen[^1]);
+
+        void Read()
+        {
+            Assert.True(state.TryFind(Key.Of("k"), Version.None, out var entry));
+            seen.Add(entry?.Version.Milliseconds ?? 0);
+        }
+    }
+
+    /// <summary>Runs a read whenever the state takes one of the entries.</summary>
+    private sealed class WatchedCommit(Entry[] entries, Action read) : IReadOnlyList<Entry>
+    {
+        public int Count => entries.Length;
+
+        public Entry this[int index]
+        {
+            get
+            {
+                read();
+                return entries[index];
+            }
+        }
+
+        public IEnumerator<Entry> GetEnumerator() => Enumerable.Range(0, Count).Select(i => this[i]).GetEnumerator();
+
+        IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+    }
+}
