@@ -12,6 +12,12 @@ internal static class DiskSync
     private const int Interrupted = 4;
     private const int ReadOnly = 0;
 
+    /// <summary><c>F_FULLFSYNC</c> of macOS.</summary>
+    private const int FullSync = 51;
+
+    /// <summary>How a file system of macOS declines that: <c>EINVAL</c>, <c>ENOTTY</c>, <c>ENOTSUP</c>.</summary>
+    private static readonly int[] Unsupported = [22, 25, 45];
+
     /// <summary>Flushes the stream's buffer, then syncs the file.</summary>
     public static void Sync(FileStream file)
     {
@@ -28,12 +34,23 @@ internal static class DiskSync
             return;
         }
 
-        while (FSync(file) != 0)
-        {
-            var error = Marshal.GetLastPInvokeError();
-            if (error != Interrupted)
-                throw new IOException($"cannot sync {path}: {Marshal.GetPInvokeErrorMessage(error)}");
-        }
+        var error = OperatingSystem.IsMacOS()
+            ? SyncOnMacOS(() => ErrorOf(() => Control(file, FullSync)), () => ErrorOf(() => FSync(file)))
+            : ErrorOf(() => FSync(file));
+        if (error != 0)
+            throw new IOException($"cannot sync {path}: {Marshal.GetPInvokeErrorMessage(error)}");
+    }
+
+    /// <summary>Creates a folder and any missing parents, so that a loss of power cannot take them again.</summary>
+    /// <exception cref="IOException">A folder cannot be created, or may not be durable.</exception>
+    public static void CreateFolder(string path)
+    {
+        var folder = new DirectoryInfo(path);
+        if (folder.Exists || folder.Parent is not { } parent)
+            return;
+        CreateFolder(parent.FullName);
+        folder.Create();
+        SyncFolder(parent.FullName);
     }
 
     /// <summary>Writes a small file atomically: a crash leaves either the old content or all of the new.</summary>
@@ -64,6 +81,30 @@ internal static class DiskSync
         using var folder = new SafeFileHandle(descriptor, ownsHandle: true);
         Sync(folder, path);
     }
+
+    /// <summary>
+    /// On macOS, <c>fsync</c> leaves the data in the drive's cache. It is used only where the file system knows no
+    /// <c>F_FULLFSYNC</c>, as on network shares: after any other error its success would hide a loss.
+    /// </summary>
+    /// <returns>Like both arguments, an <c>errno</c>; 0 = success.</returns>
+    internal static int SyncOnMacOS(Func<int> fullSync, Func<int> fsync) =>
+        fullSync() is var error && Unsupported.Contains(error) ? fsync() : error;
+
+    /// <summary>Repeats a system call while signals interrupt it.</summary>
+    /// <returns>Its <c>errno</c>; 0 = success.</returns>
+    private static int ErrorOf(Func<int> call)
+    {
+        while (call() == -1)
+        {
+            if (Marshal.GetLastPInvokeError() is var error and not Interrupted)
+                return error;
+        }
+
+        return 0;
+    }
+
+    [DllImport("libc", EntryPoint = "fcntl", SetLastError = true)]
+    private static extern int Control(SafeFileHandle file, int command);
 
     [DllImport("libc", EntryPoint = "open", SetLastError = true)]
     private static extern int Open([MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags);

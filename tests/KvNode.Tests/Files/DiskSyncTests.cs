@@ -23,6 +23,33 @@ public sealed class DiskSyncTests : IDisposable
         Assert.Equal([File], Directory.GetFileSystemEntries(_folder));
     }
 
+    [Theory]
+    [InlineData(0, 0, 0)]
+    [InlineData(5, 5, 0)] // EIO
+    [InlineData(28, 28, 0)] // ENOSPC
+    [InlineData(45, 0, 1)] // ENOTSUP
+    [InlineData(25, 0, 1)] // ENOTTY
+    public void On_macOS_fsync_stands_in_only_where_a_full_sync_is_unknown(int ofFullSync, int error, int fsyncs)
+    {
+        var calls = 0;
+
+        Assert.Equal(error, DiskSync.SyncOnMacOS(() => ofFullSync, () => calls++));
+
+        Assert.Equal(fsyncs, calls);
+    }
+
+    [Fact]
+    public void A_folder_is_created_with_its_parents_and_kept_if_it_exists()
+    {
+        var folder = Path.Combine(_folder, "a", "b") + Path.DirectorySeparatorChar;
+        DiskSync.CreateFolder(folder);
+        DiskSync.Replace(folder + "file", "kept"u8);
+
+        DiskSync.CreateFolder(folder);
+
+        Assert.Equal("kept", System.IO.File.ReadAllText(folder + "file"));
+    }
+
     [Fact]
     public void A_file_whose_next_content_cannot_be_written_stays_as_it_was()
     {

@@ -8,6 +8,9 @@ namespace KvNode.Storage.Sqlite;
 /// </summary>
 internal sealed class SqliteFile : IDisposable
 {
+    /// <summary>Makes commits and checkpoints empty the drive's cache on macOS; other systems ignore it.</summary>
+    public const string FullSync = "PRAGMA fullfsync=ON";
+
     private readonly sqlite3 _handle;
 
     static SqliteFile() => Batteries_V2.Init();
@@ -25,6 +28,7 @@ internal sealed class SqliteFile : IDisposable
             if (code != raw.SQLITE_OK)
                 throw Failure(code);
             Execute("PRAGMA busy_timeout=2000");
+            Execute(FullSync);
             Execute($"PRAGMA cache_size={-Math.Max(64, cacheBytes / 1024)}");
             Execute("PRAGMA temp_store=MEMORY");
         }
