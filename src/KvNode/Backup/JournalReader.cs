@@ -38,6 +38,9 @@ internal sealed class JournalReader : IDisposable
     /// <summary>True if no node has ever written to the journal.</summary>
     private bool IsEmpty { get; }
 
+    /// <inheritdoc cref="JournalOwner.Names(string)"/>
+    public IReadOnlyList<string> Names() => JournalOwner.Names(_file);
+
     /// <summary>Returns the events that the state may lack, in order, with their sequence numbers.</summary>
     /// <param name="state">The state's mark, read after this reader was created.</param>
     /// <param name="place">The state's location, for error messages.</param>
@@ -57,6 +60,12 @@ internal sealed class JournalReader : IDisposable
             if (check.TryAdvance(events.Int64(0)))
                 yield return (events.Int64(0), ReadGroup(events));
         }
+
+        // Throws if the state lacks events that were trimmed. A state that is ahead of the snapshot is fine.
+        using var last = _file.Prepare(
+            $"SELECT ifnull(max(sequence_number), 0) FROM journal WHERE persistence_id = '{state.Journal}'");
+        last.Step();
+        _ = check.IsWhole(last.Int64(0));
     }
 
     public void Dispose() => _file.Dispose();

@@ -22,8 +22,22 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     public void Make()
     {
         CheckLog();
+        var scratch = Directory.CreateTempSubdirectory("akka-kv-backup-");
+        try
+        {
+            Copy(scratch);
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
+    }
+
+    private void Copy(DirectoryInfo scratch)
+    {
         using var journal = new JournalReader(source.Journal);
-        using var state = OpenState();
+        using var state = OpenState(scratch);
+        JournalOwner.CheckNames(source.Journal, journal.Names(), state);
         using var made = RocksTable.Open(SettingsOf(copy));
         var purged = new HashSet<Key>();
         foreach (var (sequenceNr, group) in journal.Read(state.Mark, state.Place))
@@ -67,13 +81,14 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
         writer.Sync();
     }
 
-    private RocksTable OpenState()
+    private RocksTable OpenState(DirectoryInfo scratch)
     {
         for (var attempt = 1; ; attempt++)
         {
             try
             {
-                return RocksTable.OpenToRead(SettingsOf(source.State));
+                var secondary = scratch.CreateSubdirectory($"{attempt}").FullName;
+                return RocksTable.OpenToRead(SettingsOf(source.State) with { SecondaryFolder = secondary });
             }
             catch (EntryTableException) when (attempt < Attempts)
             {

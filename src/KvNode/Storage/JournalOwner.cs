@@ -33,20 +33,29 @@ internal static class JournalOwner
         if (isNew && mark.SequenceNr > 0)
             throw new EntryTableException($"{path} is missing, but {state.Place} has its events. {Cure}");
         using var file = new SqliteFile(path, Cache);
-        var current = JournalName.NumberOf(mark.Journal, state.Id);
-        foreach (var name in Names(file))
+        var names = Names(file);
+        CheckNames(path, names, state);
+        foreach (var name in names.Where(name => name != mark.Journal))
+            Delete(file, name);
+    }
+
+    /// <param name="names">The journals that have events in the file.</param>
+    /// <exception cref="EntryTableException">One of them is neither the state's journal nor an earlier one.</exception>
+    public static void CheckNames(string path, IEnumerable<string> names, IDirectTable state)
+    {
+        var current = JournalName.NumberOf(state.Mark.Journal, state.Id);
+        foreach (var name in names)
         {
             var number = JournalName.NumberOf(name, state.Id);
             if (number == 0)
                 throw new EntryTableException($"{path} is not the journal of {state.Place}, but another one's. {Cure}");
             if (number > current)
                 throw new EntryTableException($"{state.Place} is an older copy: {path} has later events. {Cure}");
-            if (number < current)
-                Delete(file, name);
         }
     }
 
-    private static List<string> Names(SqliteFile file)
+    /// <inheritdoc cref="Names(string)"/>
+    public static IReadOnlyList<string> Names(SqliteFile file)
     {
         var names = new List<string>();
         if (file.Text("SELECT name FROM sqlite_master WHERE name = 'journal'") is null)

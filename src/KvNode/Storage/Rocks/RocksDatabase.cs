@@ -1,3 +1,4 @@
+using KvNode.Files;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
@@ -37,11 +38,14 @@ internal sealed class RocksDatabase : IDisposable
                     + "replicas");
             }
 
-            Directory.CreateDirectory(settings.Folder);
+            DiskSync.CreateFolder(settings.Folder);
             var (options, families) = (RocksOptions.Of(settings), RocksOptions.Families(settings));
-            _db = settings.IsReadOnly
-                ? RocksDb.OpenReadOnly(options, settings.Folder, families, false)
-                : RocksDb.Open(options, settings.Folder, families);
+            _db = settings switch
+            {
+                { SecondaryFolder: { } scratch } => RocksSecondary.Open(options, families, settings.Folder, scratch),
+                { IsReadOnly: true } => RocksDb.OpenReadOnly(options, settings.Folder, families, false),
+                _ => RocksDb.Open(options, settings.Folder, families),
+            };
         }
         catch (RocksDbException e)
         {

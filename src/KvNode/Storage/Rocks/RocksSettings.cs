@@ -15,6 +15,9 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 
+    /// <summary>For a read-only state that another process may write: see <see cref="RocksSecondary"/>.</summary>
+    public string? SecondaryFolder { get; init; }
+
     /// <summary>Added to the nice value of the compaction thread, by the first state that the process opens.</summary>
     public int CompactionNice { get; init; }
 

@@ -56,7 +56,9 @@ internal sealed class RocksTable : IDirectTable
         return OpenAsItIs(settings);
     }
 
-    /// <summary>Opens the files read-only. Another process may be writing them.</summary>
+    /// <summary>
+    /// Opens the files read-only. With <see cref="RocksSettings.SecondaryFolder"/>, another process may write them.
+    /// </summary>
     /// <exception cref="EntryTableException">The state cannot be opened, perhaps because the other process has just
     /// replaced a file.</exception>
     public static RocksTable OpenToRead(RocksSettings settings) => OpenAsItIs(settings with { IsReadOnly = true });
