@@ -36,6 +36,9 @@ internal sealed class Journal(
     /// <summary>True from a failure of the log until its next successful write.</summary>
     private bool _hasFailed;
 
+    /// <summary>True while a flush may be under way whose event number is that of a replaced log.</summary>
+    private bool _isTrimStale;
+
     private bool _hasEverFailed;
     private long _committingSince;
     private long _unflushed = (long)(settings.FlushAfterEvents * settings.FlushHeadStart);
@@ -82,10 +85,11 @@ internal sealed class Journal(
                 _events.Tell(message, Self);
                 _flusher.Forward(message);
                 break;
-            case TrimLog when _fault is null:
+            case TrimLog when _fault is null && !_isTrimStale:
                 _events.Forward(message);
                 break;
             case TrimLog:
+                _isTrimStale = false;
                 Sender.Tell(LogTrimmed.Instance, Self);
                 break;
             case GroupDue:
@@ -121,6 +125,9 @@ internal sealed class Journal(
                 _log.Info(ReplicaEvents.JournalBack);
                 break;
             case LogReplaced:
+                // Only the state's memory may have the events that the log has lost.
+                _isTrimStale = true;
+                _flusher.Tell(FlushDue.Instance, Self);
                 OpenLog();
                 break;
             case LogFailed failed:

@@ -46,6 +46,9 @@ internal sealed class MemoryState : IEntryState
 
     public volatile int FailedFlushes;
 
+    /// <summary>Lets a test hold a flush back.</summary>
+    public Action? BeforeFlush { get; set; }
+
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
         entry = null;
@@ -89,6 +92,7 @@ internal sealed class MemoryState : IEntryState
 
     public long Flush()
     {
+        BeforeFlush?.Invoke();
         if (Fault is { } fault)
         {
             FailedFlushes++;

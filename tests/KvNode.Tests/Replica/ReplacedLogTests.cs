@@ -1,0 +1,38 @@
+using Akka.Actor;
+using KvNode.Replica;
+using KvNode.Tests.Storage;
+
+namespace KvNode.Tests.Replica;
+
+/// <summary>The state is at event 100, and a crash has taken all of them from the log.</summary>
+public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
+{
+    private const int Lost = 100;
+
+    private readonly MemoryState _state = new();
+
+    [Fact]
+    public void A_flush_that_began_before_the_log_was_replaced_trims_nothing_of_the_new_one()
+    {
+        for (var number = 1; number <= Lost; number++)
+            _state.Apply([], number);
+        using var flushing = new ManualResetEventSlim();
+        _state.BeforeFlush = () => flushing.Wait(TimeSpan.FromSeconds(20));
+        var (node, recovered) = (TestNode.In(Sys), new TaskCompletionSource());
+        var settings = Samples.Settings with { Fsync = false };
+        var journal = Sys.ActorOf(Props.Create(() => new Journal(node, _state, settings, recovered)));
+        AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
+        journal.Tell(new JournalWrite(Samples.Put("k", 1), TestActor, ActorRefs.Nobody), ActorRefs.NoSender);
+        ExpectMsg<JournalWrite>();
+
+        journal.Tell(new TrimLog(Lost), TestActor);
+        ExpectMsg<LogTrimmed>();
+
+        var successor = new MemoryState();
+        successor.BeginJournal(0);
+        ChildActorOf(Props.Create(() => new JournalLog(successor, false)));
+        Assert.Equal(1, ExpectMsg<LogRecovered>().Entries);
+        flushing.Set();
+        AwaitCondition(() => _state.Flushed > 0);
+    }
+}
