@@ -22,12 +22,13 @@ internal sealed class FolderStorage : INodeStorage
     private readonly DataFolder _folder;
     private readonly bool _isJournalNew;
     private CeilingFile? _ceiling;
-    private PostgresLock? _lock;
 
     /// <exception cref="IOException">The folder is unusable, or another node uses it.</exception>
     public FolderStorage(NodeSettings settings)
     {
         _settings = settings;
+        if (settings.Database is { IsPostgres: true } database)
+            SchemaLock = new PostgresLock(new(database.ConnectionString, database.Schema), LockPatience);
         _folder = DataFolder.Open(settings.DataFolder);
         try
         {
@@ -50,6 +51,9 @@ internal sealed class FolderStorage : INodeStorage
 
     internal DataFolder Folder => _folder;
 
+    /// <summary>Null without PostgreSQL. It admits connections once the table is open.</summary>
+    internal PostgresLock? SchemaLock { get; }
+
     /// <summary>Whether the folder holds database files of the previous release.</summary>
     internal bool HasFormerFiles => _folder.IsFormer && !_settings.Database.IsPostgres;
 
@@ -63,17 +67,16 @@ internal sealed class FolderStorage : INodeStorage
 
     public IEntryTable OpenTable()
     {
-        var (database, storage) = (_settings.Database, _settings.Storage);
-        if (!database.IsPostgres)
+        if (SchemaLock is null)
         {
             TableOrigin.OfFiles(_folder.Path);
-            return OpenState(storage);
+            return OpenState(_settings.Storage);
         }
 
-        var postgres = new PostgresTableSettings(database.ConnectionString, database.Schema);
-        var table = PostgresEntryTable.Open(postgres);
-        _lock = new PostgresLock(postgres, table.Id, LockPatience);
+        var table = PostgresEntryTable.Open(SchemaLock.Settings with { Lock = SchemaLock });
         TableOrigin.OfPostgres(_folder.Path, table);
+        // Claim last, so that a node that is refused does not fence the rightful one off.
+        SchemaLock.Claim();
         return table;
     }
 
@@ -89,7 +92,7 @@ internal sealed class FolderStorage : INodeStorage
     public void Dispose()
     {
         _ceiling?.Dispose();
-        _lock?.Dispose();
+        SchemaLock?.Dispose();
         DiskReserve.Keep(_folder.Files.Reserve);
         _folder.Dispose();
     }

@@ -7,7 +7,6 @@ using KvNode.Remoting;
 using KvNode.Requests;
 using KvNode.Settings;
 using KvNode.Storage;
-using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode;
@@ -81,12 +80,14 @@ public sealed class NodeHost : IAsyncDisposable
         try
         {
             var config = AkkaLayer.For(settings);
-            var setup = JournalSetup.AddTo(RemotingStartup.SetupOf(config), config, settings.Storage.Fsync);
+            if (AkkaLayer.JournalOfCustomStorage(settings) is { } journal)
+                JournalFile.Prepare(journal, settings.Storage.Fsync);
+            var schema = (storage as FolderStorage)?.SchemaLock;
+            var setup = JournalSetup.AddTo(RemotingStartup.SetupOf(config), config, settings.Storage.Fsync, schema);
             var system = ActorSystem.Create("kv", setup);
             _ = NodeStop.Of(system);
             system.RegisterOnTermination(storage.Dispose);
-            // The journal plugin closes its connections, but the driver's pool would keep them open.
-            system.RegisterOnTermination(SqliteConnection.ClearAllPools);
+            JournalSetup.CloseWith(system);
             LogTarget.Set(system, loggers);
             return system;
         }

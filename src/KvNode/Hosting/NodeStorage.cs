@@ -7,6 +7,7 @@ using KvNode.Replica;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.Postgres;
 using KvNode.Takeover;
 
 namespace KvNode.Hosting;
@@ -42,13 +43,16 @@ internal static class NodeStorage
             var peers = HashRing.Of(ring).Nodes.Select(member => member.Address).Except([node.Remoting.Address]);
             await RemotingStartup.RefuseFormerPeersAsync(node.System, peers, node.Time);
         }
-        else
+        else if (files.SchemaLock is null)
         {
             // Start the journal plugin now, so that its database opens in parallel with the state.
             Persistence.Instance.Apply(node.System).JournalFor(null);
         }
 
-        return await TakeoverStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
+        var table = await TakeoverStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
+        if (files.SchemaLock is { } schema)
+            node.System.ActorOf(PostgresWatcher.Props(node, schema), PostgresWatcher.Name);
+        return table;
     }
 
     private static INodeStorage Make(Type type, NodeSettings settings)

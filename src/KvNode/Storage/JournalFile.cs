@@ -1,3 +1,4 @@
+using KvNode.Files;
 using KvNode.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 
@@ -36,6 +37,7 @@ internal static class JournalFile
     /// <exception cref="EntryTableException">It cannot be used, or is damaged.</exception>
     public static void Prepare(string path, bool isSynced)
     {
+        DiskSync.CreateFolder(Path.GetDirectoryName(path)!);
         if (isSynced)
             WriteAheadLogCheck.Run(path);
         using var file = new SqliteFile(path, Cache);

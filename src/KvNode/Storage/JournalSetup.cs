@@ -1,86 +1,52 @@
-using System.Data.Common;
-using System.Runtime.CompilerServices;
+using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Persistence.Sql.Config;
+using Akka.Persistence.Sql.Journal;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Sqlite;
-using LinqToDB;
-using Microsoft.Data.Sqlite;
-using Npgsql;
 
 namespace KvNode.Storage;
 
-/// <summary>Sets the connection options for which the journal plugin has no configuration keys.</summary>
-internal static class JournalSetup
+/// <summary>Gives an actor system its journal's database, with options for which the plugin has no keys.</summary>
+internal sealed class JournalSetup(IJournalDatabase database) : Setup
 {
-    /// <summary>The pool size: enough for the journal's writer, plus concurrent recoveries and deletions.</summary>
-    private const int MostConnections = 8;
+    public const string Plugin = "akka.persistence.journal.sql";
 
-    /// <summary>The plugin has about ten statements, and runs one of them for every event.</summary>
-    private const int PreparedStatements = 20;
+    private IJournalDatabase Database => database;
+
+    /// <summary>Whether the journal is Akka.Persistence.Sql's, and not a plugin of the user's.</summary>
+    public static bool IsSql(Config akka) =>
+        akka.GetString("akka.persistence.journal.plugin", "") == Plugin
+        && Type.GetType(akka.GetString($"{Plugin}.class", ""))?.IsAssignableTo(typeof(SqlWriteJournal)) == true;
 
     /// <param name="akka">The full configuration of the journal's actor system.</param>
-    public static ActorSystemSetup AddTo(ActorSystemSetup setup, Config akka, bool isSynced)
+    /// <param name="isSynced">Whether each commit is durable at once.</param>
+    /// <param name="schema">The lock on the node's PostgreSQL schema, if it has one.</param>
+    public static ActorSystemSetup AddTo(ActorSystemSetup setup, Config akka, bool isSynced, PostgresLock? schema)
     {
-        var plugin = akka.GetConfig("akka.persistence.journal.sql");
+        var plugin = akka.GetConfig(Plugin);
         var (provider, connection) = (plugin.GetString("provider-name", ""), plugin.GetString("connection-string", ""));
         if (provider.StartsWith("SQLite", StringComparison.OrdinalIgnoreCase))
-        {
-            var options = OfSqlite(provider, connection, isSynced);
-            return setup.And(new DataOptionsSetup(options)).And(new JournalInsertSetup(options));
-        }
+            return With(new SqliteJournalDatabase(provider, connection, isSynced));
+        if (!provider.StartsWith("PostgreSQL", StringComparison.OrdinalIgnoreCase))
+            return setup;
+        // A lock in one database says nothing about a journal that is configured into another.
+        var fence = schema?.Settings.ConnectionString == connection ? schema : null;
+        return With(new PostgresJournalDatabase(provider, connection, isSynced, fence));
 
-        return provider.StartsWith("PostgreSQL", StringComparison.OrdinalIgnoreCase)
-            ? setup.And(new DataOptionsSetup(OptionsOf(provider, Tuned(connection))))
-            : setup;
+        ActorSystemSetup With(IJournalDatabase found) =>
+            setup.And(new DataOptionsSetup(found.Options)).And(new JournalSetup(found));
     }
 
-    internal static DataOptions OptionsOf(string provider, string connection)
-    {
-        // The plugin reads the provider's name, so that is set in any case.
-        var options = new DataOptions().UseConnectionString(provider, connection);
-        return provider == ProviderName.PostgreSQL15 ? options.UseDataProvider(new PostgresJournalProvider()) : options;
-    }
+    /// <returns>Null if the database is neither SQLite nor PostgreSQL.</returns>
+    public static IJournalDatabase? DatabaseOf(ActorSystem system) =>
+        system.Settings.Setup.Get<JournalSetup>().Value?.Database;
 
-    private static DataOptions OfSqlite(string provider, string connection, bool isSynced)
+    /// <summary>Closes the database's connections when the system ends. The plugin leaves them in their pool.</summary>
+    public static void CloseWith(ActorSystem system)
     {
-        // Without a busy timeout, a commit fails at once while a deletion holds the lock.
-        var pragmas = $"PRAGMA busy_timeout=5000; PRAGMA synchronous={(isSynced ? "FULL" : "NORMAL")}";
-        ConditionalWeakTable<object, string> prepared = [];
-        return OptionsOf(provider, connection).UseAfterConnectionOpened(
-            opened => Run(opened, pragmas, prepared),
-            (opened, _) =>
-            {
-                Run(opened, pragmas, prepared);
-                return Task.CompletedTask;
-            });
-    }
-
-    /// <summary>The plugin opens a connection for each operation, but a pooled one has kept its pragmas.</summary>
-    private static void Run(DbConnection connection, string pragmas, ConditionalWeakTable<object, string> prepared)
-    {
-        var native = (object?)(connection as SqliteConnection)?.Handle ?? connection;
-        if (prepared.TryGetValue(native, out _))
-            return;
-        using var command = connection.CreateCommand();
-        command.CommandText = pragmas;
-        command.ExecuteNonQuery();
-        prepared.Add(native, pragmas);
-    }
-
-    /// <summary>Tunes a connection string, keeping any pool size or auto-prepare limit that the user changed.</summary>
-    internal static string Tuned(string connection)
-    {
-        var parts = new NpgsqlConnectionStringBuilder(connection);
-        var unset = new NpgsqlConnectionStringBuilder();
-        // All nodes share the server's limit of about a hundred connections.
-        if (parts.MaxPoolSize == unset.MaxPoolSize)
-            parts.MaxPoolSize = MostConnections;
-        if (parts.MaxAutoPrepare == unset.MaxAutoPrepare)
-            parts.MaxAutoPrepare = PreparedStatements;
-        // The plugin leaves no session state, so a reset before each event is unnecessary.
-        parts.NoResetOnClose = true;
-        return parts.ConnectionString;
+        if (DatabaseOf(system) is { } found)
+            system.RegisterOnTermination(found.Dispose);
     }
 }

@@ -25,6 +25,7 @@ internal sealed class SqlJournal : SqlWriteJournal
     private readonly IScheduler _clock = Context.System.Scheduler;
     private readonly EventJournalTableConfig _table;
     private readonly ByteArrayJournalSerializer _serializer;
+    private readonly IJournalDatabase? _database = JournalSetup.DatabaseOf(Context.System);
 
     /// <summary>Null if the plugin writes.</summary>
     private readonly DataOptions? _sqlite;
@@ -44,13 +45,14 @@ internal sealed class SqlJournal : SqlWriteJournal
             plugin, Context.System.Serialization, plugin.PluginConfig.TagSeparator, writer);
         // In the other modes an event also has rows in a table of tags.
         if (plugin.PluginConfig.TagMode == TagMode.Csv)
-            _sqlite = Context.System.Settings.Setup.Get<JournalInsertSetup>().Value?.Options;
+            _sqlite = (_database as SqliteJournalDatabase)?.Options;
     }
 
     /// <summary>A write that has timed out may still commit, and a recovery must not miss it.</summary>
     public override async Task<long> ReadHighestSequenceNrAsync(
         string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
+        _database?.BeginRecovery();
         // Its writer is told if it fails.
         await _lastWrite.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return await base.ReadHighestSequenceNrAsync(persistenceId, fromSequenceNr, cancellationToken);

@@ -30,4 +30,18 @@ internal static class StorageEvents
 
     [LogEvent(2445, "pause", "reason")]
     public const string IndexFailed = "the build of the hash trees goes on in {0} ms: {1}";
+
+    [LogEvent(2461, "settings")]
+    public const string ServerUnsafe =
+        "the PostgreSQL server runs with {0}: a loss of power there can lose acknowledged writes and corrupt the "
+        + "database, whatever kv.storage.durability says";
+
+    [LogEvent(2462, "reason")]
+    public const string SchemaLockLost = "lost the lock on the PostgreSQL schema; retrying every second: {0}";
+
+    [LogEvent(2463)]
+    public const string SchemaLockRegained = "regained the lock on the PostgreSQL schema";
+
+    [LogEvent(2464, "reason")]
+    public const string SchemaTaken = "the node stops, because it no longer owns its PostgreSQL schema: {0}";
 }

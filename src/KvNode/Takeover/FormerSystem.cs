@@ -1,6 +1,8 @@
 using Akka.Actor;
+using Akka.Actor.Setup;
 using Akka.Configuration;
 using KvNode.Settings;
+using KvNode.Storage;
 using Microsoft.Data.Sqlite;
 
 namespace KvNode.Takeover;
@@ -11,10 +13,26 @@ namespace KvNode.Takeover;
 /// </summary>
 internal static class FormerSystem
 {
+    /// <summary>
+    /// Whether the previous release kept the snapshots of a custom storage in the SQL database. It did unless the
+    /// configuration named another store; today's default is none at all.
+    /// </summary>
+    /// <param name="node">The configuration of the node's own system.</param>
+    public static bool IsNeededFor(Config node)
+    {
+        var store = node.GetString("akka.persistence.snapshot-store.plugin");
+        if (store is not ("akka.persistence.no-snapshot-store" or "akka.persistence.snapshot-store.sql"))
+            return false;
+        var sql = node.GetConfig(JournalSetup.Plugin);
+        return JournalSetup.IsSql(node)
+            || (sql.GetString("provider-name").StartsWith("SQLite", StringComparison.Ordinal)
+                && File.Exists(new SqliteConnectionStringBuilder(sql.GetString("connection-string")).DataSource));
+    }
+
     /// <param name="node">The configuration of the node's own system.</param>
     public static ActorSystem Start(Config node)
     {
-        var journal = node.GetConfig("akka.persistence.journal.sql");
+        var journal = node.GetConfig(JournalSetup.Plugin);
         var (provider, connection) = (journal.GetString("provider-name"), journal.GetString("connection-string"));
         if (provider.StartsWith("SQLite", StringComparison.Ordinal))
             connection = new SqliteConnectionStringBuilder(connection) { Pooling = false }.ConnectionString;
@@ -41,7 +59,10 @@ internal static class FormerSystem
                 }
               }
             }
-            """);
-        return ActorSystem.Create("takeover", config.WithFallback(node));
+            """).WithFallback(node);
+        var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(config));
+        var system = ActorSystem.Create("takeover", JournalSetup.AddTo(setup, config, isSynced: true, schema: null));
+        JournalSetup.CloseWith(system);
+        return system;
     }
 }

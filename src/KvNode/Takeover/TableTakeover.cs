@@ -20,15 +20,15 @@ internal sealed class TableTakeover(ActorSystem system, IEntryTable table, Stora
     {
         var isOld = folder is null || folder.IsFormer || table.Marks.Count > 0;
         var taken = isOld && table.Marks.All(mark => mark.SequenceNr != FlushMark.TakenOver)
-            ? await MoveAsync(folder is null)
+            ? await MoveAsync(folder is null && !FormerSystem.IsNeededFor(system.Settings.Config))
             : table;
         if (folder?.IsFormer == true)
             folder.Renew();
         return taken;
     }
 
-    /// <param name="isForeign">True with a custom provider. The node's own system then reads the configured journals,
-    /// so that they are not opened twice.</param>
+    /// <param name="isForeign">True with a custom provider that brings its own plugins. The node's own system then
+    /// reads the journals, so that they are not opened twice.</param>
     private async Task<IEntryTable> MoveAsync(bool isForeign)
     {
         var journals = isForeign ? system : FormerSystem.Start(system.Settings.Config);

@@ -1,6 +1,6 @@
 using KvNode.Hosting;
 using KvNode.Settings;
-using KvNode.Storage;
+using KvNode.Storage.Postgres;
 using Npgsql;
 
 namespace KvNode.Tests.Hosting;
@@ -21,7 +21,7 @@ public sealed class DatabaseSettingsTests
         var journal = AkkaLayer.For(settings).GetString("akka.persistence.journal.sql.connection-string");
 
         Assert.Equal(password, new NpgsqlConnectionStringBuilder(settings.Database.ConnectionString).Password);
-        Assert.Equal(password, new NpgsqlConnectionStringBuilder(JournalSetup.Tuned(journal)).Password);
+        Assert.Equal(password, new NpgsqlConnectionStringBuilder(PostgresJournalDatabase.Tuned(journal)).Password);
     }
 
     [Theory]

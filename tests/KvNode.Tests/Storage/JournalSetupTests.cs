@@ -1,4 +1,4 @@
-using KvNode.Storage;
+using KvNode.Storage.Postgres;
 using Npgsql;
 
 namespace KvNode.Tests.Storage;
@@ -25,5 +25,6 @@ public sealed class JournalSetupTests
         Assert.Equal(7, parts.MaxAutoPrepare);
     }
 
-    private static NpgsqlConnectionStringBuilder ConnectionOf(string text) => new(JournalSetup.Tuned(text));
+    private static NpgsqlConnectionStringBuilder ConnectionOf(string text) =>
+        new(PostgresJournalDatabase.Tuned(text));
 }

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using KvNode.Storage;
+using KvNode.Storage.Postgres;
 using LinqToDB;
 using LinqToDB.Data;
 using LinqToDB.Interceptors;
@@ -14,8 +14,9 @@ public sealed class PostgresJournalProviderTests
     public void An_insert_is_written_once_and_nulls_are_still_stored_and_compared()
     {
         var statements = new Statements();
-        var options = JournalSetup.OptionsOf(ProviderName.PostgreSQL15, PostgresServer.Shared.ConnectionString);
-        using var database = new DataConnection(options.UseInterceptor(statements));
+        using var journal = new PostgresJournalDatabase(
+            ProviderName.PostgreSQL15, PostgresServer.Shared.ConnectionString, isSynced: true, schema: null);
+        using var database = new DataConnection(journal.Options.UseInterceptor(statements));
         using var rows = database.CreateTempTable<Row>();
         string?[] tags = [null, "a", null];
 

@@ -119,7 +119,7 @@ public sealed class SqlJournalTests : ActorTest
             }
             """).WithFallback(TestConfig.Local);
         var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(config));
-        _systems.Add(ActorSystem.Create("journal", JournalSetup.AddTo(setup, config, isSynced: false)));
+        _systems.Add(ActorSystem.Create("journal", JournalSetup.AddTo(setup, config, isSynced: false, schema: null)));
         return _systems[^1];
     }
 

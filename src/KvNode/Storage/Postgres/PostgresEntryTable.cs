@@ -37,6 +37,8 @@ public sealed class PostgresEntryTable : IEntryTable
         return PostgresFailure.Wrap(session.Place, () =>
         {
             PostgresSchema.CreateOrCheck(session, settings.Schema);
+            // The former owner may flush until it has released the lock, so the marks are read afterwards.
+            settings.Lock?.Take(PostgresSchema.ReadId(session));
             return new PostgresEntryTable(settings, session);
         });
     }

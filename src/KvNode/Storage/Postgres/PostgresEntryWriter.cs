@@ -39,14 +39,14 @@ internal sealed class PostgresEntryWriter : IEntryWriter
     public PostgresEntryWriter(PostgresTableSettings settings, Action<TableSize> publish)
     {
         _publish = publish;
-        _session = new PostgresSession(settings);
+        _session = ToWrite(settings);
         try
         {
             _durable = PostgresFailure.Wrap(_session.Place, () =>
             {
-                var standard = _session.Text("SHOW synchronous_commit")!;
+                var level = _session.Text("SHOW synchronous_commit")!;
                 _session.Execute("SET synchronous_commit = off");
-                return standard == "off" ? "on" : standard;
+                return level;
             });
         }
         catch

@@ -33,7 +33,7 @@ internal static class PostgresIndexSchema
     /// <summary>Discards the index, so that it is built anew.</summary>
     public static void Reset(PostgresTableSettings settings)
     {
-        using var session = new PostgresSession(settings);
+        using var session = PostgresSession.ToWrite(settings);
         PostgresFailure.Wrap(session.Place, () =>
         {
             using var transaction = session.Begin();

@@ -15,7 +15,7 @@ internal sealed class PostgresLink(PostgresTableSettings settings) : IDisposable
             if (_isDisposed)
                 throw new EntryTableException($"the table in the schema {settings.Schema} is closed");
             var isNew = _session is null;
-            var session = _session ??= new PostgresSession(settings);
+            var session = _session ??= PostgresSession.ToWrite(settings);
             try
             {
                 return PostgresFailure.Wrap(session.Place, () =>
@@ -45,12 +45,12 @@ internal sealed class PostgresLink(PostgresTableSettings settings) : IDisposable
 
     private static void Prepare(PostgresSession session)
     {
-        if (session.Text("SHOW synchronous_commit") == "off")
-            session.Execute("SET synchronous_commit = on");
         // The planner would scan a table of middling size for each batch, at three times the cost of its lookups.
         session.Execute("SET enable_seqscan = off");
         session.Execute("SET enable_bitmapscan = off");
-        session.Execute("SET plan_cache_mode = force_generic_plan");
+        // Version 11 lacks this setting, and decides by itself whether to plan each batch anew.
+        if (session.Connection.PostgreSqlVersion.Major >= 12)
+            session.Execute("SET plan_cache_mode = force_generic_plan");
         // Scans that have no alternative now look costly enough to be compiled.
         session.Execute("SET jit = off");
     }

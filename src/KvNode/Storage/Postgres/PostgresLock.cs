@@ -1,52 +1,201 @@
+using System.Security.Cryptography;
 using Npgsql;
 
 namespace KvNode.Storage.Postgres;
 
 /// <summary>
-/// An advisory lock that a node holds on its schema while it runs. Two nodes on one schema would each trim events that
-/// only the other has read. The server releases the lock when the connection ends, even after a crash.
+/// Lets one node at a time write to a schema. Two nodes would each trim events that only the other has read.
 /// </summary>
-internal sealed class PostgresLock : IDisposable
+/// <remarks>
+/// An advisory lock alone ends with its connection, as at a restart of the server, so it comes with a fencing token:
+/// <list type="bullet">
+/// <item>A starting node takes the lock exclusively, and stores a random token in the table <c>meta</c>.</item>
+/// <item>Each connection that writes first takes the lock shared, and then checks the token.</item>
+/// </list>
+/// So the token cannot change while such a connection is open, and after a change the former owner cannot open one.
+/// Commits pay nothing for this.
+/// </remarks>
+/// <param name="patience">How long a start waits for the lock: the server needs time to notice a dead holder.</param>
+internal sealed class PostgresLock(PostgresTableSettings settings, TimeSpan patience) : IDisposable
 {
-    /// <summary>Seconds by which the <see cref="NpgsqlCommand"/> timeout exceeds the server's lock timeout.</summary>
-    private const int Spare = 5;
+    private const string Advice = "give each node a schema of its own (kv.storage.postgres.schema)";
 
-    private readonly PostgresSession _session;
+    private const int TokenLength = 32;
 
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+
+    private readonly string _token = RandomNumberGenerator.GetHexString(TokenLength);
+    private readonly string _meta = $"{PostgresSession.Quoted(settings.Schema)}.meta";
+    private readonly string _place = PostgresSession.PlaceOf(settings);
+
+    /// <summary>Guards <see cref="_session"/>.</summary>
+    private readonly Lock _gate = new();
+
+    /// <summary>Holds the lock while no other connection is open; null after a failure.</summary>
+    private PostgresSession? _session;
+
+    private long _key;
+    private int _term;
+    private volatile bool _isOwner;
+    private volatile bool _isLost;
+
+    public PostgresTableSettings Settings => settings;
+
+    /// <summary>Takes the lock exclusively. Connections are admitted only after <see cref="Claim"/>.</summary>
     /// <param name="id">The id of the schema's entry table.</param>
-    /// <param name="patience">How long to wait for the lock: the server needs time to notice a dead holder.</param>
     /// <exception cref="EntryTableException">Another node holds the lock.</exception>
-    public PostgresLock(PostgresTableSettings settings, string id, TimeSpan patience)
+    public void Take(string id) => PostgresFailure.Wrap(_place, () =>
     {
         _session = new PostgresSession(settings);
-        try
+        _session.Execute(PostgresSession.NoticeDeadClient);
+        using var hash = _session.Command(
+            "SELECT hashtextextended($1, 0)", new NpgsqlParameter { Value = $"akka-kv {id}" });
+        _key = (long)hash.ExecuteScalar()!;
+        // A request that waits in the lock's queue would keep the owner from opening connections.
+        for (var waited = TimeSpan.Zero; !Call(_session.Connection, "pg_try_advisory_lock"); waited += Pause)
         {
-            PostgresFailure.Wrap(_session.Place, () => Take(id, patience));
+            if (waited >= patience)
+                throw new EntryTableException($"another node uses {_place}: {Advice}");
+            _session.Execute($"SELECT pg_sleep({Pause.Milliseconds} / 1000.0)");
         }
-        catch (EntryTableException e)
-            when (e.InnerException is PostgresException { SqlState: PostgresErrorCodes.LockNotAvailable })
+
+        return true;
+    });
+
+    /// <summary>Makes this node the owner, which fences the former one off. Called after <see cref="Take"/>.</summary>
+    /// <exception cref="EntryTableException">The server refuses the write, or the lock is lost again.</exception>
+    public void Claim() => PostgresFailure.Wrap(_place, () =>
+    {
+        _session!.Execute(
+            $"INSERT INTO meta VALUES ('owner', '{_token}') ON CONFLICT (name) DO UPDATE SET value = excluded.value");
+        // A session's own locks never conflict.
+        Call(_session.Connection, "pg_try_advisory_lock_shared");
+        Call(_session.Connection, "pg_advisory_unlock");
+        return _isOwner = true;
+    });
+
+    /// <summary>Lets a new connection write for as long as it stays open.</summary>
+    /// <exception cref="TableStoppedException">Another node has taken the schema.</exception>
+    /// <exception cref="EntryTableException">The server cannot be reached.</exception>
+    public void Admit(NpgsqlConnection connection) => PostgresFailure.Wrap(_place, () =>
+    {
+        ThrowUnlessOwner();
+        using var command = new NpgsqlCommand(PostgresSession.NoticeDeadClient, connection);
+        command.ExecuteNonQuery();
+        if (!Call(connection, "pg_try_advisory_lock_shared"))
+            throw Lose();
+        CheckToken(connection);
+        return true;
+    });
+
+    /// <summary>Checks that the lock is held, and takes it again if its connection has ended.</summary>
+    /// <returns>The term: a number that rises each time the lock is taken again.</returns>
+    /// <inheritdoc cref="Admit" path="/exception"/>
+    public int Renew()
+    {
+        lock (_gate)
         {
-            _session.Dispose();
-            throw new EntryTableException(
-                $"another node uses {_session.Place}: give each node a schema of its own (kv.storage.postgres.schema)",
-                e);
+            var wasConnected = _session is not null;
+            try
+            {
+                return Run(Check);
+            }
+            catch (EntryTableException e) when (wasConnected && e is not TableStoppedException)
+            {
+                // The connection has ended since its last use, and the server may be back already.
+                return Run(Check);
+            }
         }
-        catch
+
+        int Check(PostgresSession session)
         {
-            _session.Dispose();
-            throw;
+            CheckToken(session.Connection);
+            return _term;
         }
     }
 
-    public void Dispose() => _session.Dispose();
-
-    private bool Take(string id, TimeSpan patience)
+    /// <summary>Makes one synchronous commit. The server has one log, so this syncs all earlier commits too.</summary>
+    /// <inheritdoc cref="Admit" path="/exception"/>
+    public void Sync() => Run(static session =>
     {
-        _session.Execute($"SET lock_timeout = {(long)patience.TotalMilliseconds}");
-        using var command = _session.Command(
-            "SELECT pg_advisory_lock(hashtextextended($1, 0))", new NpgsqlParameter { Value = $"akka-kv {id}" });
-        command.CommandTimeout = (int)patience.TotalSeconds + Spare;
-        command.ExecuteNonQuery();
+        // The server does not wait for the commit of a transaction that has written nothing.
+        session.Execute("UPDATE meta SET value = value WHERE name = 'owner'");
         return true;
+    });
+
+    /// <summary>Names the server's settings that let a loss of power take synced commits; empty if none does.</summary>
+    /// <inheritdoc cref="Admit" path="/exception"/>
+    public string UnsafeSettings() => Run(static session => session.Text(
+        """
+        SELECT string_agg(name || ' = off', ' and ') FROM unnest(ARRAY['fsync', 'full_page_writes']) AS name
+        WHERE current_setting(name) = 'off'
+        """)) ?? "";
+
+    public void Dispose()
+    {
+        _isOwner = false;
+        lock (_gate)
+            Disconnect();
+    }
+
+    private T Run<T>(Func<PostgresSession, T> work)
+    {
+        lock (_gate)
+        {
+            ThrowUnlessOwner();
+            try
+            {
+                return PostgresFailure.Wrap(_place, () => work(_session ?? Reconnect()));
+            }
+            catch (EntryTableException)
+            {
+                Disconnect();
+                throw;
+            }
+        }
+    }
+
+    private PostgresSession Reconnect()
+    {
+        _session = new PostgresSession(settings);
+        Admit(_session.Connection);
+        _term++;
+        return _session;
+    }
+
+    private void Disconnect()
+    {
+        _session?.Dispose();
+        _session = null;
+    }
+
+    private bool Call(NpgsqlConnection connection, string function)
+    {
+        using var command = new NpgsqlCommand($"SELECT {function}($1)", connection);
+        command.Parameters.Add(PostgresSession.Value(_key));
+        return (bool)command.ExecuteScalar()!;
+    }
+
+    private void CheckToken(NpgsqlConnection connection)
+    {
+        using var command = new NpgsqlCommand($"SELECT value FROM {_meta} WHERE name = 'owner'", connection);
+        if (!_token.Equals(command.ExecuteScalar()))
+            throw Lose();
+    }
+
+    private void ThrowUnlessOwner()
+    {
+        if (_isLost)
+            throw Lose();
+        if (!_isOwner)
+            throw new EntryTableException($"this node does not hold the lock on {_place}");
+    }
+
+    /// <summary>The loss is final: this node's memory lacks whatever the other one has written.</summary>
+    private TableStoppedException Lose()
+    {
+        _isLost = true;
+        return new TableStoppedException(
+            $"another node has taken {_place} while this one was disconnected, or the database was restored: {Advice}");
     }
 }

@@ -9,6 +9,8 @@ internal static class PostgresSchema
 {
     private const string Format = "1";
 
+    private const int OldestServer = 11;
+
     private static readonly string[] Statements =
     [
         """
@@ -28,6 +30,12 @@ internal static class PostgresSchema
     /// <exception cref="EntryTableException">The database is unusable, or the tables' format is unknown.</exception>
     public static void CreateOrCheck(PostgresSession session, string schema)
     {
+        if (session.Connection.PostgreSqlVersion is { Major: < OldestServer } version)
+        {
+            throw new EntryTableException(
+                $"cannot use {session.Place}: the server has version {version}; upgrade it to {OldestServer} or newer");
+        }
+
         if (session.Text("SHOW server_encoding") is var encoding and not ("UTF8" or "SQL_ASCII"))
         {
             throw new EntryTableException(

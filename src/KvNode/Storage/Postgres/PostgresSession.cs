@@ -6,29 +6,45 @@ namespace KvNode.Storage.Postgres;
 /// <summary>A connection to the node's schema, for one thread at a time. Repeated statements are prepared.</summary>
 internal sealed class PostgresSession : IDisposable
 {
+    /// <summary>
+    /// Makes the session's commits synchronous, at the server's level unless that is off. It is set in any case, so
+    /// that a reload of the server's configuration cannot turn it off.
+    /// </summary>
+    public const string CommitDurably =
+        """
+        SELECT set_config('synchronous_commit', replace(current_setting('synchronous_commit'), 'off', 'on'), false)
+        """;
+
+    /// <summary>
+    /// For connections that hold a lock. Keepalives do not cover a reply that is never acknowledged; since version 12,
+    /// <c>tcp_user_timeout</c> does.
+    /// </summary>
+    public const string NoticeDeadClient =
+        $"""
+        SELECT {KeepAlive}, CASE WHEN current_setting('tcp_user_timeout', true) IS NOT NULL
+            THEN set_config('tcp_user_timeout', '10000', false) END
+        """;
+
     private const int PreparedStatements = 16;
 
     // A node that is cut off must not keep its locks and snapshots for the two hours that TCP allows by default.
-    private const string Prepare =
+    private const string KeepAlive =
         """
-        SELECT set_config('tcp_keepalives_idle', '5', false), set_config('tcp_keepalives_interval', '1', false),
-            set_config('tcp_keepalives_count', '5', false), set_config('search_path', $1, false)
+        set_config('tcp_keepalives_idle', '5', false), set_config('tcp_keepalives_interval', '1', false),
+            set_config('tcp_keepalives_count', '5', false)
         """;
+
+    private const string Prepare = $"{CommitDurably}, {KeepAlive}, set_config('search_path', $1, false)";
 
     private readonly NpgsqlConnection _connection;
 
     /// <exception cref="EntryTableException">The database cannot be reached, or refuses the user.</exception>
     public PostgresSession(PostgresTableSettings settings)
     {
-        var builder = new NpgsqlConnectionStringBuilder(settings.ConnectionString)
-        {
-            Pooling = false,
-            Enlist = false,
-            AutoPrepareMinUsages = 2,
-            MaxAutoPrepare = PreparedStatements,
-        };
-        Place = $"PostgreSQL {builder.Host}:{builder.Port}/{builder.Database ?? builder.Username}, "
-            + $"schema {settings.Schema}";
+        var builder = Parse(settings.ConnectionString);
+        (builder.Pooling, builder.Enlist) = (false, false);
+        (builder.AutoPrepareMinUsages, builder.MaxAutoPrepare) = (2, PreparedStatements);
+        Place = PlaceOf(settings);
         _connection = new NpgsqlConnection(builder.ConnectionString);
         try
         {
@@ -48,6 +64,40 @@ internal sealed class PostgresSession : IDisposable
 
     /// <summary>The database's location, for messages; it omits the user and password.</summary>
     public string Place { get; }
+
+    public NpgsqlConnection Connection => _connection;
+
+    /// <summary>Opens a session that may write, because the schema's lock has admitted it.</summary>
+    /// <exception cref="TableStoppedException">Another node has taken the schema.</exception>
+    /// <exception cref="EntryTableException">The database cannot be reached, or refuses the user.</exception>
+    public static PostgresSession ToWrite(PostgresTableSettings settings)
+    {
+        var session = new PostgresSession(settings);
+        try
+        {
+            settings.Lock?.Admit(session._connection);
+            return session;
+        }
+        catch
+        {
+            session.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Reads a connection string, and makes each timeout a failure. Npgsql would cancel the command and wait for its
+    /// result, but a commit that is cancelled while it waits for a standby reports success.
+    /// </summary>
+    public static NpgsqlConnectionStringBuilder Parse(string connection) =>
+        new(connection) { CancellationTimeout = -1 };
+
+    /// <inheritdoc cref="Place"/>
+    public static string PlaceOf(PostgresTableSettings settings)
+    {
+        var parts = Parse(settings.ConnectionString);
+        return $"PostgreSQL {parts.Host}:{parts.Port}/{parts.Database ?? parts.Username}, schema {settings.Schema}";
+    }
 
     public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"")}\"";
 

@@ -2,4 +2,8 @@ namespace KvNode.Storage.Postgres;
 
 /// <param name="ConnectionString">In Npgsql's syntax.</param>
 /// <param name="Schema">The schema of the node's tables; created if it is missing.</param>
-public sealed record PostgresTableSettings(string ConnectionString, string Schema);
+public sealed record PostgresTableSettings(string ConnectionString, string Schema)
+{
+    /// <summary>Admits the connections that write; null for a table that no node owns.</summary>
+    internal PostgresLock? Lock { get; init; }
+}

@@ -60,7 +60,9 @@ public sealed class PostgresIndexTests : IDisposable
     {
         var (server, schema) = _home.Settings("entries");
         Execute("DROP TABLE entry_stamp, entry_branch");
-        Execute($"CREATE ROLE {schema} LOGIN IN ROLE pg_read_all_data");
+        Execute($"CREATE ROLE {schema} LOGIN");
+        Execute($"GRANT USAGE ON SCHEMA {schema} TO {schema}");
+        Execute($"GRANT SELECT ON entry, mark, meta TO {schema}");
 
         using var table = PostgresEntryTable.Open(new PostgresTableSettings($"{server};Username={schema}", schema));
 

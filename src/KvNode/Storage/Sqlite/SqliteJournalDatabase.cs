@@ -1,0 +1,94 @@
+using System.Data.Common;
+using System.Runtime.CompilerServices;
+using KvNode.Files;
+using LinqToDB;
+using Microsoft.Data.Sqlite;
+
+namespace KvNode.Storage.Sqlite;
+
+/// <summary>A journal in a SQLite file.</summary>
+internal sealed class SqliteJournalDatabase : IJournalDatabase
+{
+    private readonly ConditionalWeakTable<object, string> _prepared = [];
+    private readonly string _pragmas;
+    private readonly bool _isSynced;
+
+    /// <summary>The path as SQLite has resolved it; empty before the first connection, or without a file.</summary>
+    private volatile string _path = "";
+
+    /// <param name="isSynced">Whether each commit is durable at once.</param>
+    public SqliteJournalDatabase(string provider, string connection, bool isSynced)
+    {
+        _isSynced = isSynced;
+        // Without a busy timeout, a commit fails at once while a deletion holds the lock. EXTRA equals FULL in WAL
+        // mode; a file that the user has named may have a rollback journal, whose removal FULL does not sync.
+        _pragmas = $"PRAGMA busy_timeout=5000; {SqliteFile.FullSync}; "
+            + $"PRAGMA synchronous={(isSynced ? "EXTRA" : "NORMAL")}";
+        Options = new DataOptions().UseConnectionString(provider, connection).UseAfterConnectionOpened(
+            Prepare,
+            (opened, _) =>
+            {
+                Prepare(opened);
+                return Task.CompletedTask;
+            });
+    }
+
+    public DataOptions Options { get; }
+
+    /// <summary>
+    /// Syncs the write-ahead log while commits go on. That is enough, because SQLite syncs the main file before it
+    /// reuses or deletes the log.
+    /// </summary>
+    public void Sync()
+    {
+        if (_isSynced || _path is not { Length: > 0 } path)
+            return;
+        try
+        {
+            // Without a log, only the removal of a rollback journal can be unsynced.
+            if (!TrySyncLog(path + "-wal"))
+                DiskSync.SyncFolder(Path.GetDirectoryName(path)!);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new SyncFailedException(e.Message);
+        }
+    }
+
+    public void BeginRecovery()
+    {
+        // A file cannot lose commits while this process lives.
+    }
+
+    /// <summary>An open connection would keep the log from being merged into the file.</summary>
+    public void Dispose() => SqliteConnection.ClearAllPools();
+
+    private static bool TrySyncLog(string path)
+    {
+        try
+        {
+            // Closing a second handle of a file drops the process's POSIX locks on it. SQLite has none on its log.
+            using var log = File.OpenHandle(
+                path, FileMode.Open, FileAccess.ReadWrite, FileShare.ReadWrite | FileShare.Delete);
+            DiskSync.Sync(log, path);
+            return true;
+        }
+        catch (FileNotFoundException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>The plugin opens a connection for each operation, but a pooled one has kept its pragmas.</summary>
+    private void Prepare(DbConnection connection)
+    {
+        var native = (object?)(connection as SqliteConnection)?.Handle ?? connection;
+        if (_prepared.TryGetValue(native, out _))
+            return;
+        using var command = connection.CreateCommand();
+        command.CommandText = _pragmas;
+        command.ExecuteNonQuery();
+        _path = connection.DataSource ?? "";
+        _prepared.Add(native, _pragmas);
+    }
+}

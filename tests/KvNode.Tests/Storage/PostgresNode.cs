@@ -1,0 +1,71 @@
+using System.Collections.Concurrent;
+using System.Net;
+using KvNode.Settings;
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Tests.Storage;
+
+/// <summary>A node in this process, alone in its ring, that stores in PostgreSQL and stops without a flush.</summary>
+internal sealed class PostgresNode : IAsyncDisposable, ILoggerFactory, ILogger
+{
+    private readonly ConcurrentQueue<string> _log = new();
+    private readonly HttpClient _client = new();
+
+    public NodeHost Host { get; private set; } = null!;
+
+    public string Log => string.Join('\n', _log);
+
+    public static async Task<PostgresNode> Start(string folder, string connection, params string[] more)
+    {
+        string[] assignments =
+        [
+            "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off",
+            "kv.storage.provider=postgres", $"kv.storage.postgres.connection-string={connection}",
+            "kv.storage.postgres.schema=node", "kv.storage.restart-backoff-min=10ms", "kv.shutdown.flush-timeout=0s",
+            .. more,
+        ];
+        var node = new PostgresNode();
+        node.Host = await NodeHost.StartAsync(
+            NodeSettings.Read(ConfigLayers.Load([], assignments)), node, TimeProvider.System);
+        node._client.BaseAddress = new Uri($"http://127.0.0.1:{node.Host.HttpPort}/v0/entity");
+        return node;
+    }
+
+    /// <returns>Whether the write was acknowledged.</returns>
+    public async Task<bool> TryPut(string key)
+    {
+        using var response = await _client.PutAsync($"?id={key}&timeout=30000", new StringContent(key));
+        return response.StatusCode == HttpStatusCode.Created;
+    }
+
+    public Task Put(string key) => Eventually.Holds(() => TryPut(key), $"'{key}' is acknowledged");
+
+    public async Task Has(params string[] keys)
+    {
+        foreach (var key in keys)
+            Assert.Equal(key, await _client.GetStringAsync($"?id={key}&timeout=30000"));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _client.Dispose();
+        await Host.StopAsync();
+    }
+
+    ILogger ILoggerFactory.CreateLogger(string categoryName) => this;
+
+    void ILoggerFactory.AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
+
+    IDisposable? ILogger.BeginScope<TState>(TState state) => null;
+
+    bool ILogger.IsEnabled(LogLevel logLevel) => true;
+
+    void ILogger.Log<TState>(
+        LogLevel logLevel, EventId eventId, TState state, Exception? exception,
+        Func<TState, Exception?, string> formatter) => _log.Enqueue(formatter(state, exception));
+
+    void IDisposable.Dispose()
+    {
+        // The log outlives the node.
+    }
+}
