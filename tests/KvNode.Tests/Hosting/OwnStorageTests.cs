@@ -1,0 +1,89 @@
+using System.Net;
+using KvNode.Settings;
+using KvNode.Takeover;
+using Microsoft.Extensions.Logging.Abstractions;
+using Released;
+
+namespace KvNode.Tests.Hosting;
+
+/// <summary>A program that embeds a node with its own storage class, and configures no journal.</summary>
+public sealed class OwnStorageTests : IDisposable
+{
+    private const int Keys = 200;
+
+    private readonly string _data = Directory.CreateTempSubdirectory("kv-own-").FullName;
+
+    public void Dispose() => Directory.Delete(_data, recursive: true);
+
+    [Theory]
+    [InlineData("kv.storage.durability=fsync", Keys)]
+    [InlineData("kv.storage.durability=async", Keys)]
+    [InlineData("kv.shutdown.flush-timeout=0s", 0)]
+    public async Task Its_writes_and_deletions_survive_a_restart(string setting, int flushed)
+    {
+        await using (var node = await Start(setting))
+        {
+            using var client = new HttpClient { BaseAddress = UrlOf(node) };
+            for (var i = 0; i < Keys; i++)
+                await Expect(HttpStatusCode.Created, client.PutAsync(PathOf(i), new StringContent($"v{i}")));
+            for (var i = 0; i < Keys; i += 10)
+                await Expect(HttpStatusCode.Accepted, client.DeleteAsync(PathOf(i)));
+            await HasAll(node);
+        }
+
+        Assert.Equal(flushed, OwnStorage.Tables[_data].Count);
+        await using var restarted = await Start(setting);
+        await HasAll(restarted);
+    }
+
+    [Fact]
+    public async Task What_commit_14a8683_has_left_in_its_table_and_journal_is_served()
+    {
+        ReleasedFolder.Extract(_data);
+        using (var former = new FormerTable(Path.Combine(_data, "entries.db"), checkBelow: 0))
+        {
+            var table = OwnStorage.Tables[_data] = new OwnTable(former.Id);
+            table.Mark(former.Marks);
+            table.Merge([.. former.Read(0).Select(row => row.Item2)]);
+        }
+
+        for (var start = 1; start <= 2; start++)
+        {
+            await using var node = await Start();
+            Assert.Equal(ReleasedFolder.Entries, await ReleasedFolder.Read(UrlOf(node)));
+        }
+    }
+
+    private static async Task HasAll(NodeHost node)
+    {
+        using var client = new HttpClient { BaseAddress = UrlOf(node) };
+        for (var i = 0; i < Keys; i++)
+        {
+            if (i % 10 == 0)
+                await Expect(HttpStatusCode.NotFound, client.GetAsync(PathOf(i)));
+            else
+                Assert.Equal($"v{i}", await client.GetStringAsync(PathOf(i)));
+        }
+    }
+
+    private static async Task Expect(HttpStatusCode status, Task<HttpResponseMessage> request)
+    {
+        using var response = await request;
+        Assert.Equal(status, response.StatusCode);
+    }
+
+    private static Uri UrlOf(NodeHost node) => new($"http://127.0.0.1:{node.HttpPort}");
+
+    private static string PathOf(int key) => $"/v0/entity?id={key}&timeout=30000";
+
+    private Task<NodeHost> Start(params string[] more)
+    {
+        string[] assignments =
+        [
+            $"kv.storage.provider=\"{typeof(OwnStorage).FullName}, KvNode.Tests\"", $"kv.node.data={_data}",
+            "kv.node.remote-port=0", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
+        ];
+        return NodeHost.StartAsync(
+            NodeSettings.Read(ConfigLayers.Load([], assignments)), NullLoggerFactory.Instance, TimeProvider.System);
+    }
+}
