@@ -33,6 +33,10 @@ internal static class ReplicaEvents
     [LogEvent(2303)]
     public const string JournalBack = "the journal takes writes again";
 
+    [LogEvent(2311, "interval", "reason")]
+    public const string JournalNotSynced =
+        "cannot sync the journal, so a crash may lose more than the last second; retrying every {0} ms: {1}";
+
     [LogEvent(2402, "event")]
     public const string Flushed = "flushed the state up to event {0}";
 

@@ -29,6 +29,7 @@ internal static class ReplicaStartup
         if (damage.Lost > 0)
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
         var stopping = StartStopSignal(system);
+        var sync = SyncOf(system, syncJournal);
         IEntryState state = table is IDirectTable direct
             ? new DirectState(direct, DirectState.FlushBytesOf(settings.MemtableSize), settings.FlushHeadStart)
             {
@@ -36,10 +37,16 @@ internal static class ReplicaStartup
                 MustNotBlock = () => node.Remoting.IsReading,
                 Stopping = stopping,
             }
-            : BufferedStateStartup.Start(system, table, damage, settings, syncJournal, stopping);
+            : BufferedStateStartup.Start(system, table, damage, settings, sync, stopping);
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var journal = system.ActorOf(Props.Create(() => new Journal(node, state, settings, recovered)), Journal.Name);
         await recovered.Task;
+        if (!settings.Fsync)
+        {
+            var syncer = Props.Create(() => new JournalSyncer(node, state, sync, settings.SyncInterval));
+            system.ActorOf(syncer.WithDispatcher(StorageDispatchers.Blocking), JournalSyncer.Name);
+        }
+
         var index = (StampIndex)state.Index;
         damage.OnDamagedRow = index.Suspect;
         system.ActorOf(IndexBuilder.Props(index, settings), IndexBuilder.Name);
@@ -81,6 +88,20 @@ internal static class ReplicaStartup
 
         void StartBlocking(Props props, string name) =>
             system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), name);
+    }
+
+    /// <summary>Syncs whichever journal the node has. Flushes and the syncer take turns.</summary>
+    private static Action SyncOf(ActorSystem system, Action syncCustomJournal)
+    {
+        var (database, turn) = (JournalSetup.DatabaseOf(system), new Lock());
+        return () =>
+        {
+            lock (turn)
+            {
+                syncCustomJournal();
+                database?.Sync();
+            }
+        };
     }
 
     private static CancellationToken StartStopSignal(ActorSystem system)

@@ -38,8 +38,8 @@ public interface INodeStorage : IDisposable
     IEntryTable OpenTable();
 
     /// <summary>
-    /// Makes all journal commits durable. Called before they are flushed to the entry table, because a table that is
-    /// ahead of its journal would be mistaken for another node's.
+    /// Makes all commits of a custom journal plugin durable; the node syncs its own SQL journal itself. Called before
+    /// they are flushed to the entry table, and with <c>durability = async</c> every <c>sync-interval</c>.
     /// </summary>
     /// <exception cref="SyncFailedException">It is unknown which commits are durable.</exception>
     void SyncJournal()

@@ -7,6 +7,9 @@ public sealed record StorageSettings
     /// <summary>Whether writes are synced before they are acknowledged, or only handed to the OS.</summary>
     public required bool Fsync { get; init; }
 
+    /// <summary>Without <see cref="Fsync"/>, the time between two syncs of the journal.</summary>
+    internal TimeSpan SyncInterval { get; init; } = TimeSpan.FromMilliseconds(500);
+
     /// <summary>The size limit of a group commit, in bytes; a single entry may exceed it.</summary>
     public int GroupSize { get; init; } = 512 * 1024;
 
@@ -84,6 +87,7 @@ public sealed record StorageSettings
         var settings = new StorageSettings
         {
             Fsync = reader.Choice("kv.storage.durability", ("fsync", true), ("async", false)),
+            SyncInterval = reader.Duration("kv.storage.sync-interval", TimeSpan.FromMilliseconds(10)),
             GroupSize = reader.Size("kv.storage.group-size", 1024, int.MaxValue),
             GroupDelay = reader.Duration("kv.storage.group-delay", TimeSpan.Zero),
             MemtableSize = reader.Size("kv.storage.memtable-size", 64 * 1024, int.MaxValue),

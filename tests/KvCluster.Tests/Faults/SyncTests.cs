@@ -41,6 +41,24 @@ public sealed class SyncTests
         Assert.Empty(HistoryChecker.Objections(history.Operations));
     }
 
+    [Fact]
+    public async Task With_async_a_single_write_is_synced_and_a_failure_of_that_ends_the_node()
+    {
+        using var cluster = await Cluster.Start(1, "--set", "kv.storage.durability=async");
+        var node = cluster[0];
+        using var client = new KvClient(node.Url);
+
+        using (await SyncFault.Begin(node.Process.Id, Path.Combine(node.DataFolder, "journal.db-wal"), count: 1))
+        {
+            // The sync of the start's own event may end the node before it answers.
+            await client.Put("k", "v", "ack=1&from=1");
+            await node.Process.WaitForExit(Limit);
+        }
+
+        Assert.Equal(1, node.Process.ExitCode);
+        Assert.Contains($"cannot sync {Path.Combine(node.DataFolder, "journal.db-wal")}", node.Process.Output);
+    }
+
     [Theory]
     [InlineData(".sst")]
     [InlineData("MANIFEST")]

@@ -37,6 +37,8 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
         var address = hardware.Name.Split(':');
         var own = ConfigurationFactory.ParseString(
             $$"""
+            # The operating system's own write-back; anything sooner is the node's work.
+            akka.simulation.sync-interval = 30s
             kv {
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
               ring.nodes = "{{string.Join(",", Ring)}}"
