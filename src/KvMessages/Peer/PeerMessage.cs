@@ -13,6 +13,12 @@ public sealed record PeerHello(string Node, ulong Incarnation) : PeerMessage(Nod
     /// receiver's wall clock. Null = the sender's release does not compare clocks.
     /// </summary>
     public long? AskedAt { get; init; }
+
+    /// <summary>How far the sender's data has come; null = it does not say.</summary>
+    public FolderProgress? Own { get; init; }
+
+    /// <summary>The last <see cref="Own"/> that the sender has heard from the receiver; null = none.</summary>
+    public FolderProgress? Seen { get; init; }
 }
 
 /// <summary>Describes the sender's cluster membership to a node that it does not see in the same cluster.</summary>
@@ -44,4 +50,10 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// announces none.
     /// </summary>
     public string? Settings { get; init; }
+
+    /// <inheritdoc cref="PeerHello.Own"/>
+    public FolderProgress? Own { get; init; }
+
+    /// <inheritdoc cref="PeerHello.Seen"/>
+    public FolderProgress? Seen { get; init; }
 }

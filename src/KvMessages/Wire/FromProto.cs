@@ -59,8 +59,12 @@ internal static class FromProto
         ? new EventRefused(proto.SequenceNr)
         : throw new SerializationException($"an EventRefused with the number {proto.SequenceNr}");
 
-    public static PeerHello Map(Proto.PeerHello proto) =>
-        new(Valid.Node(proto.Node), proto.Incarnation) { AskedAt = proto.HasAskedAt ? proto.AskedAt : null };
+    public static PeerHello Map(Proto.PeerHello proto) => new(Valid.Node(proto.Node), proto.Incarnation)
+    {
+        AskedAt = proto.HasAskedAt ? proto.AskedAt : null,
+        Own = Map(proto.Own),
+        Seen = Map(proto.Seen),
+    };
 
     public static PeerAlive Map(Proto.PeerAlive proto) => new(Valid.Node(proto.Node), proto.Incarnation)
     {
@@ -68,7 +72,12 @@ internal static class FromProto
         Time = proto.Time,
         RingTime = proto.HasRingTime ? proto.RingTime : null,
         Settings = proto.HasSettings ? proto.Settings : null,
+        Own = Map(proto.Own),
+        Seen = Map(proto.Seen),
     };
+
+    public static FolderProgress? Map(Proto.FolderProgress? proto) =>
+        proto is null ? null : new(proto.Incarnation, proto.Run, proto.Journal, proto.Event);
 
     public static PeerCluster Map(Proto.PeerCluster proto) => new(
         Valid.Node(proto.Node), proto.Incarnation, proto.Seat, (int)proto.Members, proto.Leader, proto.KnowsReceiver,

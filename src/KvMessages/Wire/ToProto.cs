@@ -119,6 +119,7 @@ internal static class ToProto
     private static Proto.PeerHello Map(PeerHello hello)
     {
         var proto = new Proto.PeerHello { Node = hello.Node, Incarnation = hello.Incarnation };
+        (proto.Own, proto.Seen) = (Map(hello.Own), Map(hello.Seen));
         if (hello.AskedAt is { } askedAt)
             proto.AskedAt = askedAt;
         return proto;
@@ -127,6 +128,7 @@ internal static class ToProto
     private static Proto.PeerAlive Map(PeerAlive alive)
     {
         var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
+        (proto.Own, proto.Seen) = (Map(alive.Own), Map(alive.Seen));
         if (alive.RingTime is { } ringTime)
             proto.RingTime = ringTime;
         if (alive.Settings is { } settings)
@@ -135,6 +137,14 @@ internal static class ToProto
             proto.AskedAt = askedAt;
         return proto;
     }
+
+    private static Proto.FolderProgress? Map(FolderProgress? progress) => progress is null ? null : new()
+    {
+        Incarnation = progress.Incarnation,
+        Run = progress.Run,
+        Journal = progress.Journal,
+        Event = progress.Event,
+    };
 
     private static Proto.PeerCluster Map(PeerCluster cluster) => new()
     {

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using KvNode.Files;
+using KvNode.History;
 
 namespace KvNode.Backup;
 
@@ -26,9 +27,24 @@ internal sealed record BackupManifest(
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
 
+    /// <summary>The identity of the node's ring, in hexadecimal; null if the ring had none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Ring { get; init; }
+
+    /// <summary>How many nodes that ring had declared dead.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int DeadNodes { get; init; }
+
+    /// <summary>The ring that the entries belong to, and until when they have followed it.</summary>
+    [JsonIgnore]
+    public Lineage Lineage => new(RingIdentity ?? 0, Time.ToUnixTimeMilliseconds(), DeadNodes);
+
     /// <summary>The total size of the files, in bytes.</summary>
     [JsonIgnore]
     public long Size => Files.Sum(file => file.Size);
+
+    private ulong? RingIdentity =>
+        ulong.TryParse(Ring, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var identity) ? identity : null;
 
     /// <exception cref="IOException">The manifest is missing, damaged or in an unknown format.</exception>
     public static BackupManifest Read(string folder)
@@ -72,6 +88,9 @@ internal sealed record BackupManifest(
             throw new IOException(
                 $"{path} has the format {Format}, this node knows the formats {FormerFormat} and {KnownFormat}");
         }
+
+        if (Ring is not null && RingIdentity is null)
+            throw new IOException($"{path} is damaged: '{Ring}' is not the identity of a ring");
 
         var names = Files?.Select(file => file.Name).ToList() ?? [];
         var data = names.Except([FolderFiles.ClockName, FolderFiles.FormatName]).ToList();

@@ -1,5 +1,6 @@
 using KvNode.Clock;
 using KvNode.Files;
+using KvNode.History;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
 
@@ -29,7 +30,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
     /// <summary>Makes a complete backup, or removes what it has written.</summary>
     /// <exception cref="IOException">There is nothing to back up, it is damaged, or the target cannot be written or
     /// is not empty.</exception>
-    /// <exception cref="InvalidDataException">The clock file is damaged.</exception>
+    /// <exception cref="InvalidDataException">The clock file or the history is damaged.</exception>
     /// <exception cref="OperationCanceledException">The backup was cancelled.</exception>
     public BackupManifest Take(DateTimeOffset now)
     {
@@ -37,6 +38,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         var made = MakeTarget();
         try
         {
+            var lineage = HistoryText.Read(new HistoryFile(_source.History).Load()).Lineage;
             CopyState();
             var entries = Count();
             using (var ceiling = new CeilingFile(_target.Clock))
@@ -44,7 +46,11 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             Checksum.OfCopied(dataFolder, target, FolderFiles.FormatName, progress);
             var manifest = new BackupManifest(
                 BackupManifest.KnownFormat, now, NodeAddress(), entries,
-                [.. Names().Select(name => Checksum.Of(target, name, progress))]);
+                [.. Names().Select(name => Checksum.Of(target, name, progress))])
+            {
+                Ring = lineage is { Ring: not 0 } ? $"{lineage.Ring:x16}" : null,
+                DeadNodes = lineage?.Dead ?? 0,
+            };
             manifest.Write(target);
             return manifest;
         }

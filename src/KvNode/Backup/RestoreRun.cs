@@ -1,5 +1,6 @@
 using KvNode.Clock;
 using KvNode.Files;
+using KvNode.History;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
 
@@ -28,6 +29,7 @@ internal sealed class RestoreRun(
                 Copy(file);
             BeginJournal(folder.Files.State);
             RaiseCeiling(folder.ClockFile, now);
+            new HistoryFile(folder.Files.History).Save(FolderHistory.Restored(manifest.Lineage).ToString());
             DiskSync.SyncFolder(dataFolder);
             Finish(manifest.Files[^1]);
             return manifest;

@@ -35,6 +35,9 @@ public sealed class DataFolder : IDisposable
     /// <summary>Whether the folder is in the previous release's format.</summary>
     internal bool IsFormer { get; private set; }
 
+    /// <summary>The address of the node that last ran here; null if none has.</summary>
+    internal string? Owner => File.Exists(Files.Address) ? File.ReadAllText(Files.Address).Trim() : null;
+
     /// <summary>Locks the folder, creating it if necessary.</summary>
     /// <exception cref="IOException">The folder cannot be created, another node uses it, its format is unknown, or it
     /// has data but no format file; the message says which.</exception>
@@ -124,7 +127,7 @@ public sealed class DataFolder : IDisposable
     internal void Remember(string address)
     {
         // Write only if the address has changed, so that a node can start on a full disk.
-        if (!File.Exists(Files.Address) || File.ReadAllText(Files.Address) != address)
+        if (Owner != address)
             DiskSync.Replace(Files.Address, Encoding.UTF8.GetBytes(address));
     }
 

@@ -10,6 +10,7 @@ internal sealed record FolderFiles(string Folder)
     public const string LoneName = "lone";
     public const string RingName = "ring";
     public const string RepairsName = "repairs";
+    public const string HistoryName = "history";
     public const string FormatName = "format";
     public const string LockName = "lock";
     public const string AddressName = "address";
@@ -40,6 +41,9 @@ internal sealed record FolderFiles(string Folder)
 
     /// <summary>How far each partition is repaired.</summary>
     public string Repairs => At(RepairsName);
+
+    /// <summary>How far the node's data has come, and how far that of its peers.</summary>
+    public string History => At(HistoryName);
 
     /// <summary>The version of the folder's format.</summary>
     public string Format => At(FormatName);

@@ -2,6 +2,7 @@ using Akka.Event;
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Hints;
+using KvNode.History;
 using KvNode.Repair.Marks;
 using KvNode.Ring;
 using KvNode.Settings;
@@ -22,6 +23,7 @@ internal sealed class FolderStorage : INodeStorage
     private readonly DataFolder _folder;
     private readonly bool _isJournalNew;
     private CeilingFile? _ceiling;
+    private PostgresHistory? _tableHistory;
 
     /// <exception cref="IOException">The folder is unusable, or another node uses it.</exception>
     public FolderStorage(NodeSettings settings)
@@ -89,8 +91,16 @@ internal sealed class FolderStorage : INodeStorage
 
     public void Remember(string address) => _folder.Remember(address);
 
+    string? INodeStorage.Owner => _folder.Owner;
+
+    IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History);
+
+    IHistoryStore? INodeStorage.OpenTableHistory() =>
+        SchemaLock is null ? null : _tableHistory = new PostgresHistory(SchemaLock);
+
     public void Dispose()
     {
+        _tableHistory?.Dispose();
         _ceiling?.Dispose();
         SchemaLock?.Dispose();
         DiskReserve.Keep(_folder.Files.Reserve);

@@ -3,6 +3,7 @@ using KvHttp.Traffic;
 using KvNode.Admin;
 using KvNode.Clock;
 using KvNode.Hints;
+using KvNode.History;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Peers;
@@ -12,6 +13,7 @@ using KvNode.Repair;
 using KvNode.Repair.Marks;
 using KvNode.Replica;
 using KvNode.Requests;
+using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Telemetry;
@@ -32,27 +34,30 @@ internal static class NodeStartup
         var admin = new AdminStartup(node, settings.Admin);
 
         // The ring, the clock and the peers.
-        var (ring, opened) = await LoadRingAsync(node, settings, storage);
+        var past = new HistoryStartup(node, storage);
+        var (ring, opened) = await LoadRingAsync(node, settings, storage, past);
         var (peers, shared, ringKeeper) = FollowRing(node, settings, storage, ring);
 
         // The local data.
-        var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, ring.State);
+        var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
         var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         store = store with { Marks = marks.Of };
         ringKeeper.Tell(Describe(store.State, settings, time));
         var repair = new RepairStartup(new RepairContext(node, settings.Repair, shared, store.State, marks));
         await repair.AdmitDamageAsync(store, ringKeeper);
+        var history = await past.StartAsync(repair.Context, ringKeeper, settings.Peers.HistoryInterval);
         var partitions =
             ReplicaStartup.Start(node, settings.Storage, store, shared.Clock, shared.Lone, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
-        peers.Serve(ringKeeper, partitions, ranges.Pages, repair.Trees, marks.Refusal);
+        peers.Serve(ringKeeper, partitions, ranges.Pages, repair.Trees, history.Witness, history.Refusal);
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints());
         shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };
         var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
-        await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter);
+        await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
+        await history.LookAsync();
         await handoff.CatchUpAsync();
         await repair.StartAsync(ringKeeper, settings.Hints.CatchUpTimeout);
         var cluster = ClusterStartup.Start(
@@ -84,17 +89,24 @@ internal static class NodeStartup
 
     /// <returns>The ring, and the local data if a join had to look at it.</returns>
     private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
-        NodeContext node, NodeSettings settings, INodeStorage storage)
+        NodeContext node, NodeSettings settings, INodeStorage storage, HistoryStartup past)
     {
         var store = storage.OpenRing();
+        past.CheckFolder(RingStartup.Read(store));
         LocalReplica? data = null;
         await RingJoin.RunAsync(node, settings.RingKeeping, store, async other =>
         {
-            data = await NodeStorage.RecoverAsync(node, settings.Storage, storage, other);
+            data = await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, other);
             ForeignData.Check(data.State.Table, settings.Repair.Grace, node.Time.GetUtcNow());
         });
         var ring = RingStartup.Load(store, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
         storage.Remember(node.Remoting.Address);
+        if (ring.State.Find(ring.Self.Address) is { Status: RingStatus.Joining })
+        {
+            data ??= await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
+            past.CheckJoin(data.State, ring.State, settings.Repair.Grace);
+        }
+
         return (ring, data);
     }
 

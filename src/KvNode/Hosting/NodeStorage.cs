@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Runtime.ExceptionServices;
 using Akka.Persistence;
+using KvNode.History;
 using KvNode.Lifecycle;
 using KvNode.Remoting;
 using KvNode.Replica;
@@ -22,13 +23,28 @@ internal static class NodeStorage
     /// <summary>Takes over what a former release has stored, opens the entry table, and replays the journal.</summary>
     /// <exception cref="IOException">The data is unusable, or a peer still runs that release.</exception>
     public static async Task<LocalReplica> RecoverAsync(
-        NodeContext node, StorageSettings settings, INodeStorage storage, RingState ring)
+        NodeContext node, StorageSettings settings, INodeStorage storage, HistoryStartup past, RingState ring)
     {
+        past.CheckDatabase(ring);
         var table = await OpenTableAsync(node, settings, storage, ring);
         // A node that is about to join gets the next ordinal.
         var ordinal = ring.Find(node.Remoting.Address)?.Ordinal ?? ring.Nodes.Length;
         return await ReplicaStartup.RecoverAsync(
-            node, settings with { FlushHeadStart = FlushTurns.HeadStartOf(ordinal) }, table, storage.SyncJournal);
+            node, settings with { FlushHeadStart = FlushTurns.HeadStartOf(ordinal) }, table, storage.SyncJournal,
+            Examine(past, table, ring));
+    }
+
+    private static JournalProgress Examine(HistoryStartup past, IEntryTable table, RingState ring)
+    {
+        try
+        {
+            return past.Examine(table, ring);
+        }
+        catch
+        {
+            table.Dispose();
+            throw;
+        }
     }
 
     private static async Task<IEntryTable> OpenTableAsync(

@@ -4,6 +4,7 @@ using Akka.Remote;
 using KvMessages.Peer;
 using KvNode.Clock;
 using KvNode.Lifecycle;
+using KvNode.Peers.Health;
 using KvNode.Settings;
 
 namespace KvNode.Peers;
@@ -18,7 +19,7 @@ namespace KvNode.Peers;
 /// <param name="settled">Done when each peer has answered the first hello or is down, or at its timeout.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
-    HybridClock clock, TimeSpan slowAfter, TaskCompletionSource settled) : UntypedActor
+    HybridClock clock, IWitness witness, TimeSpan slowAfter, TaskCompletionSource settled) : UntypedActor
 {
     public const string Name = "peers";
 
@@ -66,13 +67,10 @@ internal sealed class PeerMonitor(
         switch (message)
         {
             case PeerHello hello:
-                Heard(hello, isAnswer: false);
-                Sender.Tell(_clocks.Answer(_settings.Answer(_alive), hello), Self);
+                Answer(hello);
                 break;
             case PeerAlive alive:
-                Heard(alive, isAnswer: true);
-                _clocks.Hear(alive);
-                _settings.Hear(alive);
+                Hear(alive);
                 break;
             case Tick:
                 Look();
@@ -116,6 +114,25 @@ internal sealed class PeerMonitor(
     {
         _tick?.Cancel();
         _helloTimeout?.Cancel();
+        // The peers learn of the last commits, and so can tell a copy that lacks them.
+        foreach (var peer in peers.Others.Where(peer => peer.State != HealthState.Open))
+            Probe(peer);
+    }
+
+    private void Answer(PeerHello hello)
+    {
+        witness.Hear(hello.Node, hello.Own, hello.Seen);
+        Heard(hello, isAnswer: false);
+        var alive = _alive with { Own = witness.OwnFor(hello.Node), Seen = witness.SeenOf(hello.Node) };
+        Sender.Tell(_clocks.Answer(_settings.Answer(alive), hello), Self);
+    }
+
+    private void Hear(PeerAlive alive)
+    {
+        witness.Hear(alive.Node, alive.Own, alive.Seen);
+        Heard(alive, isAnswer: true);
+        _clocks.Hear(alive);
+        _settings.Hear(alive);
     }
 
     /// <param name="isAnswer">
@@ -127,6 +144,8 @@ internal sealed class PeerMonitor(
         {
             if (_strangers.Add(message.Node))
                 _log.Warning(PeerEvents.PeerUnknown, message.Node);
+            // This node may have lost its data folder, and with it the ring that the stranger knows it from.
+            Context.System.EventStream.Publish(new MetOtherRing(Sender.Path.Address));
             return;
         }
 
@@ -212,9 +231,10 @@ internal sealed class PeerMonitor(
 
     private void Probe(Peer peer)
     {
+        var address = peer.Member.Address;
         if (!_monitors.TryGetValue(peer, out var monitor))
-            _monitors[peer] = monitor = node.Remoting.Resolve(peer.Member.Address, Name);
-        monitor.Tell(_clocks.Ask(_hello), Self);
+            _monitors[peer] = monitor = node.Remoting.Resolve(address, Name);
+        monitor.Tell(_clocks.Ask(_hello with { Own = witness.OwnFor(address), Seen = witness.SeenOf(address) }), Self);
     }
 
     private void Settle()

@@ -5,6 +5,9 @@ namespace KvNode.Settings;
 /// <param name="HelloTimeout">How long a starting node waits for its peers.</param>
 public sealed record PeerSettings(TimeSpan ProbeInterval, TimeSpan SilentAfter, TimeSpan HelloTimeout)
 {
+    /// <summary>How often a node saves how far its data and that of its peers have come.</summary>
+    internal TimeSpan HistoryInterval { get; init; } = TimeSpan.FromSeconds(1);
+
     internal static PeerSettings Read(SettingsReader reader)
     {
         var probe = reader.Duration("kv.peers.probe-interval", TimeSpan.FromMilliseconds(1));
@@ -16,6 +19,9 @@ public sealed record PeerSettings(TimeSpan ProbeInterval, TimeSpan SilentAfter, 
                 $"kv.peers.silent-after = {silent}: must be at least twice kv.peers.probe-interval = {probe}");
         }
 
-        return new PeerSettings(probe, silent, reader.Duration("kv.peers.hello-timeout", TimeSpan.Zero));
+        return new PeerSettings(probe, silent, reader.Duration("kv.peers.hello-timeout", TimeSpan.Zero))
+        {
+            HistoryInterval = reader.Duration("kv.peers.history-interval", TimeSpan.FromMilliseconds(1)),
+        };
     }
 }

@@ -45,12 +45,16 @@ internal sealed class PeerStartup
     /// <param name="partitions">Finds the actor that answers for a partition.</param>
     /// <param name="pages">Answers for ranges.</param>
     /// <param name="trees">Answers for hash trees.</param>
+    /// <param name="witness">Knows which peers have been heard.</param>
     /// <param name="refusal">See <see cref="RingGuard.Refusal"/>.</param>
     public void Serve(
-        IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees,
+        IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, IWitness witness,
         Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
     {
-        _links.Serve(new RingGuard(Table, ringKeeper, () => _clock.IsApart, ServerOf) { Refusal = refusal });
+        var askers = new HeardAskers(Table, witness);
+        _links.Serve(new RingGuard(Table, ringKeeper, MustWait, ServerOf) { Refusal = refusal });
+
+        bool MustWait(Address asker) => _clock.IsApart || askers.MustWait(asker);
 
         IActorRef ServerOf(ReplicaRequest question) => question switch
         {
@@ -65,13 +69,15 @@ internal sealed class PeerStartup
     /// </summary>
     /// <param name="slowAfter">A question that is open this long counts as slow.</param>
     /// <param name="common">The settings that should be the same on all nodes.</param>
-    public async Task GreetAsync(PeerSettings settings, IReadOnlyDictionary<string, string> common, TimeSpan slowAfter)
+    public async Task GreetAsync(
+        PeerSettings settings, IReadOnlyDictionary<string, string> common, TimeSpan slowAfter, IWitness witness)
     {
         var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var releases = _node.System.ActorOf(
             Props.Create(() => new ReleaseWatch(_node, Table, settings.SilentAfter, looked)), ReleaseWatch.Name);
-        var monitor = Props.Create(() => new PeerMonitor(_node, settings, common, Table, _clock, slowAfter, greeted));
+        var monitor = Props.Create(
+            () => new PeerMonitor(_node, settings, common, Table, _clock, witness, slowAfter, greeted));
         _node.System.ActorOf(monitor, PeerMonitor.Name);
         await greeted.Task;
         releases.Tell(ReleaseWatch.Look.Instance);

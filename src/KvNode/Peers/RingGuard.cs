@@ -9,10 +9,11 @@ namespace KvNode.Peers;
 /// away whoever works with another ring, since their quorums might not overlap. It runs on the sender's thread.
 /// </summary>
 /// <param name="keeper">Is told which node has another ring, so that the two exchange what they know.</param>
-/// <param name="isApart">While true, other nodes are turned away: <see cref="Clock.HybridClock.IsApart"/>.</param>
+/// <param name="mustWait">Whether it is too early in this node's run to serve that other node.</param>
 /// <param name="serverOf">Finds the actor that answers a question.</param>
 internal sealed class RingGuard(
-    PeerTable peers, IActorRef keeper, Func<bool> isApart, Func<ReplicaRequest, IActorRef> serverOf) : MinimalActorRef
+    PeerTable peers, IActorRef keeper, Func<Address, bool> mustWait, Func<ReplicaRequest, IActorRef> serverOf)
+    : MinimalActorRef
 {
     private static readonly ReplicaFailed TooEarly = new("has just started, and serves no other node yet");
 
@@ -26,7 +27,7 @@ internal sealed class RingGuard(
     protected override void TellInternal(object message, IActorRef? sender)
     {
         var (request, asker, ring) = ((ReplicaRequest)message, sender!, peers.Ring);
-        if (isApart() && asker.Path.Address.HasGlobalScope)
+        if (asker.Path.Address is { HasGlobalScope: true } other && mustWait(other))
         {
             // An asker that names a ring asks again a little later.
             asker.Tell(request.Ring == 0 ? TooEarly : Describe(ring), this);

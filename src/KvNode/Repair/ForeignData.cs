@@ -8,30 +8,43 @@ namespace KvNode.Repair;
 /// <summary>The entries that a node brings along from another ring.</summary>
 internal static class ForeignData
 {
-    /// <summary>
-    /// Below its settled version, a ring takes a value that no owner has for a deleted one, and purges it. That version
-    /// is at least the grace behind. One step of the floor is left for the node's values to reach their owners.
-    /// </summary>
-    /// <param name="grace">Null = tombstones stay.</param>
     /// <exception cref="IOException">The ring would purge a value, or the table cannot be read.</exception>
     public static void Check(IEntryTable table, TimeSpan? grace, DateTimeOffset now)
     {
+        if (FindOld(table, grace, now) is { } entry)
+        {
+            throw new IOException(
+                "kv.ring.join: this node's data folder belongs to another ring, and has values that are "
+                + $"{Describe(entry)}. The ring to join would take them for deleted, and drop them. Start the node in "
+                + "its own ring, copy them through a client, and then join with an empty folder");
+        }
+    }
+
+    /// <summary>
+    /// Finds a value that another ring may purge. Below its settled version, a ring takes a value that no owner has for
+    /// a deleted one. That version is at least the grace behind. One step of the floor is left for the node's values to
+    /// reach their owners.
+    /// </summary>
+    /// <param name="grace">Null = tombstones stay.</param>
+    /// <exception cref="EntryTableException">The table cannot be read.</exception>
+    public static Entry? FindOld(IEntryTable table, TimeSpan? grace, DateTimeOffset now)
+    {
         if (grace is not { } age)
-            return;
+            return null;
         var oldest = (now - age + Horizon.Step(age)).ToUnixTimeMilliseconds();
         using var reader = table.OpenScanner();
         using var rows = reader.Scan(StampIndex.FirstKey, to: null);
         while (rows.Next() is { } entry)
         {
             if (entry.Version.Milliseconds < oldest && entry.IsLiveAt(now.ToUnixTimeMilliseconds()))
-                throw TooOld(entry);
+                return entry;
         }
+
+        return null;
     }
 
-    private static IOException TooOld(Entry entry) => new(
-        "kv.ring.join: this node's data folder belongs to another ring, and has values that are about as old as "
-        + $"kv.tombstones.gc-grace or older, such as '{entry.Key}' of "
-        + $"{DateTimeOffset.FromUnixTimeMilliseconds(entry.Version.Milliseconds):u}. The ring to join would take them "
-        + "for deleted, and drop them. Start the node in its own ring, copy them through a client, and then join with "
-        + "an empty folder");
+    /// <summary>Completes "values that are ..." with what <see cref="FindOld"/> has found.</summary>
+    public static string Describe(Entry old) =>
+        $"about as old as kv.tombstones.gc-grace or older, such as '{old.Key}' of "
+        + $"{DateTimeOffset.FromUnixTimeMilliseconds(old.Version.Milliseconds):u}";
 }

@@ -14,8 +14,8 @@ namespace KvNode.Replica;
 /// </summary>
 /// <param name="recovered">Completes when writes are accepted; fails if the first recovery fails.</param>
 internal sealed class Journal(
-    NodeContext node, IEntryState state, StorageSettings settings, TaskCompletionSource recovered)
-    : UntypedActor, IWithTimers
+    NodeContext node, IEntryState state, StorageSettings settings, JournalProgress progress,
+    TaskCompletionSource recovered) : UntypedActor, IWithTimers
 {
     public const string Name = "journal";
 
@@ -139,7 +139,7 @@ internal sealed class Journal(
     private void OpenLog()
     {
         var mayLoseItsEnd = !settings.Fsync;
-        _events = Context.ActorOf(Props.Create(() => new JournalLog(state, mayLoseItsEnd)));
+        _events = Context.ActorOf(Props.Create(() => new JournalLog(state, mayLoseItsEnd, progress)));
     }
 
     private void Take(JournalWrite write)

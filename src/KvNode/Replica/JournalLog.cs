@@ -28,6 +28,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     private readonly IEntryState _state;
     private readonly bool _mayLoseItsEnd;
     private readonly RecoveryCheck _check;
+    private readonly JournalProgress _progress;
     private readonly Action<EntryGroup> _onCommitted;
 
     /// <summary>The sequence number of the last deleted event; -1 = not known yet.</summary>
@@ -54,8 +55,10 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     private IActorRef _asker = ActorRefs.Nobody;
 
     /// <param name="mayLoseItsEnd">Whether a machine crash may have lost events that the state already holds.</param>
-    public JournalLog(IEntryState state, bool mayLoseItsEnd)
+    public JournalLog(IEntryState state, bool mayLoseItsEnd, JournalProgress progress)
     {
+        progress.Opening();
+        _progress = progress;
         _state = state;
         _mayLoseItsEnd = mayLoseItsEnd;
         _check = new RecoveryCheck(state.Mark, state.Table.Place);
@@ -154,10 +157,12 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
             _deleted = _deleted < 0 ? LastSequenceNr : _deleted;
             if (_check.IsWhole(LastSequenceNr))
             {
+                _progress.Recovered(PersistenceId, LastSequenceNr);
                 Context.Parent.Tell(new LogRecovered(_replayed), Self);
                 // JIT compilation slows the first write of a process, so do it now, while no client is waiting.
                 PersistAsync(new EntryGroup([]), _ =>
                 {
+                    _progress.Committed(PersistenceId, LastSequenceNr, isSynced: !_mayLoseItsEnd);
                     _state.Apply([], LastSequenceNr);
                     Context.Parent.Tell(new LogWritten(), Self);
                 });
@@ -166,6 +171,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
 
             if (!_mayLoseItsEnd)
                 throw _check.TooOld(LastSequenceNr);
+            _progress.Recovered(PersistenceId, _state.Mark.SequenceNr);
             // Sequence numbers must not be reused: the state would skip new events as already applied.
             Log.Warning(ReplicaEvents.JournalCutShort, LastSequenceNr, _state.Mark.SequenceNr);
             _state.BeginJournal(LastSequenceNr);
@@ -188,6 +194,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     private void OnCommitted()
     {
         _isWriting = false;
+        _progress.Committed(PersistenceId, LastSequenceNr, isSynced: !_mayLoseItsEnd);
         Context.Parent.Tell(new GroupCommitted(LastSequenceNr), Self);
         DeleteSome();
     }

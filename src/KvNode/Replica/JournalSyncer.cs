@@ -32,9 +32,18 @@ internal sealed class JournalSyncer(NodeContext node, IEntryState state, Action 
     protected override void OnReceive(object message)
     {
         if (message is SyncDue)
+        {
             Sync();
+        }
+        else if (message is FlushNow)
+        {
+            Sync();
+            Sender.Tell(new FlushDone(), Self);
+        }
         else
+        {
             Unhandled(message);
+        }
     }
 
     private void Sync()

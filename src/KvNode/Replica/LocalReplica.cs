@@ -17,6 +17,9 @@ internal sealed record LocalReplica
     /// <summary>The <see cref="Replica.Journal"/>.</summary>
     public required IActorRef Journal { get; init; }
 
+    /// <summary>The <see cref="JournalSyncer"/>; null if each commit is synced.</summary>
+    public IActorRef? Syncer { get; init; }
+
     public required KnownDamage Damage { get; init; }
 
     public required LateRequests Late { get; init; }

@@ -21,7 +21,7 @@ internal static class ReplicaStartup
     /// <param name="syncJournal">See <see cref="INodeStorage.SyncJournal"/>.</param>
     /// <exception cref="IOException">The journal is unusable; the message says what to do.</exception>
     public static async Task<LocalReplica> RecoverAsync(
-        NodeContext node, StorageSettings settings, IEntryTable table, Action syncJournal)
+        NodeContext node, StorageSettings settings, IEntryTable table, Action syncJournal, JournalProgress progress)
     {
         var system = node.System;
         system.RegisterOnTermination(table.Dispose);
@@ -39,14 +39,10 @@ internal static class ReplicaStartup
             }
             : BufferedStateStartup.Start(system, table, damage, settings, sync, stopping);
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var journal = system.ActorOf(Props.Create(() => new Journal(node, state, settings, recovered)), Journal.Name);
+        var journal = system.ActorOf(
+            Props.Create(() => new Journal(node, state, settings, progress, recovered)), Journal.Name);
         await recovered.Task;
-        if (!settings.Fsync)
-        {
-            var syncer = Props.Create(() => new JournalSyncer(node, state, sync, settings.SyncInterval));
-            system.ActorOf(syncer.WithDispatcher(StorageDispatchers.Blocking), JournalSyncer.Name);
-        }
-
+        var syncer = settings.Fsync ? null : StartSyncer(node, state, sync, progress, settings.SyncInterval);
         var index = (StampIndex)state.Index;
         damage.OnDamagedRow = index.Suspect;
         system.ActorOf(IndexBuilder.Props(index, settings), IndexBuilder.Name);
@@ -55,6 +51,7 @@ internal static class ReplicaStartup
             State = state,
             Table = table,
             Journal = journal,
+            Syncer = syncer,
             Damage = damage,
             Late = new LateRequests(system.Scheduler),
         };
@@ -83,6 +80,9 @@ internal static class ReplicaStartup
         if (settings.ScrubInterval is not null)
             system.ActorOf(Scrubber.Props(store.Table, store.Damage, settings, node.Time), Scrubber.Name);
         FlushOnStop.Register(node, store.Journal, flushTimeout);
+        // The peers' last probe and the history tell only of commits that are synced by then.
+        if (store.Syncer is { } syncer)
+            FlushOnStop.Register(node, syncer, flushTimeout);
         // The parent forwards requests for a partition that it has not started yet.
         return partition => Volatile.Read(ref partitions[partition]) ?? parent;
 
@@ -102,6 +102,19 @@ internal static class ReplicaStartup
                 database?.Sync();
             }
         };
+    }
+
+    private static IActorRef StartSyncer(
+        NodeContext node, IEntryState state, Action sync, JournalProgress progress, TimeSpan interval)
+    {
+        var database = JournalSetup.DatabaseOf(node.System);
+        Action syncAndRecord = () => progress.Sync(() =>
+        {
+            sync();
+            return database?.HasStayedUp() != false;
+        });
+        var syncer = Props.Create(() => new JournalSyncer(node, state, syncAndRecord, interval));
+        return node.System.ActorOf(syncer.WithDispatcher(StorageDispatchers.Blocking), JournalSyncer.Name);
     }
 
     private static CancellationToken StartStopSignal(ActorSystem system)

@@ -53,4 +53,15 @@ public interface INodeStorage : IDisposable
     /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     void Remember(string address);
+
+    /// <summary>The address that <see cref="Remember"/> has recorded; null if it is not known.</summary>
+    internal string? Owner => null;
+
+    /// <summary>Called once. Without a store, nobody notices that the node's data was rolled back.</summary>
+    internal IHistoryStore? OpenHistory() => null;
+
+    /// <summary>
+    /// Called once, before <see cref="OpenTable"/>. Null unless the table is kept apart from the other stores.
+    /// </summary>
+    internal IHistoryStore? OpenTableHistory() => null;
 }

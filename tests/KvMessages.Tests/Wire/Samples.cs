@@ -134,6 +134,8 @@ internal static class Samples
         ["PeerAlive.settings"] = new PeerAlive("127.0.0.1:4053", 1) { Settings = "a=1m\nb=off" },
         ["PeerAlive.time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1_700_000_000_000 },
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
+        ["PeerHello.progress"] = new PeerHello("127.0.0.1:4053", 1) { Own = new(1, 2, 3, 4), Seen = new(5, 6, 0, 0) },
+        ["PeerAlive.progress"] = new PeerAlive("127.0.0.1:4053", 1) { Own = new(1, 2, 3, 4), Seen = new(5, 6, 0, 0) },
         ["PeerCluster"] = new PeerCluster(
             "127.0.0.1:4053", 1, "akka.tcp://kv-cluster@127.0.0.1:40001", 3, "akka.tcp://kv-cluster@127.0.0.1:40002",
             KnowsReceiver: true, WantsAnswer: true),

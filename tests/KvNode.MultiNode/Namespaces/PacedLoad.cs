@@ -7,7 +7,7 @@ internal sealed class PacedLoad : IAsyncDisposable
 {
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(50);
 
-    private readonly History _history = new();
+    private readonly KvHistory.History _history = new();
     private readonly IReadOnlyList<NamespaceNode> _nodes;
     private readonly Task _clients;
     private volatile bool _isStopped;

@@ -8,6 +8,7 @@ using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Settings;
+using KvNode.Tests.History;
 using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers;
@@ -77,7 +78,8 @@ public sealed class PeerMonitorTests : ActorTest
         monitor.Tell(new PeerHello("b:1", 1), TestActor);
 
         Assert.Equal(
-            new PeerAlive("a:1", 77) { Settings = "key=own" }, FishForMessage(message => message is PeerAlive));
+            new PeerAlive("a:1", 77) { Settings = "key=own", Own = new FolderProgress(0, 100, 0, 0) },
+            FishForMessage(message => message is PeerAlive));
         Assert.Equal(HealthState.Closed, _peer.State);
     }
 
@@ -225,8 +227,9 @@ public sealed class PeerMonitorTests : ActorTest
         });
         node.Stop.Add(StopPhase.Announce, "test", TimeSpan.Zero, () => Task.FromResult(_ended.TrySetResult()));
         var common = new Dictionary<string, string> { ["key"] = "own" };
+        var witness = Witnesses.OfNewFolder(_stage.Peers.Ring.State!);
         return Sys.ActorOf(Props.Create(() => new PeerMonitor(
-            node, settings, common, _stage.Peers, _stage.Shared.Clock, Stage.Deadline, _settled)));
+            node, settings, common, _stage.Peers, _stage.Shared.Clock, witness, Stage.Deadline, _settled)));
     }
 
     private void Publish(object @event)

@@ -68,7 +68,7 @@ public sealed class DeferredLookupTests : PartitionTest
         var node = TestNode.In(Sys, new FakeRemoting(_ => ActorRefs.Nobody) { IsReading = isReading });
         var table = _empty.Open();
 
-        var store = await ReplicaStartup.RecoverAsync(node, Samples.Settings, table, syncJournal: () => { });
+        var store = await ReplicaStartup.RecoverAsync(node, Samples.Settings, table, () => { }, Samples.Progress());
 
         Assert.Equal(!isReading, store.State.TryFind(Key, Version.None, out _));
     }

@@ -79,7 +79,8 @@ public sealed class FlushTurnTests() : ActorTest(StillTime)
     private IActorRef Start(StorageSettings settings)
     {
         var (node, recovered) = (TestNode.In(Sys), new TaskCompletionSource());
-        var journal = Sys.ActorOf(Props.Create(() => new Journal(node, _state, settings, recovered)));
+        var progress = Samples.Progress();
+        var journal = Sys.ActorOf(Props.Create(() => new Journal(node, _state, settings, progress, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
         return journal;
     }

@@ -16,8 +16,9 @@ public abstract class PartitionTest : ActorTest
     {
         Late = new LateRequests(Time);
         var (node, settings) = (TestNode.In(Sys), KvNode.Tests.Storage.Samples.Settings);
-        var recovered = new TaskCompletionSource();
-        Journal = Sys.ActorOf(Props.Create(() => new KvNode.Replica.Journal(node, State, settings, recovered)));
+        var (progress, recovered) = (KvNode.Tests.Storage.Samples.Progress(), new TaskCompletionSource());
+        Journal = Sys.ActorOf(
+            Props.Create(() => new KvNode.Replica.Journal(node, State, settings, progress, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
     }
 

@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Replica;
 using KvNode.Settings;
 
 namespace KvNode.Tests.Storage;
@@ -8,6 +9,9 @@ internal static class Samples
 {
     /// <summary>The defaults.</summary>
     public static StorageSettings Settings { get; } = NodeSettings.Read(ConfigLayers.Reference).Storage;
+
+    /// <summary>For a journal that no history watches.</summary>
+    public static JournalProgress Progress() => new("table", _ => { });
 
     public static Entry Put(string key, int version, long? expiresAt = null, int size = 1) =>
         Entry.Put(Key.Of(key), Version.Of(version, 0, 0), new byte[size], expiresAt);

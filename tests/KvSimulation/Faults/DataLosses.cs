@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.History;
 using KvNode.Ring;
 using KvSimulation.Running;
 using KvSimulation.Storage;
@@ -8,7 +9,7 @@ namespace KvSimulation.Faults;
 /// <summary>Destroys disks, but only as many as the store promises to survive: one copy of several at a time.</summary>
 internal sealed class DataLosses(Cluster cluster)
 {
-    private readonly Dictionary<Machine, List<Entry[]>> _backups = [];
+    private readonly Dictionary<Machine, List<(Entry[] Entries, Lineage Lineage)>> _backups = [];
 
     /// <summary>The machines whose data may be destroyed now.</summary>
     public IEnumerable<Machine> Candidates()
@@ -29,7 +30,10 @@ internal sealed class DataLosses(Cluster cluster)
         foreach (var machine in cluster.InUse.Where(_ => !cluster.HasBufferedTables))
         {
             _backups.TryAdd(machine, []);
-            _backups[machine].Add([.. DurableEntries.Of(machine.Hardware.Disk)]);
+            var disk = machine.Hardware.Disk;
+            var lineage = HistoryText.Read(new SimulatedHistory(disk).Value).Lineage ?? new Lineage(0, 0);
+            _backups[machine].Add(
+                ([.. DurableEntries.Of(disk)], lineage with { Time = Math.Max(lineage.Time, machine.Clock.Highest) }));
         }
     }
 
@@ -40,11 +44,12 @@ internal sealed class DataLosses(Cluster cluster)
         if (!_backups.TryGetValue(machine, out var backups))
             return false;
         // One of the older half, so that tombstones have gone since.
-        var (disk, entries) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
+        var (disk, (entries, lineage)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
         var state = SimulatedState.FileOf(disk);
         state.Write(flushed => flushed.Content = flushed.Content.With(entries, 0));
         state.Sync();
         new SimulatedCeiling(disk).Value = machine.Clock.Highest + (long)machine.MaxDrift.TotalMilliseconds;
+        new SimulatedHistory(disk).Value = FolderHistory.Restored(lineage).ToString();
         return true;
     }
 

@@ -63,8 +63,12 @@ internal sealed class SimulatedStorage : INodeStorage
 
     public void Remember(string address)
     {
-        // Nobody meets a copy of this disk.
+        // The history names the node too.
     }
+
+    IHistoryStore INodeStorage.OpenHistory() => new SimulatedHistory(_disk);
+
+    IHistoryStore? INodeStorage.OpenTableHistory() => _isBuffered ? new SimulatedTableHistory(_disk) : null;
 
     public void Dispose()
     {

@@ -53,3 +53,10 @@ internal sealed class SimulatedRing(SimulatedDisk disk) : SimulatedValue<string>
 
 /// <summary>What the clock has stamped before the node had heard another one.</summary>
 internal sealed class SimulatedLone(SimulatedDisk disk) : SimulatedValue<string>(disk, "lone"), ILoneStore;
+
+/// <summary>How far a node's data has come.</summary>
+internal sealed class SimulatedHistory(SimulatedDisk disk) : SimulatedValue<string>(disk, "history"), IHistoryStore;
+
+/// <summary>The copy of the history that a buffered table has, as PostgreSQL does.</summary>
+internal sealed class SimulatedTableHistory(SimulatedDisk disk)
+    : SimulatedValue<string>(disk, "table-history"), IHistoryStore;

@@ -17,6 +17,7 @@ public sealed class CoreTests
         "MoveGuards", "MoveNotes", "MovePlan", "MarkRules", "ExchangeRules", "StampMerge", "TransferRules", "Horizon",
         "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
         "RingMove", "FormerQuorums", "HandoverTally", "KeeperPlacement", "LossRules", "StopRules",
+        "FolderHistory", "Lineage",
     ];
 
     [Theory]

@@ -18,6 +18,7 @@ public sealed class FloorTests
         (4, "Telemetry", []),
         (4, "Backup", []),
 
+        (3, "History", ["Repair", "Requests", "Membership"]),
         (3, "Repair", ["Requests", "Membership"]),
         (3, "Ranges", ["Requests"]),
         (3, "Hints", ["Requests"]),

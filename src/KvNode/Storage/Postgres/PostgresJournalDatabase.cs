@@ -51,6 +51,8 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
             _schema!.Sync();
     }
 
+    public bool HasStayedUp() => _schema is null || _schema.Renew() == Volatile.Read(ref _term);
+
     /// <summary>Closes the idle connections, so that the recovery opens one and learns the current term.</summary>
     public void BeginRecovery()
     {

@@ -1,0 +1,118 @@
+using Akka.Actor;
+using Akka.Event;
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Storage;
+
+namespace KvNode.History;
+
+/// <summary>
+/// Saves the node's history as it changes, and acts on what it shows: it declares the loss that a peer has noticed, and
+/// stops a node whose data must not be refilled. It blocks on the disk, so it has its own thread.
+/// </summary>
+/// <param name="interval">Between two saves.</param>
+internal sealed class HistoryKeeper(NodeContext node, LiveHistory history, IActorRef ringKeeper, TimeSpan interval)
+    : UntypedActor, IWithTimers
+{
+    public const string Name = "history";
+
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private bool _isFailing;
+    private bool _hasStopped;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart()
+    {
+        Context.System.EventStream.Subscribe(Self, typeof(RingChanged));
+        Timers.StartPeriodicTimer(Name, new Look(), interval);
+    }
+
+    protected override void OnReceive(object message)
+    {
+        if (_hasStopped)
+            return;
+        if (message is Look or RingChanged)
+            RunTask(() => LookAsync(message is Look { IsAsked: true } ? Sender : ActorRefs.Nobody));
+        else
+            Unhandled(message);
+    }
+
+    protected override void PostStop() => Save();
+
+    private async Task LookAsync(IActorRef asker)
+    {
+        if (history.IsDoubted)
+            await DeclareLossAsync();
+        if (!history.IsDoubted)
+            node.Status.Set(Name, null);
+        try
+        {
+            history.CheckRestore();
+        }
+        catch (EntryTableException e)
+        {
+            Report(e);
+        }
+        catch (IOException e)
+        {
+            Stop(e);
+            return;
+        }
+
+        if (Save() && !asker.IsNobody())
+            asker.Tell(Akka.Done.Instance, Self);
+    }
+
+    private async Task DeclareLossAsync()
+    {
+        try
+        {
+            await ringKeeper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidOperationException)
+        {
+            Report(e);
+        }
+    }
+
+    /// <returns>False if the node stops.</returns>
+    private bool Save()
+    {
+        try
+        {
+            if (!history.TrySave())
+            {
+                Stop(new IOException("its database has lost commits while it ran. Start the node again"));
+                return false;
+            }
+
+            _isFailing = false;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            Report(e);
+        }
+
+        return true;
+    }
+
+    private void Stop(IOException cause)
+    {
+        if (_hasStopped)
+            return;
+        _hasStopped = true;
+        _log.Error(HistoryEvents.CannotGoOn, cause.Message);
+        node.Stop.Fail(cause);
+    }
+
+    private void Report(Exception failure)
+    {
+        if (!_isFailing)
+            _log.Warning(HistoryEvents.NotSaved, failure.Message);
+        _isFailing = true;
+    }
+
+    /// <param name="IsAsked">The sender gets an answer after one attempt at what is due.</param>
+    internal sealed record Look(bool IsAsked = false) : INoSerializationVerificationNeeded;
+}

@@ -1,0 +1,54 @@
+using KvNode.Storage;
+
+namespace KvNode.History;
+
+/// <summary>
+/// Keeps the history in the data folder and, if the entries are in a database, a copy there. Each half can then tell
+/// when the other one was rolled back. For one thread at a time.
+/// </summary>
+/// <param name="folder">Null = the storage keeps no history.</param>
+/// <param name="table">Null = the entries are in the data folder.</param>
+internal sealed class HistoryStores(IHistoryStore? folder, IHistoryStore? table)
+{
+    /// <summary>The last <see cref="FolderHistory.Serial"/> that the database is known to have had.</summary>
+    private long _serial;
+
+    public bool KeepsHistory => folder is not null;
+
+    /// <exception cref="IOException">It cannot be read.</exception>
+    /// <exception cref="InvalidDataException">It is damaged.</exception>
+    public FolderHistory Load() => HistoryText.Read(folder?.Load());
+
+    /// <returns>Null without a database.</returns>
+    /// <exception cref="IOException">It cannot be read.</exception>
+    public FolderHistory? LoadCopy()
+    {
+        var copy = table is null ? null : HistoryText.Read(table.Load());
+        _serial = copy?.Serial ?? 0;
+        return copy;
+    }
+
+    /// <summary>Whether the database has lost a copy that was saved, as after a failover to a lagging server.</summary>
+    /// <exception cref="IOException">It cannot be read.</exception>
+    public bool IsTableRolledBack()
+    {
+        var serial = table is null ? 0 : HistoryText.Read(table.Load()).Serial;
+        // A save that was reported as failed may have been committed.
+        _serial = Math.Max(_serial, serial);
+        return serial < _serial;
+    }
+
+    /// <exception cref="IOException">The folder may still have the former history.</exception>
+    public void Save(FolderHistory history) =>
+        folder?.Save((history with { Serial = table is null ? 0 : _serial + 1 }).ToString());
+
+    /// <summary>Follows a <see cref="Save"/> of the same history.</summary>
+    /// <exception cref="IOException">The database may still have the former copy.</exception>
+    public void SaveCopy(FolderHistory history)
+    {
+        if (table is null)
+            return;
+        table.Save((history.ForTable with { Serial = _serial + 1 }).ToString());
+        _serial++;
+    }
+}

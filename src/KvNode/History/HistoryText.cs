@@ -1,0 +1,78 @@
+using System.Globalization;
+using System.Text;
+using KvMessages.Peer;
+using KvNode.Replica;
+
+namespace KvNode.History;
+
+/// <summary>
+/// A <see cref="FolderHistory"/> as text: one line for each fact, which its first word names. A reader skips lines and
+/// further words that it does not know.
+/// </summary>
+internal static class HistoryText
+{
+    private static readonly CultureInfo Plain = CultureInfo.InvariantCulture;
+
+    public static string Write(FolderHistory history)
+    {
+        var text = new StringBuilder();
+        if (!history.Runs.IsEmpty)
+        {
+            text.Append(Plain, $"node {history.Address} {history.Incarnation}\n")
+                .Append(Plain, $"table {history.Table} {history.Serial}\n")
+                .Append(Plain, $"floor {history.Floor.Value}\n");
+        }
+
+        if (history.Lineage is { } lineage)
+            text.Append(Plain, $"ring {lineage.Ring:x16} {lineage.Time} {lineage.Dead}\n");
+        if (history.Origin is { } origin)
+            text.Append(Plain, $"origin {origin.Ring:x16} {origin.Time} {origin.Dead}\n");
+        foreach (var (began, reached) in history.Runs)
+            text.Append(Plain, $"run {began} {reached.Journal} {reached.Event}\n");
+        foreach (var (address, seen) in history.Peers)
+            text.Append(Plain, $"peer {address} {seen.Incarnation} {seen.Run} {seen.Journal} {seen.Event}\n");
+        return text.ToString();
+    }
+
+    /// <param name="text">Null gives <see cref="FolderHistory.None"/>.</param>
+    /// <exception cref="IOException">A number cannot be read.</exception>
+    public static FolderHistory Read(string? text)
+    {
+        try
+        {
+            return (text ?? "").Split('\n').Select(line => line.Split(' ')).Aggregate(FolderHistory.None, Add);
+        }
+        catch (Exception e) when (e is FormatException or OverflowException)
+        {
+            throw new IOException(
+                $"the node's history (the file 'history', or that row of the table 'meta') is damaged: {e.Message} "
+                + "Delete it: a node with peers is then refilled from them",
+                e);
+        }
+    }
+
+    private static FolderHistory Add(FolderHistory history, string[] line) => line switch
+    {
+        ["node", var address, var incarnation, ..] =>
+            history with { Address = address, Incarnation = Number(incarnation) },
+        ["table", var id, var serial, ..] => history with { Table = id, Serial = Number(serial) },
+        ["floor", var floor, ..] => history with { Floor = new Version(ulong.Parse(floor, Plain)) },
+        ["ring", var ring, var time, var dead, ..] => history with { Lineage = LineageIn(ring, time, dead) },
+        ["origin", var ring, var time, var dead, ..] => history with { Origin = LineageIn(ring, time, dead) },
+        ["run", var began, var journal, var last, ..] => history with
+        {
+            Runs = history.Runs.Add(new NodeRun(Number(began), new JournalPosition(Number(journal), Number(last)))),
+        },
+        ["peer", var address, var incarnation, var run, var journal, var last, ..] => history with
+        {
+            Peers = history.Peers.SetItem(
+                address, new FolderProgress(Number(incarnation), Number(run), Number(journal), Number(last))),
+        },
+        _ => history,
+    };
+
+    private static Lineage LineageIn(string ring, string time, string dead) =>
+        new(ulong.Parse(ring, NumberStyles.HexNumber, Plain), Number(time), int.Parse(dead, Plain));
+
+    private static long Number(string word) => long.Parse(word, Plain);
+}

@@ -1,0 +1,43 @@
+using KvNode.Ring;
+
+namespace KvNode.History;
+
+/// <summary>The ring that some data belongs to, and until when the data has followed that ring.</summary>
+/// <param name="Ring">The ring's identity; 0 = not known.</param>
+/// <param name="Time">Milliseconds since the Unix epoch.</param>
+/// <param name="Dead">How many nodes the ring had declared dead by then.</param>
+internal sealed record Lineage(ulong Ring, long Time, int Dead = 0)
+{
+    /// <summary>Of a member's data. Other nodes' clocks may be ahead, so all that it knows counts as past.</summary>
+    public static Lineage Of(RingState ring, long now) => new(
+        ring.Identity,
+        Math.Max(now, Math.Max(FoundedAt(ring), ring.Nodes.Max(node => node.AcceptedLoss))),
+        ring.Nodes.Count(node => node.IsDead));
+
+    /// <summary>
+    /// Why the ring may lack a value of this data that nobody has deleted; null if it continues the data's history.
+    /// </summary>
+    public string? WhyBroken(RingState ring)
+    {
+        if (Ring != 0 ? Ring != ring.Identity : FoundedAt(ring) > Time)
+            return $"it is from another ring, and this one was founded at {Date(FoundedAt(ring))}";
+        if (ring.Nodes.FirstOrDefault(node => node.AcceptedLoss > Time) is { } lost)
+            return $"it is from {Date(Time)}, and this ring has since accepted the loss of the data of {lost.Address}";
+        var removed = ring.Nodes.Count(node => node.IsDead) - Dead;
+        return Ring != 0 && MayBeMostOwners(ring, removed)
+            ? $"it is from {Date(Time)}, and this ring has since removed {removed} nodes without their data"
+            : null;
+    }
+
+    private static bool MayBeMostOwners(RingState ring, int removed)
+    {
+        var live = ring.Present.Count(node => node is { IsDead: false, Status: not RingStatus.Joining });
+        return 2 * removed > Math.Min(ring.Header.Copies!.Current, live + removed);
+    }
+
+    private static long FoundedAt(RingState ring) =>
+        ring.Nodes.Select(node => node.First).Where(first => first > 0).DefaultIfEmpty().Min();
+
+    private static string Date(long time) =>
+        FormattableString.Invariant($"{DateTimeOffset.FromUnixTimeMilliseconds(time):u}");
+}

@@ -1,0 +1,77 @@
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Repair;
+using KvNode.Ring;
+
+namespace KvNode.History;
+
+/// <summary>
+/// The history of a running node. The <see cref="HistoryKeeper"/> checks and saves it; <see cref="Refusal"/> is for any
+/// thread.
+/// </summary>
+internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Witness witness, RestoreCheck restore)
+{
+    private static readonly ReplicaFailed RolledBack = new("has lost data: its data folder is an older copy");
+    private static readonly ReplicaFailed Unchecked = new("has not checked its restored data yet");
+
+    /// <summary>What was saved last, with the time that it had then.</summary>
+    private (string Text, long Time) _saved = ("", 0);
+
+    /// <inheritdoc cref="Witness.IsDoubtedIn"/>
+    public bool IsDoubted => witness.IsDoubtedIn(repair.Ring.State!);
+
+    /// <inheritdoc cref="FolderHistory.Floor"/>
+    public static Version FloorOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Floor);
+
+    /// <summary>The <see cref="Peers.RingGuard.Refusal"/>: the history's reasons, then those of the marks.</summary>
+    public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request)
+    {
+        if (witness.IsDoubtedIn(ring.State!))
+            return RolledBack;
+        var isUnchecked = request is PurgeReplica && !repair.Marks.IsWhole(ring, request.Key.Partition)
+            && restore.PendingFor(SelfIn(ring.State!)) is not null;
+        return isUnchecked ? Unchecked : repair.Marks.Refusal(ring, request);
+    }
+
+    /// <inheritdoc cref="RestoreCheck.Run"/>
+    public void CheckRestore()
+    {
+        var ring = repair.Ring;
+        restore.Run(ring.State!, SelfIn(ring.State!), repair.Marks.Lost(ring).Length > 0);
+    }
+
+    /// <summary>Saves the history if it has changed.</summary>
+    /// <returns>False if the database was rolled back. Nothing is saved then, so the next start finds that.</returns>
+    /// <exception cref="IOException">It cannot be saved now.</exception>
+    public bool TrySave()
+    {
+        if (stores.IsTableRolledBack())
+            return false;
+        if (!stores.KeepsHistory || At(_saved.Time).ToString() == _saved.Text)
+            return true;
+        var now = Math.Max(_saved.Time, repair.Node.Time.GetUtcNow().ToUnixTimeMilliseconds());
+        var history = At(now);
+        stores.Save(history);
+        witness.RunIsSaved();
+        stores.SaveCopy(history);
+        _saved = (history.ToString(), now);
+        return true;
+    }
+
+    private FolderHistory At(long time)
+    {
+        var ring = repair.Ring.State!;
+        var self = SelfIn(ring);
+        var origin = restore.PendingFor(self);
+        return witness.History with
+        {
+            Incarnation = self.Incarnation,
+            Floor = FloorOf(repair),
+            Origin = origin,
+            // A ring of one has all of the data. It keeps the origin in case it rejoins the ring that it came from.
+            Lineage = origin is not null && ring.Nodes.Length > 1 ? origin : Lineage.Of(ring, time),
+        };
+    }
+
+    private RingNode SelfIn(RingState ring) => ring.Nodes.First(node => node.Ordinal == repair.Self.Ordinal);
+}

@@ -1,0 +1,55 @@
+using KvNode.Repair;
+using KvNode.Ring;
+using KvNode.Storage;
+
+namespace KvNode.History;
+
+/// <summary>
+/// Keeps a refill from purging what was just restored. A refill takes an old value that the other replicas lack for a
+/// deleted one. That is right only if their ring has continued the history of this node's data. So each new incarnation
+/// of a node with data is checked once, before the refill may purge anything.
+/// </summary>
+/// <param name="lineage">Of the data that the node has started with; null if it had none.</param>
+/// <param name="checkedFor">The incarnation for which the data was checked in an earlier run; 0 = none.</param>
+/// <param name="grace">Null = tombstones stay.</param>
+internal sealed class RestoreCheck(
+    Lineage? lineage, long checkedFor, IEntryTable table, TimeSpan? grace, TimeProvider time)
+{
+    private const string Steps =
+        "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty data folder, "
+        + "with kv.ring.nodes naming all members, and without --join. To keep what the ring holds now, give this node "
+        + "an empty data folder (and database schema) instead. See docs/operations.md, 'Restore'";
+
+    private volatile Lineage? _lineage = lineage;
+    private long _checkedFor = checkedFor;
+
+    /// <summary>The data's lineage while it waits for the check; null afterwards. Thread-safe.</summary>
+    /// <param name="self">This node's record in the ring.</param>
+    public Lineage? PendingFor(RingNode self) => Volatile.Read(ref _checkedFor) == self.Incarnation ? null : _lineage;
+
+    /// <summary>Makes the check, unless the node knows too little of its ring yet.</summary>
+    /// <param name="needsRefill">Whether some partition of the node waits for its refill.</param>
+    /// <exception cref="IOException">The ring would purge a value, or the table cannot be read.</exception>
+    public void Run(RingState ring, RingNode self, bool needsRefill)
+    {
+        if (PendingFor(self) is not { } origin || !ring.Nodes.Any(node => node != self && node.First > 0))
+            return;
+        var isFilled = needsRefill || self.Status == RingStatus.Joining;
+        // A node that has not started yet may still tell of this node's earlier folder.
+        if (!isFilled && ring.Present.Any(node => node is { First: 0, IsDead: false, Status: not RingStatus.Joining }))
+            return;
+        if (origin.WhyBroken(ring) is { } reason)
+        {
+            if (isFilled && ForeignData.FindOld(table, grace, time.GetUtcNow()) is { } old)
+            {
+                throw new IOException(
+                    $"this node's data cannot be restored into this ring: {reason}. The ring would take values that "
+                    + $"it lacks for deleted, and drop them, if they are {ForeignData.Describe(old)}. {Steps}");
+            }
+
+            _lineage = null;
+        }
+
+        Volatile.Write(ref _checkedFor, self.Incarnation);
+    }
+}

@@ -1,0 +1,25 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// Keeps this node out of a peer's quorums until that peer has said what it remembers of this node. It may know that
+/// the node's data was rolled back. Thread-safe.
+/// </summary>
+internal sealed class HeardAskers(PeerTable peers, IWitness witness)
+{
+    /// <summary>Spares each question the formatting of its sender's address.</summary>
+    private readonly ConcurrentDictionary<Address, bool> _heard = [];
+
+    public bool MustWait(Address asker)
+    {
+        if (_heard.ContainsKey(asker))
+            return false;
+        var node = $"{asker.Host}:{asker.Port}";
+        if (!witness.HasHeard(node))
+            return peers.FindOther(node) is not null;
+        _heard[asker] = true;
+        return false;
+    }
+}

@@ -1,0 +1,148 @@
+using KvNode.MultiNode.Support;
+using KvNode.Settings;
+using Npgsql;
+using TestPostgres;
+
+namespace KvNode.MultiNode;
+
+/// <summary>One of two nodes stores in PostgreSQL, and its folder and its schema stop belonging together.</summary>
+public sealed class DatabaseSpecs : IAsyncLifetime
+{
+    private const int Keys = 20;
+
+    private static readonly string[] Settings =
+    [
+        .. Repairs.Quick, "kv.storage.durability=fsync", "kv.tombstones.gc-grace=1s", "kv.peers.history-interval=50ms",
+    ];
+
+    private readonly TestCluster _cluster = TestCluster.Empty();
+    private readonly string _schema = $"kv_{Guid.NewGuid():n}";
+
+    private TestNode Node => _cluster[0];
+
+    private TestNode Peer => _cluster[1];
+
+    private string[] InDatabase =>
+    [
+        .. Settings, "kv.storage.provider=postgres", $"kv.storage.postgres.schema={_schema}",
+        $"kv.storage.postgres.connection-string={ConfigLayers.Quote(PostgresServer.Shared.ConnectionString)}",
+    ];
+
+    public async Task InitializeAsync()
+    {
+        _cluster.Add();
+        _cluster.Add();
+        await StartBoth();
+        await Node.Fill(Keys);
+    }
+
+    public async Task DisposeAsync() => await _cluster.DisposeAsync();
+
+    [Fact]
+    public async Task A_database_that_is_rolled_back_under_a_running_node_stops_it_and_is_refilled()
+    {
+        await Dump();
+        var dumped = Node.HistoryOf().Serial;
+        await Node.Fill(2 * Keys);
+        await Eventually.Holds(
+            async () => (await Node.Client.Put("key0", "0"), Node.HistoryOf().Serial).Serial,
+            serial => serial > dumped + 2, "the history is saved", Repairs.Patience);
+        await Peer.Stop();
+
+        await LoadDump();
+
+        await Node.Host.WhenEnded.WaitAsync(Repairs.Patience);
+        await Node.Stop();
+        await _cluster.Start(Node, InDatabase);
+        Assert.True(Node.HasLostData());
+        await _cluster.Start(Peer, Settings);
+        await _cluster.Nodes.Hold(2 * 2 * Keys);
+    }
+
+    [Fact]
+    public async Task A_folder_that_is_older_than_its_database_is_a_loss_without_any_witness()
+    {
+        await StopBoth();
+        var snapshot = Node.Snapshot();
+        await _cluster.Start(Node, InDatabase);
+        await Node.Stop();
+        Node.PutBack(snapshot);
+
+        await _cluster.Start(Node, InDatabase);
+
+        Assert.True(Node.HasLostData());
+    }
+
+    [Fact]
+    public async Task Another_members_schema_is_refused_and_left_as_it_is()
+    {
+        await StopBoth();
+        Peer.Empty();
+
+        var refusal = await Assert.ThrowsAsync<IOException>(() => _cluster.Start(Peer, InDatabase));
+
+        Assert.Contains($"schema belongs to the member {Node.Address}", refusal.Message);
+        await _cluster.Start(Node, InDatabase);
+        Assert.False(Node.HasLostData());
+    }
+
+    [Fact]
+    public async Task A_dump_is_refused_by_a_ring_that_began_empty_and_founds_a_ring_of_its_own()
+    {
+        await StopBoth();
+        await Dump();
+        await Run($"TRUNCATE {_schema}.entry, {_schema}.journal; DELETE FROM {_schema}.meta WHERE name = 'history'");
+        foreach (var node in _cluster.Nodes)
+        {
+            node.Empty();
+            node.ClockOffset = TimeSpan.FromSeconds(5);
+        }
+
+        await StartBoth();
+        await Node.Stop();
+        Node.Empty();
+        await LoadDump();
+
+        var refusal = await Assert.ThrowsAsync<IOException>(() => Node.Join(Peer, InDatabase));
+
+        Assert.Contains("it is from another ring", refusal.Message);
+        await Peer.Stop();
+        Node.Empty();
+        Peer.Empty();
+        await StartBoth();
+        await Peer.AssertFilled(Keys);
+    }
+
+    private static async Task Run(string sql)
+    {
+        await using var connection = new NpgsqlConnection(PostgresServer.Shared.ConnectionString);
+        await connection.OpenAsync();
+        await using var command = new NpgsqlCommand(sql, connection);
+        await command.ExecuteNonQueryAsync();
+    }
+
+    /// <summary>Like <c>pg_dump</c>, it reads all tables in one snapshot.</summary>
+    private Task Dump() => Run(
+        $"BEGIN ISOLATION LEVEL REPEATABLE READ; CREATE SCHEMA {_schema}_dump; "
+        + ForEachTable($"CREATE TABLE {_schema}_dump.%1$I AS TABLE {_schema}.%1$I") + "; COMMIT");
+
+    private Task LoadDump() => Run(ForEachTable(
+        $"DELETE FROM {_schema}.%1$I; INSERT INTO {_schema}.%1$I OVERRIDING SYSTEM VALUE TABLE {_schema}_dump.%1$I"));
+
+    private string ForEachTable(string statement) =>
+        $"""
+        DO $$ DECLARE name text; BEGIN
+            FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = '{_schema}' LOOP
+                EXECUTE format('{statement}', name);
+            END LOOP;
+        END $$
+        """;
+
+    private async Task StartBoth()
+    {
+        await Task.WhenAll(_cluster.Start(Node, InDatabase), _cluster.Start(Peer, Settings));
+        await _cluster.Nodes.Agree("both have started", ring => ring.Identity != 0);
+    }
+
+    private Task StopBoth() => Task.WhenAll(Node.Stop(), Peer.Stop());
+}

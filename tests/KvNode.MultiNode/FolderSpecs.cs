@@ -1,0 +1,149 @@
+using KvNode.MultiNode.Support;
+
+namespace KvNode.MultiNode;
+
+/// <summary>A member starts with a data folder that is not the one that it has left behind.</summary>
+public sealed class FolderSpecs : IAsyncLifetime
+{
+    private const int Keys = 20;
+    private const string All = "ack=3&from=3";
+
+    private static readonly string[] Settings =
+        [.. Repairs.Quick, "kv.storage.durability=fsync", "kv.peers.history-interval=50ms"];
+
+    private readonly TestCluster _cluster = TestCluster.Empty();
+
+    private TestNode Node => _cluster[0];
+
+    public async Task InitializeAsync()
+    {
+        TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];
+        await Start(nodes);
+        await nodes.Agree("all have started", ring => ring.Identity != 0);
+    }
+
+    public async Task DisposeAsync() => await _cluster.DisposeAsync();
+
+    [Fact]
+    public async Task Another_members_folder_is_refused_and_stays_usable_for_that_member()
+    {
+        var owner = _cluster[1];
+        await Stop(Node, owner);
+        Node.PutBack(owner.DataFolder);
+
+        await IsRefused();
+        // The history names the owner too, and a folder of an earlier release has only the file "address".
+        Node.PutBack(null, "address");
+        await IsRefused();
+        Node.PutBack(owner.DataFolder, "address");
+        Node.PutBack(null, "history");
+        await IsRefused();
+
+        await Start(owner);
+        Assert.False(owner.HasLostData());
+
+        async Task IsRefused() => Assert.Contains(
+            $"belongs to the member {owner.Address}",
+            (await Assert.ThrowsAsync<IOException>(() => Start(Node))).Message);
+    }
+
+    [Fact]
+    public async Task A_snapshot_of_a_running_node_is_no_quorum_with_a_stale_peer_although_its_witness_has_restarted()
+    {
+        var (witness, stale) = (_cluster[1], _cluster[2]);
+        await Stop(stale);
+        var snapshot = Node.Snapshot();
+        await Node.Fill(Keys);
+        await Stop(Node);
+        await Stop(witness);
+        Node.PutBack(snapshot);
+
+        await Start(witness);
+        await Start(Node);
+
+        Assert.True(Node.HasLostData());
+        await Stop(witness);
+        await Start(stale);
+        Assert.Equal(504, (int?)(await stale.Client.Get("key1")).Status);
+        await Start(witness);
+        await _cluster.Nodes.Take(1).Hold(Keys);
+    }
+
+    [Fact]
+    public async Task A_copy_that_runs_without_its_witness_learns_of_the_loss_later_however_much_it_has_written()
+    {
+        var (witness, other) = (_cluster[1], _cluster[2]);
+        await Stop(other, Node);
+        var snapshot = Node.Snapshot();
+        await Start(Node);
+        Assert.True((await Node.Client.Put("lost", "value")).IsSuccess);
+        await witness.Witnesses(Node);
+        await Stop(Node, witness);
+        Node.PutBack(snapshot);
+        await Start(Node, other);
+        await Node.Fill(Keys);
+        await Stop(Node);
+        await Start(Node);
+        Assert.False(Node.HasLostData());
+
+        await Start(witness);
+
+        await _cluster.Nodes.Agree("the loss is declared", ring => ring.Find(Node.Address)!.HasLostData);
+        await _cluster.Nodes.Take(1).Hold(Keys + 1);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Journal_and_state_that_are_older_or_gone_are_a_loss_without_any_witness(bool isOlder)
+    {
+        await Stop(Node);
+        var snapshot = Node.Snapshot();
+        await Start(Node);
+        await Node.Fill(Keys, All);
+        await Stop([.. _cluster.Nodes]);
+        Node.PutBack(isOlder ? snapshot : null, "journal.db*", "state");
+
+        await Start(Node);
+
+        Assert.True(Node.HasLostData());
+        await Start(_cluster[1], _cluster[2]);
+        await _cluster.Nodes.Hold(3 * Keys);
+    }
+
+    [Fact]
+    public async Task A_node_whose_repair_marks_are_deleted_gets_those_of_its_peers_by_a_refill()
+    {
+        await Node.Fill(Keys, All);
+        await Eventually.Holds(
+            Node.Repair, outcome => outcome.Repaired == outcome.Partitions, "a complete repair", Repairs.Patience);
+        await Stop(Node);
+        var floor = Node.HistoryOf().Floor;
+        Node.PutBack(null, "repairs");
+
+        await Start(Node);
+
+        Assert.True(Node.HasLostData());
+        await Eventually.Holds(
+            () => Task.FromResult(Node.HistoryOf().Floor), now => now == floor, "the floor is back", Repairs.Patience);
+    }
+
+    [Fact]
+    public async Task Restarts_and_the_loss_of_the_files_that_may_be_deleted_raise_no_alarm()
+    {
+        await Node.Fill(Keys, All);
+        await _cluster[1].Witnesses(Node);
+        await Stop([.. _cluster.Nodes]);
+        Node.PutBack(null, "clock", "lone", "address", "hints", "reserve");
+
+        await Start([.. _cluster.Nodes]);
+
+        await Task.WhenAll(_cluster.Nodes.Select((node, i) => node.Witnesses(_cluster[(i + 1) % 3])));
+        Assert.DoesNotContain(_cluster.Nodes, node => node.HasLostData());
+        await Node.AssertFilled(Keys, All);
+    }
+
+    private static Task Stop(params TestNode[] nodes) => Task.WhenAll(nodes.Select(node => node.Stop()));
+
+    private Task Start(params TestNode[] nodes) => Task.WhenAll(nodes.Select(node => _cluster.Start(node, Settings)));
+}
