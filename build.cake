@@ -5,6 +5,7 @@ using Threads = System.Threading.Tasks;
 
 const string Solution = "Akka.Kv.sln";
 const string Configuration = "Release";
+const string Released = "f1ccff8";
 
 var target = Argument("target", "build");
 var only = Argument("only", "");
@@ -53,7 +54,10 @@ Task("_run-tests").IsDependentOn("_compile").IsDependentOn("_clean-results").Doe
     {
         // Only these tests need the packages. The others take the packed node if there is one.
         if (projects.Contains("KvCluster.Tests"))
+        {
             Pack();
+            BuildReleased();
+        }
     });
     var computing = packing.ContinueWith(_ => RunAll(projects.Intersect(onlyCompute), givesWay: true));
     RunAll(projects.Except(onlyCompute).Except(startNodes), givesWay: false);
@@ -93,6 +97,14 @@ void Pack()
         MoveFile(standalone + File(program), standalone + File(command));
     }
 }
+
+// Only to save the tests' time. If it fails, those that need the build try again, and report or skip.
+void BuildReleased() => StartProcess("nice", new ProcessSettings
+{
+    Arguments = $"-n 19 tests/Released/build.sh {Released}",
+    RedirectStandardOutput = true,
+    RedirectStandardError = true,
+});
 
 // The analyzers have seen the same code for the tools.
 void Publish(string program, DirectoryPath folder, bool isSelfContained = false) => Make(

@@ -24,6 +24,9 @@ internal sealed class Node(string name, string dataFolder) : IDisposable
 
     public string DataFolder { get; } = dataFolder;
 
+    /// <summary>The build that the next launch runs.</summary>
+    public string Binary { get; set; } = KvNodeBinary.Path;
+
     public Uri Url => new($"http://127.0.0.1:{HttpPort}");
 
     public bool IsRunning => _process is { HasExited: false };
@@ -37,7 +40,7 @@ internal sealed class Node(string name, string dataFolder) : IDisposable
         _process?.Dispose();
         _process = new ChildProcess(
         [
-            KvNodeBinary.Path, "run",
+            Binary, "run",
             "--http-port", HttpPort.ToString(CultureInfo.InvariantCulture),
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),

@@ -1,0 +1,8 @@
+namespace KvCluster.Tests.Releases;
+
+/// <summary>A test that is skipped, with the reason, where there can be no <see cref="ReleasedBuild"/>.</summary>
+[AttributeUsage(AttributeTargets.Method)]
+public sealed class ReleasedBuildFactAttribute : FactAttribute
+{
+    public ReleasedBuildFactAttribute() => Skip = Task.Run(ReleasedBuild.Obstacle).GetAwaiter().GetResult();
+}

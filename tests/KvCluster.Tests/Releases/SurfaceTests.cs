@@ -1,0 +1,42 @@
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Releases;
+
+/// <summary><c>KV_RELEASED=write</c> takes the lists in <c>tests/Released</c> from the released build.</summary>
+public sealed class SurfaceTests
+{
+    private static readonly bool IsWriting = Environment.GetEnvironmentVariable("KV_RELEASED") == "write";
+
+    [Fact]
+    public async Task Every_released_route_flag_command_and_metric_is_still_there()
+    {
+        using var cluster = Cluster.Of(1);
+        if (IsWriting)
+        {
+            await ReleasedBuild.Make();
+            cluster[0].Binary = ReleasedBuild.Node;
+        }
+
+        await cluster.Restart(cluster[0]);
+        using var surface = new Surface(cluster[0], IsWriting ? ReleasedBuild.Pbm : KvNodeBinary.Pbm);
+
+        string[] missing =
+        [
+            .. await Missing("routes", await surface.Routes()),
+            .. await Missing("flags", await surface.Flags()),
+            .. await Missing("commands", await surface.Commands()),
+            .. await Missing("metrics", await surface.Metrics()),
+        ];
+        Assert.True(missing.Length == 0, $"released, and gone:\n{string.Join('\n', missing)}");
+    }
+
+    private static async Task<IEnumerable<string>> Missing(string list, IEnumerable<string> present)
+    {
+        var file = Path.Combine(KvNodeBinary.Root, "tests", "Released", ReleasedBuild.Commit, list + ".txt");
+        if (IsWriting)
+            await File.WriteAllLinesAsync(file, present.Distinct().Order(StringComparer.Ordinal));
+        var released = await File.ReadAllLinesAsync(file);
+        Assert.NotEmpty(released);
+        return released.Except(present);
+    }
+}

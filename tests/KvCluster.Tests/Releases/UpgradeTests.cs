@@ -1,0 +1,110 @@
+using System.Text.RegularExpressions;
+using KvCluster.Tests.Load;
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Releases;
+
+/// <summary>Nodes of the released commit and of today's in one ring.</summary>
+public sealed partial class UpgradeTests : IDisposable
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+
+    private readonly Cluster _cluster = Cluster.Of(3);
+    private readonly History _history = new();
+    private readonly List<Absence> _absences = [];
+
+    /// <summary>Written once each, while a node is away. The load's own keys are soon overwritten.</summary>
+    private readonly List<string> _kept = [];
+
+    [ReleasedBuildFact]
+    public async Task A_ring_is_upgraded_node_by_node_under_load_and_can_go_back_until_its_last_node_is()
+    {
+        await ReleasedBuild.Make();
+        foreach (var node in _cluster.Nodes)
+            Launch(node, ReleasedBuild.Node);
+        await Task.WhenAll(_cluster.Nodes.Select(node => node.WaitUntilReady()));
+        await using var load = new LoadDriver(_cluster.Nodes.Select(node => node.Url), _history) { IsLight = true };
+        var (former, today) = (ReleasedBuild.Node, KvNodeBinary.Path);
+
+        // Two nodes are upgraded, the third restarts as it is, and the first goes back and forth.
+        foreach (var (node, build) in new[] { (0, today), (1, today), (2, former), (0, former), (0, today) })
+        {
+            await Restart(load, node, build);
+            Assert.All(_cluster.Nodes, member => Assert.Equal("", IdentityOf(member)));
+        }
+
+        await Restart(load, 2, today);
+        var identities = await Eventually.Holds(
+            () => Task.FromResult(_cluster.Nodes.Select(IdentityOf).ToList()), all => !all.Contains(""),
+            "every node has saved an identity", Limit);
+        await load.WaitForProgress(50, Limit);
+        await load.Stop();
+        await load.ReadAll();
+
+        Assert.Empty(HistoryChecker.Objections(_history.Operations));
+        Assert.DoesNotContain(_history.Operations, operation =>
+            !operation.IsAcknowledged && !_absences.Exists(absence => absence.Explains(operation)));
+        Assert.Contains(Assert.Single(identities.Distinct()), await StatusByFormerPbm());
+        foreach (var node in _cluster.Nodes)
+        {
+            using var client = new KvClient(node.Url);
+            foreach (var key in _kept)
+                Assert.Equal(key, (await client.Get(key)).Body);
+            AssertUntroubled(node);
+        }
+    }
+
+    public void Dispose() => _cluster.Dispose();
+
+    /// <summary>Empty while the node's ring has none.</summary>
+    private static string IdentityOf(Node node) =>
+        IdentityLine().Match(File.ReadAllText(Path.Combine(node.DataFolder, "ring"))).Groups[1].Value;
+
+    private static void AssertUntroubled(Node node) =>
+        Assert.False(Trouble().IsMatch(node.Process.Output), $"{node.Name} said:\n{node.Process.Output}");
+
+    private void Launch(Node node, string build)
+    {
+        node.Binary = build;
+        _cluster.Launch(node, "--set", "kv.ring.gossip-interval=100ms", "--set", "kv.log.format=json");
+    }
+
+    private async Task Restart(LoadDriver load, int index, string build)
+    {
+        var (node, stopped) = (_cluster[index], Clock.Now);
+        await node.Stop();
+        AssertUntroubled(node);
+        foreach (var other in _cluster.Nodes.Where(other => other != node))
+            await Keep(other);
+        Launch(node, build);
+        await node.WaitUntilReady();
+        _absences.Add(new Absence(index, stopped, Clock.Now));
+        await load.WaitForProgress(50, Limit);
+    }
+
+    private async Task Keep(Node through)
+    {
+        using var client = new KvClient(through.Url);
+        foreach (var options in new[] { "", "ttl=3600000" })
+        {
+            var key = $"kept{_kept.Count}";
+            var written = await client.Put(key, key, options);
+            Assert.True(written.IsSuccess, $"through {through.Name}: {written}\n{_cluster.Output}");
+            _kept.Add(key);
+        }
+    }
+
+    private async Task<string> StatusByFormerPbm()
+    {
+        using var pbm = new ChildProcess([ReleasedBuild.Pbm, $"127.0.0.1:{_cluster[0].PbmPort}", "kv", "status"]);
+        await pbm.WaitForExit(Limit);
+        return pbm.Output;
+    }
+
+    [GeneratedRegex(@"^level \d+ identity (\w+)$", RegexOptions.Multiline)]
+    private static partial Regex IdentityLine();
+
+    /// <summary>An error, or a message or ring that the node does not understand.</summary>
+    [GeneratedRegex(@"""(log)?level"": ?""(error|critical)""|cannot be read|another ring", RegexOptions.IgnoreCase)]
+    private static partial Regex Trouble();
+}

@@ -1,0 +1,71 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.Loader;
+using KvMessages.Tests;
+
+namespace KvNode.Tests.Releases;
+
+/// <summary>
+/// Changes to the public types of commit f1ccff8 that the build's analyzer lets pass, since no member is lost.
+/// <c>KV_RELEASED=write</c> takes the list from the build that <c>tests/Released/build.sh</c> has made.
+/// </summary>
+public sealed class ReleasedTypesTests
+{
+    /// <summary>Marks the lines of what a user's code has to supply.</summary>
+    private const string Needs = " needs ";
+
+    private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+
+    private static readonly string[] Assemblies = ["KvMessages", "KvHttp", "KvNode"];
+
+    private readonly string[] _released = Released();
+    private readonly List<string> _today = [.. Assemblies.Select(Assembly.Load).SelectMany(Describe)];
+
+    [Fact]
+    public void A_type_keeps_its_kind_its_base_types_and_its_interfaces() =>
+        Assert.Empty(_released.Where(line => !line.Contains(Needs)).Except(_today));
+
+    [Fact]
+    public void A_type_gets_no_further_abstract_or_required_member()
+    {
+        var types = _released.Select(TypeOf).ToHashSet();
+
+        Assert.Contains(_released, line => line.StartsWith("KvNode.Storage.INodeStorage" + Needs));
+        Assert.DoesNotContain(_today.Except(_released), line => line.Contains(Needs) && types.Contains(TypeOf(line)));
+    }
+
+    private static string TypeOf(string line) => line.Split(' ')[0];
+
+    private static string[] Released()
+    {
+        var file = Path.Combine(Repository.Root, "tests/Released/f1ccff8/types.txt");
+        if (Environment.GetEnvironmentVariable("KV_RELEASED") == "write")
+        {
+            var context = new AssemblyLoadContext("released");
+            var build = Path.Combine(Repository.Root, "artifacts/released/f1ccff8/KvNode");
+            var assemblies = Assemblies.Select(name => context.LoadFromAssemblyPath($"{build}/{name}.dll")).ToList();
+            File.WriteAllLines(file, assemblies.SelectMany(Describe).Distinct().Order(StringComparer.Ordinal));
+        }
+
+        return File.ReadAllLines(file);
+    }
+
+    private static IEnumerable<string> Describe(Assembly assembly) =>
+        assembly.GetExportedTypes().SelectMany(type => FactsOf(type).Select(fact => $"{type}{fact}"));
+
+    private static IEnumerable<string> FactsOf(Type type)
+    {
+        yield return type.IsInterface ? " is an interface" : type.IsValueType ? " is a value" : " is a class";
+        if (type.IsClass && !type.IsSealed)
+            yield return " is not sealed";
+        for (var parent = type.BaseType; parent is { BaseType: not null }; parent = parent.BaseType)
+            yield return $" : {parent}";
+        foreach (var face in type.GetInterfaces().Where(face => face.IsVisible && !type.IsEnum))
+            yield return $" : {face}";
+        Type[] declaring = type.IsInterface ? [type, .. type.GetInterfaces()] : [type];
+        foreach (var method in declaring.SelectMany(one => one.GetMethods(Members)).Where(method => method.IsAbstract))
+            yield return $"{Needs}{method}";
+        foreach (var member in type.GetMembers(Members).Where(one => one.IsDefined(typeof(RequiredMemberAttribute))))
+            yield return $"{Needs}{member.Name}";
+    }
+}

@@ -1,0 +1,18 @@
+#!/usr/bin/env bash
+# tests/Released/build.sh COMMIT      builds that commit's node and pbm into artifacts/released/COMMIT, unless they are there
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.."
+commit=${1:?which commit?}
+built=artifacts/released/$commit
+[ ! -d "$built" ] || exit 0
+
+mkdir -p artifacts/released
+work=$(mktemp -d "$PWD/$built.XXXXXX")
+trap 'rm -rf "$work"' EXIT
+git archive "$commit" | tar -x -C "$work"
+for program in KvNode Pbm; do
+  # The version would otherwise come from the enclosing repository. A build server would keep this process's priority.
+  dotnet build "$work/src/$program" --configuration Release --output "$work/built/$program" --nologo --verbosity quiet \
+    --disable-build-servers -p:RunAnalyzers=false -p:MinVerVersionOverride="1.1.0-$commit"
+done
+mv "$work/built" "$built"
