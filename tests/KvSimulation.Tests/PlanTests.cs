@@ -45,6 +45,22 @@ public sealed class PlanTests
         Assert.All(faults, planned => Assert.Equal(kind, planned.Fault.Kind));
     }
 
+    [Theory]
+    [InlineData(nameof(FaultKinds.NewDisks), 1)]
+    [InlineData(nameof(FaultKinds.Folder), 4)]
+    [InlineData(nameof(FaultKinds.Copies), 3)]
+    [InlineData(nameof(FaultKinds.Disaster), 2)]
+    public void Each_routine_is_drawn_with_its_kind_where_members_change(string name, int steps)
+    {
+        var kind = Enum.Parse<FaultKinds>(name);
+        var options = MemberProfile.Of(3) with { Faults = kind, Length = TimeSpan.FromMinutes(5) };
+        var changes = Plan.Of(options).Faults.Select(planned => Assert.IsType<MemberChange>(planned.Fault)).ToList();
+
+        Assert.All(changes, change => Assert.Equal(kind, change.Kind));
+        Assert.Equal(steps, changes.DistinctBy(change => change.Step).Count());
+        Assert.Empty(Plan.Of(options with { Members = null }).Faults);
+    }
+
     [Fact]
     public void Gradual_faults_leave_the_sudden_ones_as_they_are()
     {

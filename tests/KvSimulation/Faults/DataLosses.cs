@@ -12,12 +12,16 @@ internal sealed class DataLosses(Cluster cluster)
     private readonly Dictionary<Machine, List<(Entry[] Entries, Lineage Lineage)>> _backups = [];
 
     /// <summary>The machines whose data may be destroyed now.</summary>
-    public IEnumerable<Machine> Candidates()
+    public IEnumerable<Machine> Candidates() => cluster.Rings.Merged.Present
+        .All(node => node.Status == RingStatus.Joining || cluster.Rings.IsWhole(cluster.MachineAt(node.Address)))
+        ? Witnessed()
+        : [];
+
+    /// <summary>The machines whose loss the ring would notice, and could make up for if the others are whole.</summary>
+    public IEnumerable<Machine> Witnessed()
     {
         var (rings, ring) = (cluster.Rings, cluster.Rings.Merged);
-        var isIntact = ring.Present.Where(node => node.Status != RingStatus.Joining)
-            .All(node => rings.IsWhole(cluster.MachineAt(node.Address)));
-        if (!isIntact || rings.All.Append(ring).Any(HasOneCopy))
+        if (rings.All.Append(ring).Any(HasOneCopy))
             return [];
         // A loss needs a witness, and any node may be the first that the emptied one hears.
         return cluster.InUse.Where(machine => ring.Find(machine.Address) is { First: > 0 } node
@@ -27,7 +31,7 @@ internal sealed class DataLosses(Cluster cluster)
     /// <summary>Slow tables stand for PostgreSQL, of which nodes make no backups.</summary>
     public void BackUpAll()
     {
-        foreach (var machine in cluster.InUse.Where(_ => !cluster.HasBufferedTables))
+        foreach (var machine in cluster.InUse.Where(one => !cluster.HasBufferedTables && !cluster.Strays.Contains(one)))
         {
             _backups.TryAdd(machine, []);
             var disk = machine.Hardware.Disk;
@@ -36,6 +40,8 @@ internal sealed class DataLosses(Cluster cluster)
                 ([.. DurableEntries.Of(disk)], lineage with { Time = Math.Max(lineage.Time, machine.Clock.Highest) }));
         }
     }
+
+    public void ForgetBackups() => _backups.Clear();
 
     /// <summary>Fills an empty disk as a restore does: with entries and a ceiling, but no ring and no marks.</summary>
     /// <returns>False if the machine has no backup.</returns>
@@ -53,6 +59,6 @@ internal sealed class DataLosses(Cluster cluster)
         return true;
     }
 
-    private static bool HasOneCopy(RingState ring) =>
+    public static bool HasOneCopy(RingState ring) =>
         ring.Members.Length == 1 || RingMove.Former(ring).Length == 1 || RingMove.Next(ring).Length == 1;
 }

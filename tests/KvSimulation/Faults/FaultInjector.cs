@@ -6,7 +6,7 @@ using KvSimulation.Running;
 namespace KvSimulation.Faults;
 
 /// <summary>Lets planned faults happen, and mends each when its time is over.</summary>
-internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, History history, RingOperator members)
+internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, History history, RingOperator? members)
 {
     private readonly List<PlannedFault> _active = [];
     private readonly Dictionary<PlannedFault, RollingRestart> _restarts = [];
@@ -71,7 +71,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
                 cluster.Machines[change.Node].Change(new TurnTwice());
                 break;
             case MemberChange change:
-                members.Begin(change, planned.For);
+                members!.Begin(change, planned.For);
                 break;
             case Pause pause:
                 cluster.Machines[pause.Node].Hardware.Pause();

@@ -53,11 +53,26 @@ internal enum FaultKinds
     /// <summary>A node loses its data, or is gone for good. Only with <see cref="RunOptions.Members"/>.</summary>
     Loss = 8192,
 
+    /// <summary>All members get new disks, one after the other.</summary>
+    NewDisks = 16384,
+
+    /// <summary>A member starts on another folder, on an old copy of its own, or empty and alone.</summary>
+    Folder = 32768,
+
+    /// <summary>The number of copies changes, or one member is configured with another.</summary>
+    Copies = 65536,
+
+    /// <summary>More disks are lost than the ring survives.</summary>
+    Disaster = 131072,
+
+    /// <summary>What takes an operator more than one action. Only with <see cref="RunOptions.Members"/>.</summary>
+    Routines = NewDisks | Folder | Copies | Disaster,
+
     /// <summary>What comes without a warning. These draw from a stream of their own.</summary>
     Sudden = Crash | Power | Pause | Partition | Network | Clock | Disk,
 
     /// <summary>The others, which are rarer.</summary>
     Gradual = Stop | Rolling | Congestion,
 
-    All = Sudden | Gradual | Ring | FarClock | Move | Loss,
+    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines,
 }

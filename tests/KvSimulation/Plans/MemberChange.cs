@@ -3,8 +3,22 @@ namespace KvSimulation.Plans;
 /// <summary>The plan cannot know who will be a member, so it names nodes by their place among those that fit.</summary>
 /// <param name="Whom">Picks the node that the step is about.</param>
 /// <param name="Through">Picks the member that gets the command.</param>
-internal sealed record MemberChange(MemberStep Step, int Whom, int Through)
-    : Fault(Step < MemberStep.Remove ? FaultKinds.Move : FaultKinds.Loss)
+internal sealed record MemberChange(MemberStep Step, int Whom, int Through) : Fault(KindOf(Step))
 {
-    public override string ToString() => $"{Step.ToString().ToLowerInvariant()} if possible";
+    /// <summary>A multiple of every number of nodes to pick from.</summary>
+    public const int Picks = 420;
+
+    public string Name => Step.ToString().ToLowerInvariant();
+
+    public override string ToString() => $"{Name} if possible";
+
+    public static FaultKinds KindOf(MemberStep step) => step switch
+    {
+        < MemberStep.Remove => FaultKinds.Move,
+        < MemberStep.ReplaceDisks => FaultKinds.Loss,
+        MemberStep.ReplaceDisks => FaultKinds.NewDisks,
+        < MemberStep.Misconfigure => FaultKinds.Folder,
+        < MemberStep.LoseMajority => FaultKinds.Copies,
+        _ => FaultKinds.Disaster,
+    };
 }

@@ -8,9 +8,6 @@ internal sealed class MemberPlanner(RunOptions options)
 {
     private const int FirstNumber = -4_000_000;
 
-    /// <summary>A multiple of every number of nodes to pick from.</summary>
-    private const int Picks = 420;
-
     private static readonly TimeSpan Away = TimeSpan.FromSeconds(1.5);
 
     private static readonly MemberStep[] Growing = [Join, Join, Join, TakeIn, TakeIn, Leave, Replace, Cancel];
@@ -38,8 +35,8 @@ internal sealed class MemberPlanner(RunOptions options)
 
     private PlannedFault Planned((TimeSpan At, MemberStep[] Choices) step)
     {
-        var change =
-            new MemberChange(step.Choices[_chance.Next(step.Choices.Length)], _chance.Next(Picks), _chance.Next(Picks));
+        var choice = step.Choices[_chance.Next(step.Choices.Length)];
+        var change = new MemberChange(choice, _chance.Next(MemberChange.Picks), _chance.Next(MemberChange.Picks));
         var downFor = change.Kind == FaultKinds.Loss ? Within(TimeSpan.FromSeconds(1)) * _chance.NextDouble() : default;
         return new PlannedFault(FirstNumber, step.At, downFor, change);
     }

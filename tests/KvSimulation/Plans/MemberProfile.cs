@@ -54,6 +54,8 @@ internal static class MemberProfile
                 // Probes and the cluster's gossip would be much of the work.
                 "kv.peers.probe-interval = 400ms",
                 $"kv.cluster.enabled = {(chance.Chance(0.05) ? "on" : "off")}",
+                // A start waits this long for a refill, which would hide what a node does during one.
+                $"kv.hints.catch-up-timeout = {Draw("100ms", "5s")}",
             ],
         };
 

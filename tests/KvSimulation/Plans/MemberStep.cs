@@ -1,6 +1,6 @@
 namespace KvSimulation.Plans;
 
-/// <summary>What happens to the members of a ring. The steps from <see cref="Remove"/> on destroy data.</summary>
+/// <summary>What happens to the members of a ring. The steps are grouped by their <see cref="FaultKinds"/>.</summary>
 internal enum MemberStep
 {
     /// <summary>A spare machine starts with <c>kv.ring.join</c>.</summary>
@@ -27,4 +27,34 @@ internal enum MemberStep
 
     /// <summary>A node starts from an old backup.</summary>
     Restore,
+
+    /// <summary>All members get empty disks, each when the store says that it may go.</summary>
+    ReplaceDisks,
+
+    /// <summary>A member starts with an empty disk, and with a command line that names no peer.</summary>
+    EmptyAlone,
+
+    /// <summary>A member starts on a folder of an earlier ring on the same addresses.</summary>
+    EarlierFolder,
+
+    /// <summary>A member starts on a copy of another member's folder.</summary>
+    OtherFolder,
+
+    /// <summary>A member starts on an older snapshot of its own disk.</summary>
+    RollBack,
+
+    /// <summary>One member restarts with another <c>default-from</c>.</summary>
+    Misconfigure,
+
+    /// <summary>As <c>pbm kv copies</c>.</summary>
+    CopiesCommand,
+
+    /// <summary>All nodes restart with the same new <c>default-from</c>.</summary>
+    CopiesSetting,
+
+    /// <summary>A partition loses a majority of its copies, or all, and the operator accepts that.</summary>
+    LoseMajority,
+
+    /// <summary>All disks are lost, and all members restored from their backups.</summary>
+    RestoreAll,
 }

@@ -30,6 +30,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
             .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
             .. new MemberPlanner(options).Plan(),
+            .. new RoutinePlanner(options).Plan(),
         ];
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }

@@ -39,6 +39,7 @@ internal sealed class Cluster : IService
         foreach (var spare in Machines.Skip(options.Nodes))
             spare.IsInUse = false;
         Rings = new StoredRings(Machines);
+        Strays = new Strays(world, Rings);
         Clocks = new ClockErrors(world, Machines);
         _expiry = new ExpiryWatch(world, Clocks);
     }
@@ -51,11 +52,13 @@ internal sealed class Cluster : IService
     public IEnumerable<Machine> Members =>
         InRing.Where(machine => machine.Node!.Replication.Ring.Members.Any(node => node.Address == machine.Address));
 
-    /// <summary>The nodes that are up, but for those that wait alone to be taken in.</summary>
-    public IEnumerable<Machine> InRing => Machines.Where(machine =>
-        machine.Node is { } node && !(machine.Config.IsAlone && node.Replication.Ring.State!.Nodes.Length == 1));
+    /// <summary>The nodes that are up, but for strays and those that wait alone to be taken in.</summary>
+    public IEnumerable<Machine> InRing => Machines.Where(machine => machine.Node is { } node
+        && !Strays.Contains(machine) && !(machine.Config.IsAlone && node.Replication.Ring.State!.Nodes.Length == 1));
 
     public StoredRings Rings { get; }
+
+    public Strays Strays { get; }
 
     public ClockErrors Clocks { get; }
 
@@ -164,7 +167,8 @@ internal sealed class Cluster : IService
         if (_options.Members is null)
             return FirstUp(request.Node);
         var isCareless = request.Number % 10 == 0 && request.Client < _options.Clients;
-        var fitting = (isCareless ? InRing : Members)
+        var isQuorum = request is PlannedOperation { Quorum.IsMajority: true } or PlannedRange { IsCluster: true };
+        var fitting = (isCareless ? InRing : Members).Concat(Strays.Accountable(isQuorum))
             .Where(machine => usesDefaults || machine.Node!.Replication.Ring.Members.Length >= _options.Copies)
             .ToList();
         return fitting.Count > 0 ? fitting[request.Node % fitting.Count] : null;

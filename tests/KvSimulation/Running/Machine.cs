@@ -51,6 +51,12 @@ internal sealed class Machine
     /// <summary>For its next start.</summary>
     public NodeConfig Config { get; set; }
 
+    /// <summary>Of its last start; null before the first.</summary>
+    public NodeConfig? StartedWith { get; private set; }
+
+    /// <summary>Why the last start on this folder has failed; null = it has not.</summary>
+    public string? StartFailure { get; private set; }
+
     /// <summary>False = it is spare or gone, and nothing starts it.</summary>
     public bool IsInUse { get; set; } = true;
 
@@ -87,7 +93,7 @@ internal sealed class Machine
         _heldDownFor = null;
         Starting?.Invoke();
         var process = Hardware.Start();
-        _open = 0;
+        (_open, StartedWith) = (0, Config);
         // Each start reads its configuration anew: the incarnation is in it.
         var settings = Config.Of(Hardware);
         MaxDrift = settings.Clock.MaxDrift;
@@ -118,7 +124,15 @@ internal sealed class Machine
         Hardware.PowerOff(UnsyncedLoss.All);
         End();
         Hardware.Disk.Erase();
-        _failedStarts = 0;
+        (_failedStarts, StartFailure) = (0, null);
+    }
+
+    /// <summary>Switches it off, and starts it on other files.</summary>
+    public void Mount(DiskImage image)
+    {
+        Erase();
+        Hardware.Disk.Load(image);
+        StartUnlessRunning();
     }
 
     /// <summary>Lets the process end by itself, as SIGTERM does, and starts it again some time after that.</summary>
@@ -171,13 +185,14 @@ internal sealed class Machine
             return;
         if (!start.IsCompletedSuccessfully)
         {
-            _tell($"n{Number} cannot start: {start.Exception?.InnerException?.Message}");
+            StartFailure = start.Exception?.InnerException?.Message;
+            _tell($"n{Number} cannot start: {StartFailure}");
             _heldDownFor = RestartAfter * Math.Pow(2, _failedStarts++);
             Ended(process);
             return;
         }
 
-        _failedStarts = 0;
+        (_failedStarts, StartFailure) = (0, null);
         Node = start.Result;
         Extra.Add(Node.Replication.Extra);
         if (Node.Replication.Hints is HintBuffer hints)

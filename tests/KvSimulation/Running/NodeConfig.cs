@@ -1,5 +1,6 @@
 using Akka.Configuration;
 using Simulator;
+using KvNode.Ring;
 using KvNode.Settings;
 using KvSimulation.Storage;
 
@@ -22,6 +23,9 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
 
     /// <summary>The members whose ring the node joins.</summary>
     public IReadOnlyList<string> Join { get; init; } = [];
+
+    /// <summary>Replaces <c>kv.replication.default-from</c> of the assignments.</summary>
+    public int? DefaultFrom { get; init; }
 
     /// <summary>Without a stored ring, the node begins one of its own.</summary>
     public bool IsAlone => Ring.Count + Join.Count == 0;
@@ -65,6 +69,8 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             .WithFallback(config));
     }
 
-    private Config Assigned(Config below) => Assignments.Select(ConfigurationFactory.ParseString)
+    private Config Assigned(Config below) => Assignments
+        .Concat(DefaultFrom is { } copies ? [$"kv.replication.default-from = {RingCopies.TextOf(copies)}"] : [])
+        .Select(ConfigurationFactory.ParseString)
         .Aggregate(below, (lower, upper) => upper.WithFallback(lower));
 }

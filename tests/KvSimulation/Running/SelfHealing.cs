@@ -3,12 +3,12 @@ using Simulator;
 using KvHistory.Promises;
 using KvNode.Repair.Rounds;
 using KvNode.Ring;
-using KvSimulation.Plans;
+using KvSimulation.Routines;
 
 namespace KvSimulation.Running;
 
 /// <summary>Checks what a ring has to achieve by itself once the faults are over, while nobody reads a key.</summary>
-internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskInspector disks, MemberOptions options)
+internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskInspector disks, Playbook playbook)
 {
     /// <summary>Remoting may not redial for as long as a clock was set back, unless the peer dials first.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
@@ -18,8 +18,7 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
     private HashRing? _ring;
 
     /// <summary>In the ring that the moves have ended with.</summary>
-    public IReadOnlyList<int> OwnersOf(string key) =>
-        cluster.ReplicasOf(key, options.DefaultFrom ?? HashRing.MaxMembers, _ring);
+    public IReadOnlyList<int> OwnersOf(string key) => cluster.ReplicasOf(key, playbook.Copies.Wanted, _ring);
 
     /// <exception cref="SimulationException">The ring has not healed; the message says what is left.</exception>
     public void Await()
@@ -47,6 +46,10 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
     private IEnumerable<string> Unfinished()
     {
         var ring = cluster.Rings.Merged;
+        if (playbook.Runner.WaitsFor is { } unfinished)
+            yield return unfinished;
+        if (ring.Header.Copies?.Current != playbook.Copies.Wanted)
+            yield return $"the ring does not keep {RingCopies.TextOf(playbook.Copies.Wanted)} copies: {ring}";
         if (!RingMove.Next(ring).IsEmpty || !RingMove.Former(ring).IsEmpty)
             yield return $"the move has not ended: {ring}";
         foreach (var gone in ring.Present.Where(node => !cluster.MachineAt(node.Address).IsInUse))
@@ -57,6 +60,8 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
                 yield return $"n{machine.Number} is down, or has another ring: {cluster.Rings.Of(machine)}";
             else if (!cluster.Rings.IsWhole(machine))
                 yield return $"n{machine.Number} is not refilled";
+            else if (ring.Members.Any(member => member.Address == machine.Address) && !machine.Node.Status.IsReady)
+                yield return $"n{machine.Number} is not ready: {machine.Node.Status.Reason}";
             else if (!machine.HasNoHints)
                 yield return $"n{machine.Number} still keeps hints";
         }

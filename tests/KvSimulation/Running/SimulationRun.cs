@@ -32,9 +32,9 @@ internal sealed class SimulationRun
     private readonly DiskInspector _disks;
     private readonly Client[] _clients;
     private readonly Tally _reached;
-    private readonly RingOperator _operator;
 
     /// <summary>Null = the members are fixed.</summary>
+    private readonly RingOperator? _operator;
     private readonly SelfHealing? _healing;
 
     private SimulationRun(Plan plan, SimulationWorld world, TextWriter? log)
@@ -43,13 +43,10 @@ internal sealed class SimulationRun
         _world = world;
         _history = new History { Seed = (long)plan.Options.Seed, Options = plan.Options.Describe() };
         _cluster = new Cluster(world, plan.Options, _history, log);
-        // Who has such tables may have them from the release before.
-        if (_cluster.HasBufferedTables)
-            FormerWrites.Store(world, _cluster, plan.Options, Keys, _history);
         _disks = new DiskInspector(world, _cluster);
         _reached = _cluster.Reached;
-        _operator = new RingOperator(world, _cluster, plan.Options, _history);
-        _healing = plan.Options.Members is { } members ? new SelfHealing(world, _cluster, _disks, members) : null;
+        _operator = plan.Options.Members is null ? null : new RingOperator(world, _cluster, plan.Options, _history);
+        _healing = _operator is null ? null : new SelfHealing(world, _cluster, _disks, _operator.Playbook);
         var messages = new MessageTally(_reached);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
@@ -81,13 +78,9 @@ internal sealed class SimulationRun
 
     private RunResult Run()
     {
-        foreach (var machine in _cluster.InUse)
-            machine.Start();
-        Wait(() => _cluster.AllUp, "the cluster has not started");
-
+        Start();
         var injector = new FaultInjector(_world, _cluster, _history, _operator);
-        if (_healing is not null)
-            _operator.Look();
+        _operator?.Look();
         injector.Plan(_plan.Faults);
         for (var client = 0; client < _clients.Length; client++)
             _clients[client].Plan(_plan.Requests.Where(request => request.Client == client));
@@ -97,6 +90,7 @@ internal sealed class SimulationRun
 
         _reached.Add("tombstone dropped under load", _disks.DroppedTombstones());
         injector.MendAll();
+        _operator?.Playbook.Runner.Clear();
         Wait(() => _cluster.AllUp, "the cluster has not healed");
         _world.RunFor((_healing is null ? Settling : Settling / 2) + _cluster.Clocks.MostAhead);
         _healing?.Await();
@@ -111,6 +105,18 @@ internal sealed class SimulationRun
             [.. Judge(replicas), .. answers.Objections, .. answers.AtRest(_cluster.Machines)], replicas);
     }
 
+    private void Start()
+    {
+        if (_plan.Faults.Any(planned => planned.Fault is MemberChange { Step: MemberStep.EarlierFolder }))
+            _operator!.Playbook.Earlier.Run(Keys);
+        // Who has such tables may have them from the release before.
+        if (_cluster.HasBufferedTables)
+            FormerWrites.Store(_world, _cluster, _plan.Options, Keys, _history);
+        foreach (var machine in _cluster.InUse)
+            machine.Start();
+        Wait(() => _cluster.AllUp, "the cluster has not started");
+    }
+
     private RunResult ResultOf(IReadOnlyList<string> objections, IReadOnlyList<ReplicaSnapshot> replicas)
     {
         _disks.Count(_reached);
@@ -121,6 +127,7 @@ internal sealed class SimulationRun
             CountHints(hints);
         var events = _history.Entries.OfType<Event>();
         _reached.Add("start", events.Count(happened => happened.What.EndsWith("serves", StringComparison.Ordinal)));
+        objections = [.. _operator?.Fleet.Objections ?? [], .. objections];
         return new RunResult(
             _history, _world.Digest, objections, replicas, _disks.Snapshots, _reached, _world.Now, _world.Steps);
     }
@@ -149,7 +156,8 @@ internal sealed class SimulationRun
             new VersionBound(_world.Options.Epoch, _cluster.Machines[0].MaxDrift + Drift))
         {
             RowsGo = _healing is not null,
-            LastLoss = _operator.LastLoss,
+            LastLoss = _operator?.Fleet.LastLoss ?? 0,
+            Setbacks = _operator?.Fleet.Setbacks ?? [],
         }.Objections();
     }
 

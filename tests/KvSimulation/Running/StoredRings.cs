@@ -8,15 +8,20 @@ namespace KvSimulation.Running;
 internal sealed class StoredRings(IReadOnlyList<Machine> machines)
 {
     private readonly Dictionary<string, RingState> _read = [];
+    private readonly Dictionary<Machine, RingState?> _setAside = [];
 
     public IEnumerable<RingState> All => machines.Select(Of).OfType<RingState>();
 
     /// <summary>The ring that the nodes would have if all heard each other.</summary>
-    public RingState Merged => All.Aggregate((one, other) => one.Merge(other));
+    public RingState Merged => All.Any()
+        ? All.Aggregate((one, other) => one.Merge(other))
+        : RingState.Of(machines.Where(machine => machine.IsInUse).Select(machine => machine.Address));
 
     /// <summary>Null: it has none yet, or waits in a ring of its own to be taken in.</summary>
     public RingState? Of(Machine machine)
     {
+        if (_setAside.TryGetValue(machine, out var own))
+            return own;
         if (new SimulatedRing(machine.Hardware.Disk).Value is not { } text)
             return null;
         if (!_read.TryGetValue(text, out var ring))
@@ -24,9 +29,23 @@ internal sealed class StoredRings(IReadOnlyList<Machine> machines)
         return machine.Config.IsAlone && ring.Nodes.Length == 1 ? null : ring;
     }
 
+    /// <summary>Whatever ring the disk holds at the moment.</summary>
+    public static RingState? OnDisk(Machine machine) =>
+        new SimulatedRing(machine.Hardware.Disk).Value is { } text ? RingText.Read(text) : null;
+
+    /// <summary>The machine's own folder is taken out. Its ring counts all the same, until it is put back.</summary>
+    public void SetAside(Machine machine) => _setAside[machine] = Of(machine);
+
+    public void PutBack(Machine machine) => _setAside.Remove(machine);
+
+    /// <summary>Whether the node holds nothing that a move has taken from it.</summary>
+    public bool HasShed(Machine machine) => MarksOf(machine, Merged).ShedAt == Merged.Changes;
+
     /// <summary>Whether the node knows of its last loss of data, if any, and is refilled.</summary>
     public bool IsWhole(Machine machine) => Merged is var ring && ring.Find(machine.Address) is { } node
         && Of(machine)?.Find(machine.Address)?.Incarnation == node.Incarnation
-        && (!node.HasLostData || MarkSheet.Read(new SimulatedMarks(machine.Hardware.Disk).Value, ring.Id)
-            .Refilled.All(loss => loss == node.Incarnation));
+        && (!node.HasLostData || MarksOf(machine, ring).Refilled.All(loss => loss == node.Incarnation));
+
+    private static MarkSheet MarksOf(Machine machine, RingState ring) =>
+        MarkSheet.Read(new SimulatedMarks(machine.Hardware.Disk).Value, ring.Id);
 }

@@ -1,0 +1,103 @@
+using Akka.Actor;
+using Simulator;
+using KvHistory;
+using KvHistory.Promises;
+using KvNode.Membership;
+using KvNode.Ring;
+using KvSimulation.Running;
+
+namespace KvSimulation.Faults;
+
+/// <summary>The operator's means: machines, their configuration, commands, and a record of what came of them.</summary>
+internal sealed class Fleet(SimulationWorld world, Cluster cluster, History history)
+{
+    /// <summary>The configuration of the first members, from which all others are made.</summary>
+    public NodeConfig Founding { get; set; } = cluster.Machines[0].Config;
+
+    /// <summary>When a disk was last destroyed, in ticks; 0 = never.</summary>
+    public long LastLoss { get; private set; }
+
+    public List<Setback> Setbacks { get; } = [];
+
+    /// <summary>What the operator has seen that must not be.</summary>
+    public SortedSet<string> Objections { get; } = new(StringComparer.Ordinal);
+
+    public NodeConfig Alone => Founding with { Ring = [] };
+
+    /// <summary>The machines of the members that are to stay.</summary>
+    public IEnumerable<Machine> Settled => cluster.InUse.Where(
+        machine => cluster.Rings.Merged.Find(machine.Address) is { Status: RingStatus.Up, IsWanted: true });
+
+    /// <summary>
+    /// Whether every node is in the ring, and knows its identity. One that looks for a ring follows whoever answers.
+    /// </summary>
+    public bool AllKnowTheRing => cluster.InUse.All(machine => cluster.Rings.Of(machine) is { Identity: not 0 });
+
+    public NodeConfig Joining(Machine machine) => Alone with
+    {
+        Join =
+        [
+            .. cluster.InUse.Where(other => other != machine && cluster.Rings.Of(other) is not null)
+                .Select(other => other.Address),
+        ],
+    };
+
+    /// <summary>Whether the node refuses old data, since the ring has given up writes or dead nodes.</summary>
+    public bool IsRightlyRefused(Machine machine) =>
+        machine.StartFailure?.Contains("cannot be restored into this ring", StringComparison.Ordinal) == true
+        && (Setbacks.Count > 0 || cluster.Rings.Merged.Nodes.Any(node => node.IsDead));
+
+    public void Note(string what) => history.Add(new Event(world.Ticks, $"operator: {what}"));
+
+    /// <summary>Switches the machine off, and destroys its data.</summary>
+    public void Empty(Machine machine)
+    {
+        LastLoss = world.Ticks;
+        machine.Erase();
+    }
+
+    public void Send(RingChange command, int pick) => Console(pick)?.Change(command);
+
+    /// <summary>Asks an actor of some member.</summary>
+    /// <returns>Completes with null if there is no such member, or its process ends.</returns>
+    public Task<T?> Ask<T>(string actor, object question, int pick)
+        where T : class
+    {
+        if (Console(pick) is not { Node: { } node, Hardware.Process: var process })
+            return Task.FromResult<T?>(null);
+        var answer = new TaskCompletionSource<T?>();
+        process.Died += () => answer.TrySetResult(null);
+        process.Begin(() => node.System.ActorSelection($"/user/{actor}").Ask<T>(question, Timeout.InfiniteTimeSpan))
+            .ContinueWith(
+                asked => answer.TrySetResult(asked.IsCompletedSuccessfully ? asked.Result : null),
+                CancellationToken.None,
+                TaskContinuationOptions.ExecuteSynchronously,
+                TaskScheduler.Default);
+        return answer.Task;
+    }
+
+    /// <summary>As a part of a routine.</summary>
+    public IEnumerable<string> Wait(TimeSpan length)
+    {
+        for (var end = world.Now + length; world.Now < end;)
+            yield return "the operator waits";
+    }
+
+    public static void Start(Machine machine, NodeConfig config)
+    {
+        (machine.Config, machine.IsInUse) = (config, true);
+        machine.StartUnlessRunning();
+    }
+
+    public static void SwitchOff(Machine machine)
+    {
+        machine.Erase();
+        machine.IsInUse = false;
+    }
+
+    public static T? Pick<T>(IEnumerable<T> choices, int pick) =>
+        choices.ToList() is { Count: > 0 } all ? all[pick % all.Count] : default;
+
+    private Machine? Console(int pick) =>
+        Pick(cluster.Members.Where(machine => !machine.Hardware.Process.IsStopped), pick);
+}

@@ -1,0 +1,88 @@
+using Simulator;
+using KvNode.History;
+using KvNode.Ring;
+using KvSimulation.Faults;
+using KvSimulation.Plans;
+using KvSimulation.Running;
+using KvSimulation.Storage;
+
+namespace KvSimulation.Routines;
+
+/// <summary>
+/// Puts a member's disk back to an earlier snapshot; where the table stands for PostgreSQL, sometimes only the
+/// database. Any node may be the first that the member hears, so all of them must be able to know.
+/// </summary>
+internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
+{
+    private const int MostSnapshots = 60;
+
+    private static readonly string[] DatabaseFiles = ["journal", "entries", "table-history"];
+
+    private readonly List<Snapshot> _snapshots = [];
+
+    public void TakeSnapshots()
+    {
+        foreach (var machine in cluster.Members)
+        {
+            if (cluster.Rings.Of(machine) is not { Identity: not 0 } ring || DataLosses.HasOneCopy(ring)
+                || ring.Find(machine.Address) is not { } node)
+                continue;
+            var journal = SimulatedStore.FileOf(machine.Hardware.Disk).Durable;
+            var lastEvent = journal.PersistenceIds.Select(journal.Highest).DefaultIfEmpty().Max();
+            _snapshots.Add(new Snapshot(machine, machine.Hardware.Disk.Image(), node, lastEvent));
+        }
+
+        _snapshots.RemoveRange(0, Math.Max(0, _snapshots.Count - MostSnapshots));
+    }
+
+    public void ForgetSnapshots() => _snapshots.Clear();
+
+    public IEnumerable<string>? Begin(MemberChange change)
+    {
+        var machines = fleet.AllKnowTheRing ? losses.Candidates().Intersect(fleet.Settled).ToList() : [];
+        var snapshots = _snapshots.Where(one => machines.Contains(one.Machine) && IsWitnessed(one));
+        return Fleet.Pick(snapshots, change.Whom) is { } snapshot
+            ? Run(snapshot, onlyDatabase: cluster.HasBufferedTables && change.Through % 2 == 0)
+            : null;
+    }
+
+    private IEnumerable<string> Run(Snapshot snapshot, bool onlyDatabase)
+    {
+        var (machine, image) = (snapshot.Machine, snapshot.Image);
+        var incarnation = IncarnationOf(machine);
+        if (onlyDatabase && incarnation == snapshot.Node.Incarnation)
+        {
+            var folder = machine.Hardware.Disk.Image().Files.ExceptBy(DatabaseFiles, file => file.Key);
+            var database = image.Files.IntersectBy(DatabaseFiles, file => file.Key);
+            image = new DiskImage(folder.Concat(database).ToDictionary());
+            cluster.Reached.Add("database rolled back");
+        }
+
+        fleet.Note($"n{machine.Number} is rolled back to event {snapshot.LastEvent}");
+        fleet.Empty(machine);
+        cluster.Strays.Add(machine);
+        machine.Mount(image);
+        while (IncarnationOf(machine) == incarnation && !fleet.IsRightlyRefused(machine))
+            yield return $"n{machine.Number} has not noticed that it was rolled back";
+        cluster.Strays.Remove(machine);
+        cluster.Reached.Add("rollback noticed");
+        // The operator's next look empties a node that is refused.
+        while (fleet.IsRightlyRefused(machine) || cluster.Rings.Of(machine) is null)
+            yield return $"n{machine.Number} has not joined anew";
+    }
+
+    private long? IncarnationOf(Machine machine) => cluster.Rings.Merged.Find(machine.Address)?.Incarnation;
+
+    /// <summary>Whether every other node has saved that the member has had a later folder, or a later event.</summary>
+    private bool IsWitnessed(Snapshot snapshot) => cluster.InUse.Where(other => other != snapshot.Machine).All(other =>
+    {
+        var (address, incarnation) = (snapshot.Node.Address, snapshot.Node.Incarnation);
+        if (incarnation != IncarnationOf(snapshot.Machine))
+            return cluster.Rings.Of(other)?.Find(address)?.Incarnation == IncarnationOf(snapshot.Machine);
+        var seen = HistoryText.Read(new SimulatedHistory(other.Hardware.Disk).Value).Peers.GetValueOrDefault(address);
+        return seen?.Incarnation == incarnation && seen.Event > snapshot.LastEvent;
+    });
+
+    /// <param name="Node">The member's record in its ring at that time.</param>
+    private sealed record Snapshot(Machine Machine, DiskImage Image, RingNode Node, long LastEvent);
+}
