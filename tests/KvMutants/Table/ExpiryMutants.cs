@@ -1,0 +1,29 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs in the time by which values expire.</summary>
+internal static class ExpiryMutants
+{
+    private const string Clock = "src/KvNode/Clock/ExpiryClock.cs";
+    private const string OneWrongClock = "--nodes 3 --faults farclock --fault-interval 1 --clients 2 --rate 12";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "ttl-follows-the-wall-clock",
+            "A time to live counts from the coordinator's wall clock, not from ring time",
+            new Edit(Clock, "var start = StartBy(clock.Comparison);", "var start = clock.WallClock();"))
+        {
+            Options = OneWrongClock,
+            Says = "wrong time to live",
+            Limit = 10,
+        },
+        new(
+            "expiry-judged-by-the-wall-clock",
+            "A read hides or shows a value by its coordinator's wall clock",
+            new Edit(Clock, "Now => NowBy(clock.Comparison);", "Now => clock.WallClock();"))
+        {
+            Options = OneWrongClock,
+            Limit = 10,
+        },
+    ];
+}

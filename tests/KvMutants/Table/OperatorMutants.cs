@@ -1,0 +1,93 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs that only an operator's routines and mistakes bring out.</summary>
+internal static class OperatorMutants
+{
+    private const string SlowRefills =
+        "--nodes 3 --faults newdisks --set kv.repair.move-rate=1KiB --set kv.hints.catch-up-timeout=0s";
+
+    private const string Folders = "--nodes 3 --faults folder";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "ready-before-refilled",
+            "A node reports ready while it is being refilled",
+            new Edit("src/KvNode/Admin/Readiness.cs", "if (stage == TransferStage.Refilling)", "if (stage is < 0)"))
+        {
+            ChangesMembers = true,
+            Options = SlowRefills,
+            Limit = 10,
+        },
+        new(
+            "can-stop-during-a-refill",
+            "A node may stop although another owner of its partitions is being refilled",
+            new Edit("src/KvNode/Admin/Moves/StopRules.cs", "!copies[partition].IsWhole ?", "partition < 0 ?"))
+        {
+            ChangesMembers = true,
+            Options = SlowRefills,
+            Limit = 20,
+        },
+        new(
+            "loss-taken-for-a-refill",
+            "A partition that has lost a majority of its copies is refilled without an operator's consent",
+            new Edit("src/KvNode/Repair/Moves/LossRules.cs", "&& lost.Contains(self) &&", "&& partition < 0 &&"))
+        {
+            ChangesMembers = true,
+            Options = "--nodes 3 --faults disaster",
+            Limit = 10,
+        },
+        new(
+            "folder-of-an-earlier-ring-accepted",
+            "Two rings that were founded on the same addresses are merged",
+            new Edit("src/KvNode/Ring/RingLineage.cs", "if (WereFoundedApart(own, other))", "if (own.Founders < 0)"))
+        {
+            ChangesMembers = true,
+            Options = Folders,
+            Limit = 20,
+        },
+        new(
+            "folder-of-another-member-accepted",
+            "A node starts on a copy of another member's folder as if it were its own",
+            new Edit(
+                "src/KvNode/History/HistoryStartup.cs",
+                "NodeAddress.Canonical(_owner) != _address",
+                "_owner.Length == 0"))
+        {
+            ChangesMembers = true,
+            Options = Folders,
+            Limit = 20,
+        },
+        new(
+            "rollback-not-noticed",
+            "A node ignores that a peer has seen later data of it",
+            new Edit("src/KvNode/History/Witness.cs", "Check(node, seen);", "_ = node;"))
+        {
+            ChangesMembers = true,
+            Options = Folders,
+            Limit = 20,
+        },
+        new(
+            "emptied-node-is-a-ring-of-its-own",
+            "An emptied node whose command line names no peer stays alone when a member calls",
+            new Edit(
+                "src/KvNode/Membership/RingEntry.cs",
+                "if (RingLineage.KnownMember(other, self) is null)",
+                "if (isAlone || RingLineage.KnownMember(other, self) is null)"))
+        {
+            ChangesMembers = true,
+            Options = Folders,
+            Limit = 20,
+        },
+        new(
+            "own-default-from-counts",
+            "A node uses the number of copies in its own configuration, not the ring's",
+            new Edit(
+                "src/KvNode/Requests/ReplicationSettings.cs", "ring.Copies ?? ConfiguredCopies", "ConfiguredCopies"))
+        {
+            ChangesMembers = true,
+            Options = "--faults copies",
+            Limit = 20,
+        },
+    ];
+}
