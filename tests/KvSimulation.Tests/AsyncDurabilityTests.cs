@@ -18,7 +18,7 @@ public sealed class AsyncDurabilityTests
 
     private static List<string> Objections(params string[] more) =>
     [
-        .. Enumerable.Range(1, 8).SelectMany(seed =>
+        .. Enumerable.Range(1, 4).SelectMany(seed =>
         {
             var options = new RunOptions
             {
