@@ -120,9 +120,9 @@ internal static class NodeStartup
         var peers = new PeerStartup(
             node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
         var shared = new Replication(peers.Table, clock, settings.Replication, node.Time);
+        var requests = new RequestDefaults(settings.Replication.ConfiguredCopies, settings.Replication.AskAgainAfter);
         var ringKeeper = ring.Start(
-            node, settings.RingKeeping, settings.Ring, peers.Table, settings.Replication,
-            settings.Storage.NewBackoff());
+            node, settings.RingKeeping, settings.Ring, peers.Table, requests, settings.Storage.NewBackoff());
         return (peers, shared, ringKeeper);
     }
 }

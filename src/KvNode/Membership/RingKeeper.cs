@@ -16,7 +16,7 @@ namespace KvNode.Membership;
 /// </summary>
 internal sealed class RingKeeper(
     NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
-    ReplicationSettings replication, Backoff backoff) : UntypedActor
+    RequestDefaults requests, Backoff backoff) : UntypedActor
 {
     public const string Name = "ring";
 
@@ -24,9 +24,9 @@ internal sealed class RingKeeper(
     private readonly string _address = start.Self.Address;
     private readonly OwnPlace _place = new(node, start, Context.GetLogger());
     private readonly RingGate _gate = new(start.Self.Address);
-    private readonly RingGossip _gossip = new(node, peers, start.Self.Address, replication.AskAgainAfter, Context.Self);
+    private readonly RingGossip _gossip = new(node, peers, start.Self.Address, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
-        new(node, settings.RemindInterval, replication.ConfiguredCopies, Context.GetLogger());
+        new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 
     /// <summary>The saved state, which this node uses and gossips.</summary>
     private RingState _ring = start.State;
@@ -81,7 +81,7 @@ internal sealed class RingKeeper(
                 Change(change);
                 break;
             case OwnData data:
-                (_data, _gossip.DefaultFrom) = (data, replication.ConfiguredCopies);
+                (_data, _gossip.DefaultFrom) = (data, requests.Copies);
                 Save();
                 _gossip.TellAll(_gossip.Digest(_ring));
                 break;

@@ -55,13 +55,13 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
     /// <returns>The <see cref="RingKeeper"/>.</returns>
     public IActorRef Start(
         NodeContext node, RingSettings settings, IReadOnlyList<string> configured, PeerTable peers,
-        ReplicationSettings replication, Backoff backoff)
+        RequestDefaults requests, Backoff backoff)
     {
         var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
         // Before the keeper runs: a node with a wrong ring must not be ready even for a moment.
         RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
         new OwnPlace(node, this, node.System.Log).Follow(State);
-        var keeper = Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, replication, backoff));
+        var keeper = Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, requests, backoff));
         return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingKeeper.Name);
     }
 
@@ -94,3 +94,8 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
 
     private static string Names(RingState ring) => string.Join(", ", AddressesOf(ring));
 }
+
+/// <summary>The settings of this node's requests that the <see cref="RingKeeper"/> needs.</summary>
+/// <param name="Copies"><c>kv.replication.default-from</c>, as in <see cref="RingCopies"/>.</param>
+/// <param name="AskAgainAfter">The pause before asking a replica with another ring version again.</param>
+internal sealed record RequestDefaults(int Copies, TimeSpan AskAgainAfter);
