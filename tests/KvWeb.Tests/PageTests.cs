@@ -98,7 +98,7 @@ public sealed class PageTests(WebCluster cluster) : IClassFixture<WebCluster>
         own["report"]!["transfer"] = JsonNode.Parse(
             """
             {"stage": "copying", "partitionsDone": 1, "partitions": 4, "bytesDone": 1024, "bytes": 4096,
-             "timeLeftMs": 3000, "waitsFor": "<b>x</b>"}
+             "timeLeftMs": 3000, "waitsFor": "<b>x</b>", "partitionsLost": 2}
             """);
         await using var open = await cluster.Open();
 
@@ -107,6 +107,7 @@ public sealed class PageTests(WebCluster cluster) : IClassFixture<WebCluster>
         var node = open.NodeAt(cluster.Nodes[0]);
         await Expect(node).ToContainTextAsync("Copying 1 of 4 partitions, 1 KiB of 4 KiB, about 3 s left");
         await Expect(node).ToContainTextAsync("waits for <b>x</b>");
+        await Expect(node).ToContainTextAsync("Data loss: most copies of 2 partitions are gone");
         await Expect(open.Page.Locator(".place")).ToHaveTextAsync("leaving");
         await Expect(open.Page.Locator("#summary")).ToContainTextAsync("The members are changing");
     }

@@ -8,8 +8,8 @@ namespace KvBench.Moves;
 /// <param name="rate">Requests a second.</param>
 internal sealed class MoveBenchmark(string root, DataSet data, double rate, string[] settings)
 {
-    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(2);
 
     private readonly RequestMix _mix = new(puts: 0.5);

@@ -4,11 +4,14 @@ using KvBench.Storage;
 
 namespace KvBench.Moves;
 
-/// <summary>The commands <c>repair</c> and <c>move</c>.</summary>
+/// <summary>The commands <c>repair</c>, <c>move</c> and <c>refill</c>.</summary>
 internal static class MoveCommands
 {
     private static readonly Option<long> Keys =
         new("--keys") { Description = "how many keys are written", DefaultValueFactory = _ => 1_000_000 };
+
+    private static readonly Option<long> RefillKeys =
+        new("--keys") { Description = "values of 1,000 bytes, 100,000 or more", DefaultValueFactory = _ => 200_000 };
 
     private static readonly Option<double> Rate =
         new("--rate") { Description = "requests a second", DefaultValueFactory = _ => 500 };
@@ -28,6 +31,16 @@ internal static class MoveCommands
             var benchmark = new MoveBenchmark(root(), data, parsed.GetValue(Rate), parsed.GetValue(Set) ?? []);
             await report(parsed, await benchmark.Run());
         });
-        return [repair, move];
+        var refill = new Command("refill", "how fast an emptied node is refilled, idle and under load")
+        {
+            RefillKeys, Rate, Set, output,
+        };
+        refill.SetAction(async parsed =>
+        {
+            var data = new DataSet(parsed.GetValue(RefillKeys), 1000);
+            var benchmark = new RefillBenchmark(root(), data, parsed.GetValue(Rate), parsed.GetValue(Set) ?? []);
+            await report(parsed, await benchmark.Run());
+        });
+        return [repair, move, refill];
     }
 }

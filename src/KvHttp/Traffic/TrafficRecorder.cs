@@ -39,6 +39,18 @@ public sealed class TrafficRecorder : ITraffic
             return new TrafficReport([.. Counts()], InFlight, [.. _samples]);
     }
 
+    public RequestTally? Tally(TimeSpan slow)
+    {
+        var (tally, limit) = (default(RequestTally), LatencyScale.BucketOf(slow));
+        for (var bucket = 0; bucket < _latencies.Length; bucket++)
+        {
+            var count = Interlocked.Read(ref _latencies[bucket]);
+            tally = new RequestTally(tally.Requests + count, tally.Slow + (bucket > limit ? count : 0));
+        }
+
+        return tally;
+    }
+
     internal void Begin() => Interlocked.Increment(ref _inFlight);
 
     /// <param name="outcome">Null for a client error, which is not counted.</param>

@@ -22,8 +22,8 @@ export function moves({ ring, members }) {
 export function transfer(report) {
     if (!report.transfer)
         return null;
-    const { stage, partitionsDone, partitions, bytesDone, bytes: total, timeLeftMs, waitsFor } = report.transfer;
-    const { partitionsLost } = report.transfer;
+    const { stage, partitionsDone, partitions, partitionsLost, bytesDone, bytes: total, timeLeftMs, waitsFor } =
+        report.transfer;
     const name = stages[stage] ?? stage;
     const figures = [
         partitions > 0 && `${count(partitionsDone)} of ${counted(partitions, 'partition')}`,

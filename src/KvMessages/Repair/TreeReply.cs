@@ -1,3 +1,4 @@
+using KvMessages.Admin;
 using KvMessages.Replica;
 
 namespace KvMessages.Repair;
@@ -10,7 +11,11 @@ public abstract record TreeReply : ReplicaReply;
 /// <param name="Highest">No entry of the node is newer.</param>
 /// <param name="HasMoved">The node has finished the present stage of a move; after a move, its shedding.</param>
 public sealed record Roots(IReadOnlyList<PartitionSummary> Partitions, int Copies, Version Highest, bool HasMoved)
-    : TreeReply;
+    : TreeReply
+{
+    /// <summary>How the node's clients fare; null = its release does not say.</summary>
+    public RequestTally? Clients { get; init; }
+}
 
 /// <param name="Hashes">One for each of the <see cref="EntryStamp.Buckets"/>; 0 for an empty one.</param>
 public sealed record Leaves(IReadOnlyList<ulong> Hashes) : TreeReply;

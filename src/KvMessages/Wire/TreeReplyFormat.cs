@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Runtime.Serialization;
 using Google.Protobuf;
+using KvMessages.Admin;
 using KvMessages.Repair;
 using static KvMessages.Wire.RepairFields;
 
@@ -24,6 +25,8 @@ internal static class TreeReplyFormat
             Highest = roots.Highest.Value,
             HasMoved = roots.HasMoved,
         };
+        if (roots.Clients is { } clients)
+            proto.Clients.Add([Count(clients.Requests), Count(clients.Slow)]);
         foreach (var (root, _, isWhole) in roots.Partitions)
         {
             proto.Hashes.Add(root.Hash);
@@ -43,7 +46,10 @@ internal static class TreeReplyFormat
         var marks = ReadMarks(proto.Marks, count);
         var partitions = proto.Counts.Select(Count).Chunk(CountsPerRoot).Select((counts, i) => new PartitionSummary(
             new TreeRoot(proto.Hashes[i], counts[0], counts[1], counts[2]), marks[i], proto.IsWhole[i]));
-        return new Roots([.. partitions], (int)Count(proto.Copies), new Version(proto.Highest), proto.HasMoved);
+        return new Roots([.. partitions], (int)Count(proto.Copies), new Version(proto.Highest), proto.HasMoved)
+        {
+            Clients = proto.Clients.Count == 0 ? null : TallyOf(proto.Clients),
+        };
     }
 
     public static Proto.Leaves Write(Leaves leaves)
@@ -101,6 +107,12 @@ internal static class TreeReplyFormat
         }
 
         return Checked(new Stamps(stamps, proto.IsLast));
+    }
+
+    private static RequestTally TallyOf(IReadOnlyList<long> numbers)
+    {
+        CheckLength("clients", numbers.Count, 2);
+        return new RequestTally(Count(numbers[0]), Count(numbers[1]));
     }
 
     private static Stamps Checked(Stamps page)

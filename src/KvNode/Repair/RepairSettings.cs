@@ -18,13 +18,16 @@ public sealed record RepairSettings
     public long MoveRate { get; init; } = 32 << 20;
 
     /// <summary>The share of the time in which a repair or a move has questions open; it pauses for the rest.</summary>
-    public double TimeShare { get; init; } = 0.25;
+    /// <remarks>Unless it is set, a move or a refill takes more while clients do not feel it.</remarks>
+    public double TimeShare { get => FixedTimeShare ?? 0.25; init => FixedTimeShare = value; }
 
     /// <summary>The most entries that are copied at once.</summary>
-    public int Batch { get; init; } = 32;
+    /// <remarks>Unless it is set, a move or a refill takes more while clients do not feel it.</remarks>
+    public int Batch { get => FixedBatch ?? 32; init => FixedBatch = value; }
 
     /// <summary>The most bytes that are copied at once; a single entry may exceed it.</summary>
-    public int BatchSize { get; init; } = 512 << 10;
+    /// <remarks>Unless it is set, a move or a refill takes more while clients do not feel it.</remarks>
+    public int BatchSize { get => FixedBatchSize ?? 512 << 10; init => FixedBatchSize = value; }
 
     /// <summary>How long a node may take to answer.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
@@ -35,6 +38,18 @@ public sealed record RepairSettings
     /// <summary>How long a tombstone stays at least; null = for ever.</summary>
     public TimeSpan? Grace { get; init; } = TimeSpan.FromDays(10);
 
+    /// <summary>Null = <c>auto</c>.</summary>
+    internal double? FixedTimeShare { get; init; }
+
+    /// <summary>Null = <c>auto</c>.</summary>
+    internal int? FixedBatch { get; init; }
+
+    /// <summary>Null = <c>auto</c>.</summary>
+    internal int? FixedBatchSize { get; init; }
+
+    /// <summary>Moves and refills slow down when this node's client requests take longer.</summary>
+    internal TimeSpan SlowRequest { get; init; } = TimeSpan.FromMilliseconds(50);
+
     internal static RepairSettings Read(SettingsReader reader)
     {
         var (least, most) = (TimeSpan.FromMilliseconds(10), TimeSpan.FromDays(3650));
@@ -44,9 +59,10 @@ public sealed record RepairSettings
             RetryAfter = reader.Duration("kv.repair.retry-after", least),
             Rate = reader.LargeSize("kv.repair.rate", 1024, long.MaxValue),
             MoveRate = reader.LargeSize("kv.repair.move-rate", 1024, long.MaxValue),
-            TimeShare = reader.Number("kv.repair.time-share", 0.01, 1),
-            Batch = reader.Number("kv.repair.batch", 1, 100_000),
-            BatchSize = reader.Size("kv.repair.batch-size", 1, int.MaxValue),
+            FixedTimeShare = reader.NumberOr("auto", "kv.repair.time-share", 0.01, 1),
+            FixedBatch = reader.NumberOr("auto", "kv.repair.batch", 1, 100_000),
+            SlowRequest = reader.Duration("kv.repair.slow-request", TimeSpan.FromMilliseconds(1)),
+            FixedBatchSize = reader.SizeOr("auto", "kv.repair.batch-size", 1, int.MaxValue),
             Timeout = reader.Duration("kv.repair.timeout", least),
             LookInterval = reader.Duration("kv.repair.look-interval", least),
             Grace = reader.DurationOr("off", "kv.tombstones.gc-grace", TimeSpan.FromSeconds(1), most),

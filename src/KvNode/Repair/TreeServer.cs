@@ -37,7 +37,10 @@ internal sealed class TreeServer(RepairContext repair) : UntypedActor
     {
         ReadRoots roots => new Roots(
             [.. roots.Partitions.Select(Summary)], repair.Shared.Settings.CopiesIn(repair.Ring),
-            repair.State.Highest, HasMoved(roots.Ring)),
+            repair.State.Highest, HasMoved(roots.Ring))
+        {
+            Clients = repair.Node.Status.Traffic.Tally(repair.Settings.SlowRequest),
+        },
         ReadLeaves leaves => new Leaves(repair.State.Index.Leaves(leaves.Partition)),
         ReadStamps stamps => Page(stamps),
         _ => Raise((RaiseMarks)request),

@@ -49,9 +49,17 @@ internal sealed class SettingsReader(Config config)
     public int? NumberOr(string word, string path, int least, int most) =>
         IsWord(word, path) ? null : Number(path, least, most);
 
+    /// <summary>Null when the value is <paramref name="word"/>.</summary>
+    public double? NumberOr(string word, string path, double least, double most) =>
+        IsWord(word, path) ? null : Number(path, least, most);
+
     /// <summary>In bytes.</summary>
     public int Size(string path, int least, int most) =>
         (int)LargeSize(path, least, most);
+
+    /// <summary>In bytes; null when the value is <paramref name="word"/>.</summary>
+    public int? SizeOr(string word, string path, int least, int most) =>
+        IsWord(word, path) ? null : Size(path, least, most);
 
     /// <summary>In bytes, also for 2 GiB and more.</summary>
     public long LargeSize(string path, long least, long most) =>

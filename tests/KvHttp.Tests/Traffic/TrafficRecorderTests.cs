@@ -25,6 +25,16 @@ public sealed class TrafficRecorderTests
     }
 
     [Fact]
+    public void The_tally_counts_slow_requests_among_those_that_were_not_refused()
+    {
+        foreach (var (outcome, milliseconds) in new[] { (Outcome.Ok, 45), (Outcome.Ok, 55), (Outcome.Failed, 900) })
+            _traffic.End(Operation.Get, outcome, TimeSpan.FromMilliseconds(milliseconds), _clock.GetTimestamp());
+        Answer(Operation.Put, Outcome.Refused);
+
+        Assert.Equal(new RequestTally(3, 2), _traffic.Tally(slow: TimeSpan.FromMilliseconds(50)));
+    }
+
+    [Fact]
     public void ARequestIsInFlightUntilItIsAnswered()
     {
         _traffic.Begin();

@@ -67,6 +67,19 @@ public sealed class TransferRulesTests
     }
 
     [Theory]
+    [InlineData(1_000, null, 4)]
+    [InlineData(200_000, null, 2)]
+    [InlineData(1_000_000, null, 1)]
+    [InlineData(1_000, 32, 1)]
+    public void Partitions_overlap_as_far_as_their_entries_fit_one_batch(int size, int? batch, int overlap)
+    {
+        var summary = new PartitionSummary(new TreeRoot(1, Entries: 100, 0, Bytes: 100L * size), default, true);
+        Party[] parties = [new(HashRing.Of(["a:1"]).Members[0], Role.Source, true, summary)];
+
+        Assert.Equal(overlap, RefillRules.Overlap(parties, new RepairSettings { FixedBatch = batch }));
+    }
+
+    [Theory]
     [InlineData(3, null)]
     [InlineData(HashRing.MaxMembers, "b:1")]
     public void A_joining_node_must_keep_as_many_copies_as_the_members(int copies, string? misconfigured)

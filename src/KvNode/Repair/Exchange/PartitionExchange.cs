@@ -13,6 +13,9 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
 
     public EntryCopier Copier { get; } = new(repair, caller);
 
+    /// <summary>How many overlapping runs share the limits of a batch.</summary>
+    public int Overlap { get; init; } = 1;
+
     /// <exception cref="RepairException">The targets may still lack entries.</exception>
     public async Task RunAsync(int partition, Party[] parties)
     {
@@ -49,6 +52,13 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
 
     private static bool IsSubject(Party party) => party.Role is Role.Target or Role.Shedder;
 
+    private bool IsFull(int entries, long bytes)
+    {
+        var pace = throttle.Clients?.Pace;
+        return entries * Overlap >= (pace?.Batch ?? repair.Settings.Batch)
+            || bytes * Overlap >= Math.Min(pace?.BatchSize ?? repair.Settings.BatchSize, throttle.Rate);
+    }
+
     private IEnumerable<List<KeyRepair>> Batches(IEnumerable<KeyRepair> keys)
     {
         var (batch, size) = (new List<KeyRepair>(), 0L);
@@ -56,7 +66,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
         {
             batch.Add(key);
             size += key.Receivers.Length > 0 ? key.Newest.Size : 0;
-            if (batch.Count < repair.Settings.Batch && size < Math.Min(repair.Settings.BatchSize, throttle.Rate))
+            if (!IsFull(batch.Count, size))
                 continue;
             yield return batch;
             (batch, size) = ([], 0);

@@ -19,6 +19,9 @@ internal sealed class Throttle(long rate, double share, NodeContext node)
 
     public long Rate => rate;
 
+    /// <summary>Sets the share instead; null = it is fixed.</summary>
+    public ClientWatch? Clients { get; init; }
+
     public static long SizeOf(EntryStamp stamp) => stamp.Key.Utf8.Length + StampOverhead;
 
     /// <summary>Pauses for the work that was done since the last call. The tasks of one actor may share it.</summary>
@@ -26,8 +29,9 @@ internal sealed class Throttle(long rate, double share, NodeContext node)
     {
         while (!_pause.IsCompleted)
             await _pause;
-        var worked = Lap();
-        _owed += TimeSpan.FromSeconds(Math.Max((double)bytes / rate, worked.TotalSeconds / share)) - worked;
+        Clients?.Look();
+        var (worked, allowed) = (Lap(), Clients?.Pace.Share ?? share);
+        _owed += TimeSpan.FromSeconds(Math.Max((double)bytes / rate, worked.TotalSeconds / allowed)) - worked;
         if (_owed >= Shortest)
             await (_pause = PauseAsync());
     }

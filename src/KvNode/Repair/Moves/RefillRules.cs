@@ -4,9 +4,14 @@ using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 
-/// <summary>Decides when a node that has lost its data has enough sources for a partition.</summary>
+/// <summary>
+/// Decides when a node that has lost its data has enough sources for a partition, and how many
+/// partitions it fetches at once.
+/// </summary>
 internal static class RefillRules
 {
+    private const int MaxOverlap = 4;
+
     /// <summary>
     /// Whether a member shares this node's ring. An emptied node may have got an old one from an outsider, and would
     /// take the partitions that it did not own there for refilled.
@@ -36,6 +41,19 @@ internal static class RefillRules
 
             return true;
         });
+
+    /// <summary>
+    /// How many partitions share the limits of a batch, so that the sources read while this node commits. Each has at
+    /// least one entry in flight, so there are fewer if the entries are large.
+    /// </summary>
+    public static int Overlap(IReadOnlyCollection<Party> parties, RepairSettings settings)
+    {
+        var (entries, bytes) =
+            (parties.Sum(party => party.Summary.Root.Entries), parties.Sum(party => party.Summary.Root.Bytes));
+        return settings.FixedBatch is not null || bytes == 0
+            ? 1
+            : (int)Math.Clamp((double)settings.BatchSize * entries / bytes, 1, MaxOverlap);
+    }
 
     /// <summary>How many partitions fill a batch together. Small ones then share their round trips.</summary>
     public static int AtOnce(TransferStage stage, IEnumerable<Party> parties, RepairSettings settings)

@@ -15,6 +15,7 @@ internal sealed class Transfer(
     /// <summary>How long one run salvages, in <see cref="RepairSettings.LookInterval"/>s.</summary>
     private const int SalvageLooks = 10;
 
+    private readonly ClientWatch _clients = new(repair, ring);
     private readonly SortedSet<int> _left = [.. partitions];
     private readonly HashSet<int> _salvaged = [];
     private readonly List<Job> _unsaved = [];
@@ -96,21 +97,23 @@ internal sealed class Transfer(
     /// <returns>The first failure. It does not hold up the other partitions.</returns>
     private async Task<string?> ExchangeAsync(Caller caller, List<Job> work)
     {
-        // Requests cost twice as much while the owners catch up, so pauses would only prolong that.
-        var share = stage == TransferStage.CatchingUp ? 1 : repair.Settings.TimeShare;
-        var throttle = new Throttle(repair.Settings.MoveRate, share, repair.Node);
-        var exchange = new PartitionExchange(repair, caller, throttle);
-        var began = repair.Node.Time.GetTimestamp();
+        Party[] parties = [.. work.SelectMany(job => job.Parties)];
+        var (exchange, began) = (NewExchange(caller, parties), repair.Node.Time.GetTimestamp());
+        var atOnce = RefillRules.AtOnce(stage, parties, repair.Settings);
+        var jobs = new Queue<Job>(work);
         string? fault = null;
-        var atOnce = RefillRules.AtOnce(stage, work.SelectMany(job => job.Parties), repair.Settings);
-        foreach (var group in work.TakeWhile(job => !job.IsSalvage || MaySalvage(began)).Chunk(atOnce))
-        {
-            await Task.WhenAll(group.Select(OneAsync));
-            if (repair.Node.Time.GetElapsedTime(_savedAt) >= repair.Settings.LookInterval)
-                Save();
-        }
-
+        await Task.WhenAll(Enumerable.Range(0, Math.Max(atOnce, exchange.Overlap)).Select(_ => WorkAsync()));
         return fault;
+
+        async Task WorkAsync()
+        {
+            while (jobs.TryDequeue(out var job) && (!job.IsSalvage || MaySalvage(began)))
+            {
+                await OneAsync(job);
+                if (repair.Node.Time.GetElapsedTime(_savedAt) >= repair.Settings.LookInterval)
+                    Save();
+            }
+        }
 
         async Task OneAsync(Job job)
         {
@@ -124,6 +127,19 @@ internal sealed class Transfer(
                 fault ??= e.Message;
             }
         }
+    }
+
+    private PartitionExchange NewExchange(Caller caller, Party[] parties)
+    {
+        // Requests cost twice as much while the owners catch up, so pauses would only prolong that.
+        if (stage == TransferStage.CatchingUp)
+            return new PartitionExchange(repair, caller, new Throttle(repair.Settings.MoveRate, 1, repair.Node));
+        var throttle =
+            new Throttle(repair.Settings.MoveRate, repair.Settings.TimeShare, repair.Node) { Clients = _clients };
+        return new PartitionExchange(repair, caller, throttle)
+        {
+            Overlap = RefillRules.Overlap(parties, repair.Settings),
+        };
     }
 
     /// <summary>A missing source may be back by now, and the next survey would let partitions be completed.</summary>

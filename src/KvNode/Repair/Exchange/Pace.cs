@@ -1,0 +1,65 @@
+using KvMessages.Admin;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Exchange;
+
+/// <summary>
+/// How hard a move or a refill works, by what the clients of all nodes feel: additive increase, multiplicative
+/// decrease. The slowest pace is that of a repair, so a transfer ends even if requests are slow for other reasons.
+/// Settings that the operator has given a number stay fixed.
+/// </summary>
+internal sealed class Pace(RepairSettings settings)
+{
+    /// <summary>The entries in flight at full effort.</summary>
+    public const int MaxBatch = 2048;
+
+    /// <summary>The bytes in flight at full effort.</summary>
+    public const int MaxBatchSize = 2 << 20;
+
+    /// <summary>Clients feel the transfer if more than one request in so many is slow.</summary>
+    private const int Tolerance = 100;
+
+    private const double Step = 0.1;
+
+    private readonly Dictionary<RingMember, RequestTally> _last = [];
+
+    /// <summary>From 0, the slowest pace, to 1.</summary>
+    private double _effort;
+
+    /// <summary>The share of the time in which the transfer works.</summary>
+    public double Share => settings.FixedTimeShare ?? double.Lerp(settings.TimeShare, 1, _effort);
+
+    /// <summary>The most entries that are copied at once.</summary>
+    public int Batch => settings.FixedBatch ?? Between(settings.Batch, MaxBatch);
+
+    /// <summary>The most bytes that are copied at once.</summary>
+    public int BatchSize => settings.FixedBatchSize ?? Between(settings.BatchSize, MaxBatchSize);
+
+    /// <summary>Call it at steady intervals.</summary>
+    /// <param name="tallies">Of the nodes that have answered since the last call; null for a node whose release counts
+    /// no slow requests.</param>
+    /// <param name="isComplete">All nodes that are up have answered.</param>
+    public void Adapt(IReadOnlyList<(RingMember Node, RequestTally? Tally)> tallies, bool isComplete)
+    {
+        var (isFelt, isIdle) = (false, isComplete);
+        foreach (var (node, tally) in tallies)
+        {
+            var recent = tally is { } total ? Since(node, total) : null;
+            isFelt |= tally is null || recent?.Slow * Tolerance > recent?.Requests;
+            isIdle &= recent?.Requests == 0;
+        }
+
+        _effort = isFelt ? _effort / 2 : isIdle ? 1 : isComplete ? Math.Min(1, _effort + Step) : _effort;
+    }
+
+    /// <summary>Each step of the effort multiplies by the same factor.</summary>
+    private int Between(int least, int most) => (int)Math.Round(least * Math.Pow((double)most / least, _effort));
+
+    /// <returns>Null for the first tally of a node's run.</returns>
+    private RequestTally? Since(RingMember node, RequestTally total)
+    {
+        var isKnown = _last.TryGetValue(node, out var last) && last.Requests <= total.Requests;
+        _last[node] = total;
+        return isKnown ? new RequestTally(total.Requests - last.Requests, total.Slow - last.Slow) : null;
+    }
+}
