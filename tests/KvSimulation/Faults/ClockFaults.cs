@@ -22,13 +22,13 @@ internal sealed class ClockFaults(SimulationWorld world, ClockErrors errors)
 
     /// <summary>
     /// Nothing happens while another clock is far off, or was just now: two that agree would be right.
-    /// Nor when another one is wrong by so much that the two would agree.
+    /// Nor when another one is wrong by so much that the two would agree, or the ring has shrunk to this node.
     /// </summary>
     public void SetFar(IEnumerable<Machine> all, Machine machine, TimeSpan by)
     {
         var error = errors.ErrorOf(machine) + by;
         if (all.All(other => other.Clock.FarError == TimeSpan.Zero) && world.Now - _lastFar > Heard
-            && all.All(other => other == machine
+            && !errors.IsOnlyMember(machine) && all.All(other => other == machine
                 || (error - errors.ErrorOf(other)) * Math.Sign(by.Ticks) > machine.MaxDrift))
             machine.Clock.JumpFar(by);
     }

@@ -6,7 +6,7 @@ namespace KvSimulation.Running;
 /// How wrong the ring's time may be. It lies between the wall clocks, apart from one that is far off: the others
 /// outvote that one. Errors count for the rest of the run, since nodes carry on a time that they have once agreed on.
 /// </summary>
-internal sealed class ClockErrors(SimulationWorld world, IReadOnlyList<Machine> machines)
+internal sealed class ClockErrors(SimulationWorld world, IReadOnlyList<Machine> machines, StoredRings rings)
 {
     /// <summary>What a reading of another clock may be delayed by without a fault, or on top of one.</summary>
     private static readonly TimeSpan UsualDelay = TimeSpan.FromMilliseconds(500);
@@ -38,7 +38,8 @@ internal sealed class ClockErrors(SimulationWorld world, IReadOnlyList<Machine> 
             var (near, far) = (ErrorOf(machine), machine.Clock.FarError);
             (_near, _any) = (Widen(_near, near), Widen(Widen(_any, near), near + far));
             // Two clocks that seem to agree count as right, and the earlier one gives the time.
-            if (far < TimeSpan.Zero && _near.Least - (near + far) <= MaxDrift + _longestDelay)
+            var seemsRight = far < TimeSpan.Zero && _near.Least - (near + far) <= MaxDrift + _longestDelay;
+            if (seemsRight || (far != TimeSpan.Zero && IsOnlyMember(machine)))
                 _near = Widen(_near, near + far);
         }
     }
@@ -74,6 +75,10 @@ internal sealed class ClockErrors(SimulationWorld world, IReadOnlyList<Machine> 
         var choice = _any.Most > _near.Most ? _longestDelay : TimeSpan.Zero;
         return At(world.Now + (countsFar ? _any : _near).Most + _drift + Rounding + choice);
     }
+
+    /// <summary>Then no other clock outvotes its own.</summary>
+    public bool IsOnlyMember(Machine machine) =>
+        rings.Of(machine)?.Members is [var only] && only.Address == machine.Address;
 
     private long At(TimeSpan time) => (world.Options.Epoch + time).ToUnixTimeMilliseconds();
 

@@ -40,7 +40,7 @@ internal sealed class Cluster : IService
             spare.IsInUse = false;
         Rings = new StoredRings(Machines);
         Strays = new Strays(world, Rings);
-        Clocks = new ClockErrors(world, Machines);
+        Clocks = new ClockErrors(world, Machines, Rings);
         _expiry = new ExpiryWatch(world, Clocks);
     }
 
