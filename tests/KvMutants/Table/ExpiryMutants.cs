@@ -4,7 +4,6 @@ namespace KvMutants.Table;
 internal static class ExpiryMutants
 {
     private const string Clock = "src/KvNode/Clock/ExpiryClock.cs";
-    private const string OneWrongClock = "--nodes 3 --faults farclock --fault-interval 1 --clients 2 --rate 12";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -13,16 +12,17 @@ internal static class ExpiryMutants
             "A time to live counts from the coordinator's wall clock, not from ring time",
             new Edit(Clock, "var start = StartBy(clock.Comparison);", "var start = clock.WallClock();"))
         {
-            Options = OneWrongClock,
+            // A node that hears all others refuses writes while its clock is wrong.
+            Options = "--nodes 3 --faults farclock,crash,partition --fault-interval 2 --clients 4 --rate 12",
             Says = "wrong time to live",
-            Limit = 10,
+            Limit = 30,
         },
         new(
             "expiry-judged-by-the-wall-clock",
             "A read hides or shows a value by its coordinator's wall clock",
             new Edit(Clock, "Now => NowBy(clock.Comparison);", "Now => clock.WallClock();"))
         {
-            Options = OneWrongClock,
+            Options = "--nodes 3 --faults farclock --fault-interval 1 --clients 2 --rate 12",
             Limit = 10,
         },
     ];
