@@ -39,8 +39,16 @@ internal sealed class SyncFault : IDisposable
     /// <summary>strace lets go of the process when it ends.</summary>
     public void Dispose()
     {
-        if (!_strace.HasExited)
-            Processes.Signal.Send(_strace.Id, Processes.Signal.Interrupt);
+        try
+        {
+            if (!_strace.HasExited)
+                Processes.Signal.Send(_strace.Id, Processes.Signal.Interrupt);
+        }
+        catch (InvalidOperationException) when (_strace.HasExited)
+        {
+            // It ends by itself with the traced process, which may happen between the check and the signal.
+        }
+
         _strace.WaitForExit();
         _strace.Dispose();
     }
