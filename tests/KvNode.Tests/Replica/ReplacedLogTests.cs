@@ -4,10 +4,11 @@ using KvNode.Tests.Storage;
 
 namespace KvNode.Tests.Replica;
 
-/// <summary>The state is at event 100, and a crash has taken all of them from the log.</summary>
+/// <summary>The state is at event 2, and a crash has taken both events from the log.</summary>
 public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
 {
-    private const int Lost = 100;
+    /// <summary>Akka.Persistence refuses to delete beyond the last event, so the new log must get as far.</summary>
+    private const int Lost = 2;
 
     private readonly MemoryState _state = new();
 

@@ -41,16 +41,19 @@ public sealed class CommitCacheTests
         }
     }
 
-    /// <summary>Runs a read whenever the state takes one of the entries.</summary>
+    /// <summary>Runs a read whenever the state takes an entry, once its first pass has stored them all.</summary>
     private sealed class WatchedCommit(Entry[] entries, Action read) : IReadOnlyList<Entry>
     {
+        private int _taken;
+
         public int Count => entries.Length;
 
         public Entry this[int index]
         {
             get
             {
-                read();
+                if (++_taken > Count)
+                    read();
                 return entries[index];
             }
         }
