@@ -105,7 +105,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         var exists = Directory.Exists(target);
         try
         {
-            Directory.CreateDirectory(target);
+            DiskSync.CreateFolder(target);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

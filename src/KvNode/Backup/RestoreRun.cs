@@ -59,7 +59,7 @@ internal sealed class RestoreRun(
 
     private void Copy(BackupFile file)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.Combine(dataFolder, file.Name))!);
+        DiskSync.CreateFolder(Path.GetDirectoryName(Path.Combine(dataFolder, file.Name))!);
         Compare(file, Checksum.OfCopied(backup, dataFolder, file.Name, progress));
     }
 
