@@ -87,6 +87,9 @@ internal sealed class SafetyCommands(MoveSources sources)
     private static string Describe(Loss loss) =>
         $"{loss.Partitions} of {Key.Partitions} partitions have lost a majority of their copies, on "
         + $"{string.Join(", ", loss.Nodes.Select(node => node.Address).Order(StringComparer.Ordinal))}. "
-        + $"{loss.WithoutIntactCopy} of them have no intact copy left.\nWrites and deletions that only those nodes "
-        + "held are gone: their keys will be missing, or have an older value.";
+        + (loss.WithoutIntactCopy > 0
+            ? $"{loss.WithoutIntactCopy} of them have no intact copy left."
+            : "Each has an intact copy left, but that may have missed writes.")
+        + "\nWrites and deletions that only those nodes held are gone: their keys will be missing, or have an older "
+        + "value.";
 }
