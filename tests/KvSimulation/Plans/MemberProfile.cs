@@ -42,7 +42,7 @@ internal static class MemberProfile
                 $"kv.replication.default-from = {members.DefaultFrom?.ToString(CultureInfo.InvariantCulture) ?? "all"}",
                 $"kv.repair.interval = {Draw("900ms", "900ms", "1900ms", "4s")}",
                 $"kv.repair.timeout = {Draw("500ms", "2s")}",
-                $"kv.repair.batch = {Draw(1, 128)}",
+                $"kv.repair.batch = {Draw("1", "128", "auto", "auto")}",
                 $"kv.tombstones.gc-grace = {Draw("1s", "1s", "2s")}",
                 // So that a move of a few keys lasts long enough to meet requests and faults.
                 $"kv.repair.move-rate = {Draw("2KiB", "8KiB", "32MiB")}",
