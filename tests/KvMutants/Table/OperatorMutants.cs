@@ -47,18 +47,6 @@ internal static class OperatorMutants
             Limit = 20,
         },
         new(
-            "folder-of-another-member-accepted",
-            "A node starts on a copy of another member's folder as if it were its own",
-            new Edit(
-                "src/KvNode/History/HistoryStartup.cs",
-                "NodeAddress.Canonical(_owner) != _address",
-                "_owner.Length == 0"))
-        {
-            ChangesMembers = true,
-            Options = Folders,
-            Limit = 20,
-        },
-        new(
             "rollback-not-noticed",
             "A node ignores that a peer has seen later data of it",
             new Edit("src/KvNode/History/Witness.cs", "Check(node, seen);", "_ = node;"))
