@@ -6,11 +6,17 @@ namespace KvHistory.Promises;
 /// </summary>
 public static class UniqueVersions
 {
+    private const ulong OrdinalMask = 1023;
+
     /// <summary>One for each version that is used twice; none when all is well.</summary>
     /// <param name="operations">Those of which the version is not known say nothing.</param>
     /// <param name="snapshots">Of any nodes and times.</param>
+    /// <param name="emptied">
+    /// The ordinals of nodes that have lost their disks, and so their clocks' ceilings. Such a node may repeat a
+    /// version, which does harm only on the same key.
+    /// </param>
     public static IReadOnlyList<string> Objections(
-        IEnumerable<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots)
+        IEnumerable<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots, IReadOnlySet<int>? emptied = null)
     {
         var inOperations = operations
             .Where(operation => operation is { IsAcknowledged: true, Version: not null })
@@ -20,10 +26,10 @@ public static class UniqueVersions
             .SelectMany(snapshot => snapshot.Entries.Select(of => new Copy(snapshot.Node, of.Key, of.Value)))
             .Select(copy => new Use(copy.Entry.Version, copy.Key, copy.Entry.Value, copy.Entry.ExpiresAt, copy));
         return [.. inOperations.Concat(inSnapshots)
-            .GroupBy(use => use.Version)
+            .GroupBy(use => (use.Version, emptied?.Contains((int)(use.Version & OrdinalMask)) == true ? use.Key : ""))
             .Select(ofVersion => (ofVersion.Key, Uses: Different(ofVersion)))
             .Where(ofVersion => ofVersion.Uses.Length > 1)
-            .Select(ofVersion => $"version {ofVersion.Key:x16} is used twice: "
+            .Select(ofVersion => $"version {ofVersion.Key.Version:x16} is used twice: "
                 + string.Join("; ", ofVersion.Uses.Select(use => use.Where)))];
     }
 

@@ -9,7 +9,7 @@ namespace KvSimulation.Faults;
 /// <summary>Destroys disks, but only as many as the store promises to survive: one copy of several at a time.</summary>
 internal sealed class DataLosses(Cluster cluster)
 {
-    private readonly Dictionary<Machine, List<(Entry[] Entries, Lineage Lineage)>> _backups = [];
+    private readonly Dictionary<Machine, List<(Entry[] Entries, long Ceiling, Lineage Lineage)>> _backups = [];
 
     /// <summary>The machines whose data may be destroyed now.</summary>
     public IEnumerable<Machine> Candidates() => cluster.Rings.Merged.Present
@@ -36,8 +36,8 @@ internal sealed class DataLosses(Cluster cluster)
             _backups.TryAdd(machine, []);
             var disk = machine.Hardware.Disk;
             var lineage = HistoryText.Read(new SimulatedHistory(disk).Value).Lineage ?? new Lineage(0, 0);
-            _backups[machine].Add(
-                ([.. DurableEntries.Of(disk)], lineage with { Time = Math.Max(lineage.Time, machine.Clock.Highest) }));
+            lineage = lineage with { Time = Math.Max(lineage.Time, machine.Clock.Highest) };
+            _backups[machine].Add(([.. DurableEntries.Of(disk)], new SimulatedCeiling(disk).Value, lineage));
         }
     }
 
@@ -50,11 +50,12 @@ internal sealed class DataLosses(Cluster cluster)
         if (!_backups.TryGetValue(machine, out var backups))
             return false;
         // One of the older half, so that tombstones have gone since.
-        var (disk, (entries, lineage)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
+        var (disk, (entries, ceiling, lineage)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
         var state = SimulatedState.FileOf(disk);
         state.Write(flushed => flushed.Content = flushed.Content.With(entries, 0));
         state.Sync();
-        new SimulatedCeiling(disk).Value = machine.Clock.Highest + (long)machine.MaxDrift.TotalMilliseconds;
+        new SimulatedCeiling(disk).Value =
+            Math.Max(ceiling, machine.Clock.Highest + (long)machine.MaxDrift.TotalMilliseconds);
         new SimulatedHistory(disk).Value = FolderHistory.Restored(lineage).ToString();
         return true;
     }

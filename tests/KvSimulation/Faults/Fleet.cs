@@ -17,6 +17,9 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
     /// <summary>When a disk was last destroyed, in ticks; 0 = never.</summary>
     public long LastLoss { get; private set; }
 
+    /// <summary>The ordinals of the nodes whose disks were destroyed.</summary>
+    public HashSet<int> Emptied { get; } = [];
+
     public List<Setback> Setbacks { get; } = [];
 
     /// <summary>What the operator has seen that must not be.</summary>
@@ -53,6 +56,8 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
     public void Empty(Machine machine)
     {
         LastLoss = world.Ticks;
+        if (cluster.Rings.Of(machine)?.Find(machine.Address) is { } node)
+            Emptied.Add(node.Ordinal);
         machine.Erase();
     }
 

@@ -85,8 +85,11 @@ internal sealed class Disasters(
         GiveUp(new Setback(world.Ticks, _ => true) { BackTo = backedUp }, "all nodes restored");
         string[] addresses = [.. members.Select(member => member.Address)];
         fleet.Founding = fleet.Founding with { Ring = addresses, DefaultFrom = copies };
+        // Backups do not say how new the dropped tombstones were, so no clock may be earlier than the old ring's.
+        var reached = cluster.Machines.Max(machine => machine.Clock.Highest);
         foreach (var machine in cluster.Machines)
         {
+            machine.Clock.AdvanceTo(reached);
             fleet.Empty(machine);
             (machine.Config, machine.IsInUse) = (fleet.Founding, members.Contains(machine));
             if (machine.IsInUse && losses.TryRestore(machine, pick: 0))

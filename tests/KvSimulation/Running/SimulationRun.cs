@@ -157,6 +157,7 @@ internal sealed class SimulationRun
         {
             RowsGo = _healing is not null,
             LastLoss = _operator?.Fleet.LastLoss ?? 0,
+            Emptied = _operator?.Fleet.Emptied,
             Setbacks = _operator?.Fleet.Setbacks ?? [],
         }.Objections();
     }

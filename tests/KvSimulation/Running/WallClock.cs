@@ -21,6 +21,10 @@ internal sealed class WallClock(NodeClock clock)
         clock.Jump(by);
     }
 
+    /// <summary>Sets it forward to this time, unless it is later. A far error stays on top.</summary>
+    public void AdvanceTo(long time) =>
+        Jump(TimeSpan.FromMilliseconds(Math.Max(0, time - Now + (long)FarError.TotalMilliseconds)));
+
     /// <summary>As <see cref="Jump"/>, and back with the negative time.</summary>
     public void JumpFar(TimeSpan by)
     {

@@ -31,6 +31,9 @@ internal sealed class Judge(
     /// <summary>When a disk was last destroyed, in ticks; 0 = never.</summary>
     public long LastLoss { get; init; }
 
+    /// <summary>The ordinals of the nodes whose disks were destroyed.</summary>
+    public IReadOnlySet<int>? Emptied { get; init; }
+
     /// <summary>The times at which an operator has given up writes, in their order.</summary>
     public IReadOnlyList<Setback> Setbacks { get; init; } = [];
 
@@ -44,7 +47,7 @@ internal sealed class Judge(
         [
             .. ReplicaOrder.Objections(RowsGo ? [] : disks),
             .. lives.Objections(),
-            .. UniqueVersions.Objections([.. load, .. reads], [.. snapshots, .. disks]),
+            .. UniqueVersions.Objections([.. load, .. reads], [.. snapshots, .. disks], Emptied),
         ];
         var since = long.MinValue;
         foreach (var setback in Setbacks)
