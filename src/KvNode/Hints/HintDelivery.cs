@@ -95,13 +95,13 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
             Patience, Self, new BatchTimedOut(_batch), Self);
         var deadline = Context.System.Scheduler.MonotonicClock + Patience;
+        var ring = shared.Ring;
         for (var i = 0; i < page.Hints.Count; i++)
         {
             _unanswered.Add(i);
             var entry = shared.Clock.Lone.Timed(page.Hints[i].Entry);
-            var request =
-                new WriteReplica(entry, IsWriteBack: true) { RingId = shared.Ring.Name, Deadline = deadline };
-            _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i)));
+            var request = new WriteReplica(entry, IsWriteBack: true) { RingId = ring.Name, Deadline = deadline };
+            _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i) { Ring = ring }));
         }
     }
 

@@ -81,9 +81,15 @@ internal sealed class ReplicaAsk : UntypedActor
     /// <summary>Schedules a retry; meanwhile the two nodes exchange their ring states.</summary>
     private void OnOtherRing(OtherRing other)
     {
-        if (_question is not { Ring: { } ring, Shared: { } shared } || IsForeign(other, ring))
+        if (_question.Ring is not { } ring || IsForeign(other, ring))
         {
             Finish(new NotAsked("belongs to another ring, see docs/ring.md"));
+            return;
+        }
+
+        if (_question.Shared is not { } shared)
+        {
+            Finish(new NotAsked("does not have the same state of the ring yet"));
             return;
         }
 

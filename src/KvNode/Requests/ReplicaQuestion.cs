@@ -18,7 +18,7 @@ internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int rou
     /// <summary>The ring from which the replica was chosen; null when the request names none.</summary>
     public HashRing? Ring { get; init; }
 
-    /// <summary>Needed with <see cref="Ring"/>.</summary>
+    /// <summary>Null = a replica with another version of the <see cref="Ring"/> is not asked again.</summary>
     public Replication? Shared { get; init; }
 
     /// <summary>The request with the current ring version; null when the key's replicas may have changed.</summary>

@@ -3,6 +3,7 @@ using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Membership;
+using KvNode.Requests;
 using KvNode.Ring;
 using KvNode.Tests.Ring;
 
@@ -66,6 +67,20 @@ public sealed class OtherRingTests : ActorTest
         _stage.Replicas[0].Reply(new OtherRing(5, Id: 77));
 
         Assert.Contains("belongs to another ring", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
+    }
+
+    [Theory]
+    [InlineData(0ul, "does not have the same state of the ring yet")]
+    [InlineData(1ul, "belongs to another ring")]
+    public void A_refused_hint_tells_a_member_that_knows_more_from_a_stranger(ulong strangeness, string reason)
+    {
+        var hint = new WriteReplica(Entry.Tombstone(Stage.Key, new Version(1))) { RingId = Stage.First.Id };
+        ChildActorOf(ReplicaAsk.Props(new ReplicaQuestion(_stage.PeerAt(0), hint, 1, 0) { Ring = _stage.Shared.Ring }));
+        _stage.Replicas[0].ExpectMsg<WriteReplica>();
+
+        _stage.Replicas[0].Reply(new OtherRing(5, Stage.First.Id + strangeness) { Identity = 9 });
+
+        Assert.Contains(reason, ExpectMsg<ReplicaAnswer>().Fault);
     }
 
     [Fact]
