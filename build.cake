@@ -54,15 +54,19 @@ Task("_run-tests").IsDependentOn("_compile").IsDependentOn("_clean-results").Doe
     {
         // Only these tests need the packages. The others take the packed node if there is one.
         if (projects.Contains("KvCluster.Tests"))
-        {
             Pack();
-            BuildReleased();
-        }
     });
-    var computing = packing.ContinueWith(_ => RunAll(projects.Intersect(onlyCompute), givesWay: true));
+    var released = packing.ContinueWith(_ =>
+    {
+        if (projects.Contains("KvCluster.Tests"))
+            BuildReleased();
+    });
+    var computing = released.ContinueWith(_ => RunAll(projects.Intersect(onlyCompute), givesWay: true));
     RunAll(projects.Except(onlyCompute).Except(startNodes), givesWay: false);
     await packing;
-    RunAll(startNodes.Intersect(projects), givesWay: false);
+    RunAll(startNodes[..^1].Intersect(projects), givesWay: false);
+    await released;
+    RunAll(startNodes[^1..].Intersect(projects), givesWay: false);
     await computing;
 });
 
