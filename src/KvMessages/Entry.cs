@@ -20,16 +20,29 @@ public sealed record Entry
 
     public Version Version { get; private init; }
 
+    /// <summary>
+    /// The version under which the entry was first sent, which is its <c>ETag</c>. It takes no part in the order.
+    /// </summary>
+    public Version Tag => IsLifted ? FirstVersion : Version;
+
+    /// <summary>True for the result of <see cref="Lift"/>. Only such an entry has a tag to store.</summary>
+    public bool IsLifted => FirstVersion != Version.None;
+
     /// <summary>True for the mark of a deletion; its value is empty.</summary>
     public bool IsTombstone { get; }
 
     /// <summary>True for the result of <see cref="Purge"/>.</summary>
     public bool IsPurge { get; private init; }
 
+    /// <summary>True for the result of <see cref="Promise"/>.</summary>
+    public bool IsPromise { get; private init; }
+
     /// <summary>When the value expires, in milliseconds since the Unix epoch; null = never.</summary>
     public long? ExpiresAt { get; }
 
     public ReadOnlyMemory<byte> Value { get; }
+
+    private Version FirstVersion { get; init; }
 
     /// <summary>
     /// An expiry of <see cref="long.MaxValue"/> is stored as no expiry, so equal states have equal bytes.
@@ -45,6 +58,23 @@ public sealed record Entry
     /// to another node, and any entry may follow it.
     /// </summary>
     public static Entry Purge(Key key, Version version) => Tombstone(key, version) with { IsPurge = true };
+
+    /// <summary>
+    /// A journal's record that the replica takes no entry below this ballot until it has one at or above it. It is
+    /// never stored as a row nor sent to another node.
+    /// </summary>
+    public static Entry Promise(Key key, Version ballot) => Tombstone(key, ballot) with { IsPromise = true };
+
+    /// <summary>The same entry under a ballot: its content, its expiry and its <see cref="Tag"/> stay.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The ballot is not above the entry's version.</exception>
+    public Entry Lift(Version ballot)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(ballot, Version);
+        return this with { Version = ballot, FirstVersion = Tag };
+    }
+
+    /// <summary>The tombstone that replaces this value once it has expired. It has the same version and tag.</summary>
+    public Entry Expire() => Tombstone(Key, Version) with { FirstVersion = FirstVersion };
 
     /// <summary>The same content under a newer stamp: what a coordinator sends after <c>Superseded</c>.</summary>
     public Entry Restamp(Version version) => this with { Version = version };
@@ -74,6 +104,8 @@ public sealed record Entry
             return byKind;
         if (left.IsPurge != right.IsPurge)
             return left.IsPurge ? 1 : -1;
+        if (left.IsPromise != right.IsPromise)
+            return left.IsPromise ? 1 : -1;
         if (left.Value.Span.SequenceCompareTo(right.Value.Span) is var byValue and not 0)
             return byValue;
         return (left.ExpiresAt ?? long.MaxValue).CompareTo(right.ExpiresAt ?? long.MaxValue);

@@ -6,6 +6,7 @@ namespace KvMessages.Client;
 public abstract record ClientReply(int Acks, int From);
 
 /// <summary><c>ack</c> replicas have journaled the entry.</summary>
+/// <param name="Version">The entry's <see cref="Entry.Tag"/>.</param>
 public sealed record Written(Version Version, int Acks, int From) : ClientReply(Acks, From);
 
 /// <summary>The newest version among <c>ack</c> replicas is a live value.</summary>
@@ -16,6 +17,10 @@ public sealed record Found(Entry Entry, int Acks, int From) : ClientReply(Acks, 
 /// </summary>
 public sealed record NotFound(int Acks, int From) : ClientReply(Acks, From);
 
+/// <summary>The write's <see cref="Condition"/> does not hold. The write was not applied, and never will be.</summary>
+/// <param name="Tag">The tag of the key's value; null = it has none.</param>
+public sealed record ConditionFailed(Version? Tag, int Acks, int From) : ClientReply(Acks, From);
+
 /// <summary>Fewer than <paramref name="Needed"/> replicas confirmed in time, or can confirm any more.</summary>
 /// <param name="Needed">The request's <c>ack</c>.</param>
 /// <param name="OutcomeUnknown">True for a write that was sent: it may still become visible.</param>
@@ -25,3 +30,6 @@ public sealed record NotEnoughReplicas(int Needed, int Acks, int From, bool Outc
 
 /// <summary>The node cannot take the request now (capacity, no clock ceiling, stopping); nothing was written.</summary>
 public sealed record Unavailable(string Detail, TimeSpan RetryAfter) : ClientReply(0, 0);
+
+/// <summary>The ring cannot carry out such a request, now or later; nothing was written.</summary>
+public sealed record Unsupported(string Detail) : ClientReply(0, 0);

@@ -19,6 +19,12 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     /// may change during the request. Null = as in <see cref="Quorum"/>.
     /// </summary>
     public Quorum? Given { get; init; }
+
+    /// <summary>
+    /// What must hold for a <see cref="PutEntity"/> or <see cref="DeleteEntity"/> to apply; null = it always does. A
+    /// write with a condition uses the ring's default quorum, whatever the request names.
+    /// </summary>
+    public Condition? Condition { get; init; }
 }
 
 /// <param name="ExpiresAt">When the value expires, in milliseconds since the Unix epoch; null = never.</param>

@@ -12,7 +12,11 @@ public abstract record TreeRequest : ReplicaRequest
 }
 
 /// <summary>The answer is <see cref="Roots"/>.</summary>
-public sealed record ReadRoots(IReadOnlyList<int> Partitions) : TreeRequest;
+public sealed record ReadRoots(IReadOnlyList<int> Partitions) : TreeRequest
+{
+    /// <summary>The answer waits until the promises that are open in these partitions are closed.</summary>
+    public bool AwaitsPromises { get; init; }
+}
 
 /// <summary>The answer is <see cref="Leaves"/>.</summary>
 public sealed record ReadLeaves(int Partition) : TreeRequest;

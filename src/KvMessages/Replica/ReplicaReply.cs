@@ -10,12 +10,28 @@ public sealed record Journaled(Version Version) : ReplicaReply;
 /// <param name="Version">The newer version: the sender moves its clock past it.</param>
 /// <param name="MayHaveBeenShown">False: this replica has never returned the sent entry to a read, and never will.
 /// True: it may have held the entry earlier and returned it to a read.</param>
-public sealed record Superseded(Version Version, bool MayHaveBeenShown = false) : ReplicaReply;
+public sealed record Superseded(Version Version, bool MayHaveBeenShown = false) : ReplicaReply
+{
+    /// <summary>The replica may have promised a ballot above the sent entry, which may have built on it.</summary>
+    public bool IsPromised { get; init; }
+
+    /// <summary>The replica holds a newer entry, and has certainly promised no ballot above the sent one.</summary>
+    public bool IsOverwritten { get; init; }
+}
+
+/// <summary>The replica has journaled its promise to a <see cref="PrepareReplica"/>.</summary>
+/// <param name="Entry">What it holds; null = no row.</param>
+/// <param name="ShownAs">The versions under which it has shown the tag <see cref="PrepareReplica.Attempt"/>.</param>
+/// <param name="MayHaveForgotten">It may have shown that tag under other versions too.</param>
+public sealed record Promised(Entry? Entry, IReadOnlyList<Version> ShownAs, bool MayHaveForgotten) : ReplicaReply;
 
 /// <summary>What the replica holds: an entry, a tombstone, or null when it never saw the key.</summary>
 public sealed record Held(Entry? Entry) : ReplicaReply;
 
-/// <summary>The replica holds the value with the version <see cref="ReadReplica.Known"/>.</summary>
+/// <summary>
+/// The replica holds the value with the version <see cref="ReadReplica.Known"/>, or an entry with this version if it
+/// was asked for no more (<see cref="ReadReplica.IsOfVersion"/>).
+/// </summary>
 public sealed record Confirmed(Version Version) : ReplicaReply;
 
 /// <summary>

@@ -39,6 +39,12 @@ public sealed record WriteReplica(Entry Entry, bool IsWriteBack = false) : Repli
     /// answers <see cref="OtherRing"/>. 0 accepts any ring.
     /// </summary>
     public ulong RingId { get; init; }
+
+    /// <summary>
+    /// The answer is <see cref="Journaled"/> only if the replica holds the entry now. It is not enough that it did
+    /// before, or that the key has been purged since.
+    /// </summary>
+    public bool MustHold { get; init; }
 }
 
 /// <summary>
@@ -63,4 +69,24 @@ public sealed record ReadReplica(Key Target) : ReplicaRequest
     /// <see cref="Confirmed"/> and does not send it. <see cref="Version.None"/> = send the entry in any case.
     /// </summary>
     public Version Known { get; init; }
+
+    /// <summary>
+    /// The sender needs only the version, and shows it to no client. A replica with an entry may then answer
+    /// <see cref="Confirmed"/> with that entry's version.
+    /// </summary>
+    public bool IsOfVersion { get; init; }
+
+    /// <summary>If the key has an open promise, the replica answers only when that is closed.</summary>
+    public bool AwaitsPromise { get; init; }
+}
+
+/// <summary>
+/// Asks a replica to promise that it takes no entry below the ballot until it has one at or above it. The answer is
+/// <see cref="Promised"/> once the promise is journaled, or <see cref="Superseded"/>.
+/// </summary>
+/// <param name="Attempt">The tag of an entry that the sender has sent before, and whose fate it wants to know;
+/// <see cref="Version.None"/> = there is none.</param>
+public sealed record PrepareReplica(Key Target, Version Ballot, Version Attempt) : ReplicaRequest
+{
+    public override Key Key => Target;
 }

@@ -11,4 +11,7 @@ internal enum RingLevel
 
     /// <summary>The ring has an identity, holds the number of copies, and records accepted losses.</summary>
     Identified,
+
+    /// <summary>Replicas make promises, and entries keep tags. The first conditional write asks for it.</summary>
+    Conditions,
 }

@@ -38,6 +38,13 @@ public interface IEntryTable : IDisposable
     /// </summary>
     bool CanPurge => false;
 
+    /// <summary>
+    /// Whether an entry that is read has the <see cref="KvMessages.Entry.Tag"/> with which it was written. That is so
+    /// in a table that stores the bytes of <see cref="KvMessages.Wire.EntryCodec"/>. Conditional writes need it on
+    /// every node of the ring.
+    /// </summary>
+    bool KeepsTags => false;
+
     IEntryReader OpenReader();
 
     /// <summary>Opens the reader that serves most lookups and has the largest cache. One is open at a time.</summary>

@@ -1,0 +1,27 @@
+using Akka.Actor;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// Asks the <see cref="RingKeeper"/> to raise the ring to a level. The answer is <see cref="LevelReached"/> once this
+/// node's ring allows it, or <see cref="LevelRefused"/>.
+/// </summary>
+internal sealed record RaiseLevel(RingLevel Level) : INoSerializationVerificationNeeded;
+
+internal sealed record LevelReached : INoSerializationVerificationNeeded;
+
+/// <param name="Reason">For a client: which node is in the way, and what to do.</param>
+internal sealed record LevelRefused(LevelObstacle Obstacle, string Reason) : INoSerializationVerificationNeeded;
+
+internal enum LevelObstacle
+{
+    /// <summary>Some node has not been heard, or has not agreed on the ring. That may soon be over.</summary>
+    Unsettled,
+
+    /// <summary>A node runs a release without the level.</summary>
+    Release,
+
+    /// <summary>A node's storage cannot keep what the level needs.</summary>
+    Storage,
+}
