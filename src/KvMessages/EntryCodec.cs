@@ -4,26 +4,29 @@ using System.Runtime.Serialization;
 namespace KvMessages.Wire;
 
 /// <summary>
-/// An entry's stored form, without its key: 8 bytes of version, 1 byte of flags, 8 bytes of expiry if the flags say so,
-/// then the value. Numbers are big-endian, so stored forms sort by version, and the first 8 bytes read like the entry's
-/// <c>ETag</c>.
+/// An entry's stored form, without its key: 8 bytes of version, 1 byte of flags, 8 bytes of expiry and 8 bytes of tag
+/// if the flags say so, then the value. Numbers are big-endian, so stored forms sort by version. Only a lifted entry
+/// stores a tag; the <c>ETag</c> of any other is its first 8 bytes.
 /// </summary>
 public static class EntryCodec
 {
     private const byte TombstoneFlag = 1;
     private const byte ExpiresFlag = 2;
     private const byte PurgeFlags = 4 | TombstoneFlag;
+    private const byte TagFlag = 8;
+    private const byte PromiseFlags = 16 | TombstoneFlag;
     private const int HeaderSize = sizeof(ulong) + 1;
 
     /// <summary>Length of the stored form, in bytes.</summary>
     public static int SizeOf(Entry entry) =>
-        HeaderSize + (entry.ExpiresAt.HasValue ? sizeof(long) : 0) + entry.Value.Length;
+        HeaderSize + (entry.ExpiresAt.HasValue ? sizeof(long) : 0) + (entry.IsLifted ? sizeof(ulong) : 0)
+        + entry.Value.Length;
 
     /// <summary>
     /// Writes the stored form to the start of <paramref name="destination"/>, which has room for <see cref="SizeOf"/>
     /// bytes.
     /// </summary>
-    /// <exception cref="SerializationException">The entry has no version.</exception>
+    /// <exception cref="SerializationException">The entry has no version, or a tag that is not below it.</exception>
     public static void Write(Entry entry, Span<byte> destination)
     {
         BinaryPrimitives.WriteUInt64BigEndian(destination, Checked(entry.Version.Value));
@@ -33,6 +36,12 @@ public static class EntryCodec
         {
             BinaryPrimitives.WriteInt64BigEndian(destination, expiresAt);
             destination = destination[sizeof(long)..];
+        }
+
+        if (entry.IsLifted)
+        {
+            BinaryPrimitives.WriteUInt64BigEndian(destination, Checked(entry.Tag, entry.Version).Value);
+            destination = destination[sizeof(ulong)..];
         }
 
         entry.Value.Span.CopyTo(destination);
@@ -54,33 +63,53 @@ public static class EntryCodec
     {
         if (stored.Length < HeaderSize)
             throw new SerializationException($"a stored entry has at least {HeaderSize} bytes, not {stored.Length}");
-        var version = new Version(Checked(BinaryPrimitives.ReadUInt64BigEndian(stored.Span)));
-        var body = stored[HeaderSize..];
-        return stored.Span[sizeof(ulong)] switch
-        {
-            0 => Entry.Put(key, version, body),
-            ExpiresFlag => ReadExpiring(key, version, body),
-            TombstoneFlag when body.IsEmpty => Entry.Tombstone(key, version),
-            TombstoneFlag => throw new SerializationException($"a stored tombstone is followed by {body.Length} bytes"),
-            var flags => throw new SerializationException($"unknown flags 0x{flags:x2} in a stored entry"),
-        };
+        var version = VersionOf(stored.Span);
+        var (flags, body) = (stored.Span[sizeof(ulong)], stored[HeaderSize..]);
+        if ((flags & ~TagFlag) is not (0 or TombstoneFlag or ExpiresFlag))
+            throw new SerializationException($"unknown flags 0x{flags:x2} in a stored entry");
+        long? expiresAt = (flags & ExpiresFlag) == 0 ? null : (long)Take(ref body, "expiry");
+        var tag = (flags & TagFlag) == 0 ? version : Checked(new Version(Take(ref body, "tag")), version);
+        var entry = (flags & TombstoneFlag) == 0 ? Entry.Put(key, tag, body, expiresAt) : Tombstone(key, tag, body);
+        return tag == version ? entry : entry.Lift(version);
     }
 
-    /// <summary>Like <see cref="Read"/>, but also accepts a purge, which only a journal may hold.</summary>
-    internal static Entry ReadJournaled(Key key, ReadOnlyMemory<byte> stored) =>
-        stored.Span is { Length: HeaderSize } and [.., PurgeFlags]
-            ? Entry.Purge(key, new Version(Checked(BinaryPrimitives.ReadUInt64BigEndian(stored.Span))))
-            : Read(key, stored);
+    /// <summary>Like <see cref="Read"/>, but also accepts a purge or a promise, which only a journal holds.</summary>
+    internal static Entry ReadJournaled(Key key, ReadOnlyMemory<byte> stored) => stored.Span switch
+    {
+        { Length: HeaderSize } and [.., PurgeFlags] => Entry.Purge(key, VersionOf(stored.Span)),
+        { Length: HeaderSize } and [.., PromiseFlags] => Entry.Promise(key, VersionOf(stored.Span)),
+        _ => Read(key, stored),
+    };
 
-    private static byte FlagsOf(Entry entry) => entry.IsPurge
-        ? PurgeFlags
-        : (byte)((entry.IsTombstone ? TombstoneFlag : 0) | (entry.ExpiresAt.HasValue ? ExpiresFlag : 0));
+    private static byte FlagsOf(Entry entry) => (byte)((entry.IsLifted ? TagFlag : 0) | entry switch
+    {
+        { IsPurge: true } => PurgeFlags,
+        { IsPromise: true } => PromiseFlags,
+        { IsTombstone: true } => TombstoneFlag,
+        { ExpiresAt: not null } => ExpiresFlag,
+        _ => 0,
+    });
 
-    private static Entry ReadExpiring(Key key, Version version, ReadOnlyMemory<byte> body) =>
-        body.Length >= sizeof(long)
-        ? Entry.Put(key, version, body[sizeof(long)..], BinaryPrimitives.ReadInt64BigEndian(body.Span))
-        : throw new SerializationException($"a stored entry's expiry has {sizeof(long)} bytes, not {body.Length}");
+    private static Version VersionOf(ReadOnlySpan<byte> stored) =>
+        new(Checked(BinaryPrimitives.ReadUInt64BigEndian(stored)));
+
+    private static ulong Take(ref ReadOnlyMemory<byte> body, string field)
+    {
+        if (body.Length < sizeof(ulong))
+            throw new SerializationException($"a stored entry's {field} has {sizeof(ulong)} bytes, not {body.Length}");
+        var number = BinaryPrimitives.ReadUInt64BigEndian(body.Span);
+        body = body[sizeof(ulong)..];
+        return number;
+    }
+
+    private static Entry Tombstone(Key key, Version version, ReadOnlyMemory<byte> rest) => rest.IsEmpty
+        ? Entry.Tombstone(key, version)
+        : throw new SerializationException($"a stored tombstone is followed by {rest.Length} bytes");
 
     private static ulong Checked(ulong version) =>
         version > 0 ? version : throw new SerializationException("an entry's version is 0: no clock makes that");
+
+    private static Version Checked(Version tag, Version version) => tag != Version.None && tag < version
+        ? tag
+        : throw new SerializationException($"an entry's tag {tag} is not between 0 and its version {version}");
 }

@@ -83,6 +83,25 @@ public sealed class EntryTests
         Assert.Equal(Entry.Put(TheKey, new Version(9), Small, expiresAt: 5), restamped);
     }
 
+    [Fact]
+    public void Lifting_keeps_the_value_the_expiry_and_the_first_tag()
+    {
+        var lifted = Value(Small, expiresAt: 5).Lift(new Version(2)).Lift(new Version(3));
+
+        Assert.Equal(Entry.Put(TheKey, new Version(3), Small, expiresAt: 5), lifted);
+        Assert.Equal(new Version(1), lifted.Tag);
+        Assert.Throws<ArgumentOutOfRangeException>(() => lifted.Lift(new Version(3)));
+    }
+
+    [Fact]
+    public void An_expired_value_leaves_a_tombstone_with_its_version_and_tag()
+    {
+        var expired = Value(Small, expiresAt: 5).Lift(new Version(2)).Expire();
+
+        Assert.Equal(Entry.Tombstone(TheKey, new Version(2)), expired);
+        Assert.Equal(new Version(1), expired.Tag);
+    }
+
     [Theory]
     [InlineData(null, true)]
     [InlineData(101L, true)]

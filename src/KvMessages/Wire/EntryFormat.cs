@@ -42,7 +42,7 @@ internal static class EntryFormat
     }
 
     /// <exception cref="SerializationException">The bytes are no entry, or not the one that was written.</exception>
-    public static Entry Read(ReadOnlyMemory<byte> message, bool mayBePurge = false)
+    public static Entry Read(ReadOnlyMemory<byte> message, bool isJournaled = false)
     {
         var reader = new ProtoReader(message);
         var key = ReadOnlyMemory<byte>.Empty;
@@ -69,7 +69,7 @@ internal static class EntryFormat
 
         if (checksum is not null && checksum != RowChecksum.Of(key.Span, stored.Span))
             throw new SerializationException("an entry is damaged: its checksum is wrong");
-        return mayBePurge
+        return isJournaled
             ? EntryCodec.ReadJournaled(Valid.Key(key.Span), stored)
             : EntryCodec.Read(Valid.Key(key.Span), stored);
     }

@@ -17,6 +17,7 @@ internal static class FromProto
         {
             Ring = proto.Ring,
             RingId = proto.RingId,
+            MustHold = proto.MustHold,
             Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
             Trace = proto.HasTrace ? proto.Trace : null,
         };
@@ -32,10 +33,23 @@ internal static class FromProto
     public static ReadReplica Map(Proto.ReadReplica proto, TimeSpan now) => new(Valid.Key(proto.Key.Span))
     {
         Known = new Version(proto.Known),
+        IsOfVersion = proto.IsOfVersion,
+        AwaitsPromise = proto.AwaitsPromise,
         Ring = proto.Ring,
         Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
         Trace = proto.HasTrace ? proto.Trace : null,
     };
+
+    public static PrepareReplica Map(Proto.PrepareReplica proto, TimeSpan now) =>
+        new(Valid.Key(proto.Key.Span), Valid.Ballot(proto.Ballot), new Version(proto.Attempt))
+        {
+            Ring = proto.Ring,
+            Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
+            Trace = proto.HasTrace ? proto.Trace : null,
+        };
+
+    public static Promised Map(Proto.Promised proto, List<Entry> entries) => new(
+        entries is [.., var entry] ? entry : null, [.. proto.ShownAs.Select(Valid.Version)], proto.MayHaveForgotten);
 
     public static ScanPage Map(Proto.ScanPage proto, TimeSpan now) => new(
         Valid.Key(proto.Start.Span), proto.AfterStart, proto.End.IsEmpty ? null : Valid.Key(proto.End.Span),
@@ -48,7 +62,11 @@ internal static class FromProto
     public static ScannedPage Map(Proto.ScannedPage proto, List<Entry> entries) =>
         new(entries, proto.HasNext ? Valid.Key(proto.Next.Span) : null);
 
-    public static Superseded Map(Proto.Superseded proto) => new(Valid.Version(proto.Version), proto.MayHaveBeenShown);
+    public static Superseded Map(Proto.Superseded proto) => new(Valid.Version(proto.Version), proto.MayHaveBeenShown)
+    {
+        IsPromised = proto.IsPromised,
+        IsOverwritten = proto.IsOverwritten,
+    };
 
     public static OtherRing Map(Proto.OtherRing proto) => new(proto.Ring, proto.Id) { Identity = proto.Identity };
 

@@ -39,7 +39,7 @@ internal static class ProtoParser
             if (entries is not null && tag == EntryFormat.EntryTag)
             {
                 Merge(proto, bytes.Span[parsedUpTo..start]);
-                entries.Add(EntryFormat.Read(reader.Bytes(), mayBePurge: proto is Proto.EntryGroup));
+                entries.Add(EntryFormat.Read(reader.Bytes(), isJournaled: proto is Proto.EntryGroup));
                 parsedUpTo = reader.Position;
                 continue;
             }

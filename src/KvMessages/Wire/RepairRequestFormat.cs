@@ -56,6 +56,7 @@ internal static class RepairRequestFormat
         var proto = new Proto.ReadRoots
         {
             Partitions = WriteNumbers(read.Partitions),
+            AwaitsPromises = read.AwaitsPromises,
             Ring = read.Ring,
         };
         if (ToProto.TimeoutOf(read, now) is { } timeout)
@@ -66,6 +67,7 @@ internal static class RepairRequestFormat
     public static ReadRoots Read(Proto.ReadRoots proto, TimeSpan now) => new(
         ReadNumbers(proto.Partitions))
     {
+        AwaitsPromises = proto.AwaitsPromises,
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };

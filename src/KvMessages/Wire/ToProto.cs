@@ -21,11 +21,9 @@ internal static class ToProto
         Held => new Proto.Held(),
         Confirmed confirmed => new Proto.Confirmed { Version = Valid.Version(confirmed.Version.Value).Value },
         ReplaceReplica replace => Map(replace, now),
-        Superseded superseded => new Proto.Superseded
-        {
-            Version = Valid.Version(superseded.Version.Value).Value,
-            MayHaveBeenShown = superseded.MayHaveBeenShown,
-        },
+        PrepareReplica prepare => Map(prepare, now),
+        Promised promised => Map(promised),
+        Superseded superseded => Map(superseded),
         ReplicaFailed failed => new Proto.ReplicaFailed { Reason = failed.Reason },
         OtherRing other => new Proto.OtherRing { Ring = other.Ring, Id = other.Id, Identity = other.Identity },
         ScanPage scan => Map(scan, now),
@@ -63,6 +61,7 @@ internal static class ToProto
             IsWriteBack = write.IsWriteBack,
             Ring = write.Ring,
             RingId = write.RingId,
+            MustHold = write.MustHold,
         };
         if (write.Trace is { } trace)
             proto.Trace = trace;
@@ -73,7 +72,14 @@ internal static class ToProto
 
     private static Proto.ReadReplica Map(ReadReplica read, TimeSpan now)
     {
-        var proto = new Proto.ReadReplica { Key = Wrap(read.Target), Known = read.Known.Value, Ring = read.Ring };
+        var proto = new Proto.ReadReplica
+        {
+            Key = Wrap(read.Target),
+            Known = read.Known.Value,
+            IsOfVersion = read.IsOfVersion,
+            AwaitsPromise = read.AwaitsPromise,
+            Ring = read.Ring,
+        };
         if (read.Trace is { } trace)
             proto.Trace = trace;
         if (TimeoutOf(read, now) is { } timeout)
@@ -91,6 +97,36 @@ internal static class ToProto
             proto.TimeoutMs = timeout;
         return proto;
     }
+
+    private static Proto.PrepareReplica Map(PrepareReplica prepare, TimeSpan now)
+    {
+        var proto = new Proto.PrepareReplica
+        {
+            Key = Wrap(prepare.Target),
+            Ballot = Valid.Ballot(prepare.Ballot.Value).Value,
+            Attempt = prepare.Attempt.Value,
+            Ring = prepare.Ring,
+        };
+        if (prepare.Trace is { } trace)
+            proto.Trace = trace;
+        if (TimeoutOf(prepare, now) is { } timeout)
+            proto.TimeoutMs = timeout;
+        return proto;
+    }
+
+    private static Proto.Promised Map(Promised promised) => new()
+    {
+        ShownAs = { promised.ShownAs.Select(version => Valid.Version(version.Value).Value) },
+        MayHaveForgotten = promised.MayHaveForgotten,
+    };
+
+    private static Proto.Superseded Map(Superseded superseded) => new()
+    {
+        Version = Valid.Version(superseded.Version.Value).Value,
+        MayHaveBeenShown = superseded.MayHaveBeenShown,
+        IsPromised = superseded.IsPromised,
+        IsOverwritten = superseded.IsOverwritten,
+    };
 
     private static Proto.ScanPage Map(ScanPage scan, TimeSpan now)
     {

@@ -18,6 +18,9 @@ internal static class Valid
     public static Version Version(ulong value) =>
         value > 0 ? new Version(value) : throw new SerializationException("a reply's version is missing or 0");
 
+    public static Version Ballot(ulong value) =>
+        value > 0 ? new Version(value) : throw new SerializationException("a ballot is missing or 0");
+
     /// <summary>If the field occurs more than once, the last entry counts.</summary>
     public static Entry Entry(List<Entry> entries, string message) =>
         entries is [.., var last] ? last : throw new SerializationException($"a {message} without entry");

@@ -21,6 +21,8 @@ public sealed class MessageFormatTests
         ["S"] = Proto.Superseded.Parser,
         ["H"] = Proto.Held.Parser,
         ["C"] = Proto.Confirmed.Parser,
+        ["PR"] = Proto.PrepareReplica.Parser,
+        ["PM"] = Proto.Promised.Parser,
         ["F"] = Proto.ReplicaFailed.Parser,
         ["OR"] = Proto.OtherRing.Parser,
         ["G"] = Proto.EntryGroup.Parser,
@@ -90,6 +92,20 @@ public sealed class MessageFormatTests
         && RoundTrip(new WriteReplica(entry)).Equals(new WriteReplica(entry))
         && RoundTrip(new Held(entry)).Equals(new Held(entry)));
 
+    [Fact]
+    public void A_tag_survives_in_every_message_that_carries_its_entry()
+    {
+        var lifted = Entry.Put(Key.Of("k"), new Version(1), new byte[] { 1 }, expiresAt: 5).Lift(new Version(2));
+        object[] messages =
+        [
+            lifted, new WriteReplica(lifted), new RepairReplica(lifted, Version.None), new Held(lifted),
+            new Promised(lifted, [], MayHaveForgotten: false), new ScannedPage([lifted], null),
+            new EntryGroup([lifted]),
+        ];
+
+        Assert.All(messages, message => Samples.AssertSame(message, RoundTrip(message)));
+    }
+
     [Theory]
     [InlineData(117)]
     [InlineData(118)]
@@ -141,6 +157,10 @@ public sealed class MessageFormatTests
     [InlineData("NR", "0A046E756C6C", "a NodeReport that is null")]
     [InlineData("RP", "", "a RepairReplica without entry")]
     [InlineData("W", "0A0E0A016B1209000000000000000105", "unknown flags 0x05 in a stored entry")]
+    [InlineData("W", "0A0E0A016B1209000000000000000111", "unknown flags 0x11 in a stored entry")]
+    [InlineData("PM", "0A0E0A016B1209000000000000000111", "unknown flags 0x11 in a stored entry")]
+    [InlineData("PM", "12080000000000000000", "a reply's version is missing or 0")]
+    [InlineData("PR", "0A016B", "a ballot is missing or 0")]
     [InlineData("TL", "088002", "partitions and buckets are numbered 0 to 255, not 256")]
     [InlineData("TS", "12020202", "a list of buckets is not ascending")]
     [InlineData("TM", "0A0107", "the field marks has the length 0, not 3")]

@@ -9,7 +9,7 @@ namespace KvMessages.Tests.Wire;
 public sealed class MessageFuzzTests
 {
     private static readonly string[] Manifests =
-        ["E", "W", "R", "J", "S", "H", "F", "U", "SP", "PG", "PH", "PA", "NR", "PL", "?"];
+        ["E", "W", "R", "J", "S", "H", "F", "U", "SP", "PG", "PH", "PA", "NR", "PL", "PR", "PM", "?"];
 
     private int _read;
     private int _refused;

@@ -23,6 +23,7 @@ internal static class Samples
     private static readonly Entry Big =
         Entry.Put(Key, new Version(ulong.MaxValue), Enumerable.Range(0, 300).Select(i => (byte)i).ToArray());
 
+    private static readonly Version Ballot = Version.Of(1_700_000_001_000, 0, 1);
     private static readonly TimeSpan Soon = TimeSpan.FromSeconds(2);
     private static readonly RepairMark Mark = new(1_700_000_000_000, Big.Version, Version);
 
@@ -92,6 +93,19 @@ internal static class Samples
         ["EntryGroup"] = new EntryGroup([Value, Empty, Tombstone, Expiring, Big]),
         ["EntryGroup.one"] = new EntryGroup([Value]),
         ["EntryGroup.purge"] = new EntryGroup([Tombstone, Entry.Purge(Key, Version), Value]),
+        ["Entry.lifted"] = Value.Lift(Ballot),
+        ["EntryGroup.ballot"] = new EntryGroup(
+            [Entry.Promise(Key, Ballot), Value.Lift(Ballot), Expiring.Lift(Ballot), Tombstone.Lift(Ballot)]),
+        ["PrepareReplica"] = new PrepareReplica(Key, Ballot, Version) { Ring = Ring, Deadline = Soon, Trace = Trace },
+        ["PrepareReplica.first"] = new PrepareReplica(Key, Ballot, Version.None),
+        ["Promised"] = new Promised(Expiring.Lift(Ballot), [Version, Ballot], MayHaveForgotten: true),
+        ["Promised.nothing"] = new Promised(null, [], MayHaveForgotten: false),
+        ["WriteReplica.lifted"] = new WriteReplica(Tombstone.Lift(Ballot), IsWriteBack: true) { MustHold = true },
+        ["ReadReplica.of-version"] = new ReadReplica(Key) { IsOfVersion = true },
+        ["ReadReplica.awaits-promise"] = new ReadReplica(Key) { AwaitsPromise = true },
+        ["ReadRoots.awaits-promises"] = new ReadRoots([7]) { AwaitsPromises = true },
+        ["Superseded.promised"] = new Superseded(Ballot, MayHaveBeenShown: true) { IsPromised = true },
+        ["Superseded.overwritten"] = new Superseded(Version) { IsOverwritten = true },
         ["RepairReplica"] = new RepairReplica(Value, Version) { Ring = Ring, Deadline = Soon, Trace = Trace },
         ["RepairReplica.unsettled"] = new RepairReplica(Tombstone, Version.None),
         ["PurgeReplica"] = new PurgeReplica(Key, Version) { Ring = Ring, Deadline = Soon, Trace = Trace },
@@ -149,10 +163,16 @@ internal static class Samples
 
     public static TheoryData<string> Names => [.. All.Keys];
 
-    /// <summary>Equality that looks into lists, which a record compares by reference.</summary>
+    /// <summary>Equality that looks into lists, which a record compares by reference, and at tags.</summary>
     public static void AssertSame(object expected, object actual)
     {
-        if (expected is ScannedPage page)
+        Assert.Equal(EntriesOf(expected).Select(entry => entry.Tag), EntriesOf(actual).Select(entry => entry.Tag));
+        if (expected is Promised promised)
+        {
+            Assert.Equal(promised.ShownAs, Assert.IsType<Promised>(actual).ShownAs);
+            Assert.Equal(promised, (Promised)actual with { ShownAs = promised.ShownAs });
+        }
+        else if (expected is ScannedPage page)
         {
             Assert.Equal(page.Entries, Assert.IsType<ScannedPage>(actual).Entries);
             Assert.Equal(page.Next, ((ScannedPage)actual).Next);
@@ -168,6 +188,18 @@ internal static class Samples
         else
             Assert.Equal(expected, actual);
     }
+
+    private static IReadOnlyList<Entry> EntriesOf(object message) => message switch
+    {
+        Entry entry => [entry],
+        WriteReplica write => [write.Entry],
+        RepairReplica repair => [repair.Entry],
+        Held { Entry: { } entry } => [entry],
+        Promised { Entry: { } entry } => [entry],
+        ScannedPage page => page.Entries,
+        EntryGroup group => group.Entries,
+        _ => [],
+    };
 
     private static Parcel ParcelOf(params ReadOnlySpan<(uint Number, object Message)> messages)
     {

@@ -99,7 +99,7 @@ internal sealed class PeerLink(
 
     private void Answer(uint number, object reply)
     {
-        var crowd = reply is Held { Entry: not null } ? _flow.Refusal : null;
+        var crowd = reply is Held { Entry: not null } or Promised { Entry: not null } ? _flow.Refusal : null;
         if ((crowd ?? Pack(number, reply)) is { } refusal)
             Pack(number, new ReplicaFailed(refusal));
     }
