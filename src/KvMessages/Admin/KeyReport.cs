@@ -9,11 +9,15 @@ public sealed record KeyReport(string Key, int Partition, IReadOnlyList<ReplicaR
 /// <param name="State"><c>value</c>, <c>tombstone</c>, <c>expired</c>, <c>none</c>; <c>unknown</c> = no answer.
 /// </param>
 /// <param name="Reason">Why the replica did not answer; null if it did.</param>
-/// <param name="Version">In 16 hex digits, as in <c>ETag</c>; null without an entry.</param>
-/// <param name="WrittenAt">From the version, in milliseconds since the Unix epoch.</param>
+/// <param name="Version">In 16 hex digits; null without an entry.</param>
+/// <param name="WrittenAt">From the <c>ETag</c>, in milliseconds since the Unix epoch.</param>
 /// <param name="ExpiresAt">Likewise; null = never.</param>
 /// <param name="Size">Of the value, in bytes.</param>
 /// <param name="IsNewest">Whether no replica that has answered holds anything newer.</param>
 public sealed record ReplicaReport(
     string Node, string State, string? Reason, string? Version, long? WrittenAt, long? ExpiresAt, int? Size,
-    bool IsNewest);
+    bool IsNewest)
+{
+    /// <summary>The <c>ETag</c> of an entry that a ballot has lifted; null = the <c>ETag</c> is the version.</summary>
+    public string? Tag { get; init; }
+}

@@ -4,8 +4,11 @@ namespace KvMessages.Peer;
 /// <param name="Node">Where the sender's remoting listens, as <c>host:port</c>: its name in the ring.</param>
 public abstract record RingMessage(string Node)
 {
-    /// <summary>The highest level of a ring that the sender understands; 0 = its release has no levels.</summary>
+    /// <summary>The highest level of a ring that the sender supports; 0 = its release has no levels.</summary>
     public int Level { get; init; }
+
+    /// <summary>The highest level that, as far as the sender has heard, all nodes of its ring support.</summary>
+    public int CommonLevel { get; init; }
 
     /// <summary>
     /// The sender's <c>kv.replication.default-from</c>; 1,024 for <c>all</c>. 0 = its data is not open yet, or its

@@ -104,12 +104,14 @@ internal static class FromProto
     public static RingDigest Map(Proto.RingDigest proto) => new(Valid.Node(proto.Node), proto.Ring)
     {
         Level = (int)Math.Min(proto.Level, int.MaxValue),
+        CommonLevel = (int)Math.Min(proto.CommonLevel, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
     };
 
     public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer)
     {
         Level = (int)Math.Min(proto.Level, int.MaxValue),
+        CommonLevel = (int)Math.Min(proto.CommonLevel, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
     };
 

@@ -210,6 +210,7 @@ internal static class ToProto
         Node = digest.Node,
         Ring = digest.Ring,
         Level = (uint)digest.Level,
+        CommonLevel = (uint)digest.CommonLevel,
         DefaultFrom = (uint)digest.DefaultFrom,
     };
 
@@ -219,6 +220,7 @@ internal static class ToProto
         State = news.State,
         IsAnswer = news.IsAnswer,
         Level = (uint)news.Level,
+        CommonLevel = (uint)news.CommonLevel,
         DefaultFrom = (uint)news.DefaultFrom,
     };
 }
