@@ -21,23 +21,16 @@ public sealed class HybridClock : IDisposable
 
     private const int CounterBits = 10;
 
-    private readonly TimeProvider _time;
-    private readonly ICeilingStore _store;
+    private readonly TimeSource _source;
+    private readonly Ceiling _ceiling;
     private readonly int _node;
     private readonly long _maxDrift;
     private readonly long _window;
-    private readonly long _opened;
-    private readonly Lock _saving = new();
     private readonly ITimer _timer;
     private readonly LoneTime _lone;
 
     /// <summary>Milliseconds and counter of the last version handed out or shown. Never decreases.</summary>
     private long _last;
-
-    /// <summary>
-    /// What is handed out is below this, in the unit of <see cref="_last"/>. Saved before it is set; never decreases.
-    /// </summary>
-    private long _ceiling;
 
     private long _refused;
 
@@ -49,20 +42,17 @@ public sealed class HybridClock : IDisposable
     public HybridClock(
         TimeProvider time, ICeilingStore store, int node, ClockSettings settings, ILoneStore? lone = null)
     {
-        _time = time;
-        _opened = time.GetTimestamp();
-        _store = store;
         _node = node;
         _maxDrift = (long)settings.MaxDrift.TotalMilliseconds;
         _window = (long)settings.CeilingWindow.TotalMilliseconds;
-        var ceiling = store.Load();
-        _ceiling = ceiling << CounterBits;
-        Restored = ceiling - _maxDrift;
-        _lone = new LoneTime(lone ?? new NoLoneStore(), node, ceiling);
-        _last = Math.Max(_ceiling, _lone.End << CounterBits);
+        _source = new TimeSource(time, _maxDrift);
+        _ceiling = new Ceiling(store, Target);
+        Restored = _ceiling.Value - _maxDrift;
+        _lone = new LoneTime(lone ?? new NoLoneStore(), node, _ceiling.Value);
+        _last = Math.Max(_ceiling.Value, _lone.End) << CounterBits;
         _comparison = lone is null ? ClockComparison.Alone : ClockComparison.None;
         if (lone is null)
-            TryExtend(Math.Max(_last, (Now + _window * 2 / 3) << CounterBits));
+            _ceiling.TryExtend(Math.Max(_last >> CounterBits, Now + _window * 2 / 3));
         var period = settings.CeilingWindow / 3;
         _timer = time.CreateTimer(static clock => ((HybridClock)clock!).ExtendAhead(), this, period, period);
     }
@@ -75,15 +65,15 @@ public sealed class HybridClock : IDisposable
         TimeSpan.FromMilliseconds(Math.Max(0, (Volatile.Read(ref _last) >> CounterBits) - WallClock()));
 
     /// <summary>Why the ceiling could not be saved the last time, or null when it could.</summary>
-    public string? Fault { get; private set; }
+    public string? Fault => _ceiling.Fault;
 
     /// <summary>
     /// Milliseconds since the Unix epoch: what the wall clock shows, or the ring's time when that is too far away.
     /// </summary>
     public long Now => Read(_comparison.AtLeast).Now;
 
-    /// <summary>Milliseconds since this clock was made, which no setting of the wall clock changes.</summary>
-    internal long Steady => (long)_time.GetElapsedTime(_opened).TotalMilliseconds;
+    /// <inheritdoc cref="TimeSource.Steady"/>
+    internal long Steady => _source.Steady;
 
     /// <summary>A time that the ring had reached in the previous run, going by the saved ceiling.</summary>
     internal long Restored { get; }
@@ -147,8 +137,7 @@ public sealed class HybridClock : IDisposable
                 ? Math.Max(last + 1, now << CounterBits)
                 : Math.Max(last + 1, _lone.Now(Steady) << CounterBits) | 1;
             if (comparison.Verdict == ClockVerdict.OddOneOut || next >> CounterBits > ringTime + _maxDrift
-                || !TryBeginLoneTime(comparison, out var hasBegun)
-                || (next >= Volatile.Read(ref _ceiling) && !TryExtend(next)))
+                || !TryBeginLoneTime(comparison, out var hasBegun) || !_ceiling.TryExtend(next >> CounterBits))
             {
                 version = Version.None;
                 return false;
@@ -193,7 +182,7 @@ public sealed class HybridClock : IDisposable
     private void ExtendAhead()
     {
         if (StampTime is var now and > 0)
-            TryExtend((now + _window * 2 / 3) << CounterBits);
+            _ceiling.TryExtend(now + _window * 2 / 3);
     }
 
     /// <param name="hasBegun">True when lone time had not begun yet, so the caller must recompute its version.</param>
@@ -201,7 +190,7 @@ public sealed class HybridClock : IDisposable
     private bool TryBeginLoneTime(ClockComparison comparison, out bool hasBegun)
     {
         hasBegun = !comparison.IsMade && !_lone.IsBegun;
-        return !hasBegun || TrySave(() =>
+        return !hasBegun || _ceiling.TrySave(() =>
         {
             if (!_comparison.IsMade && !_lone.IsBegun)
                 _lone.Begin(Volatile.Read(ref _last) >> CounterBits, WallClock(), Steady);
@@ -211,7 +200,7 @@ public sealed class HybridClock : IDisposable
     /// <summary>Settles the lone spans, and moves past both their provisional and their final versions.</summary>
     private void EndLoneTime(ClockComparison first)
     {
-        lock (_saving)
+        lock (_ceiling.Saving)
         {
             var (now, steady, lag) = (Read(first.AtLeast).Now, Steady, Expiry.LagBy(first));
             for (; ; )
@@ -231,60 +220,16 @@ public sealed class HybridClock : IDisposable
         ExtendAhead();
     }
 
-    /// <summary>Brings the ceiling above <paramref name="needed"/>.</summary>
-    private bool TryExtend(long needed)
-    {
-        lock (_saving)
-        {
-            if (needed < _ceiling)
-                return true;
-            var target = Target(needed);
-            if (!TrySave(() => _store.Save(target)))
-                return false;
-            Volatile.Write(ref _ceiling, target << CounterBits);
-            return true;
-        }
-    }
-
-    private bool TrySave(Action save)
-    {
-        lock (_saving)
-        {
-            try
-            {
-                save();
-                Fault = null;
-                return true;
-            }
-            catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-            {
-                Fault = e.Message;
-                return false;
-            }
-        }
-    }
-
     /// <summary>The next ceiling, in milliseconds, above <paramref name="needed"/>.</summary>
     private long Target(long needed) => Math.Max(
         Math.Min(StampTime, Now) + _window,
-        (Math.Max(needed, Volatile.Read(ref _last)) >> CounterBits) + RoomMilliseconds);
+        Math.Max(needed, Volatile.Read(ref _last) >> CounterBits) + RoomMilliseconds);
 
     /// <summary>The time that goes into new versions, in milliseconds.</summary>
     private long StampTime => _comparison.IsMade ? Now : _lone.Now(Steady);
 
-    /// <summary>The time to use as the wall clock, and the ring's time.</summary>
-    internal (long Now, long RingTime) Read(RingTime others)
-    {
-        var wall = WallClock();
-        if (others == Clock.RingTime.Own)
-            return (wall, wall);
-        var steady = Steady;
-        var own = wall - steady;
-        var ringTime = others.With(own);
-        // A wall clock too far ahead of any peer's may be the wrong one; the ring's time is always safe.
-        var isTrusted = own <= ringTime ? ringTime - own <= _maxDrift : own - others.Last <= _maxDrift;
-        return (isTrusted ? wall : steady + ringTime, steady + ringTime);
-    }
+    /// <inheritdoc cref="TimeSource.Read"/>
+    internal (long Now, long RingTime) Read(RingTime others) => _source.Read(others);
 
-    internal long WallClock() => _time.GetUtcNow().ToUnixTimeMilliseconds();
+    internal long WallClock() => _source.WallClock();
 }
