@@ -46,8 +46,11 @@ internal sealed class KeyAnswers(Key key, HashRing ring, int from)
     private static ReplicaReport Describe(string node, ReplicaReply? reply, Entry? newest, long now) => reply switch
     {
         Held { Entry: { } entry } => new ReplicaReport(
-            node, StateOf(entry, now), null, entry.Version.ToString(), entry.Version.Milliseconds, entry.ExpiresAt,
-            entry.IsTombstone ? null : entry.Value.Length, IsNewest: !newest!.Supersedes(entry)),
+            node, StateOf(entry, now), null, entry.Version.ToString(), entry.Tag.Milliseconds, entry.ExpiresAt,
+            entry.IsTombstone ? null : entry.Value.Length, IsNewest: !newest!.Supersedes(entry))
+        {
+            Tag = entry.IsLifted ? entry.Tag.ToString() : null,
+        },
         Held => new ReplicaReport(node, "none", null, null, null, null, null, IsNewest: newest is null),
         _ => new ReplicaReport(node, "unknown", ReasonOf(reply), null, null, null, null, IsNewest: false),
     };

@@ -122,4 +122,13 @@ public sealed class CommandTableTests
             """,
             KeyTables.Newest(Key));
     }
+
+    [Fact]
+    public void Tags_are_shown_when_a_replica_holds_a_lifted_entry() => Assert.Equal(
+        """
+        NODE  HOLDS      NEWEST  VERSION  ETAG  WRITTEN                   EXPIRES  SIZE  REASON
+        a:1   value      no      1a       1a    2023-11-14T22:13:20.000Z  -        5 B
+        c:1   tombstone  yes     1b       19    2023-11-14T22:13:20.001Z  -        -
+        """,
+        KeyTables.Replicas(Key with { Replicas = [Key.Replicas[0], Key.Replicas[2] with { Tag = "19" }] }));
 }

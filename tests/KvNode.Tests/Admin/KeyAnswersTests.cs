@@ -65,6 +65,18 @@ public sealed class KeyAnswersTests
         Assert.Equal((5_000L, null), (replicas[1].WrittenAt, replicas[1].ExpiresAt));
     }
 
+    [Fact]
+    public void A_lifted_entry_shows_its_tag_and_the_time_of_its_write()
+    {
+        var answers = new KeyAnswers(Key, Ring, from: 2);
+        answers.Add(0, new Held(Old.Lift(Newer.Version)));
+        answers.Add(1, new Held(Old));
+
+        Assert.Equal(
+            [($"{Newer.Version}", $"{Old.Version}", 5_000), ($"{Old.Version}", null, 5_000)],
+            answers.Report(Now).Replicas.Select(replica => (replica.Version, replica.Tag, replica.WrittenAt)));
+    }
+
     private static ReplicaReply ReplyOf(object? held) => held switch
     {
         ReplicaReply reply => reply,

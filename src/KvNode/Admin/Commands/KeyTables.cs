@@ -24,12 +24,21 @@ internal static class KeyTables
     public static string Newest(KeyReport key) =>
         key.Replicas.FirstOrDefault(replica => replica.IsNewest) is { } newest ? Table([newest]) : Replicas(key);
 
-    private static string Table(IReadOnlyList<ReplicaReport> replicas) => TextTable.Of(
-        ["NODE", "HOLDS", "NEWEST", "VERSION", "WRITTEN", "EXPIRES", "SIZE", "REASON"],
-        replicas.Select(replica => (string[])
-        [
-            replica.Node, replica.State, replica.IsNewest ? "yes" : "no", replica.Version ?? None,
-            Quantity.Moment(replica.WrittenAt), Quantity.Moment(replica.ExpiresAt),
-            replica.Size is { } size ? Quantity.Bytes(size) : None, replica.Reason ?? "",
-        ]));
+    /// <summary>The column of tags appears only if some entry's <c>ETag</c> is not its version.</summary>
+    private static string Table(IReadOnlyList<ReplicaReport> replicas)
+    {
+        var tagColumns = replicas.Any(replica => replica.Tag is not null) ? 1 : 0;
+        return TextTable.Of(
+            [
+                "NODE", "HOLDS", "NEWEST", "VERSION", .. Enumerable.Repeat("ETAG", tagColumns), "WRITTEN", "EXPIRES",
+                "SIZE", "REASON",
+            ],
+            replicas.Select(replica => (string[])
+            [
+                replica.Node, replica.State, replica.IsNewest ? "yes" : "no", replica.Version ?? None,
+                .. Enumerable.Repeat(replica.Tag ?? replica.Version ?? None, tagColumns),
+                Quantity.Moment(replica.WrittenAt), Quantity.Moment(replica.ExpiresAt),
+                replica.Size is { } size ? Quantity.Bytes(size) : None, replica.Reason ?? "",
+            ]));
+    }
 }
