@@ -42,6 +42,8 @@ internal sealed class JournalReader : IDisposable
     public IReadOnlyList<string> Names() => JournalOwner.Names(_file);
 
     /// <summary>Returns the events that the state may lack, in order, with their sequence numbers.</summary>
+    /// <remarks>Promises are left out. A restored node counts as one that has lost its data, and so its promises.
+    /// </remarks>
     /// <param name="state">The state's mark, read after this reader was created.</param>
     /// <param name="place">The state's location, for error messages.</param>
     /// <exception cref="EntryTableException">An event is damaged, or was lost.</exception>
@@ -76,7 +78,7 @@ internal sealed class JournalReader : IDisposable
         {
             if (row.Int64(1) == KvSerializer.Id
                 && KvSerializer.Read(row.Blob(3).ToArray(), row.Text(2)) is EntryGroup group)
-                return group;
+                return new EntryGroup([.. group.Entries.Where(entry => !entry.IsPromise)]);
         }
         catch (SerializationException e)
         {

@@ -25,7 +25,11 @@ internal sealed record LoneSpan(long From, long To, long Shift, LoneStage Stage)
         Version.Of(version.Milliseconds + Shift, version.Counter - 1, version.Node);
 
     /// <summary>The entry as it would be if the node had known the time.</summary>
-    public Entry Timed(Entry entry) => entry.ExpiresAt is { } expiry
-        ? Entry.Put(entry.Key, Timed(entry.Version), entry.Value, Math.Min(expiry, long.MaxValue - Lag) + Lag)
-        : entry.Restamp(Timed(entry.Version));
+    public Entry Timed(Entry entry)
+    {
+        var first = entry.ExpiresAt is { } expiry
+            ? Entry.Put(entry.Key, entry.Tag, entry.Value, Math.Min(expiry, long.MaxValue - Lag) + Lag)
+            : entry;
+        return entry.IsLifted ? first.Lift(Timed(entry.Version)) : first.Restamp(Timed(entry.Version));
+    }
 }

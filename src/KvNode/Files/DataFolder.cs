@@ -8,10 +8,13 @@ namespace KvNode.Files;
 /// </summary>
 public sealed class DataFolder : IDisposable
 {
-    /// <summary>Incremented whenever the folder's contents change their meaning.</summary>
+    /// <summary>The format of a new folder.</summary>
     private const string Format = "3";
 
-    /// <summary>The previous release's format, which <c>Takeover</c> migrates.</summary>
+    /// <summary>Like <see cref="Format"/>, but the data may hold promises and lifted entries.</summary>
+    private const string TaggedFormat = "4";
+
+    /// <summary>The first release's format, which <c>Takeover</c> migrates.</summary>
     private const string FormerFormat = "2";
 
     /// <summary>Names that may exist in a folder that still counts as empty.</summary>
@@ -35,6 +38,9 @@ public sealed class DataFolder : IDisposable
     /// <summary>Whether the folder is in the previous release's format.</summary>
     internal bool IsFormer { get; private set; }
 
+    /// <summary>Whether the folder's format admits promises and lifted entries.</summary>
+    internal bool AllowsTags { get; private set; }
+
     /// <summary>The address of the node that last ran here; null if none has.</summary>
     internal string? Owner => File.Exists(Files.Address) ? File.ReadAllText(Files.Address).Trim() : null;
 
@@ -47,8 +53,9 @@ public sealed class DataFolder : IDisposable
         try
         {
             if (!folder.Files.HasData && !File.Exists(folder.Files.Format))
-                folder.WriteFormat();
-            folder.IsFormer = FormatOf(path) == FormerFormat;
+                folder.WriteFormat(Format);
+            var format = FormatOf(path);
+            (folder.IsFormer, folder.AllowsTags) = (format == FormerFormat, format == TaggedFormat);
             return folder;
         }
         catch
@@ -87,8 +94,18 @@ public sealed class DataFolder : IDisposable
     /// <exception cref="IOException">The folder may still be marked with the previous format.</exception>
     internal void Renew()
     {
-        WriteFormat();
+        WriteFormat(Format);
         IsFormer = false;
+    }
+
+    /// <summary>Closes the folder to the releases that would take a promise or a lifted entry for damage.</summary>
+    /// <exception cref="IOException">The folder may still have its earlier format.</exception>
+    internal void AllowTags()
+    {
+        if (IsFormer)
+            throw new IOException($"the data folder {Path} has not been taken over from format {FormerFormat} yet");
+        WriteFormat(TaggedFormat);
+        AllowsTags = true;
     }
 
     /// <summary>Checks the format without taking the lock, which another process may hold.</summary>
@@ -115,11 +132,11 @@ public sealed class DataFolder : IDisposable
                 + "interrupted there, empty the folder and restore again");
         }
 
-        return File.ReadAllText(file).Trim() is var found && found is Format or FormerFormat
+        return File.ReadAllText(file).Trim() is var found && found is FormerFormat or Format or TaggedFormat
             ? found
             : throw new IOException(
-                $"the data folder {path} has the format {found}, this node knows the formats {FormerFormat} and "
-                + $"{Format}");
+                $"the data folder {path} has the format {found}, this node knows the formats {FormerFormat} to "
+                + $"{TaggedFormat}");
     }
 
     /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
@@ -133,7 +150,7 @@ public sealed class DataFolder : IDisposable
 
     public void Dispose() => _lock.Dispose();
 
-    private void WriteFormat() => DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(Format));
+    private void WriteFormat(string format) => DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(format));
 
     private static DataFolder Take(string path)
     {

@@ -9,8 +9,8 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Replaces expired values with tombstones of the same version, which supersede them. It works page by page through the
-/// partitions' normal write path. It blocks on the disk, so it has its own thread.
+/// Replaces expired values with tombstones of the same version and tag, which supersede them. It works page by page
+/// through the partitions' normal write path. It blocks on the disk, so it has its own thread.
 /// </summary>
 /// <param name="partitions">Passes writes on to the partitions.</param>
 internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSettings settings, HybridClock clock)
@@ -88,7 +88,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
         _last = expired[^1];
         _unanswered = expired.Count;
         foreach (var entry in expired)
-            partitions.Tell(new WriteReplica(Entry.Tombstone(entry.Key, entry.Version)), Self);
+            partitions.Tell(new WriteReplica(entry.Expire()), Self);
     }
 
     private void OnAnswer(ReplicaReply reply)

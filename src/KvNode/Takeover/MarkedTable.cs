@@ -18,6 +18,8 @@ internal sealed class MarkedTable(IEntryTable table, IReadOnlyList<FlushMark> ma
 
     public bool CanPurge => table.CanPurge;
 
+    public bool KeepsTags => table.KeepsTags;
+
     public IEntryReader OpenReader() => table.OpenReader();
 
     public IEntryReader OpenMainReader() => table.OpenMainReader();

@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Clock;
 
 namespace KvNode.Tests.Clock;
@@ -30,6 +31,19 @@ public sealed class LoneSpansTests
         var spans = None.Begin(1_001, shift: 0).Settle(last: 1_500, shift: 60_000, began: 61_000, tolerance: 0);
 
         Assert.Null(spans.TimeOf(Version.Of(milliseconds, counter, node)));
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(5L)]
+    public void A_lifted_entry_gets_its_time_and_keeps_its_tag(long? expiresAt)
+    {
+        var spans = None.Begin(1_001, shift: 0).Settle(last: 1_500, shift: 60_000, began: 61_000, tolerance: 0);
+        var first = Entry.Put(Key.Of("k"), Version.Of(7, 0, 0), new byte[1], expiresAt);
+
+        var timed = spans.Timed(first.Lift(Version.Of(1_001, 1, Node)));
+
+        Assert.Equal((first.Restamp(Version.Of(61_001, 0, Node)), first.Version), (timed, timed.Tag));
     }
 
     [Fact]

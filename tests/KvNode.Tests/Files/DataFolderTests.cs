@@ -47,6 +47,32 @@ public sealed class DataFolderTests : IDisposable
         using var free = DataFolder.Open(_root);
     }
 
+    [Theory]
+    [InlineData("2", true, false)]
+    [InlineData("3", false, false)]
+    [InlineData("4", false, true)]
+    public void Each_known_format_opens_as_it_is(string format, bool isFormer, bool allowsTags)
+    {
+        File.WriteAllText(Path.Combine(_root, "format"), format);
+
+        using var folder = DataFolder.Open(_root);
+
+        Assert.Equal((isFormer, allowsTags, format), (folder.IsFormer, folder.AllowsTags, DataFolder.FormatOf(_root)));
+    }
+
+    [Fact]
+    public void Format_2_is_taken_over_before_it_allows_tags()
+    {
+        File.WriteAllText(Path.Combine(_root, "format"), "2");
+        using var folder = DataFolder.Open(_root);
+
+        Assert.Throws<IOException>(folder.AllowTags);
+        folder.Renew();
+        folder.AllowTags();
+
+        Assert.Equal("4", DataFolder.FormatOf(_root));
+    }
+
     [Fact]
     public void A_path_that_is_a_file_is_refused()
     {

@@ -34,6 +34,17 @@ public class HintCodecTests
     }
 
     [Fact]
+    public void A_hint_keeps_the_tag_of_a_lifted_entry()
+    {
+        var hint = HintOf("expiring");
+        var lifted = hint with { Entry = hint.Entry.Lift(new Version(ulong.MaxValue)) };
+
+        var read = HintCodec.Read(HintCodec.ToBytes(lifted));
+
+        Assert.Equal((lifted, hint.Entry.Version), (read, read?.Entry.Tag));
+    }
+
+    [Fact]
     public void Zeros_and_lengths_beyond_the_longest_record_are_no_records()
     {
         Assert.Equal(0, HintCodec.LengthIn(new byte[HintCodec.HeaderSize], int.MaxValue));

@@ -43,6 +43,18 @@ public sealed class SweeperTests : ActorTest
     }
 
     [Fact]
+    public void The_tombstone_of_a_lifted_value_has_its_tag()
+    {
+        var lifted = Put("a", 5, Due).Lift(Version.Of(9, 0, 0));
+        Fill(lifted);
+        Start(batch: 10);
+
+        var sent = _partitions.ExpectMsg<WriteReplica>().Entry;
+
+        Assert.Equal((true, lifted.Version, lifted.Tag), (sent.IsTombstone, sent.Version, sent.Tag));
+    }
+
+    [Fact]
     public void A_clock_that_is_far_ahead_of_the_others_buries_nothing_before_its_time()
     {
         var now = _time.Milliseconds - _clock.Steady;

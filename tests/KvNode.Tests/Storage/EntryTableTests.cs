@@ -30,6 +30,24 @@ public abstract class EntryTableTests : IDisposable
     }
 
     [Fact]
+    public void Tags_are_kept_for_lookups_scans_and_sweeps_when_the_table_is_opened_again()
+    {
+        Entry[] first = [Put("a", 5, expiresAt: 99), Put("b", 6), Tombstone("c", 7)];
+        Merge([.. first.Select(entry => entry.Lift(Version.Of(50, 0, 0)))]);
+        using (var writer = _table.OpenWriter())
+            writer.Sync();
+
+        var again = _home.Open("entries");
+        using var reader = again.OpenReader();
+
+        Assert.True(again.KeepsTags);
+        Assert.Equal(first.Select(entry => entry.Tag), Find(again, "a", "b", "c").Select(entry => entry!.Tag));
+        Assert.Equal(first[0].Tag, Assert.Single(reader.Expired(null, now: 100, limit: 10)).Tag);
+        using var rows = reader.Scan(Key.Of("a"), null);
+        Assert.All(first, entry => Assert.Equal(entry.Tag, rows.Next()!.Tag));
+    }
+
+    [Fact]
     public void A_value_of_1_MiB_is_found()
     {
         var value = new byte[1 << 20];

@@ -12,6 +12,8 @@ internal sealed class BufferedTable(IEntryTable table, Func<Buffers> buffers) : 
 
     public TableSize Size => table.Size is var size ? size with { Rows = size.Rows + buffers().Count } : size;
 
+    public bool KeepsTags => table.KeepsTags;
+
     public IEntryReader OpenReader() => new BufferedReader(buffers, table.OpenReader());
 
     public IEntryReader OpenScanner() => new BufferedReader(buffers, table.OpenScanner());

@@ -47,6 +47,8 @@ public sealed class PostgresEntryTable : IEntryTable
 
     public bool CanPurge => true;
 
+    public bool KeepsTags => true;
+
     public IEntryReader OpenReader() => new PostgresEntryReader(_settings);
 
     public IEntryWriter OpenWriter()

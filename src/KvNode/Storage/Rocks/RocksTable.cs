@@ -93,6 +93,8 @@ internal sealed class RocksTable : IDirectTable
 
     public bool CanPurge => true;
 
+    public bool KeepsTags => true;
+
     public void ForgetLost() => _meta.ForgetLost();
 
     public void Reclaim(CancellationToken stop) => _database.Compact(stop);

@@ -20,6 +20,8 @@ internal sealed class GuardedTable(IEntryTable table, KnownDamage damage) : IEnt
 
     public bool CanPurge => table.CanPurge;
 
+    public bool KeepsTags => table.KeepsTags;
+
     public IEntryReader OpenReader() => new GuardedReader(table.OpenReader(), damage, Place);
 
     public IEntryReader OpenMainReader() => new GuardedReader(table.OpenMainReader(), damage, Place);
