@@ -63,7 +63,7 @@ internal sealed class FolderStorage : INodeStorage
 
     public ILoneStore OpenLone() => new LoneFile(_folder.Files.Lone);
 
-    public IRingStore OpenRing() => new RingFile(_folder.Files.Ring);
+    public IRingStore OpenRing() => new FolderRing(_folder, SchemaLock);
 
     public IMarkStore OpenMarks() => new MarkFile(_folder.Files.Repairs);
 
@@ -79,6 +79,9 @@ internal sealed class FolderStorage : INodeStorage
         TableOrigin.OfPostgres(_folder.Path, table);
         // Claim last, so that a node that is refused does not fence the rightful one off.
         SchemaLock.Claim();
+        // The schema may be new, or come from an older dump.
+        if (_folder.AllowsTags)
+            PostgresSchema.AllowTags(SchemaLock.Settings with { Lock = SchemaLock });
         return table;
     }
 

@@ -85,7 +85,8 @@ internal static class NodeStartup
 
     private static OwnData Describe(IEntryState state, NodeSettings settings, TimeProvider time) => new(
         () => state.Highest > Version.None,
-        () => ForeignData.Check(state.Table, settings.Repair.Grace, time.GetUtcNow()));
+        () => ForeignData.Check(state.Table, settings.Repair.Grace, time.GetUtcNow()),
+        state.Table.KeepsTags);
 
     /// <returns>The ring, and the local data if a join had to look at it.</returns>
     private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
@@ -94,20 +95,18 @@ internal static class NodeStartup
         var store = storage.OpenRing();
         past.CheckFolder(RingStartup.Read(store));
         LocalReplica? data = null;
-        await RingJoin.RunAsync(node, settings.RingKeeping, store, async other =>
-        {
-            data = await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, other);
-            ForeignData.Check(data.State.Table, settings.Repair.Grace, node.Time.GetUtcNow());
-        });
+        await RingJoin.RunAsync(node, settings.RingKeeping, store, CheckAsync, OpenAsync);
         var ring = RingStartup.Load(store, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
         storage.Remember(node.Remoting.Address);
         if (ring.State.Find(ring.Self.Address) is { Status: RingStatus.Joining })
-        {
-            data ??= await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
-            past.CheckJoin(data.State, ring.State, settings.Repair.Grace);
-        }
-
+            past.CheckJoin((await OpenAsync(ring.State)).State, ring.State, settings.Repair.Grace);
         return (ring, data);
+
+        async Task<LocalReplica> OpenAsync(RingState state) =>
+            data ??= await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, state);
+
+        async Task CheckAsync(RingState other) =>
+            ForeignData.Check((await OpenAsync(other)).State.Table, settings.Repair.Grace, node.Time.GetUtcNow());
     }
 
     /// <summary>Starts the clock, the table of the peers, and the keeper that updates it as the ring changes.</summary>

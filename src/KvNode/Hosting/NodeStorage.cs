@@ -3,6 +3,7 @@ using System.Runtime.ExceptionServices;
 using Akka.Persistence;
 using KvNode.History;
 using KvNode.Lifecycle;
+using KvNode.Membership;
 using KvNode.Remoting;
 using KvNode.Replica;
 using KvNode.Ring;
@@ -21,7 +22,8 @@ internal static class NodeStorage
         settings.Database.Class is { } type ? Make(type, settings) : new FolderStorage(settings);
 
     /// <summary>Takes over what a former release has stored, opens the entry table, and replays the journal.</summary>
-    /// <exception cref="IOException">The data is unusable, or a peer still runs that release.</exception>
+    /// <exception cref="IOException">The data is unusable, a peer still runs that release, or the table cannot keep
+    /// what the ring needs.</exception>
     public static async Task<LocalReplica> RecoverAsync(
         NodeContext node, StorageSettings settings, INodeStorage storage, HistoryStartup past, RingState ring)
     {
@@ -38,7 +40,9 @@ internal static class NodeStorage
     {
         try
         {
-            return past.Examine(table, ring);
+            return ring.Allows(RingLevel.Conditions) && !table.KeepsTags
+                ? throw new IOException(RingGate.LacksTags)
+                : past.Examine(table, ring);
         }
         catch
         {

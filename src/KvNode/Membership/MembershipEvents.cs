@@ -65,6 +65,14 @@ internal static class MembershipEvents
     public const string PeerOutdated =
         "{0} runs an earlier release than this ring requires, and cannot take part. Upgrade that node";
 
+    [LogEvent(2216, "peer")]
+    public const string PeerLacksTags =
+        "the storage class of {0} cannot keep the tags that this ring's conditional writes need, so that node cannot "
+        + "take part. Give it another storage class, or take it out of the ring";
+
+    [LogEvent(2217, "peer", "reason")]
+    public const string LevelUnsupported = "this node cannot take part in the ring of {0}: {1}";
+
     [LogEvent(2601, "members")]
     public const string ClusterGivenUp = "this node's cluster of {0} has met a stronger one: it goes over";
 }

@@ -8,4 +8,6 @@ namespace KvNode.Membership;
 /// </summary>
 /// <param name="HasEntries">Whether the node has ever stored an entry.</param>
 /// <param name="CheckForOtherRing">Throws an <see cref="IOException"/> if another ring would drop an entry.</param>
-internal sealed record OwnData(Func<bool> HasEntries, Action CheckForOtherRing) : INoSerializationVerificationNeeded;
+/// <param name="KeepsTags">As <see cref="Storage.IEntryTable.KeepsTags"/>.</param>
+internal sealed record OwnData(Func<bool> HasEntries, Action CheckForOtherRing, bool KeepsTags)
+    : INoSerializationVerificationNeeded;

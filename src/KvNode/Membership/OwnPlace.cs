@@ -12,6 +12,8 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
     /// <summary>Why the node's entries cannot go along to another ring. Finding that out reads them all.</summary>
     private string? _whyDataStays;
 
+    private bool _hasRefusedLevel;
+
     /// <summary>The saved ring is for the node's next run, and must stay as it is.</summary>
     public bool IsRestarting => node.Stop.IsRestart;
 
@@ -39,6 +41,12 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
     {
         var hasData = data?.HasEntries() == true;
         var verdict = RingEntry.Judge(own, other, _self.Address, caller, hasData);
+        if (verdict != EntryVerdict.Stay && data is { KeepsTags: false } && other.Allows(RingLevel.Conditions))
+        {
+            RefuseLevel(caller, data, isMember: verdict == EntryVerdict.Rejoin);
+            verdict = EntryVerdict.Stay;
+        }
+
         SetRejoining(verdict == EntryVerdict.Rejoin ? caller : null);
         if (verdict == EntryVerdict.Stay)
             return false;
@@ -60,6 +68,20 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
             log.Warning(MembershipEvents.Rejoins, caller);
         Restart();
         return true;
+    }
+
+    /// <summary>Reports that the caller's ring has a level that this node does not support.</summary>
+    /// <param name="data">Null while the node starts. It then asks again once it knows what its table can do.</param>
+    /// <param name="isMember">That ring is this node's, so nobody would see what this node wrote on its own.</param>
+    public void RefuseLevel(string caller, OwnData? data, bool isMember)
+    {
+        if (data is null)
+            return;
+        if (isMember)
+            node.Status.Set("level", new Obstacle(RingGate.LacksTags));
+        if (!_hasRefusedLevel)
+            log.Error(MembershipEvents.LevelUnsupported, caller, RingGate.LacksTags);
+        _hasRefusedLevel = true;
     }
 
     private bool CanBringAlong(OwnData data, string caller)

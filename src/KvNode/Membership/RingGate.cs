@@ -4,53 +4,139 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Makes the changes of the ring that need the word of every node: it raises the <see cref="RingLevel"/> to what all
-/// support, and adopts a number of copies that all members have in their configuration.
+/// Decides the changes of the ring that need the word of every node: it raises the <see cref="RingLevel"/>, and adopts
+/// a number of copies that all members have in their configuration.
 /// </summary>
 /// <remarks>
-/// Only the member with the lowest ordinal acts, and only when all others have reported exactly its state. So no two
-/// nodes draw an identity for one ring, and none is drawn for a ring that some node knows to have one.
+/// The ring rises by itself only to <see cref="RingLevel.Identified"/>. Only the member with the lowest ordinal acts
+/// then, and only when all others have reported exactly its state. So no two nodes draw an identity for one ring, and
+/// none is drawn for a ring that some node knows to have one.
+/// <para>A higher level shuts out nodes whose table keeps no tags, so it waits until a client needs it. Nothing is
+/// drawn for it, so any member may raise it, on the last word that it has of each node.</para>
 /// </remarks>
 /// <param name="self">This node's address.</param>
-internal sealed class RingGate(string self)
+/// <param name="saved">The level of the ring that this node has started with.</param>
+internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
 {
+    /// <summary>Why a node does not start in its ring, or join it.</summary>
+    public const string LacksTags = $"the ring uses conditional writes, but this node's storage class {NoTags}";
+
+    private const string NoTags =
+        "cannot keep the tags of entries. Use a table with IEntryTable.KeepsTags, such as a built-in one";
+
     private readonly Dictionary<string, Word> _words = [];
 
+    /// <summary>What each node supports, if that is known. The word of a node that is starting does not tell.</summary>
+    private readonly Dictionary<string, RingLevel> _levels = [];
+
+    private RingLevel? _own;
+
+    /// <summary>The level that this node announces, and the highest that it adopts. It may rise once.</summary>
+    public RingLevel Supported => _own ?? (saved > RingLevel.Identified ? saved : RingLevel.Identified);
+
+    /// <summary>Whether the sender runs this release, and does not know yet what its table can do.</summary>
+    public static bool IsStarting(RingMessage message) => message is { Level: > 0, DefaultFrom: 0 };
+
+    /// <summary>Notes what this node's table can do, once it is open.</summary>
+    public void Open(bool keepsTags) => _own = keepsTags ? RingHeader.Supported : RingLevel.Identified;
+
     /// <param name="version">Of the sender's ring.</param>
-    public void Record(RingMessage message, ulong version) =>
-        _words[message.Node] = new Word(version, (RingLevel)message.Level, message.DefaultFrom);
+    public void Record(RingMessage message, ulong version)
+    {
+        var level = (RingLevel)message.Level;
+        _words[message.Node] = new Word(version, level, message.DefaultFrom, (RingLevel)message.CommonLevel);
+        if (!IsStarting(message))
+            _levels[message.Node] = level;
+    }
+
+    /// <inheritdoc cref="RingMessage.CommonLevel"/>
+    public RingLevel CommonLevel(RingState ring) =>
+        CountedIn(ring).Select(node => LevelOf(node) ?? RingLevel.Initial).DefaultIfEmpty().Min();
 
     /// <summary>The ring with the changes that are due.</summary>
     /// <param name="defaultFrom">This node's, as in <see cref="RingMessage.DefaultFrom"/>.</param>
     /// <param name="identity">Becomes the ring's if it has none; not 0.</param>
     public RingState Apply(RingState ring, int defaultFrom, ulong identity)
     {
-        _words[self] = new Word(ring.Version, RingHeader.Supported, defaultFrom);
-        RingNode[] nodes = [.. ring.Present.Where(IsCountedOn).OrderBy(node => node.Ordinal)];
+        _words[self] = new Word(ring.Version, Supported, defaultFrom, RingLevel.Initial);
+        var nodes = CountedIn(ring);
+        Review(ring, nodes);
         if (Array.Find(nodes, node => node.Status == RingStatus.Up)?.Address != self
-            || !Array.TrueForAll(nodes, node => HasAgreed(node, ring)))
+            || !Array.TrueForAll(nodes, node => HasAgreed(node, ring))
+            || nodes.Min(node => _words[node.Address].Level) < RingLevel.Identified)
             return ring;
 
-        var level = nodes.Min(node => _words[node.Address].Level);
-        if (level < RingLevel.Identified)
-            return ring;
         var members = nodes.Where(node => node.Status != RingStatus.Joining);
         int[] configured = [.. members.Select(node => _words[node.Address].DefaultFrom)];
         if (ring.Header.Copies is not { } copies)
-            return ring.With(new RingHeader(level, identity, RingCopies.Of(MostCommon(configured))));
+            return ring.With(new RingHeader(RingLevel.Identified, identity, RingCopies.Of(MostCommon(configured))));
         copies = configured.Distinct().Count() == 1 ? copies.Configure(configured[0]) : copies;
-        return ring.With(ring.Header.Merge(new RingHeader(level, ring.Identity, copies)));
+        return ring.With(ring.Header.Merge(ring.Header with { Copies = copies }));
     }
 
-    private static bool IsCountedOn(RingNode node) =>
-        !node.IsDead && (node.Status != RingStatus.Joining || node.IsWanted);
+    /// <summary>The worst obstacle to raising the ring to a level; null when this node may raise it.</summary>
+    public LevelRefused? WhyNot(RingState ring, RingLevel level)
+    {
+        if (ring.Allows(level))
+            return null;
+        var nodes = CountedIn(ring);
+        Review(ring, nodes);
+        if (!Array.Exists(nodes, node => node.Address == self))
+            return new(LevelObstacle.Unsettled, $"{self} is no member of the ring any more. Use another node");
+        if (Names(nodes, its => its > RingLevel.Initial && its < level) is { } withoutTags)
+            return new(LevelObstacle.Storage, $"the storage class of {withoutTags} {NoTags}, or remove such nodes");
+        if (Names(nodes, its => its == RingLevel.Initial) is { } outdated)
+            return new(LevelObstacle.Release, $"an earlier release runs on {outdated}. Upgrade all nodes");
+        if (Names(nodes, its => its is null) is { } unheard)
+        {
+            return new(
+                LevelObstacle.Unsettled,
+                $"{self} does not know yet whether all nodes support conditional writes: it has not heard from "
+                + $"{unheard}. Try again; start a node that is down, or remove it from the ring");
+        }
+
+        return ring.Allows(RingLevel.Identified) ? null : new(
+            LevelObstacle.Unsettled,
+            "the ring has no identity yet. It gets one as soon as all its nodes are up together. Try again");
+    }
+
+    private static RingNode[] CountedIn(RingState ring) =>
+    [
+        .. ring.Present.Where(node => !node.IsDead && (node.Status != RingStatus.Joining || node.IsWanted))
+            .OrderBy(node => node.Ordinal),
+    ];
 
     /// <summary>Of equally common numbers, the greater one.</summary>
     private static int MostCommon(int[] numbers) =>
         numbers.CountBy(number => number).MaxBy(one => (one.Value, one.Key)).Key;
 
+    /// <summary>
+    /// Forgets the nodes that are gone, since others may take their addresses. Takes a peer's word for the nodes that
+    /// this one has not heard itself.
+    /// </summary>
+    private void Review(RingState ring, RingNode[] nodes)
+    {
+        foreach (var gone in _levels.Keys.Except(nodes.Select(node => node.Address)).ToList())
+            _levels.Remove(gone);
+        var vouched = _words.Values.Where(word => word.Version == ring.Version)
+            .Select(word => word.CommonLevel).DefaultIfEmpty().Max();
+        if (vouched <= RingLevel.Identified)
+            return;
+        foreach (var node in nodes)
+            _levels.TryAdd(node.Address, vouched);
+    }
+
+    private RingLevel? LevelOf(RingNode node) =>
+        node.Address == self ? _own : _levels.TryGetValue(node.Address, out var level) ? level : null;
+
+    /// <returns>Null if no node's level is such.</returns>
+    private string? Names(RingNode[] nodes, Func<RingLevel?, bool> isSuch) =>
+        Array.FindAll(nodes, node => isSuch(LevelOf(node))) is { Length: > 0 } found
+            ? string.Join(", ", found.Select(node => node.Address))
+            : null;
+
     private bool HasAgreed(RingNode node, RingState ring) =>
         _words.TryGetValue(node.Address, out var word) && word.Version == ring.Version && word.DefaultFrom > 0;
 
-    private readonly record struct Word(ulong Version, RingLevel Level, int DefaultFrom);
+    private readonly record struct Word(ulong Version, RingLevel Level, int DefaultFrom, RingLevel CommonLevel);
 }

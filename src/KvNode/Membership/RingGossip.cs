@@ -10,7 +10,7 @@ namespace KvNode.Membership;
 /// <param name="address">This node's.</param>
 /// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
 internal sealed class RingGossip(
-    NodeContext node, PeerTable peers, string address, TimeSpan askAgainAfter, IActorRef keeper)
+    NodeContext node, PeerTable peers, RingGate gate, string address, TimeSpan askAgainAfter, IActorRef keeper)
 {
     /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
     private readonly Dictionary<string, long> _told = [];
@@ -20,11 +20,9 @@ internal sealed class RingGossip(
     /// <inheritdoc cref="RingMessage.DefaultFrom"/>
     public int DefaultFrom { get; set; }
 
-    public RingDigest Digest(RingState ring) =>
-        new(address, ring.Version) { Level = (int)RingHeader.Supported, DefaultFrom = DefaultFrom };
+    public RingDigest Digest(RingState ring) => Signed(new RingDigest(address, ring.Version), ring);
 
-    public RingNews News(RingState ring) =>
-        new(address, ring.ToString()) { Level = (int)RingHeader.Supported, DefaultFrom = DefaultFrom };
+    public RingNews News(RingState ring) => Signed(new RingNews(address, ring.ToString()), ring);
 
     /// <summary>Sends the message to the next peers, round-robin.</summary>
     public void TellNext(int count, RingMessage message)
@@ -60,6 +58,23 @@ internal sealed class RingGossip(
         if (!canRead && digest.Ring != 0)
             sender.Tell(Digest(ring), keeper);
     }
+
+    /// <summary>Answers a starting node that has the same ring, so that it can raise the level at once.</summary>
+    public void Greet(RingDigest digest, RingState ring, IActorRef sender)
+    {
+        // Two starting nodes would greet each other for ever.
+        if (RingGate.IsStarting(digest) && DefaultFrom > 0 && !ring.Allows(RingHeader.Supported))
+            sender.Tell(Digest(ring), keeper);
+    }
+
+    private T Signed<T>(T message, RingState ring)
+        where T : RingMessage =>
+        message with
+        {
+            Level = (int)gate.Supported,
+            CommonLevel = (int)gate.CommonLevel(ring),
+            DefaultFrom = DefaultFrom,
+        };
 
     private IActorRef KeeperOf(string peer) => node.Remoting.Resolve(peer, RingKeeper.Name);
 }

@@ -12,9 +12,12 @@ internal static class RingJoin
 {
     /// <summary>Saves their ring with this node in it, unless the data folder has that ring already.</summary>
     /// <param name="checkData">Gets their ring if the folder has another one, and may throw to keep that.</param>
+    /// <param name="openData">Gets their ring if the folder has none and the ring needs tags, and throws if the table
+    /// keeps none.</param>
     /// <exception cref="IOException">The node cannot join; the message says why.</exception>
     public static async Task RunAsync(
-        NodeContext node, RingSettings settings, IRingStore store, Func<RingState, Task> checkData)
+        NodeContext node, RingSettings settings, IRingStore store, Func<RingState, Task> checkData,
+        Func<RingState, Task> openData)
     {
         var (address, stored) = (node.Remoting.Address, RingStartup.Read(store));
         string[] members = [.. settings.Join.Where(member => member != address)];
@@ -33,7 +36,10 @@ internal static class RingJoin
             await checkData(ring);
         }
 
-        store.Save(Enter(ring, address, node.Time, hasData: stored is not null).ToString());
+        var entered = Enter(ring, address, node.Time, hasData: stored is not null);
+        if (stored is null && entered.Allows(RingLevel.Conditions))
+            await openData(entered);
+        store.Save(entered.ToString());
         node.System.Log.Info(MembershipEvents.RingChanged, $"this node joins {string.Join(", ", ring.Members)}");
     }
 
@@ -65,6 +71,13 @@ internal static class RingJoin
             throw new IOException(
                 "kv.ring.join: this node's data folder belongs to another ring. To bring the node over with its data, "
                 + $"first run 'pbm kv join {address}' on a member of the ring that it is to join");
+        }
+
+        if (stored.Allows(RingLevel.Conditions) && !ring.Allows(RingLevel.Identified))
+        {
+            throw new IOException(
+                "kv.ring.join: this node's data has seen conditional writes, and an earlier release cannot read it. "
+                + "First have all nodes of the ring to join run this release");
         }
 
         var isNamesake = stored.Nodes.Length > 1 && stored.Id == ring.Id;

@@ -23,8 +23,9 @@ internal sealed class RingKeeper(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly string _address = start.Self.Address;
     private readonly OwnPlace _place = new(node, start, Context.GetLogger());
-    private readonly RingGate _gate = new(start.Self.Address);
-    private readonly RingGossip _gossip = new(node, peers, start.Self.Address, requests.AskAgainAfter, Context.Self);
+    private readonly RingGate _gate = start.Gate;
+    private readonly RingGossip _gossip =
+        new(node, peers, start.Gate, start.Self.Address, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 
@@ -70,9 +71,7 @@ internal sealed class RingKeeper(
                 _gossip.Answer(digest, _ring, Sender);
                 break;
             case RingDigest same:
-                RecordSameRing(same, same.Ring);
-                Save();
-                Judge();
+                Hear(same);
                 break;
             case RingNews news:
                 Hear(news);
@@ -80,10 +79,11 @@ internal sealed class RingKeeper(
             case RingChange change:
                 Change(change);
                 break;
+            case RaiseLevel raise:
+                Sender.Tell(Raise(raise.Level) ?? (object)new LevelReached(), Self);
+                break;
             case OwnData data:
-                (_data, _gossip.DefaultFrom) = (data, requests.Copies);
-                Save();
-                _gossip.TellAll(_gossip.Digest(_ring));
+                Open(data);
                 break;
             case MetOtherRing met:
                 if (met.Address.HasGlobalScope)
@@ -108,6 +108,14 @@ internal sealed class RingKeeper(
         _again?.Cancel();
     }
 
+    private void Open(OwnData data)
+    {
+        (_data, _gossip.DefaultFrom) = (data, requests.Copies);
+        _gate.Open(data.KeepsTags);
+        Save();
+        _gossip.TellAll(_gossip.Digest(_ring));
+    }
+
     private void OnTick()
     {
         if (_offer is not null)
@@ -118,6 +126,14 @@ internal sealed class RingKeeper(
 
         _gossip.TellNext(1, _gossip.Digest(_ring));
         Judge();
+    }
+
+    private void Hear(RingDigest same)
+    {
+        RecordSameRing(same, same.Ring);
+        Save();
+        Judge();
+        _gossip.Greet(same, _ring, Sender);
     }
 
     private void Hear(RingNews news)
@@ -135,15 +151,17 @@ internal sealed class RingKeeper(
 
         if (_known.WhyForeign(other) is { } reason)
             HearForeign(news, other, reason);
+        else if (other.Level > _gate.Supported)
+            _place.RefuseLevel(news.Node, _data, isMember: true);
         else if (news.Level < (int)_known.Level)
-            _warnings.ReportOutdated(news.Node);
+            _warnings.ReportOutdated(news);
         else
             Merge(news, other);
     }
 
     private void Merge(RingNews news, RingState other)
     {
-        if (!IsDead(news.Node, other))
+        if (!RingLineage.IsDead(_known, news.Node, other))
             _known = WithOwnIncarnation(_known.Merge(other));
         RecordSameRing(news, other.Version);
         Save();
@@ -176,15 +194,6 @@ internal sealed class RingKeeper(
             Sender.Tell(_gossip.News(_ring) with { IsAnswer = true }, Self);
     }
 
-    /// <summary>Moves go on without a node that was declared dead, so what it has decided no longer counts.</summary>
-    private bool IsDead(string sender, RingState its)
-    {
-        // A node that has left has no record in its own ring. It is not an earlier node that died at its address.
-        var record = its.Find(sender) ?? (_known.Find(sender) is { First: > 0 } started ? started : null);
-        return _known.Nodes.Any(
-            known => known.IsDead && known.Address == sender && (record ?? known).Ordinal == known.Ordinal);
-    }
-
     /// <summary>Keeps this node's incarnation above that of any lost data folder that the peers remember.</summary>
     private RingState WithOwnIncarnation(RingState ring)
     {
@@ -213,6 +222,18 @@ internal sealed class RingKeeper(
         {
             Sender.Tell(new Status.Failure(e), Self);
         }
+    }
+
+    /// <returns>Null when the ring that this node uses allows the level.</returns>
+    private LevelRefused? Raise(RingLevel level)
+    {
+        if (_gate.WhyNot(_known, level) is { } refusal)
+            return refusal;
+        _known = _known.AtLeast(level);
+        Save();
+        return _ring.Allows(level)
+            ? null
+            : new LevelRefused(LevelObstacle.Unsettled, $"{_address} cannot save the ring. Check its disk and its log");
     }
 
     /// <summary>Saves what is known, together with the changes that all nodes have consented to.</summary>

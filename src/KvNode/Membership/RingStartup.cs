@@ -24,6 +24,9 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
 
     public RingMember Self { get; } = state.Find(address)!.Member;
 
+    /// <summary>Only the keeper may use it.</summary>
+    public RingGate Gate { get; } = new(state.Find(address)!.Address, state.Level);
+
     /// <param name="store">Where the ring is kept.</param>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
     /// <param name="address">This node's address.</param>

@@ -53,10 +53,15 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             log.Warning(MembershipEvents.CopiesDiffer, peer.Node, its, RingCopies.TextOf(defaultFrom));
     }
 
-    public void ReportOutdated(string peer)
+    /// <param name="peer">Announces a level below the ring's. If it is starting, it may yet announce more.</param>
+    public void ReportOutdated(RingMessage peer)
     {
-        if (IsDue(MembershipEvents.PeerOutdated, peer, ""))
-            log.Warning(MembershipEvents.PeerOutdated, peer);
+        if (RingGate.IsStarting(peer) || !IsDue(MembershipEvents.PeerOutdated, peer.Node, $"{peer.Level}"))
+            return;
+        if (peer.Level == 0)
+            log.Warning(MembershipEvents.PeerOutdated, peer.Node);
+        else
+            log.Warning(MembershipEvents.PeerLacksTags, peer.Node);
     }
 
     /// <param name="finding">Null = nothing is wrong any more.</param>

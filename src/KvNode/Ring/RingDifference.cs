@@ -7,6 +7,9 @@ internal static class RingDifference
         current.Nodes
             .Select(node => Describe(former.Nodes.FirstOrDefault(before => before.Ordinal == node.Ordinal), node))
             .Append(former.Identity == current.Identity ? null : $"it has the identity {current.Identity:x16}")
+            .Append(current.Allows(RingLevel.Conditions) && !former.Allows(RingLevel.Conditions)
+                ? "it allows conditional writes from now on"
+                : null)
             .Append(Describe(former.Header.Copies, current.Header.Copies))
             .OfType<string>();
 

@@ -27,6 +27,16 @@ internal static class RingLineage
     public static bool IsSuperseded(RingState own, RingState other, string address) =>
         KnownMember(other, address)?.Incarnation > own.Find(address)?.Incarnation;
 
+    /// <summary>Moves go on without a node that was declared dead, so what it has decided no longer counts.</summary>
+    /// <param name="its">The ring of the <paramref name="sender"/>.</param>
+    public static bool IsDead(RingState own, string sender, RingState its)
+    {
+        // A node that has left has no record in its own ring. It is not an earlier node that died at its address.
+        var record = its.Find(sender) ?? (own.Find(sender) is { First: > 0 } started ? started : null);
+        return own.Nodes.Any(
+            known => known.IsDead && known.Address == sender && (record ?? known).Ordinal == known.Ordinal);
+    }
+
     /// <summary>
     /// Without identities, the first incarnations decide. An emptied founder knows none but its own, and may merge. Two
     /// states that have each seen all their members start, and agree on none of those moments, are two rings.

@@ -115,6 +115,9 @@ public sealed class RingState
 
     internal RingState With(RingHeader header) => header == Header ? this : new(Id, Founders, header, Nodes);
 
+    /// <summary>A copy that allows the level. The ring must have its identity.</summary>
+    internal RingState AtLeast(RingLevel level) => Allows(level) ? this : With(Header with { Level = level });
+
     /// <summary>A copy that a release without levels can read.</summary>
     internal RingState AtInitialLevel() => WithEach(node => node with { AcceptedLoss = 0 }).With(RingHeader.Initial);
 

@@ -9,6 +9,9 @@ internal static class PostgresSchema
 {
     private const string Format = "1";
 
+    /// <summary>The same tables, but rows may be lifted entries, and the journal may hold promises.</summary>
+    private const string TaggedFormat = "2";
+
     private const int OldestServer = 11;
 
     private static readonly string[] Statements =
@@ -51,11 +54,21 @@ internal static class PostgresSchema
             Create(session, schema);
         else if (found != "3")
             throw new EntryTableException($"{session.Place} has tables of these names, but others: use another schema");
-        if (session.Text("SELECT value FROM meta WHERE name = 'format'") is var format and not Format)
+        if (session.Text("SELECT value FROM meta WHERE name = 'format'") is var format and not (Format or TaggedFormat))
         {
             throw new EntryTableException(
-                $"{session.Place} has the format '{format}', this node knows the format {Format}");
+                $"{session.Place} has the format '{format}', this node knows the formats {Format} and {TaggedFormat}");
         }
+    }
+
+    /// <summary>Durably closes the schema to the releases that would take a lifted entry for damage.</summary>
+    /// <exception cref="EntryTableException">The schema may still have its earlier format.</exception>
+    public static void AllowTags(PostgresTableSettings settings)
+    {
+        using var session = PostgresSession.ToWrite(settings);
+        using var command = session.Command(
+            $"UPDATE meta SET value = '{TaggedFormat}' WHERE name = 'format' AND value = '{Format}'");
+        PostgresFailure.Wrap(session.Place, command.ExecuteNonQuery);
     }
 
     public static string ReadId(PostgresSession session) =>

@@ -1,0 +1,138 @@
+using Akka.Actor;
+using Akka.TestKit;
+using KvMessages.Peer;
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Peers;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Tests.Requests;
+using KvNode.Tests.Ring;
+
+namespace KvNode.Tests.Membership;
+
+/// <summary>The keeper of <c>a:1</c> in a ring of two that has its identity; the test plays <c>b:1</c>.</summary>
+public sealed class RaiseLevelTests : ActorTest
+{
+    private static readonly RingState Two = RingState.Of("a:1", "b:1").Started().Identified();
+    private static readonly RingState Raised = Two.AtLeast(RingLevel.Conditions);
+    private static readonly RaiseLevel Raise = new(RingLevel.Conditions);
+
+    private readonly MemoryRing _store = new();
+    private readonly PeerTable _peers;
+    private readonly NodeContext _node;
+    private readonly TestProbe _b;
+    private readonly IActorRef _keeper;
+
+    public RaiseLevelTests()
+        : base(TestConfig.Local)
+    {
+        _b = CreateTestProbe();
+        var ring = HashRing.Of(Two);
+        _node = TestNode.In(Sys, new FakeRemoting(_ => _b.Ref));
+        _peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
+            member, Stage.Health, TimeProvider.System, _ => ActorRefs.Nobody));
+        var settings = NodeSettings.Read(ConfigLayers.Load([], ["kv.storage.restart-backoff-min=10ms"]));
+        _keeper = new RingStartup(_store, Two, "a:1").Start(
+            _node, settings.RingKeeping, ["a:1", "b:1"], _peers,
+            new RequestDefaults(RingCopies.All, settings.Replication.AskAgainAfter), settings.Storage.NewBackoff());
+    }
+
+    [Fact]
+    public void The_level_is_reached_when_the_raised_ring_is_saved_and_in_use_and_the_others_are_told()
+    {
+        Open(keepsTags: true);
+        _keeper.Tell(Raise, TestActor);
+        Assert.Equal(LevelObstacle.Unsettled, ExpectMsg<LevelRefused>().Obstacle);
+
+        _keeper.Tell(News(Two), _b);
+        _keeper.Tell(Raise, TestActor);
+
+        ExpectMsg<LevelReached>();
+        Assert.Equal(Raised.ToString(), _store.Load());
+        Assert.True(_peers.Ring.Allows(RingLevel.Conditions));
+        Assert.Equal(Raised.ToString(), ((RingNews)_b.FishForMessage(message => message is RingNews)).State);
+    }
+
+    [Fact]
+    public void A_level_that_cannot_be_saved_is_not_reached_until_it_can()
+    {
+        Open(keepsTags: true);
+        _store.IsFull = true;
+        _keeper.Tell(News(Two), _b);
+        _keeper.Tell(Raise, TestActor);
+
+        Assert.Contains("cannot save the ring", ExpectMsg<LevelRefused>().Reason);
+        Assert.False(_peers.Ring.Allows(RingLevel.Conditions));
+        _store.IsFull = false;
+        AwaitCondition(() => _peers.Ring.Allows(RingLevel.Conditions));
+        _keeper.Tell(Raise, TestActor);
+        ExpectMsg<LevelReached>();
+    }
+
+    [Fact]
+    public void A_raised_ring_is_adopted_only_once_the_table_is_known_to_keep_tags()
+    {
+        _keeper.Tell(News(Raised), _b);
+        Assert.Equal((Two.ToString(), 1), OwnNews());
+        Assert.Null(_node.Status.Reason);
+
+        Open(keepsTags: true);
+        _keeper.Tell(News(Raised), _b);
+
+        Assert.Equal((Raised.ToString(), 2), OwnNews());
+    }
+
+    [Fact]
+    public void A_node_without_tags_does_not_adopt_a_raised_ring_and_stops_serving()
+    {
+        Open(keepsTags: false);
+
+        EventFilter.Error(contains: "cannot keep the tags").ExpectOne(() =>
+        {
+            _keeper.Tell(News(Raised), _b);
+            _keeper.Tell(News(Raised), _b);
+            Assert.Equal((Two.ToString(), 1), OwnNews());
+        });
+
+        Assert.Contains("cannot keep the tags", _node.Status.Reason);
+    }
+
+    [Fact]
+    public void A_join_of_a_node_without_tags_that_comes_after_the_raise_is_not_taken()
+    {
+        Open(keepsTags: true);
+        _keeper.Tell(News(Raised), _b);
+        var join = News(Two.Copying(new TakeIn("c:1"))) with { Node = "c:1", Level = 1 };
+
+        EventFilter.Warning(contains: "c:1").ExpectOne(() =>
+        {
+            _keeper.Tell(join with { DefaultFrom = 0 }, _b);
+            _keeper.Tell(join, _b);
+            Assert.Equal((Raised.ToString(), 2), OwnNews());
+        });
+    }
+
+    [Fact]
+    public void A_starting_node_is_told_at_once_what_all_nodes_support()
+    {
+        Open(keepsTags: true);
+        _keeper.Tell(News(Two), _b);
+
+        _keeper.Tell(new RingDigest("b:1", Two.Version) { Level = 1 }, TestActor);
+
+        Assert.Equal(2, ExpectMsg<RingDigest>().CommonLevel);
+    }
+
+    private static RingNews News(RingState ring) =>
+        new("b:1", ring.ToString()) { Level = 2, DefaultFrom = RingCopies.All };
+
+    private void Open(bool keepsTags) => _keeper.Tell(new OwnData(() => false, () => { }, keepsTags));
+
+    private (string Ring, int Level) OwnNews()
+    {
+        _keeper.Tell(new RingDigest("x:1", 0) { Level = 2 }, TestActor);
+        var news = ExpectMsg<RingNews>();
+        return (news.State, news.Level);
+    }
+}
