@@ -73,13 +73,6 @@ internal static class RingJoin
                 + $"first run 'pbm kv join {address}' on a member of the ring that it is to join");
         }
 
-        if (stored.Allows(RingLevel.Conditions) && !ring.Allows(RingLevel.Identified))
-        {
-            throw new IOException(
-                "kv.ring.join: this node's data has seen conditional writes, and an earlier release cannot read it. "
-                + "First have all nodes of the ring to join run this release");
-        }
-
         var isNamesake = stored.Nodes.Length > 1 && stored.Id == ring.Id;
         if (RingLineage.IsSuperseded(stored, ring, address)
             || (isNamesake && RingLineage.KnownMember(ring, address) is not null))
@@ -87,6 +80,13 @@ internal static class RingJoin
             throw new IOException(
                 $"kv.ring.join: this node's data folder belongs to another ring, and {address} has been a member of "
                 + "the ring to join with another folder. Start the node with that folder, or with an empty one");
+        }
+
+        if (stored.Allows(RingLevel.Conditions) && !ring.Allows(RingLevel.Identified))
+        {
+            throw new IOException(
+                "kv.ring.join: this node's data has seen conditional writes, and an earlier release cannot read it. "
+                + "First have all nodes of the ring to join run this release");
         }
     }
 

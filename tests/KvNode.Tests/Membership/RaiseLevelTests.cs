@@ -99,6 +99,20 @@ public sealed class RaiseLevelTests : ActorTest
     }
 
     [Fact]
+    public void An_emptied_node_without_tags_does_not_rejoin_a_raised_ring()
+    {
+        Open(keepsTags: false);
+        var former = RingState.Of("a:1", "c:1").Started().Identified(identity: 8).AtLeast(RingLevel.Conditions);
+
+        EventFilter.Error(contains: "cannot take part in the ring of c:1")
+            .ExpectOne(() => _keeper.Tell(News(former) with { Node = "c:1" }, _b));
+
+        Assert.Equal((Two.ToString(), 1), OwnNews());
+        Assert.Equal(RingGate.LacksTags, _node.Status.Reason);
+        Assert.Null(_store.Load());
+    }
+
+    [Fact]
     public void A_join_of_a_node_without_tags_that_comes_after_the_raise_is_not_taken()
     {
         Open(keepsTags: true);

@@ -1,0 +1,152 @@
+using System.Net;
+using Akka.Actor;
+using KvCluster.Tests.Processes;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Membership;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Storage.Postgres;
+using Microsoft.Extensions.Logging.Abstractions;
+using TestPostgres;
+
+namespace KvNode.Tests.Hosting;
+
+/// <summary>Whole nodes, with and without tags in their tables, and the level of conditions.</summary>
+public sealed class LevelTests : IDisposable
+{
+    private static readonly string WithoutTags = $"kv.storage.provider=\"{typeof(OwnStorage).FullName}, KvNode.Tests\"";
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private readonly Dictionary<string, int> _ports = [];
+    private readonly string _root = Directory.CreateTempSubdirectory("kv-level-").FullName;
+
+    public void Dispose() => Directory.Delete(_root, recursive: true);
+
+    [Fact]
+    public async Task A_folder_gets_format_4_with_the_level_and_a_node_without_tags_cannot_join_then()
+    {
+        await using var first = await Start("first");
+        Assert.Equal("3", FormatOf("first"));
+        Assert.IsType<LevelReached>(await Raise(first));
+        Assert.Equal("4", FormatOf("first"));
+
+        var refusal = await Assert.ThrowsAsync<IOException>(() => Start("own", WithoutTags, Join(first)));
+
+        Assert.Equal(RingGate.LacksTags, refusal.Message);
+        Assert.Single(first.Replication.Ring.State!.Nodes);
+        await using var second = await Start("second", Join(first));
+        Assert.Equal("4", FormatOf("second"));
+    }
+
+    [Fact]
+    public async Task A_node_without_tags_joins_a_ring_that_uses_no_conditions_and_serves_plain_requests()
+    {
+        await using var first = await Start("first");
+        await using var own = await Start("own", WithoutTags, Join(first));
+        using var client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{own.HttpPort}/v0/entity") };
+
+        await Eventually.Holds(
+            async () => (await client.PutAsync("?id=k&ack=2", new StringContent("v"))).StatusCode
+                == HttpStatusCode.Created,
+            "both nodes take a write");
+
+        Assert.Equal("v", await client.GetStringAsync("?id=k&timeout=30000"));
+        var refusal = Assert.IsType<LevelRefused>(await Raise(first));
+        Assert.Equal(LevelObstacle.Storage, refusal.Obstacle);
+        Assert.Contains(AddressOf(own), refusal.Reason);
+        Assert.Equal("3", FormatOf("first"));
+    }
+
+    [Fact]
+    public async Task A_node_without_tags_does_not_start_in_a_ring_that_allows_conditions()
+    {
+        await (await Start("own", WithoutTags)).DisposeAsync();
+        using var storage = new OwnStorage(SettingsOf("own"));
+        var ring = storage.OpenRing();
+        ring.Save(RingText.Read(ring.Load()!).AtLeast(RingLevel.Conditions).ToString());
+
+        var refusal = await Assert.ThrowsAsync<IOException>(() => Start("own", WithoutTags));
+
+        Assert.Equal(RingGate.LacksTags, refusal.Message);
+    }
+
+    [Fact]
+    public async Task Data_that_has_seen_conditions_stays_out_of_a_ring_that_may_have_an_earlier_release()
+    {
+        await using (var alone = await Start("tagged"))
+            Assert.IsType<LevelReached>(await Raise(alone));
+        await using var first = await Start(
+            "first", $"kv.ring.nodes=[\"127.0.0.1:{PortOf("first")}\", \"127.0.0.1:{PortOf("absent")}\"]");
+
+        var refusal = await Assert.ThrowsAsync<IOException>(() => Start("tagged", Join(first)));
+
+        Assert.Contains("an earlier release cannot read it", refusal.Message);
+    }
+
+    [Fact]
+    public async Task A_schema_keeps_its_format_until_the_level_rises_and_opens_again_afterwards()
+    {
+        var schema = new PostgresTableSettings(PostgresServer.Shared.ConnectionString, "level");
+        using var session = new PostgresSession(schema);
+        foreach (var formatAtStart in (string[])["1", "2"])
+        {
+            await using var node = await Start("node", OnPostgres(schema.Schema));
+            Assert.Equal(formatAtStart, session.Text("SELECT value FROM meta WHERE name = 'format'"));
+            Assert.IsType<LevelReached>(await Raise(node));
+            Assert.Equal("4", FormatOf("node"));
+        }
+    }
+
+    /// <summary>The first stop leaves the entry in the journal; the second one flushes it.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_tag_survives_a_replay_of_the_journal_and_a_flush(bool isPostgres)
+    {
+        var storage = isPostgres ? OnPostgres("tags") : [];
+        var lifted = Entry.Put(Key.Of("k"), Version.Of(5, 0, 0), new byte[1]).Lift(Version.Of(6, 0, 0));
+        await using (var node = await Start("node", [.. storage, "kv.shutdown.flush-timeout=0s"]))
+        {
+            Assert.IsType<LevelReached>(await Raise(node));
+            Assert.IsType<Journaled>(await Ask(node, new WriteReplica(lifted)));
+        }
+
+        for (var start = 1; start <= 2; start++)
+        {
+            await using var node = await Start("node", storage);
+            var held = Assert.IsType<Held>(await Ask(node, new ReadReplica(lifted.Key))).Entry;
+            Assert.Equal((lifted, lifted.Tag), (held, held?.Tag));
+        }
+    }
+
+    private static string[] OnPostgres(string schema) =>
+    [
+        "kv.storage.provider=postgres", $"kv.storage.postgres.schema={schema}",
+        $"kv.storage.postgres.connection-string={PostgresServer.Shared.ConnectionString}",
+    ];
+
+    private static Task<object> Ask(NodeHost node, ReplicaRequest request) =>
+        node.Replication.Peers.Self.Replicas.Ask(request, Patience);
+
+    private static string AddressOf(NodeHost node) => node.Replication.Peers.Self.Member.Address;
+
+    private static string Join(NodeHost member) => $"kv.ring.join=[\"{AddressOf(member)}\"]";
+
+    private static Task<object> Raise(NodeHost node) => node.System.ActorSelection($"/user/{RingKeeper.Name}")
+        .Ask(new RaiseLevel(RingLevel.Conditions), Patience);
+
+    private string FormatOf(string name) => File.ReadAllText(Path.Combine(_root, name, "format"));
+
+    private int PortOf(string name) => _ports.TryGetValue(name, out var port) ? port : _ports[name] = FreePorts.Next();
+
+    private Task<NodeHost> Start(string name, params string[] more) =>
+        NodeHost.StartAsync(SettingsOf(name, more), NullLoggerFactory.Instance, TimeProvider.System);
+
+    private NodeSettings SettingsOf(string name, params string[] more) => NodeSettings.Read(ConfigLayers.Load(
+        [],
+        [
+            $"kv.node.data={Path.Combine(_root, name)}", $"kv.node.remote-port={PortOf(name)}", "kv.http.port=0",
+            "kv.pbm.enabled=off", "kv.ring.gossip-interval=50ms", .. more,
+        ]));
+}
