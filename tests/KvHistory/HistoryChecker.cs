@@ -1,3 +1,4 @@
+using KvHistory.Conditions;
 using KvHistory.Linearizability;
 using KvHistory.Promises;
 
@@ -13,7 +14,9 @@ public static class HistoryChecker
         .. KnownReads.Objections(operations),
         .. UniqueVersions.Objections(operations, []),
         .. VersionOrder.Objections(operations),
+        .. StableTags.Objections(operations),
         .. Expiry.Objections(operations),
+        .. ConditionChecker.Objections(operations),
         .. LinearizabilityChecker.Check(operations).Select(verdict => verdict.Message),
     ];
 }

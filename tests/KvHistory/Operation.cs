@@ -20,6 +20,9 @@ public sealed record Operation : HistoryEntry
     /// <summary>What was put, or what was read; null: a deletion, or not found, or no answer.</summary>
     public string? Value { get; init; }
 
+    /// <summary>What had to hold for a write to apply; null = nothing.</summary>
+    public Precondition? Condition { get; init; }
+
     /// <summary>How many replicas had to answer.</summary>
     public required int Ack { get; init; }
 
@@ -34,7 +37,7 @@ public sealed record Operation : HistoryEntry
     /// <summary>When the client had its answer or gave up, in ticks of 100 ns.</summary>
     public required long End { get; init; }
 
-    /// <summary>Of the value that was written or read; null where the answer does not say it.</summary>
+    /// <summary>The tag that was written, read or named by a 412; null where the answer has none.</summary>
     public ulong? Version { get; init; }
 
     /// <summary>HTTP status of the answer; null without one.</summary>
@@ -51,7 +54,7 @@ public sealed record Operation : HistoryEntry
     /// </summary>
     public long ExpirySlack { get; init; }
 
-    /// <summary>Of a read where values expire; null elsewhere.</summary>
+    /// <summary>Of a read or a conditional write where values expire; null elsewhere.</summary>
     public ClockReadings? Clocks { get; init; }
 
     public override long Time => Start;
@@ -62,6 +65,12 @@ public sealed record Operation : HistoryEntry
     public bool IsQuorum => 2 * Ack > From;
 
     public bool IsAcknowledged => Outcome == Outcome.Acknowledged;
+
+    /// <summary>It is a write that has taken effect, or may yet.</summary>
+    public bool MayApply => IsWrite && Outcome != Outcome.Refused;
+
+    /// <summary>It was refused with 412, and so has read the key's tag.</summary>
+    public bool IsConditionFailed => this is { Condition: not null, Outcome: Outcome.Refused, Status: 412 };
 
     /// <summary>The store has said what it knows, and does nothing more for it.</summary>
     public bool IsAnswered => IsAcknowledged || Status is not null;
@@ -85,7 +94,10 @@ public sealed record Operation : HistoryEntry
     /// <summary>One line, with times in milliseconds.</summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
-        $"{Milliseconds(Start)}..{Milliseconds(End)} ms c{Client} n{Node} {What()} {Ack}/{From}: {Answer()}");
+        $"{Milliseconds(Start)}..{Milliseconds(End)} ms c{Client} n{Node} {What()}{If} {Ack}/{From}: {Answer()}");
+
+    /// <summary>The condition with a space before it, or nothing.</summary>
+    internal string If => Condition is null ? "" : $" if {Condition}";
 
     private static string Milliseconds(long ticks) =>
         TimeSpan.FromTicks(ticks).TotalMilliseconds.ToString("F3", CultureInfo.InvariantCulture);

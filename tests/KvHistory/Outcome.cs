@@ -6,7 +6,7 @@ public enum Outcome
     /// <summary>The store confirmed it; a read has an answer, be it "not found".</summary>
     Acknowledged,
 
-    /// <summary>The store refused it before anything was written: it has no effect, now or later.</summary>
+    /// <summary>The store refused it, or found its condition false: it has no effect, now or later.</summary>
     Refused,
 
     /// <summary>

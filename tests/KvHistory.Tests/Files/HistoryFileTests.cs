@@ -43,6 +43,7 @@ public sealed class HistoryFileTests
         from status in Gen.Elements<int?>(null, 201, 504)
         from expiresAt in Gen.Elements<long?>(null, 0, 1_767_225_600_100)
         from clocks in Gen.Elements<ClockReadings?>(null, new ClockReadings(-1, 2))
+        from condition in Gen.Elements(null, Precondition.Absent, Precondition.Present, Precondition.Match(42))
         select (HistoryEntry)new Operation
         {
             Client = client,
@@ -50,6 +51,7 @@ public sealed class HistoryFileTests
             Kind = kind,
             Key = key,
             Value = value,
+            Condition = condition,
             Ack = node,
             From = client,
             Outcome = outcome,

@@ -23,6 +23,7 @@ public sealed class RangeTests
         { "deleted", Cluster(("b", 2), ("c", 3)), [.. Known, DeleteOf("a", 5)] },
         { "perhaps deleted", Cluster(("b", 2), ("c", 3)), [.. Known, DeleteOf("a", null)] },
         { "expired", Cluster(("a", 1)), [PutTo("a", 1), PutTo("b", 2) with { ExpiresAt = 20 }] },
+        { "a node's own has a refused attempt", Own(("a", 1)), [PutTo("a", 1) with { Outcome = Outcome.Refused }] },
         { "a node's own has what all replicas had", Own(("b", 2)), Known },
         { "keys of other nodes are not there", Own(), [PutTo("alien", 1) with { Ack = 3 }] },
     };
@@ -40,6 +41,7 @@ public sealed class RangeTests
         { "behind the last key", Cluster(("b", 1)) with { EndKey = "b" }, [] },
         { "the deletion is older", Cluster(("b", 2), ("c", 3)), [.. Known, DeleteOf("a", 0)] },
         { "not expired yet", Cluster(("a", 1)), [PutTo("a", 1), PutTo("b", 2) with { ExpiresAt = 21 }] },
+        { "a refused attempt", Cluster(("a", 1)), [PutTo("a", 1) with { Outcome = Outcome.Refused }] },
         { "a node lacks what all replicas had", Own(("a", 1)), Known },
     };
 

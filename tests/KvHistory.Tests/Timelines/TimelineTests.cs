@@ -31,6 +31,18 @@ public sealed class TimelineTests
         Timeline.Of(Entries));
 
     [Fact]
+    public void A_refused_write_shows_its_condition_and_the_tag_that_it_saw() => Assert.Equal(
+        """
+                  ms  c1
+               0.000  ┌ put = a if absent 2/3 n1
+               1.000  └ condition failed @2a
+
+        """,
+        Timeline.Of(
+            [Put("a", 0, 10_000, Outcome.Refused) with { Condition = Precondition.Absent, Status = 412, Version = 42 }],
+            "k"));
+
+    [Fact]
     public void One_key_has_only_its_operations_and_all_faults() => Assert.Equal(
         """
                   ms  c1                c2

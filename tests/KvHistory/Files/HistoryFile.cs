@@ -13,7 +13,8 @@ namespace KvHistory.Files;
 /// fault AT "WHAT"
 /// event AT "WHAT"
 /// </code>
-/// Times are ticks of 100 ns, a version has 16 hex digits, a dash is nothing. Where values expire, <c>expires AT</c>,
+/// Times are ticks of 100 ns, a version has 16 hex digits, a dash is nothing. A conditional write goes on with
+/// <c>if absent|present|VERSION</c>. Where values expire, <c>expires AT</c>,
 /// <c>slack LENGTH</c> and <c>clocks EARLIEST LATEST</c> (<see cref="ClockReadings"/>) follow, in milliseconds.
 /// Behind the COUNT of a range its entries follow, each as <c>"KEY" "VALUE" VERSION EXPIRES|-</c>.
 /// </summary>

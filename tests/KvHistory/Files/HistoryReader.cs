@@ -81,6 +81,7 @@ internal sealed class HistoryReader
         Version = words.NextOptional<ulong?>(
             word => ulong.Parse(word, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)),
         Status = words.NextOptional<int?>(word => int.Parse(word, CultureInfo.InvariantCulture)),
+        Condition = words.TrySkip("if") ? Precondition.Parse(words.Next()) : null,
         ExpiresAt = words.TrySkip("expires") ? words.NextNumber() : null,
         ExpirySlack = words.TrySkip("slack") ? words.NextNumber() : 0,
         Clocks = words.TrySkip("clocks") ? new ClockReadings(words.NextNumber(), words.NextNumber()) : null,

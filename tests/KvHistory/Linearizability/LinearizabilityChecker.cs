@@ -6,7 +6,8 @@ namespace KvHistory.Linearizability;
 /// history is linearizable if and only if each object's part of it is, which A. Horn and D. Kroening, "Faster
 /// linearizability checking via P-compositionality" (2015), make use of in the same way.
 /// <para>
-/// A key with values that expire is no register: <see cref="Promises.Expiry"/> judges it.
+/// A key with values that expire is no register: <see cref="Promises.Expiry"/> judges it. Conditions are left to
+/// <see cref="Conditions.ConditionChecker"/>: here a write that may have applied is like any other.
 /// </para>
 /// </summary>
 public static class LinearizabilityChecker

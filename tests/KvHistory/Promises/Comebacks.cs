@@ -13,7 +13,7 @@ public static class Comebacks
     public static IReadOnlyList<string> Objections(
         IReadOnlyCollection<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots, VersionBound bound)
     {
-        var writes = operations.Where(operation => operation.IsWrite && operation.Outcome != Outcome.Refused)
+        var writes = operations.Where(operation => operation.MayApply || operation.Condition is not null)
             .ToLookup(write => write.Key);
         var read = operations
             .Where(operation => operation is { Kind: OperationKind.Get, IsQuorum: true, Version: not null })
@@ -22,7 +22,7 @@ public static class Comebacks
         var held = snapshots.SelectMany(snapshot => snapshot.Entries.Select(entry => new Sight(
             entry.Key, entry.Value, snapshot.At, $"n{snapshot.Node} has {entry.Value}")));
         return [.. read.Concat(held)
-            .DistinctBy(sight => (sight.Key, sight.Entry.Version))
+            .DistinctBy(sight => (sight.Key, sight.Entry.Tag))
             .OrderBy(sight => sight.Key, StringComparer.Ordinal).ThenBy(sight => sight.At)
             .Select(sight => Objection(sight, [.. writes[sight.Key]], bound)).OfType<string>()];
     }
@@ -34,21 +34,22 @@ public static class Comebacks
             .Select(write => (Write: write, Later: Array.Find(writes, later => Replaced(write, later, sight))))
             .ToArray();
         return origins.Length > 0 && Array.TrueForAll(origins, origin =>
-            origin.Later is not null && sight.Entry.Version > bound.HighestAt(origin.Write.End))
+            origin.Later is not null && sight.Entry.Tag > bound.HighestAt(origin.Write.End))
             ? $"{sight.Key}: came back is {origins[0].Write}, although later there was {origins[0].Later}: "
                 + sight.Where
             : null;
     }
 
-    private static bool MayHaveWritten(Operation write, ReplicaEntry entry) =>
-        write.Value == entry.Value || (entry.Value is null && write.ExpiresAt is not null);
+    /// <summary>A ballot gives a key without a row a tombstone, whatever becomes of its write.</summary>
+    private static bool MayHaveWritten(Operation write, ReplicaEntry entry) => write.Value == entry.Value
+        || (entry.Value is null && (write.ExpiresAt is not null || write.Condition is not null));
 
     /// <summary>
     /// The store was done with the one when the other began. Without an answer it may still be at work.
     /// </summary>
     private static bool Replaced(Operation write, Operation later, Sight sight) =>
         write.IsAnswered && write.Precedes(later) && later is { IsAcknowledged: true, IsQuorum: true }
-        && later.End < sight.At && !(later.Version >= sight.Entry.Version);
+        && later.End < sight.At && !(later.Version >= sight.Entry.Tag);
 
     private sealed record Sight(string Key, ReplicaEntry Entry, long At, object Where);
 }

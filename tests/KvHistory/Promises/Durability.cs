@@ -28,6 +28,6 @@ public static class Durability
 
         int CopiesOf(Operation write) => snapshots.Count(snapshot =>
             replicasOf(write.Key).Contains(snapshot.Node)
-            && snapshot.Entries.TryGetValue(write.Key, out var entry) && entry.Version >= write.Version);
+            && snapshot.Entries.TryGetValue(write.Key, out var entry) && entry.Tag >= write.Version);
     }
 }

@@ -24,14 +24,15 @@ public static class Expiry
     private static IEnumerable<string> OfKey(Operation[] operations)
     {
         var writes = operations.Where(operation => operation.IsWrite && operation.Outcome != Outcome.Refused).ToArray();
-        var expiries = writes.Where(write => write is { Value: not null, ExpirySlack: 0 })
-            .ToDictionary(put => put.Value!, put => put.ExpiresAt);
+        var puts = writes.Where(write => write is { Value: not null, ExpirySlack: 0 }).ToDictionary(put => put.Value!);
         foreach (var read in operations.Where(operation => operation is { Kind: OperationKind.Get, Value: not null }))
         {
             if (read.Clocks?.RuleOut(read.ExpiresAt) == true)
                 yield return $"this had expired before the read began: {read}";
-            if (expiries.TryGetValue(read.Value!, out var expiresAt) && expiresAt != read.ExpiresAt)
-                yield return $"this was to expire {Text(expiresAt)}: {read}";
+            // Below a quorum a read may show another attempt of a conditional write, which has its own expiry.
+            if (puts.TryGetValue(read.Value!, out var put) && put.ExpiresAt != read.ExpiresAt
+                && (put.Condition is null || read.IsQuorum || read.Version == put.Version))
+                yield return $"this was to expire {Text(put.ExpiresAt)}: {read}";
         }
 
         var judged = operations.Where(operation => operation is { IsAcknowledged: true, IsQuorum: true });

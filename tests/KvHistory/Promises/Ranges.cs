@@ -4,7 +4,7 @@ namespace KvHistory.Promises;
 /// A range shows each key once, in order, and no more than its limit. A complete one misses nothing: that of the
 /// cluster is not older than what a majority had acknowledged before, that of a node not older than what all replicas
 /// had. One that breaks off promises nothing of what it has not shown. Values are judged as those of reads are
-/// (<see cref="RangeRead.Reads"/>).
+/// (<see cref="RangeRead.Reads"/>); that of the cluster never shows a write that had been refused before.
 /// </summary>
 public static class Ranges
 {
@@ -18,7 +18,13 @@ public static class Ranges
     {
         var writes = operations.Where(operation => operation.IsWrite && operation.Outcome != Outcome.Refused)
             .ToLookup(write => write.Key);
-        return [.. ranges.SelectMany(range => Disorder(range).Concat(Gaps(range)))];
+        var refused = operations.Where(operation => operation is { Kind: OperationKind.Put, MayApply: false })
+            .ToLookup(put => (put.Key, put.Value));
+        return [.. ranges.SelectMany(range => Disorder(range).Concat(Gaps(range)).Concat(Surfaced(range)))];
+
+        IEnumerable<string> Surfaced(RangeRead range) => range.Items.SelectMany(item => refused[(item.Key, item.Value)])
+            .Where(put => range.IsCluster && put.End < range.Start)
+            .Select(put => $"{range} has a value of {put.Key} that was not applied: {put}");
 
         IEnumerable<string> Gaps(RangeRead range)
         {

@@ -24,5 +24,5 @@ public static class ReplicaOrder
     }
 
     private static bool MayBecome(ReplicaEntry old, ReplicaEntry now) =>
-        now == old || (old.ExpiresAt is not null && now.Value is null);
+        now == old || (old.ExpiresAt is not null && now.Value is null && now.Tag == old.Tag);
 }

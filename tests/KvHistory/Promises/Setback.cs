@@ -17,11 +17,14 @@ public sealed record Setback(long At, Func<string, bool> Concerns)
     public IReadOnlyList<Operation> Before(IEnumerable<Operation> operations) =>
         [.. operations.Where(operation => operation.Start <= At).SelectMany(operation => AsOf(At, operation))];
 
-    /// <summary>What the later operations have to agree with, and those themselves.</summary>
+    /// <summary>
+    /// What the later operations have to agree with, and those themselves. A conditional write may survive a loss
+    /// without the state that it was checked against.
+    /// </summary>
     public IReadOnlyList<Operation> After(IEnumerable<Operation> operations) =>
     [
         .. operations.SelectMany(operation => !Concerns(operation.Key) || operation.Start > At ? [operation]
-            : BackTo is not { } backup ? Open(operation)
+            : BackTo is not { } backup ? Open(operation with { Condition = null })
             : operation.Start <= backup ? AsOf(backup, operation)
             : []),
     ];

@@ -29,9 +29,13 @@ public sealed class TimesToLive(IReadOnlyCollection<Operation> operations, IEnum
         var seen = _seen[(put.Key, put.Value)].Where(entry => entry.ExpiresAt is not null).ToList();
         if (put.ExpirySlack == 0 || seen.Count == 0)
             return put;
+        var own = seen.Find(entry => entry.Tag == put.Version);
+        // Each attempt of a conditional write has its own expiry, and a replica may hold one that did not apply.
+        if (put.Condition is not null)
+            return own is null ? put : put with { ExpiresAt = own.ExpiresAt, ExpirySlack = 0 };
         // A node that was alone corrects the expiry together with the version.
         var isFinal = seen.TrueForAll(entry => entry.ExpiresAt == seen[0].ExpiresAt);
-        var own = seen.Find(entry => entry.Version == put.Version) ?? seen.MinBy(entry => entry.ExpiresAt)!;
+        own ??= seen.MinBy(entry => entry.ExpiresAt)!;
         return put with { ExpiresAt = own.ExpiresAt, ExpirySlack = isFinal ? 0 : put.ExpirySlack };
     }
 }

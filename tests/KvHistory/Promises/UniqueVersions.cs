@@ -2,7 +2,7 @@ namespace KvHistory.Promises;
 
 /// <summary>
 /// A version is given out once: it belongs to one key and one value, or one deletion, for ever. The tombstone of a
-/// value that expires has the version of the value.
+/// value that expires has the version of the value. A lifted entry uses two: its tag and its ballot.
 /// </summary>
 public static class UniqueVersions
 {
@@ -24,7 +24,8 @@ public static class UniqueVersions
                 operation.Version!.Value, operation.Key, operation.Value, operation.ExpiresAt, operation));
         var inSnapshots = snapshots
             .SelectMany(snapshot => snapshot.Entries.Select(of => new Copy(snapshot.Node, of.Key, of.Value)))
-            .Select(copy => new Use(copy.Entry.Version, copy.Key, copy.Entry.Value, copy.Entry.ExpiresAt, copy));
+            .SelectMany(copy => new[] { copy.Entry.Version, copy.Entry.Tag }.Distinct()
+                .Select(version => new Use(version, copy.Key, copy.Entry.Value, copy.Entry.ExpiresAt, copy)));
         return [.. inOperations.Concat(inSnapshots)
             .GroupBy(use => (use.Version, emptied?.Contains((int)(use.Version & OrdinalMask)) == true ? use.Key : ""))
             .Select(ofVersion => (ofVersion.Key, Uses: Different(ofVersion)))
