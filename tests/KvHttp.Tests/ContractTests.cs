@@ -70,7 +70,6 @@ public sealed class ContractTests : IAsyncLifetime
     [Theory]
     [InlineData("GET", 200, "Range: bytes=0-1")]
     [InlineData("GET", 200, "If-Modified-Since: Fri, 01 Jan 2100 00:00:00 GMT")]
-    [InlineData("GET", 200, "If-Match: \"0000000000000000\"")]
     [InlineData("GET", 200, "Accept: text/html")]
     [InlineData("PUT", 201, "If-Modified-Since: Thu, 01 Jan 1970 00:00:00 GMT")]
     [InlineData("PUT", 201, "Range: bytes=0-1")]

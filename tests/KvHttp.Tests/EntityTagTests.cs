@@ -23,6 +23,7 @@ public sealed class EntityTagTests
     [InlineData(false)]
     [InlineData(false, "")]
     [InlineData(false, ",,")]
+    [InlineData(false, "\"a,*,b\"")]
     [InlineData(false, "00000000000000ff")]
     [InlineData(false, "\"00000000000000fe\"")]
     [InlineData(false, "\"00000000000000FF\"")]

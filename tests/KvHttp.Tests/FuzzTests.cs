@@ -18,7 +18,7 @@ public sealed class FuzzTests
         "Content-Length: ", "Content-Length: 5", "Content-Length: 5000000000",
         "Transfer-Encoding: chunked", "Transfer-Encoding: chunked, chunked",
         "Connection: close", "Connection: Upgrade", "Upgrade: h2c",
-        "Expect: 100-continue", "If-None-Match: *", "If-None-Match: \"",
+        "Expect: 100-continue", "If-None-Match: *", "If-None-Match: \"", "If-Match: ", "W/", "\"", ",",
         "5\r\nabcde\r\n", "0\r\n\r\n", "FFFFFFFFFFFFFFFF\r\n", ":", ";",
     ];
 

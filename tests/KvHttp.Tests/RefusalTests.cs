@@ -147,18 +147,31 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("PUT", "If-Match: *")]
-    [InlineData("PUT", "If-None-Match: *")]
-    [InlineData("PUT", "If-Match: \"0000000000000001\"")]
-    [InlineData("PUT", "If-Unmodified-Since: Thu, 01 Jan 1970 00:00:00 GMT")]
-    [InlineData("DELETE", "If-Match: \"0000000000000001\"")]
-    [InlineData("DELETE", "If-Unmodified-Since: Thu, 01 Jan 1970 00:00:00 GMT")]
-    public async Task AConditionalWriteIsRefusedRatherThanDoneUnconditionally(string method, string header)
+    [InlineData("condition-unsupported", "If-None-Match: \"0000000000000001\"")]
+    [InlineData("condition-unsupported", "If-None-Match: *, *")]
+    [InlineData("condition-unsupported", "If-None-Match:")]
+    [InlineData("condition-unsupported", "If-None-Match: *", "If-Match: *")]
+    [InlineData("condition-unsupported", "If-None-Match: *", "If-Unmodified-Since: Thu, 01 Jan 1970 00:00:00 GMT")]
+    [InlineData("condition-unsupported", "If-Unmodified-Since: Thu, 01 Jan 1970 00:00:00 GMT")]
+    [InlineData("bad-condition", "If-Match: 0000000000000001")]
+    [InlineData("bad-condition", "If-Match: \"0000000000000001")]
+    [InlineData("bad-condition", "If-Match: \"")]
+    [InlineData("bad-condition", "If-Match: \"a b\"")]
+    [InlineData("bad-condition", "If-Match: \"a\"\"b\"")]
+    [InlineData("bad-condition", "If-Match: w/\"a\"")]
+    [InlineData("bad-condition", "If-Match: \"a\", *")]
+    [InlineData("bad-condition", "If-Match: *", "If-Match: *")]
+    public async Task A_write_whose_condition_is_not_evaluated_is_refused(string problem, params string[] headers)
     {
-        var answer = await _listener.SendAsync(method, "/v0/entity?id=k", method == "PUT" ? "v" : null, header);
+        foreach (var (method, body) in new[] { ("PUT", "v"), ("DELETE", null) })
+        {
+            var answer = await _listener.SendAsync(method, "/v0/entity?id=k", body, headers);
 
-        Assert.Equal(400, answer.Status);
-        answer.Problem();
+            Assert.Equal(400, answer.Status);
+            Assert.EndsWith(":" + problem, answer.Problem().GetProperty("type").GetString());
+        }
+
+        Assert.Empty(_listener.Front.Requests);
     }
 
     [Fact]

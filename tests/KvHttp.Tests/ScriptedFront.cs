@@ -30,6 +30,9 @@ internal sealed class ScriptedFront
     {
         var (ack, from) = request.Quorum;
         var version = Version.Of(FirstMillisecond + _counter / 1000, _counter++ % 1000, 1);
+        var current = _entries.GetValueOrDefault(request.Key)?.Tag;
+        if (request.Condition?.Holds(current) == false)
+            return new ConditionFailed(current, ack, from);
         switch (request)
         {
             case PutEntity put:

@@ -24,4 +24,18 @@ internal static class QuorumRule
             return new ParameterError("ack", $"ack is {ack}, but only {from} replicas are asked (from)");
         return null;
     }
+
+    /// <summary>A conditional write is safe only if all ballots on its key use the same majorities.</summary>
+    /// <param name="given">As the request names it, with 0 for a part that it leaves out.</param>
+    /// <returns>Null, or what is wrong.</returns>
+    public static ParameterError? RequireDefault(Quorum given, int? defaultFrom, int nodes)
+    {
+        var usual = Quorum.Majority(Math.Min(defaultFrom ?? nodes, nodes));
+        var (name, value) = given.From != 0 && given.From != usual.From ? ("from", given.From)
+            : given.Ack != 0 && given.Ack != usual.Ack ? ("ack", given.Ack)
+            : (null, 0);
+        return name is null
+            ? null
+            : new ParameterError(name, $"{name} is {value}, but a conditional write uses the default quorum, {usual}");
+    }
 }

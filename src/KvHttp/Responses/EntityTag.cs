@@ -1,37 +1,76 @@
+using System.Buffers;
 using System.Globalization;
 using Microsoft.Extensions.Primitives;
 
 namespace KvHttp.Responses;
 
-/// <summary>Formats a version as an <c>ETag</c>, and matches it against conditional headers.</summary>
+/// <summary>Formats an <c>ETag</c>, and reads the lists of tags in conditional headers (RFC 9110, 8.8.3).</summary>
 internal static class EntityTag
 {
-    /// <summary>The version's 16 hex digits in quotes.</summary>
-    public static string Of(Version version) => string.Create(18, version.Value, static (text, value) =>
+    private const int Length = 18;
+
+    private static readonly SearchValues<char> HexDigits = SearchValues.Create("0123456789abcdef");
+
+    /// <summary>The tag's 16 hex digits in quotes.</summary>
+    public static string Of(Version tag) => string.Create(Length, tag.Value, static (text, value) =>
     {
         text[0] = '"';
         value.TryFormat(text[1..], out _, "x16", CultureInfo.InvariantCulture);
-        text[17] = '"';
+        text[^1] = '"';
     });
+
+    /// <summary>The inverse of <see cref="Of"/>. Null for any other text, so also for a weak tag.</summary>
+    public static Version? Parse(string text) =>
+        text is { Length: Length } and ['"', .., '"'] && !text.AsSpan()[1..^1].ContainsAnyExcept(HexDigits)
+            ? new Version(ulong.Parse(text.AsSpan()[1..^1], NumberStyles.HexNumber, CultureInfo.InvariantCulture))
+            : null;
+
+    /// <summary>True for any server's tag, strong or weak.</summary>
+    public static bool IsWellFormed(string text) => Opaque(text) is ['"', .. var inside, '"']
+        && !inside.ContainsAnyInRange('\0', ' ')
+        && !inside.ContainsAny('"', '\x7f');
 
     /// <summary>
     /// True if one of an <c>If-None-Match</c> header's tags is the entity's, or is the star. Weak tags match too
     /// (RFC 9110, 13.1.2).
     /// </summary>
-    public static bool Matches(StringValues condition, string tag)
+    /// <param name="tag">Null = the entity has none.</param>
+    public static bool Matches(StringValues condition, string? tag)
     {
-        foreach (var line in condition)
+        if (condition.Count == 0)
+            return false;
+        foreach (var element in Elements(condition))
         {
-            foreach (var range in line.AsSpan().Split(','))
-            {
-                var candidate = line.AsSpan()[range].Trim();
-                if (candidate.StartsWith("W/", StringComparison.Ordinal))
-                    candidate = candidate[2..];
-                if (candidate is "*" || candidate.SequenceEqual(tag))
-                    return true;
-            }
+            if (element is "*" || (tag is not null && Opaque(element).SequenceEqual(tag)))
+                return true;
         }
 
         return false;
     }
+
+    /// <summary>Splits a header's lines at the commas outside quotes, and drops empty elements.</summary>
+    public static List<string> Elements(StringValues header)
+    {
+        var elements = new List<string>();
+        foreach (var line in header)
+        {
+            var text = line.AsSpan();
+            for (var (start, end, isQuoted) = (0, 0, false); end <= text.Length; end++)
+            {
+                if (end < text.Length && (isQuoted || text[end] != ','))
+                {
+                    isQuoted ^= text[end] == '"';
+                    continue;
+                }
+
+                if (text[start..end].Trim(" \t") is { IsEmpty: false } element)
+                    elements.Add(element.ToString());
+                start = end + 1;
+            }
+        }
+
+        return elements;
+    }
+
+    private static ReadOnlySpan<char> Opaque(ReadOnlySpan<char> tag) => tag is ['W', '/', .. var rest] ? rest : tag;
 }

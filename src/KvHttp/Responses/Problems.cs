@@ -21,9 +21,28 @@ internal static class Problems
     public static ProblemDocument NoSuchRoute(string path) =>
         new(Kind + "no-such-route", "No Such Route", 400, $"{path} is no route of this API");
 
-    public static ProblemDocument ConditionUnsupported(string header) => new(
+    public static ProblemDocument ConditionUnsupported(string condition) => new(
         Kind + "condition-unsupported", "Condition Unsupported", 400,
-        $"this server does not evaluate {header} here, and the request must not be carried out without");
+        $"a write does not support {condition}: send either If-Match or If-None-Match: *");
+
+    public static readonly ProblemDocument BadCondition = new(
+        Kind + "bad-condition", "Bad Condition", 400,
+        "If-Match must be * or a list of ETags, each in its double quotes");
+
+    public static readonly ProblemDocument ReadConditionFailed =
+        ConditionFailed("the condition in If-Match or If-Unmodified-Since does not hold");
+
+    public static ProblemDocument WriteConditionFailed(ConditionFailed reply) => ConditionFailed(
+        reply.Tag is { } tag
+            ? $"the condition does not hold: the key has a value with the ETag {tag}"
+            : "the condition does not hold: the key has no value",
+        "not-applied");
+
+    public static ProblemDocument Unsupported(ClientRequest request, Unsupported reply) =>
+        new(Kind + "not-implemented", "Not Implemented", 501, reply.Detail)
+        {
+            Outcome = request is PutEntity or DeleteEntity ? "not-applied" : null,
+        };
 
     /// <summary>The bytes are a part of a value, and would replace the whole.</summary>
     public static readonly ProblemDocument PartUnsupported = new(
@@ -131,6 +150,9 @@ internal static class Problems
 
     public static ProblemDocument NoReport(TimeSpan patience) =>
         new(Kind + "no-report", "No Report", 504, $"the node has made no report within {Seconds(patience)}");
+
+    private static ProblemDocument ConditionFailed(string detail, string? outcome = null) =>
+        new(Kind + "precondition-failed", "Precondition Failed", 412, detail) { Outcome = outcome };
 
     private static ProblemDocument VersionNotSupported(string detail) =>
         new(Kind + "version-not-supported", "HTTP Version Not Supported", 505, detail);

@@ -23,7 +23,7 @@ internal sealed class EntityCheck(HttpSettings settings)
         if (Operations.OfEntity(context.Request.Method) is not { } operation)
             return Problems.MethodNotAllowed(context.Request.Method, Allow);
         return CheckParameters(operation, context.Request.QueryString, out options)
-            ?? (operation == Operation.Get ? null : CheckConditions(context.Request.Headers))
+            ?? (operation == Operation.Get ? null : CheckCondition(context.Request.Headers, ref options))
             ?? (operation == Operation.Put ? CheckContent(context.Request.Headers) : null);
     }
 
@@ -60,12 +60,17 @@ internal sealed class EntityCheck(HttpSettings settings)
         return ttl > long.MaxValue - now ? null : now + ttl;
     }
 
-    /// <summary>A write whose condition is not evaluated must not be done (RFC 9110, 13.1).</summary>
-    private static ProblemDocument? CheckConditions(IHeaderDictionary headers) =>
-        headers.IfMatch.Count > 0 ? Problems.ConditionUnsupported("If-Match")
-        : headers.IfNoneMatch.Count > 0 ? Problems.ConditionUnsupported("If-None-Match")
-        : headers.IfUnmodifiedSince.Count > 0 ? Problems.ConditionUnsupported("If-Unmodified-Since")
-        : null;
+    private ProblemDocument? CheckCondition(IHeaderDictionary headers, ref EntityOptions options)
+    {
+        if (WriteConditions.Parse(headers, out var condition) is { } problem)
+            return problem;
+        if (condition is null)
+            return null;
+        if (QuorumRule.RequireDefault(options.Given, settings.CurrentDefaultFrom, settings.NodesInRing()) is { } unfit)
+            return Problems.BadParameter(unfit);
+        options = options with { Condition = condition, Given = default };
+        return null;
+    }
 
     private ProblemDocument? CheckContent(IHeaderDictionary headers) =>
         headers.ContentRange.Count > 0 ? Problems.PartUnsupported

@@ -11,14 +11,18 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="PutEntity.TimeToLive"/>
     public long? TimeToLive { get; init; }
 
+    /// <inheritdoc cref="ClientRequest.Condition"/>
+    public Condition? Condition { get; init; }
+
     public ClientRequest ToRequest(ReadOnlyMemory<byte> value) => Operation switch
     {
         Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt)
         {
             Given = Given,
             TimeToLive = TimeToLive,
+            Condition = Condition,
         },
-        Operation.Delete => new DeleteEntity(Key, Quorum, Timeout) { Given = Given },
+        Operation.Delete => new DeleteEntity(Key, Quorum, Timeout) { Given = Given, Condition = Condition },
         _ => new GetEntity(Key, Quorum, Timeout) { Given = Given },
     };
 }

@@ -23,12 +23,20 @@ internal static class EntityReply
         switch (reply)
         {
             case Found found:
-                return WriteFound(context, status, found.Entry, time.GetUtcNow());
+                return WriteFound(context, found.Entry, time.GetUtcNow());
             case Written written:
                 if (request is PutEntity)
-                    AddVersion(context, written.Version, time.GetUtcNow());
+                    AddValidators(context, written.Version, time.GetUtcNow());
+                else if (request.Condition is not null)
+                    context.Response.Headers.ETag = EntityTag.Of(written.Version);
                 context.Send(status, contentLength: 0);
                 return default;
+            case ConditionFailed failed:
+                if (failed.Tag is { } current)
+                    context.Response.Headers.ETag = EntityTag.Of(current);
+                return context.RefuseAsync(Problems.WriteConditionFailed(failed));
+            case Unsupported unsupported:
+                return context.RefuseAsync(Problems.Unsupported(request, unsupported));
             case NotEnoughReplicas few:
                 return context.RefuseAsync(Problems.NotEnoughReplicas(request, few));
             case Unavailable unavailable:
@@ -38,26 +46,34 @@ internal static class EntityReply
         }
     }
 
-    private static ValueTask WriteFound(HttpContext context, int status, Entry entry, DateTimeOffset time)
+    private static ValueTask WriteFound(HttpContext context, Entry entry, DateTimeOffset time)
     {
-        var tag = AddVersion(context, entry.Version, time);
-        if (!EntityTag.Matches(context.Request.Headers.IfNoneMatch, tag))
-            return context.SendAsync(status, Octets, entry.Value);
-        context.Send(status: 304, contentLength: null);
+        var (tag, modified) = AddValidators(context, entry.Tag, time);
+        var status = ReadConditions.Evaluate(context.Request.Headers, tag, modified);
+        return status == 200 ? context.SendAsync(status, Octets, entry.Value) : WriteUnmet(context, status);
+    }
+
+    /// <summary>Answers a read whose condition does not hold.</summary>
+    /// <param name="status">304 or 412.</param>
+    public static ValueTask WriteUnmet(HttpContext context, int status)
+    {
+        if (status == 412)
+            return context.RefuseAsync(Problems.ReadConditionFailed);
+        context.Send(status, contentLength: null);
         return default;
     }
 
     /// <summary>
-    /// Keeps <c>Last-Modified</c> at or before <c>Date</c> (RFC 9110, 8.8.2.1), even if the version comes from a node
+    /// Keeps <c>Last-Modified</c> at or before <c>Date</c> (RFC 9110, 8.8.2.1), even if the tag comes from a node
     /// whose clock is ahead. Sets <c>Date</c> too, because Kestrel's value is up to a second old.
     /// </summary>
-    private static string AddVersion(HttpContext context, Version version, DateTimeOffset time)
+    private static (string Tag, long Modified) AddValidators(HttpContext context, Version tag, DateTimeOffset time)
     {
-        var tag = EntityTag.Of(version);
         var (now, headers) = (time.ToUnixTimeSeconds(), context.Response.Headers);
-        headers.ETag = tag;
+        var (text, modified) = (EntityTag.Of(tag), Math.Min(tag.Milliseconds / 1000, now));
+        headers.ETag = text;
         headers.Date = Dates.Of(now);
-        headers.LastModified = Modifications.Of(Math.Min(version.Milliseconds / 1000, now));
-        return tag;
+        headers.LastModified = Modifications.Of(modified);
+        return (text, modified);
     }
 }

@@ -77,7 +77,7 @@ internal sealed class EntityRoute(
         }
         finally
         {
-            var isServed = reply is not (null or NotEnoughReplicas or Unavailable);
+            var isServed = reply is not (null or NotEnoughReplicas or Unavailable or Unsupported);
             gate.Leave(isServed ? _time.GetElapsedTime(began) : null);
         }
     }

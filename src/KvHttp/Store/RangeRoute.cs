@@ -21,9 +21,13 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
 
     private readonly RangeCheck _check = new(settings);
 
-    public ValueTask HandleAsync(HttpContext context) => _check.Check(context, out var request) is { } problem
-        ? context.RefuseAsync(problem)
-        : AnswerAsync(context, request!);
+    public ValueTask HandleAsync(HttpContext context)
+    {
+        if (_check.Check(context, out var request) is { } problem)
+            return context.RefuseAsync(problem);
+        var status = ReadConditions.Evaluate(context.Request.Headers, tag: null, modified: null);
+        return status == 200 ? AnswerAsync(context, request!) : EntityReply.WriteUnmet(context, status);
+    }
 
     private async ValueTask AnswerAsync(HttpContext context, RangeEntities request)
     {

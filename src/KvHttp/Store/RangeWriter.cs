@@ -55,7 +55,7 @@ internal static class RangeWriter
         Span<byte> escaped = stackalloc byte[LongestEscape * Key.MaxBytes];
         JavaScriptEncoder.UnsafeRelaxedJsonEscaping.EncodeUtf8(entry.Key.Utf8.Span, escaped, out _, out var length);
         Span<byte> version = stackalloc byte[VersionSize];
-        entry.Version.Value.TryFormat(version, out _, "x16", CultureInfo.InvariantCulture);
+        entry.Tag.Value.TryFormat(version, out _, "x16", CultureInfo.InvariantCulture);
         var base64 = Base64.GetMaxEncodedToUtf8Length(entry.Value.Length);
 
         WriteHead(

@@ -12,6 +12,8 @@ internal static class StatusOf
         (GetEntity, NotFound) => 404,
         (PutEntity, Written) => 201,
         (DeleteEntity, Written) => 202,
+        (PutEntity or DeleteEntity, ConditionFailed) => 412,
+        (_, Unsupported) => 501,
         (_, Unavailable) => 503,
         (_, NotEnoughReplicas) => 504,
         _ => throw new InvalidOperationException($"{reply.GetType().Name} is no answer to {request.GetType().Name}"),

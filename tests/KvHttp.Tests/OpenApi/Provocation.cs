@@ -13,14 +13,15 @@ internal static class Provocation
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
         if (path == "/v0/entities")
             listener.Front.Answer = _ => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3);
-        else if (status is "200" or "304")
+        else if (status is "200" or "202" or "304" or "412")
             await listener.SendAsync("PUT", "/v0/entity?id=k", "v");
         if (problem != "no-report")
             listener.Reporter.Answer = Report;
         Prepare(listener, problem);
 
         var target = path + (problem == "bad-parameter" ? "" : "?id=k&start=k");
-        var body = method == "PUT" && problem is not ("length-required" or "value-too-large") ? "v" : null;
+        var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
+            && problem != "transfer-encoding-unsupported" ? "v" : null;
         return await listener.SendAsync(method, target, body, HeadersFor(status, problem));
     }
 
@@ -71,6 +72,9 @@ internal static class Provocation
             case "unavailable":
                 listener.Front.Answer = _ => new Unavailable("it is full", TimeSpan.FromSeconds(1));
                 break;
+            case "not-implemented":
+                listener.Front.Answer = _ => new Unsupported("the storage of node-b cannot keep tags");
+                break;
             case "not-enough-replicas":
                 listener.Front.Answer = _ => new NotEnoughReplicas(2, 1, 3, OutcomeUnknown: true, "node-b is down");
                 break;
@@ -80,7 +84,11 @@ internal static class Provocation
     private static string[] HeadersFor(string status, string problem) => (status, problem) switch
     {
         ("304", _) => ["If-None-Match: *"],
-        (_, "condition-unsupported") => ["If-Match: *"],
+        ("202", _) => ["If-Match: *"],
+        ("412", _) => ["If-Match: \"other\""],
+        (_, "condition-unsupported") => ["If-None-Match: \"other\""],
+        (_, "bad-condition") => ["If-Match: unquoted"],
+        (_, "transfer-encoding-unsupported") => ["Transfer-Encoding: gzip, chunked"],
         (_, "part-unsupported") => ["Content-Range: bytes 0-0/3"],
         (_, "content-encoding-unsupported") => ["Content-Encoding: gzip"],
         (_, "value-too-large") => [$"Content-Length: {Listener.Settings.MaxValueSize + 1}"],

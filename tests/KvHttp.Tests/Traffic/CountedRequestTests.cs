@@ -26,6 +26,25 @@ public sealed class CountedRequestTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_condition_that_does_not_hold_is_no_failure()
+    {
+        Assert.Equal(412, (await _listener.SendAsync("PUT", "/v0/entity?id=k", "v", "If-Match: *")).Status);
+
+        await Counts("put ok");
+    }
+
+    [Fact]
+    public async Task A_request_that_the_ring_does_not_support_is_not_counted()
+    {
+        _listener.Front.Answer = request => request is GetEntity ? new NotFound(2, 3) : new Unsupported("no tags");
+
+        await _listener.SendAsync("PUT", "/v0/entity?id=k", "v", "If-Match: *");
+        await _listener.SendAsync("GET", "/v0/entity?id=k");
+
+        await Counts("get ok");
+    }
+
+    [Fact]
     public async Task OneThatTooFewReplicasAnswerHasFailed()
     {
         _listener.Front.Answer = _ => TooFew;
