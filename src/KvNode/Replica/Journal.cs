@@ -14,7 +14,7 @@ namespace KvNode.Replica;
 /// </summary>
 /// <param name="recovered">Completes when writes are accepted; fails if the first recovery fails.</param>
 internal sealed class Journal(
-    NodeContext node, IEntryState state, StorageSettings settings, JournalProgress progress,
+    NodeContext node, IEntryState state, OpenPromises promises, StorageSettings settings, JournalProgress progress,
     TaskCompletionSource recovered) : UntypedActor, IWithTimers
 {
     public const string Name = "journal";
@@ -23,6 +23,7 @@ internal sealed class Journal(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Backoff _backoff = settings.NewBackoff();
     private readonly WriteGroups _groups = new(settings.GroupSize, settings.MemtableSize);
+    private readonly JournalAdmission _admission = new(state, settings.MemtableSize);
 
     /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
     private readonly List<JournalRefusal> _unsure = [];
@@ -39,7 +40,6 @@ internal sealed class Journal(
     /// <summary>True while a flush may be under way whose event number is that of a replaced log.</summary>
     private bool _isTrimStale;
 
-    private bool _hasEverFailed;
     private long _committingSince;
     private long _unflushed = (long)(settings.FlushAfterEvents * settings.FlushHeadStart);
 
@@ -85,8 +85,8 @@ internal sealed class Journal(
                 _events.Tell(message, Self);
                 _flusher.Forward(message);
                 break;
-            case TrimLog when _fault is null && !_isTrimStale:
-                _events.Forward(message);
+            case TrimLog trim when _fault is null && !_isTrimStale:
+                Trim(trim.SequenceNr);
                 break;
             case TrimLog:
                 _isTrimStale = false;
@@ -139,12 +139,12 @@ internal sealed class Journal(
     private void OpenLog()
     {
         var mayLoseItsEnd = !settings.Fsync;
-        _events = Context.ActorOf(Props.Create(() => new JournalLog(state, mayLoseItsEnd, progress)));
+        _events = Context.ActorOf(Props.Create(() => new JournalLog(state, promises, mayLoseItsEnd, progress)));
     }
 
     private void Take(JournalWrite write)
     {
-        if ((_fault ?? _groups.Refusal ?? StateIsFull() ?? PurgeIsStale(write.Entry)) is { } reason)
+        if ((_fault ?? _groups.Refusal ?? _admission.Refusal(write.Entry)) is { } reason)
         {
             write.Replica.Tell(new JournalRefusal(write, reason), Self);
             return;
@@ -154,25 +154,16 @@ internal sealed class Journal(
         Commit();
     }
 
-    private string? StateIsFull() => state.IsFull
-        ? $"the state is full: {settings.MemtableSize} bytes wait to be flushed to {state.Table.Place}"
-        : null;
-
-    /// <summary>A replay may have applied a refused write just after the replica decided to purge its key.</summary>
-    private string? PurgeIsStale(Entry entry)
+    /// <summary>
+    /// Only the journal has the open promises, so the trim stops before them. They are journaled again, and the next
+    /// trim takes their old events.
+    /// </summary>
+    private void Trim(long upTo)
     {
-        if (!entry.IsPurge || !_hasEverFailed)
-            return null;
-        try
-        {
-            return state.TryFind(entry.Key, entry.Version, out var held) && held?.Version > entry.Version
-                ? $"'{entry.Key}' was written while the journal was reopened"
-                : null;
-        }
-        catch (EntryTableException e)
-        {
-            return e.Message;
-        }
+        var kept = promises.All.Where(promise => promise.SequenceNr <= upTo).ToList();
+        _events.Forward(new TrimLog(kept.Count == 0 ? upTo : kept.Min(promise => promise.SequenceNr) - 1));
+        foreach (var promise in kept)
+            Take(new JournalWrite(Entry.Promise(promise.Key, promise.Ballot), ActorRefs.Nobody, ActorRefs.Nobody));
     }
 
     private void Commit()
@@ -200,7 +191,7 @@ internal sealed class Journal(
         Commit();
         try
         {
-            state.Apply(group.Entries, sequenceNr);
+            promises.Apply(state, group.Entries, sequenceNr);
         }
         catch (EntryTableException e)
         {
@@ -256,7 +247,7 @@ internal sealed class Journal(
             return;
         }
 
-        _hasFailed = _hasEverFailed = true;
+        _hasFailed = _admission.HasReplayed = true;
         var pause = _backoff.Next();
         _log.Error(ReplicaEvents.JournalFailed, pause.TotalMilliseconds, cause.Message);
         Timers.StartSingleTimer("open", OpenAgain.Instance, pause);

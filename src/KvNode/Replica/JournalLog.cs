@@ -26,6 +26,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     private static readonly TimeSpan TrimPause = TimeSpan.FromMilliseconds(100);
 
     private readonly IEntryState _state;
+    private readonly OpenPromises _promises;
     private readonly bool _mayLoseItsEnd;
     private readonly RecoveryCheck _check;
     private readonly JournalProgress _progress;
@@ -55,11 +56,12 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     private IActorRef _asker = ActorRefs.Nobody;
 
     /// <param name="mayLoseItsEnd">Whether a machine crash may have lost events that the state already holds.</param>
-    public JournalLog(IEntryState state, bool mayLoseItsEnd, JournalProgress progress)
+    public JournalLog(IEntryState state, OpenPromises promises, bool mayLoseItsEnd, JournalProgress progress)
     {
         progress.Opening();
         _progress = progress;
         _state = state;
+        _promises = promises;
         _mayLoseItsEnd = mayLoseItsEnd;
         _check = new RecoveryCheck(state.Mark, state.Table.Place);
         _onCommitted = _ => OnCommitted();
@@ -145,8 +147,12 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
         if (_deleted < 0)
             _deleted = LastSequenceNr - 1;
         if (!_check.TryAdvance(LastSequenceNr))
+        {
+            _promises.Record(group.Entries, LastSequenceNr);
             return;
-        _state.Apply(group.Entries, LastSequenceNr);
+        }
+
+        _promises.Apply(_state, group.Entries, LastSequenceNr);
         _replayed += group.Entries.Count;
     }
 

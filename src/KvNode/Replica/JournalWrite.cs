@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages;
+using KvMessages.Replica;
 
 namespace KvNode.Replica;
 
@@ -14,4 +15,8 @@ namespace KvNode.Replica;
 /// <param name="IsReplacement">Whether reads of the key must wait until the write's outcome is certain.</param>
 internal sealed record JournalWrite(
     Entry Entry, IActorRef Replica, IActorRef Asker, bool IsShown = false, bool IsReplacement = false)
-    : INoSerializationVerificationNeeded;
+    : INoSerializationVerificationNeeded
+{
+    /// <summary>For a promise, the request that is answered after the commit.</summary>
+    public PrepareReplica? Prepare { get; init; }
+}

@@ -17,6 +17,11 @@ internal sealed record LocalReplica
     /// <summary>The <see cref="Replica.Journal"/>.</summary>
     public required IActorRef Journal { get; init; }
 
+    public required OpenPromises Promises { get; init; }
+
+    /// <summary>An upper bound on the versions that are stored or promised.</summary>
+    public Version Highest => Promises.All.Select(promise => promise.Ballot).Append(State.Highest).Max();
+
     /// <summary>The <see cref="JournalSyncer"/>; null if each commit is synced.</summary>
     public IActorRef? Syncer { get; init; }
 

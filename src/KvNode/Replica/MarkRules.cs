@@ -23,9 +23,9 @@ internal static class MarkRules
                 ? new ReplicaFailed($"the repair is out of date: settled is {mark.Settled}, not {repair.Settled}")
                 : null,
             // A read has found an entry elsewhere that this replica would hold unless the key had been deleted.
-            WriteReplica { IsWriteBack: true, Ring: not 0 } read =>
+            WriteReplica { IsWriteBack: true, Ring: not 0, MustHold: false } read =>
                 version < mark.Settled && held is null ? OfDeleted(read.Entry) : null,
-            // A client's write, a replacement or a hint.
+            // A client's write, a replacement, a lift or a hint.
             _ => version < mark.Floor ? new Superseded(mark.Floor, MayHaveBeenShown: true) : null,
         };
 

@@ -39,8 +39,9 @@ internal static class ReplicaStartup
             }
             : BufferedStateStartup.Start(system, table, damage, settings, sync, stopping);
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var promises = new OpenPromises();
         var journal = system.ActorOf(
-            Props.Create(() => new Journal(node, state, settings, progress, recovered)), Journal.Name);
+            Props.Create(() => new Journal(node, state, promises, settings, progress, recovered)), Journal.Name);
         await recovered.Task;
         var syncer = settings.Fsync ? null : StartSyncer(node, state, sync, progress, settings.SyncInterval);
         var index = (StampIndex)state.Index;
@@ -51,6 +52,7 @@ internal static class ReplicaStartup
             State = state,
             Table = table,
             Journal = journal,
+            Promises = promises,
             Syncer = syncer,
             Damage = damage,
             Late = new LateRequests(system.Scheduler),
@@ -64,8 +66,8 @@ internal static class ReplicaStartup
         NodeContext node, StorageSettings settings, LocalReplica store, HybridClock clock, LoneWrites lone,
         TimeSpan flushTimeout)
     {
-        var (system, table, highest) = (node.System, store.State.Table, store.State.Highest);
-        // The clock must not repeat a stored version, even if the file with its ceiling is lost.
+        var (system, table, highest) = (node.System, store.State.Table, store.Highest);
+        // The clock must not repeat a stored version or ballot, even if the file with its ceiling is lost.
         if (!clock.TryObserve(highest))
         {
             system.Log.Warning(

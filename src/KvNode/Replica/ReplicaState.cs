@@ -3,20 +3,21 @@ using KvMessages;
 namespace KvNode.Replica;
 
 /// <summary>
-/// Decides what a partition's replica does with a write; the actor does the lookups and the writing. It tracks the
-/// entries being journaled, which only later writes are compared with, and the versions that reads may have seen here.
-/// A coordinator may restamp an entry only if enough replicas know that no read has seen it (<c>WriteQuorum</c>).
+/// The memory of a partition's replica, by which its <see cref="ReplicaRules"/> go: the entries and promises being
+/// journaled, the versions that reads may have seen here, and the ballots that were promised. A coordinator may restamp
+/// an entry only if enough replicas know that no read has seen it (<c>WriteQuorum</c>).
 /// </summary>
-/// <param name="highest">An upper bound on the partition's versions. Any version up to it may have been read.</param>
+/// <param name="highest">Any version up to this one may be stored, and may have been read or promised.</param>
 internal sealed class ReplicaState(Version highest)
 {
-    /// <summary>The newest entry of each key that is being journaled.</summary>
+    /// <summary>The newest entry or promise of each key that is being journaled.</summary>
     private readonly Dictionary<Key, Entry> _journaling = [];
 
     /// <summary>Keys whose entry is being rewritten under a newer version. Reads of them must wait.</summary>
     private readonly HashSet<Key> _replacing = [];
 
     private readonly ShownVersions _shown = new(highest);
+    private readonly PromisedBallots _ballots = new(highest);
 
     /// <summary>An upper bound on the versions that are stored or being journaled.</summary>
     private Version _highest = highest;
@@ -25,6 +26,9 @@ internal sealed class ReplicaState(Version highest)
     public bool IsBeingReplaced(Key key) => _replacing.Count > 0 && _replacing.Contains(key);
 
     public bool IsJournaling(Key key) => _journaling.ContainsKey(key);
+
+    /// <summary>The key's highest version or ballot that is being journaled, or <see cref="Version.None"/>.</summary>
+    public Version JournalingOf(Key key) => _journaling.GetValueOrDefault(key)?.Version ?? Version.None;
 
     /// <summary>Whether the entry is the partition's newest, so the stored one need not be looked up.</summary>
     public bool IsNewest(Entry incoming) => incoming.Version > _highest;
@@ -52,23 +56,36 @@ internal sealed class ReplicaState(Version highest)
             return WriteDecision.Superseded;
         if (_journaling.ContainsKey(incoming.Key))
             return WriteDecision.Wait;
-        return !_shown.MayHave(replaced) && incoming.Restamp(replaced).Equals(held)
-            ? WriteDecision.Journal
-            : WriteDecision.Superseded;
+        var isUnseen = !_shown.MayHave(replaced) && !MayHavePromisedAbove(incoming.Key, replaced);
+        return isUnseen && incoming.Restamp(replaced).Equals(held) ? WriteDecision.Journal : WriteDecision.Superseded;
     }
 
     /// <summary>Records that a read has seen the version.</summary>
     public void Show(Version version) => _shown.Add(version);
+
+    /// <summary>Records that a read or a ballot has seen the entry.</summary>
+    public void Show(Entry entry) => _shown.Add(entry);
+
+    /// <inheritdoc cref="ShownVersions.VersionsOf"/>
+    public IReadOnlyList<Version> ShownAs(Version tag) => _shown.VersionsOf(tag);
+
+    /// <summary>Whether <see cref="ShownAs"/> may be incomplete.</summary>
+    public bool MayHaveForgotten(Version tag) => _shown.MayHaveForgotten(tag);
+
+    /// <inheritdoc cref="PromisedBallots.MayBeAbove"/>
+    public bool MayHavePromisedAbove(Key key, Version version) => _ballots.MayBeAbove(key, version);
 
     /// <summary>False if no read has seen this version here and none will, as a newer one is stored.</summary>
     /// <param name="version">The version of the refused write.</param>
     /// <param name="held">The stored entry that supersedes it.</param>
     public bool MayHaveShown(Version version, Entry held) => held.Version == version || _shown.MayHave(version);
 
-    /// <summary>Records that the entry is being journaled.</summary>
+    /// <summary>Records that the entry or promise is being journaled.</summary>
     public void Begin(Entry entry)
     {
         _journaling[entry.Key] = entry;
+        if (entry.IsPromise)
+            _ballots.Add(entry.Key, entry.Version);
         if (entry.Version > _highest)
             _highest = entry.Version;
     }
@@ -80,13 +97,22 @@ internal sealed class ReplicaState(Version highest)
         _replacing.Add(entry.Key);
     }
 
-    /// <summary>Records that the entry was committed or refused.</summary>
+    /// <summary>Records that the entry was committed.</summary>
     public void End(Entry entry)
     {
         if (_journaling.TryGetValue(entry.Key, out var newest) && ReferenceEquals(newest, entry))
             _journaling.Remove(entry.Key);
         // No write of this key was in flight when the replacement began, so the replacement ends first.
         _replacing.Remove(entry.Key);
+    }
+
+    /// <summary>Records that the journal has refused the entry, which may reach the state all the same.</summary>
+    public void EndUnsure(Entry entry)
+    {
+        // A read could then confirm its version, and leave no record of its tag.
+        if (entry.IsLifted)
+            _shown.Forget(entry.Version);
+        End(entry);
     }
 
     /// <summary>

@@ -17,9 +17,10 @@ internal sealed class Replicas : UntypedActor
     /// <param name="publish">Called with the reference of each replica.</param>
     public Replicas(HybridClock clock, LocalReplica store, Action<int, IActorRef> publish)
     {
+        var highest = store.Highest;
         for (var partition = 0; partition < _replicas.Length; partition++)
         {
-            var props = PartitionReplica.Props(clock, store, new ReplicaState(store.State.Highest));
+            var props = PartitionReplica.Props(clock, store, new ReplicaState(highest));
             _replicas[partition] = Context.ActorOf(props.WithDispatcher(Dispatcher), NameOf(partition));
             publish(partition, _replicas[partition]);
         }
@@ -31,6 +32,8 @@ internal sealed class Replicas : UntypedActor
     {
         if (message is ReplicaRequest request)
             _replicas[request.Key.Partition].Forward(request);
+        else if (message is ServeWaiting waiting)
+            _replicas[waiting.Key.Partition].Forward(waiting);
         else
             Unhandled(message);
     }

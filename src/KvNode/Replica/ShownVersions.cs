@@ -1,3 +1,5 @@
+using KvMessages;
+
 namespace KvNode.Replica;
 
 /// <summary>
@@ -16,23 +18,44 @@ public sealed class ShownVersions(Version bound)
     /// <summary>A ring buffer, allocated on first use.</summary>
     private Version[]? _shown;
 
+    /// <summary>The tags of the lifted entries in <see cref="_shown"/>; null until there is one.</summary>
+    private Version[]? _tags;
+
     private int _next;
 
     /// <summary>Whether the version is among those remembered as stored and read here.</summary>
     public bool Has(Version version) => _shown is not null && Array.IndexOf(_shown, version) >= 0;
 
-    /// <summary>False if no read has seen the version here.</summary>
-    public bool MayHave(Version version) => version <= bound || Has(version);
+    /// <summary>False if no read has seen the version here, not even as the tag of a lifted entry.</summary>
+    public bool MayHave(Version version) =>
+        MayHaveForgotten(version) || Has(version) || (_tags is not null && Array.IndexOf(_tags, version) >= 0);
 
     /// <summary>Records that a read has seen the version.</summary>
-    public void Add(Version version)
+    public void Add(Version version) => Add(version, Version.None);
+
+    /// <summary>Records that a read has seen the entry.</summary>
+    internal void Add(Entry entry) => Add(entry.Version, entry.IsLifted ? entry.Tag : Version.None);
+
+    internal bool MayHaveForgotten(Version tag) => tag <= bound;
+
+    /// <summary>Any version up to this one may be seen without a record of it.</summary>
+    internal void Forget(Version upTo) => bound = upTo > bound ? upTo : bound;
+
+    /// <summary>The remembered versions under which the entry with this tag was seen.</summary>
+    internal IReadOnlyList<Version> VersionsOf(Version tag) => _shown is null || tag == Version.None
+        ? []
+        : [.. _shown.Where((version, index) => version == tag || _tags?[index] == tag)];
+
+    private void Add(Version version, Version tag)
     {
-        if (MayHave(version))
+        if (MayHaveForgotten(version) || Has(version))
             return;
         _shown ??= new Version[Capacity];
-        if (_shown[_next] > bound)
-            bound = _shown[_next];
+        if (tag != Version.None)
+            _tags ??= new Version[Capacity];
+        Forget(_shown[_next]);
         _shown[_next] = version;
+        _tags?[_next] = tag;
         _next = (_next + 1) % Capacity;
     }
 }

@@ -4,7 +4,7 @@ using KvMessages.Replica;
 
 namespace KvNode.Replica;
 
-/// <summary>Requests that wait for a journal write of their key to end.</summary>
+/// <summary>Requests that wait for a journal write of their key to end, or for its promise to be closed.</summary>
 internal sealed class WaitingRequests
 {
     private readonly Dictionary<Key, List<(ReplicaRequest Request, IActorRef Asker)>> _byKey = [];

@@ -80,7 +80,8 @@ public sealed class FlushTurnTests() : ActorTest(StillTime)
     {
         var (node, recovered) = (TestNode.In(Sys), new TaskCompletionSource());
         var progress = Samples.Progress();
-        var journal = Sys.ActorOf(Props.Create(() => new Journal(node, _state, settings, progress, recovered)));
+        var journal = Sys.ActorOf(
+            Props.Create(() => new Journal(node, _state, new OpenPromises(), settings, progress, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
         return journal;
     }

@@ -64,7 +64,8 @@ public sealed class JournalTrimTests() : ActorTest(StillTime)
 
     private IActorRef BeginTrim()
     {
-        var log = ChildActorOf(Props.Create(() => new JournalLog(_state, false, Storage.Samples.Progress())));
+        var log = ChildActorOf(
+            Props.Create(() => new JournalLog(_state, new OpenPromises(), false, Storage.Samples.Progress())));
         ExpectMsg<LogRecovered>();
         ExpectMsg<LogWritten>();
         Commit(log, Events);

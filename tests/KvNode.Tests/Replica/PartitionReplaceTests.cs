@@ -52,7 +52,9 @@ public sealed class PartitionReplaceTests : PartitionTest
         Write(_replica, Value(7));
         var replica = Start();
 
-        Assert.Equal(new Superseded(Value(7).Version, MayHaveBeenShown: true), Write(replica, Value(5)));
+        Assert.Equal(
+            new Superseded(Value(7).Version, MayHaveBeenShown: true) { IsPromised = true },
+            Write(replica, Value(5)));
         Assert.Equal(new Journaled(Value(8).Version), Write(replica, Value(8)));
         Write(replica, Value(10));
         Assert.Equal(new Superseded(Value(10).Version), Write(replica, Value(8)));
@@ -65,7 +67,7 @@ public sealed class PartitionReplaceTests : PartitionTest
 
         Assert.Equal(new Journaled(Stamped.Version), Replace());
 
-        Assert.Equal(new Superseded(Stamped.Version), Write(_replica, Value(5)));
+        Assert.Equal(new Superseded(Stamped.Version) { IsOverwritten = true }, Write(_replica, Value(5)));
         Assert.Equal(Stamped, Read(_replica));
         Assert.Equal(new Journaled(Stamped.Version), Replace());
     }

@@ -27,7 +27,7 @@ public sealed class PartitionReplicaTests : PartitionTest
         var replica = Start();
         Write(replica, Value(5));
 
-        Assert.Equal(new Superseded(Value(5).Version), Write(replica, Value(4)));
+        Assert.Equal(new Superseded(Value(5).Version) { IsOverwritten = true }, Write(replica, Value(4)));
     }
 
     [Fact]
@@ -54,7 +54,7 @@ public sealed class PartitionReplicaTests : PartitionTest
 
         Journal.Tell(writes[0], replica);
         askers[0].ExpectMsg(new Journaled(Value(7).Version));
-        askers[1].ExpectMsg(new Superseded(Value(7).Version));
+        askers[1].ExpectMsg(new Superseded(Value(7).Version) { IsOverwritten = true });
         askers[2].ExpectMsg(new Journaled(Value(7).Version));
 
         Journal.Tell(writes[1], replica);

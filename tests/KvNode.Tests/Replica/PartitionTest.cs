@@ -18,13 +18,15 @@ public abstract class PartitionTest : ActorTest
         var (node, settings) = (TestNode.In(Sys), KvNode.Tests.Storage.Samples.Settings);
         var (progress, recovered) = (KvNode.Tests.Storage.Samples.Progress(), new TaskCompletionSource());
         Journal = Sys.ActorOf(
-            Props.Create(() => new KvNode.Replica.Journal(node, State, settings, progress, recovered)));
+            Props.Create(() => new KvNode.Replica.Journal(node, State, Promises, settings, progress, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
     }
 
     protected static Key Key { get; } = Key.Of("k");
 
     internal MemoryState State { get; } = new();
+
+    internal OpenPromises Promises { get; } = new();
 
     protected RepairMark Mark { get; set; }
 
@@ -46,7 +48,7 @@ public abstract class PartitionTest : ActorTest
 
     internal IActorRef Start(IActorRef? journal = null)
     {
-        var store = TestStore.Of(State, journal ?? Journal, Late) with { Marks = _ => Mark };
+        var store = TestStore.Of(State, journal ?? Journal, Late) with { Marks = _ => Mark, Promises = Promises };
         return Sys.ActorOf(PartitionReplica.Props(Clock, store, new ReplicaState(State.Highest)));
     }
 

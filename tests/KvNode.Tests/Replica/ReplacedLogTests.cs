@@ -22,7 +22,8 @@ public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
         var (node, recovered) = (TestNode.In(Sys), new TaskCompletionSource());
         var settings = Samples.Settings with { Fsync = false };
         var progress = Storage.Samples.Progress();
-        var journal = Sys.ActorOf(Props.Create(() => new Journal(node, _state, settings, progress, recovered)));
+        var journal = Sys.ActorOf(
+            Props.Create(() => new Journal(node, _state, new OpenPromises(), settings, progress, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
         journal.Tell(new JournalWrite(Samples.Put("k", 1), TestActor, ActorRefs.Nobody), ActorRefs.NoSender);
         ExpectMsg<JournalWrite>();
@@ -32,7 +33,8 @@ public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
 
         var successor = new MemoryState();
         successor.BeginJournal(0);
-        ChildActorOf(Props.Create(() => new JournalLog(successor, false, Storage.Samples.Progress())));
+        ChildActorOf(
+            Props.Create(() => new JournalLog(successor, new OpenPromises(), false, Storage.Samples.Progress())));
         Assert.Equal(1, ExpectMsg<LogRecovered>().Entries);
         flushing.Set();
         AwaitCondition(() => _state.Flushed > 0);

@@ -13,6 +13,7 @@ internal static class TestStore
         State = state,
         Table = state.Table,
         Journal = journal ?? ActorRefs.Nobody,
+        Promises = new OpenPromises(),
         Damage = new KnownDamage(),
         Late = late ?? new LateRequests(new HandClock()),
     };

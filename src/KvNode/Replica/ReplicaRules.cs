@@ -1,0 +1,156 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+
+namespace KvNode.Replica;
+
+/// <summary>
+/// Decides what a partition's replica does with each request; the actor does the lookups and the journaling.
+/// docs/consistency.md and docs/conditions.md explain the rules.
+/// </summary>
+internal sealed class ReplicaRules(ReplicaState state)
+{
+    public ReplicaStep Read(ReadReplica read, StoredKey stored)
+    {
+        if (read.AwaitsPromise && stored.Promise > stored.Version)
+            return ReplicaStep.Wait;
+        if (stored.Entry is not { } held)
+            return new Held(null);
+        if (read.IsOfVersion)
+            return new Confirmed(held.Version);
+        state.Show(held);
+        return !held.IsTombstone && held.Version == read.Known ? new Confirmed(read.Known) : new Held(held);
+    }
+
+    /// <summary>Answers a read without the entry, whose version is known to be this one.</summary>
+    public ReplicaStep Confirm(Version known)
+    {
+        // A lifted entry arrives as a write-back, so its tag is on record already.
+        state.Show(known);
+        return new Confirmed(known);
+    }
+
+    public ReplicaStep Write(WriteReplica write, StoredKey stored) =>
+        Store(write, write.Entry, write.IsWriteBack, stored);
+
+    public ReplicaStep Repair(RepairReplica repair, StoredKey stored) =>
+        Store(repair, repair.Entry, isWriteBack: true, stored);
+
+    /// <summary>Replaces an entry that no read has seen by the same one under a newer version.</summary>
+    public ReplicaStep Replace(ReplaceReplica replace, StoredKey stored)
+    {
+        var entry = replace.Entry;
+        return state.DecideReplace(entry, replace.Replaced, stored.Entry) switch
+        {
+            WriteDecision.Journal when ByMark(replace, entry, stored) is { } reply => reply,
+            WriteDecision.Journal => Exchange(entry),
+            WriteDecision.Wait => ReplicaStep.Wait,
+            WriteDecision.AlreadyHeld => new Journaled(entry.Version),
+            _ => NotReplaced(replace, stored.Entry),
+        };
+    }
+
+    /// <summary>Like a replacement, a purge holds back its key's requests until its outcome is certain.</summary>
+    public ReplicaStep Purge(PurgeReplica purge, StoredKey stored)
+    {
+        if (state.IsJournaling(purge.Key))
+            return ReplicaStep.Wait;
+        if (stored.Entry is null)
+            return new Journaled(purge.Version);
+        return stored.Version == purge.Version
+            ? Exchange(Entry.Purge(purge.Key, purge.Version))
+            : new Superseded(stored.Version, MayHaveBeenShown: true);
+    }
+
+    /// <summary>Waits for writes of the key that are in flight, since they may need restamping too.</summary>
+    /// <param name="timed">The stored entry under the time of its write; null = it has that already.</param>
+    public ReplicaStep Restamp(Key key, Entry? timed)
+    {
+        if (state.IsJournaling(key))
+            return ReplicaStep.Wait;
+        return timed is null ? new Journaled(Version.None) : Journal(timed, isShown: true);
+    }
+
+    /// <summary>Once the promise is committed, <see cref="Promise"/> gives the answer.</summary>
+    public ReplicaStep Prepare(PrepareReplica prepare, StoredKey stored)
+    {
+        Version[] limits = [stored.Version, state.JournalingOf(prepare.Key), stored.Promise, stored.Mark.Floor];
+        if (limits.Max() is var limit && prepare.Ballot <= limit)
+            return Outbid(limit);
+        if (prepare.Attempt != Version.None && prepare.Attempt < stored.Mark.Floor)
+            return new ReplicaFailed("may have purged the key since the write was first sent");
+        return Journal(Entry.Promise(prepare.Key, prepare.Ballot), isShown: false);
+    }
+
+    /// <summary>
+    /// Answers a prepare whose promise is committed. No entry below the ballot can arrive any more, so the held one is
+    /// that on which the ballot may build.
+    /// </summary>
+    public ReplicaStep Promise(PrepareReplica prepare, StoredKey stored)
+    {
+        // The entry that has closed the promise may even be purged by now.
+        if (stored.Version >= prepare.Ballot || stored.Mark.Floor >= prepare.Ballot)
+            return Outbid(stored.Version > stored.Mark.Floor ? stored.Version : stored.Mark.Floor);
+        if (stored.Entry is { } held)
+            state.Show(held);
+        return new Promised(stored.Entry, state.ShownAs(prepare.Attempt), state.MayHaveForgotten(prepare.Attempt));
+    }
+
+    private static Superseded Outbid(Version limit) => new(limit, MayHaveBeenShown: true) { IsPromised = true };
+
+    private static ReplicaReply? ByMark(ReplicaRequest request, Entry entry, StoredKey stored) =>
+        MarkRules.Judge(stored.Mark, request, entry.Version, stored.Entry);
+
+    private ReplicaStep Store(ReplicaRequest request, Entry entry, bool isWriteBack, StoredKey stored)
+    {
+        var mustHold = request is WriteReplica { MustHold: true };
+        switch (state.Decide(entry, stored.Entry))
+        {
+            case WriteDecision.Journal when ByMark(request, entry, stored) is { } reply:
+                return reply;
+            case WriteDecision.Journal when entry.Version < stored.Promise:
+            case WriteDecision.Wait:
+                return ReplicaStep.Wait;
+            case WriteDecision.Journal:
+                return Journal(entry, isShown: isWriteBack);
+            case WriteDecision.AlreadyHeld when !mustHold || entry.Equals(stored.Entry):
+                if (isWriteBack)
+                    state.Show(entry);
+                return new Journaled(entry.Version);
+            default:
+                return NotStored(entry, stored.Entry!);
+        }
+    }
+
+    private Superseded NotStored(Entry entry, Entry held)
+    {
+        var isPromised = state.MayHavePromisedAbove(entry.Key, entry.Version);
+        return new Superseded(held.Version, isPromised || state.MayHaveShown(entry.Version, held))
+        {
+            IsPromised = isPromised,
+            IsOverwritten = !isPromised && held.Version > entry.Version,
+        };
+    }
+
+    private Superseded NotReplaced(ReplaceReplica replace, Entry? held)
+    {
+        var isPromised = state.MayHavePromisedAbove(replace.Key, replace.Replaced);
+        if (held is null || held.Version <= replace.Replaced)
+            return new Superseded(replace.Replaced, MayHaveBeenShown: true) { IsPromised = isPromised };
+        var mayHaveBeenShown =
+            isPromised || state.MayHaveShown(replace.Replaced, held) || state.MayHaveShown(replace.Entry.Version, held);
+        return new Superseded(held.Version, mayHaveBeenShown) { IsPromised = isPromised };
+    }
+
+    private ReplicaStep Journal(Entry entry, bool isShown)
+    {
+        state.Begin(entry);
+        return new ReplicaStep { Journals = entry, IsShown = isShown };
+    }
+
+    private ReplicaStep Exchange(Entry entry)
+    {
+        state.BeginReplace(entry);
+        return new ReplicaStep { Journals = entry, IsReplacement = true };
+    }
+}
