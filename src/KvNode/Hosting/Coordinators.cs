@@ -1,16 +1,24 @@
 using Akka.Actor;
 using KvHttp.Front;
 using KvMessages.Client;
+using KvNode.Ballots;
 using KvNode.Ranges;
 using KvNode.Requests;
 
 namespace KvNode.Hosting;
 
 /// <summary>Gives each of the front's requests the coordinator of its kind.</summary>
-internal sealed class Coordinators(Replication shared, RangeSource ranges) : ICoordinators
+internal sealed class Coordinators : ICoordinators
 {
+    private readonly Replication _shared;
+    private readonly Balloting _ballots;
+    private readonly RangeSource _ranges;
+
     /// <summary>Null until the first request.</summary>
     private volatile RequestParent? _parent;
+
+    public Coordinators(Balloting ballots, RangeSource ranges) =>
+        (_shared, _ballots, _ranges) = (ballots.Shared with { FinishByBallot = Finish }, ballots, ranges);
 
     public int Count => _parent?.Count ?? 0;
 
@@ -21,14 +29,21 @@ internal sealed class Coordinators(Replication shared, RangeSource ranges) : ICo
     {
         var parent = _parent ??= new RequestParent(front);
         if (request is GetEntity get)
-            parent.Spawn(ReadCoordinator.Props(get, replyTo, shared));
+            parent.Spawn(ReadCoordinator.Props(get, replyTo, _shared));
+        else if (request.Condition is null)
+            StartWrite(WriteCoordinator.Props(request, replyTo, _shared));
         else
-            // The clock may have to save its ceiling before it stamps.
-            parent.Spawn(WriteCoordinator.Props(request, replyTo, shared), mayBlock: true);
+            StartWrite(new BallotPlan(request, replyTo, _ballots).ToProps());
     }
 
     public void StopAll() => _parent?.Stop();
 
     public Props OfRange(RangeEntities range, IActorRef replyTo) =>
-        RangeCoordinator.Props(range, replyTo, shared, ranges);
+        RangeCoordinator.Props(range, replyTo, _shared, _ranges);
+
+    private void Finish(UnfinishedWrite write) =>
+        StartWrite(new BallotPlan(write.Request, write.ReplyTo, _ballots) { Unfinished = write }.ToProps());
+
+    /// <summary>The clock may have to save its ceiling before it stamps, which blocks.</summary>
+    private void StartWrite(Props coordinator) => _parent!.Spawn(coordinator, mayBlock: true);
 }

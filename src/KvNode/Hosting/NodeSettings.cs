@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using KvNode.Ballots;
 using KvNode.Clock;
 using KvNode.Hosting;
 using KvNode.Membership;
@@ -72,6 +73,8 @@ public sealed record NodeSettings
     /// <summary>This node's name in the ring, unless <see cref="RemotePort"/> is 0.</summary>
     public string Address => $"{Host}:{RemotePort}";
 
+    internal BallotSettings Ballots { get; init; } = new();
+
     /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
     internal int FormerFrame => Config.HasPath(FrameSize.Key)
         ? (int)Config.GetByteSize(FrameSize.Key)!.Value
@@ -108,6 +111,7 @@ public sealed record NodeSettings
             Repair = RepairSettings.Read(reader),
             Http = ListenerSettings.Read(reader),
             Replication = ReplicationSettings.Read(reader),
+            Ballots = BallotSettings.Read(reader),
             Peers = PeerSettings.Read(reader),
             Hints = HintSettings.Read(reader),
             Membership = MembershipSettings.Read(reader),

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvHttp.Traffic;
 using KvNode.Admin;
+using KvNode.Ballots;
 using KvNode.Clock;
 using KvNode.Hints;
 using KvNode.History;
@@ -43,7 +44,7 @@ internal static class NodeStartup
         var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         store = store with { Marks = marks.Of };
         ringKeeper.Tell(Describe(store.State, settings, time));
-        var repair = new RepairStartup(new RepairContext(node, settings.Repair, shared, store.State, marks));
+        var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);
         await repair.AdmitDamageAsync(store, ringKeeper);
         var history = await past.StartAsync(repair.Context, ringKeeper, settings.Peers.HistoryInterval);
         var partitions =
@@ -55,6 +56,7 @@ internal static class NodeStartup
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints());
         shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };
+        var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, ringKeeper, partitions, marks.IsWhole);
         var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
         await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
         await history.LookAsync();
@@ -67,7 +69,7 @@ internal static class NodeStartup
         TelemetryStartup.Start(
             node, settings.Telemetry, repair.Context, store, hints?.Counters, settings.Storage.MemtableSize);
         var http = new HttpStartup(node, settings, shared);
-        var coordinators = new Coordinators(shared, ranges.Source);
+        var coordinators = new Coordinators(ballots, ranges.Source);
         var front = http.StartFront(coordinators);
         var listener = await http.ListenAsync(front, reporter, traffic);
         var backup = new LiveBackup(node, settings, store.Table);

@@ -12,7 +12,7 @@ namespace KvNode.Repair;
 /// Starts what keeps the replicas complete: anti-entropy, the removal of tombstones, refills and moves. Read
 /// <see cref="PartitionExchange"/> next, then <see cref="RepairRound"/> and <see cref="Mover"/>.
 /// </summary>
-internal sealed class RepairStartup(RepairContext repair)
+internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
 {
     private readonly Task _contact = MakeContact(repair);
 
@@ -20,7 +20,7 @@ internal sealed class RepairStartup(RepairContext repair)
 
     /// <summary>The <see cref="TreeServer"/>.</summary>
     public IActorRef Trees { get; } = repair.Node.System.ActorOf(
-        Props.Create<TreeServer>(repair).WithDispatcher(StorageDispatchers.Background), TreeServer.Name);
+        Props.Create<TreeServer>(repair, promises).WithDispatcher(StorageDispatchers.Background), TreeServer.Name);
 
     /// <summary>The <see cref="Repairer"/>.</summary>
     public IActorRef Rounds { get; } = repair.Node.System.ActorOf(Props.Create<Repairer>(repair), Repairer.Name);

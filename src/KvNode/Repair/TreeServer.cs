@@ -3,28 +3,51 @@ using KvMessages;
 using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Repair.Exchange;
+using KvNode.Replica;
 
 namespace KvNode.Repair;
 
 /// <summary>Answers the questions about this node's hash trees. It blocks on the disk, so it has a thread.</summary>
-internal sealed class TreeServer(RepairContext repair) : UntypedActor
+internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : UntypedActor
 {
     public const string Name = "trees";
 
     /// <summary>Bytes of a page of stamps, so that it fits the smallest frame of remoting.</summary>
     private const int PageSize = 48 * 1024;
 
+    /// <summary>About the time that a ballot takes to close its promises.</summary>
+    private static readonly TimeSpan PromiseInterval = TimeSpan.FromMilliseconds(10);
+
     protected override void OnReceive(object message)
     {
-        if (message is not TreeRequest request)
+        switch (message)
         {
-            Unhandled(message);
-            return;
+            case ReadRoots { AwaitsPromises: true } roots:
+                Serve(roots, [.. promises.All.Where(promise => roots.Partitions.Contains(promise.Key.Partition))]);
+                break;
+            case TreeRequest request:
+                Serve(request, []);
+                break;
+            case Awaiting awaiting:
+                Serve(awaiting.Request, awaiting.Promises.FindAll(promises.IsStillOpen));
+                break;
+            default:
+                Unhandled(message);
+                break;
         }
+    }
 
+    /// <param name="open">The promises that must be closed first.</param>
+    private void Serve(TreeRequest request, List<OpenPromise> open)
+    {
+        var scheduler = Context.System.Scheduler;
+        if (request.Deadline <= scheduler.MonotonicClock)
+            return;
         try
         {
-            if (request.Deadline > Context.System.Scheduler.MonotonicClock)
+            if (open.Count > 0)
+                scheduler.ScheduleTellOnce(PromiseInterval, Self, new Awaiting(request, open), Sender);
+            else
                 Sender.Tell(Answer(request), Self);
         }
         catch (IOException e)
@@ -86,4 +109,7 @@ internal sealed class TreeServer(RepairContext repair) : UntypedActor
             .Aggregate(sheet, (raised, one) => raised.Raise(one.Item, request.Marks[one.Index])));
         return new MarksRaised();
     }
+
+    private sealed record Awaiting(TreeRequest Request, List<OpenPromise> Promises)
+        : INoSerializationVerificationNeeded;
 }

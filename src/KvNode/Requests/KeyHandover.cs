@@ -9,7 +9,8 @@ namespace KvNode.Requests;
 /// <summary>
 /// Moves one key ahead of the others, for a request that comes while the new owners catch up: reads a quorum of the
 /// former replicas, and writes the newest entry to a quorum of the present ones. It holds back its coordinator's
-/// questions meanwhile, and then returns them to be asked, or answers them with its failure.
+/// questions meanwhile, and then returns them to be asked, or answers them with its failure. The reads wait for open
+/// promises, which the new owners have not made.
 /// </summary>
 internal sealed class KeyHandover(Replication shared, ClientRequest request, HashRing ring, TimeSpan deadline)
     : UntypedActor
@@ -34,7 +35,7 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
     {
         Begin(Reading, ring.Former!, FormerQuorums.Of(ring, request.Key.Partition, _quorum, shared.Settings));
         for (var replica = 0; replica < _asked.Count; replica++)
-            Ask(replica, new ReadReplica(request.Key));
+            Ask(replica, new ReadReplica(request.Key) { AwaitsPromise = true });
     }
 
     protected override void OnReceive(object message)

@@ -16,11 +16,14 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
     public void Ask(ReplicaQuestion question)
     {
         if (question.Ring is { Former: not null } switched && HasMoved(switched))
-        {
             HandoverIn(switched, question.Request.Deadline).Tell(question, _coordinator);
-            return;
-        }
+        else
+            AskWithoutHandover(question);
+    }
 
+    /// <summary>For a coordinator that asks the former owners itself.</summary>
+    public void AskWithoutHandover(ReplicaQuestion question)
+    {
         if (question.Peer != shared.Peers.Self)
         {
             AskByActor(question);
@@ -33,6 +36,13 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
     }
 
     public void AskByActor(ReplicaQuestion question) => _actors.Spawn(ReplicaAsk.Props(question));
+
+    /// <summary>Starts an actor that asks on the coordinator's behalf, and is stopped with it.</summary>
+    public void Spawn(Props props) => _actors.Spawn(props);
+
+    /// <summary>Answers a question for which there is no replica.</summary>
+    public void Skip(int round, int replica) =>
+        _coordinator.Tell(new ReplicaAnswer(round, replica, NotAsked.NoSuchNode), _coordinator);
 
     /// <summary>Abandons the open questions when the coordinator stops.</summary>
     public void GiveUp()

@@ -33,7 +33,7 @@ internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int rou
     public IActorRef? Server { get; init; }
 
     /// <summary>Whether a read waits for the answer.</summary>
-    public bool IsOfRead => Request is ReadReplica or WriteReplica { IsWriteBack: true };
+    public bool IsOfRead => Request is ReadReplica or WriteReplica { IsWriteBack: true, MustHold: false };
 
     /// <summary>The size of the value sent to the replica.</summary>
     public int Bytes => Request switch

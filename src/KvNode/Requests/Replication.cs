@@ -1,4 +1,5 @@
 using KvMessages;
+using KvMessages.Client;
 using KvNode.Clock;
 using KvNode.Peers;
 using KvNode.Ring;
@@ -28,6 +29,9 @@ public sealed record Replication(
     /// <summary>Takes the entries that replicas have missed; null = hints are off.</summary>
     public IHintSink? Hints { get; init; }
 
+    /// <summary>Takes over the writes that only a ballot can finish; null = they fail.</summary>
+    internal Action<UnfinishedWrite>? FinishByBallot { get; init; }
+
     /// <inheritdoc cref="Storage.IEntryState.CachedVersion"/>
     internal Func<Key, Version> CachedVersion { get; init; } = static _ => Version.None;
 
@@ -44,6 +48,11 @@ public sealed record Replication(
     /// </summary>
     internal bool HasReplicasOf(HashRing now, HashRing taken) =>
         now.HasPlacesOf(taken) && Settings.ReplicasIn(now) == Settings.ReplicasIn(taken);
+
+    /// <summary>The entry of a PUT or DELETE. A time to live counts from now.</summary>
+    internal Entry Stamp(ClientRequest write, Version version) => write is PutEntity put
+        ? Entry.Put(put.Key, version, put.Value, put.TimeToLive is { } ttl ? Clock.Expiry.After(ttl) : put.ExpiresAt)
+        : Entry.Tombstone(write.Key, version);
 
     /// <summary>Milliseconds since the Unix epoch.</summary>
     public long Now => Time.GetUtcNow().ToUnixTimeMilliseconds();

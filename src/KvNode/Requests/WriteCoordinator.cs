@@ -5,7 +5,6 @@ using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Peers;
-using KvNode.Ring;
 
 namespace KvNode.Requests;
 
@@ -30,6 +29,15 @@ internal sealed class WriteCoordinator : UntypedActor
 
     /// <summary>The entry may be on replicas of a former ring: nobody can say that its version is dead.</summary>
     private bool _keepsVersion;
+
+    /// <summary>The entry is sent to other replicas than at first.</summary>
+    private bool _hasMoved;
+
+    /// <summary>The version is above that of every write that ended before this one began.</summary>
+    private bool _isAboveEarlier;
+
+    /// <summary>A replica may have promised a ballot above the entry.</summary>
+    private bool _hasMetPromise;
 
     /// <summary>The entry will be restamped with its real time, see <see cref="Clock.LoneWrites"/>.</summary>
     private bool _isLone;
@@ -59,18 +67,13 @@ internal sealed class WriteCoordinator : UntypedActor
             return;
         }
 
-        _isLone = _shared.Lone.TryBegin(_plan.Request.Key);
-        if (!_shared.Clock.TryNext(out var version))
-        {
-            Refuse(new Unavailable(_shared.Clock.Hindrance, _shared.Settings.RetryAfter));
-            return;
-        }
-
         var scheduler = Context.System.Scheduler;
         _until = scheduler.MonotonicClock + _plan.Request.Timeout;
         _deadline = new RequestTimer(scheduler, _plan.Request.Timeout, Self, Deadline.Passed);
-        _entry = _plan.Stamp(version);
-        AskAll();
+        if (_plan.LacksReplica)
+            _asks.Spawn(VersionProbe.Props(_plan, _until));
+        else
+            Stamp(above: null);
     }
 
     protected override void OnReceive(object message)
@@ -86,7 +89,16 @@ internal sealed class WriteCoordinator : UntypedActor
             case ReplicaQuestion again:
                 _asks.AskByActor(again);
                 return;
+            case ProbedVersion probed:
+                Stamp(probed.Newest);
+                return;
+            case Deadline when _entry is null:
+                Refuse(new NotEnoughReplicas(
+                    _plan.Quorum.Ack, 0, _plan.Quorum.From, OutcomeUnknown: false,
+                    $"asked for the key's version, with {Deadline.Explain(_plan.Request.Timeout)}"));
+                return;
             case Deadline:
+                _hasMetPromise = false;
                 _quorum = _quorum.GiveUp(Deadline.Explain(_plan.Request.Timeout));
                 break;
             default:
@@ -107,27 +119,29 @@ internal sealed class WriteCoordinator : UntypedActor
         _span?.Dispose();
         if (_isLone)
             _shared.Lone.End();
-        if (_entry is null || _shared.Hints is not { } hints)
+        if (_entry is null)
             return;
-        foreach (var replica in _quorum.FinalAction())
-        {
-            if (replica < _plan.Replicas.Count)
-                hints.Add(_plan.Replicas[replica], _entry, _quorum.Quorum.From);
-        }
-
-        if (_shared.Ring.Next is { } next && _quorum.Verdict == WriteVerdict.Acknowledged)
-            HintNewOwners(hints, next);
+        if (_quorum.FinalAction() is { Count: > 0 } missed)
+            WriteHints.ForMissed(_shared, _entry, _plan.Replicas, missed, _quorum.Quorum.From);
+        if (_shared.Ring.Next is not null && _quorum.Verdict == WriteVerdict.Acknowledged)
+            WriteHints.ForNewOwners(_shared, _entry, _plan.Replicas);
     }
 
-    /// <summary>Keeps a move's copy fresh, so that little is left to catch up on after the switch.</summary>
-    private void HintNewOwners(IHintSink hints, HashRing next)
+    /// <param name="above">The newest version that a quorum has reported; null = none has.</param>
+    private void Stamp(Version? above)
     {
-        var copies = _shared.Settings.ReplicasIn(next);
-        foreach (var owner in next.Replicas(_entry!.Key, copies).AsSpan())
+        _isLone = _shared.Lone.TryBegin(_plan.Request.Key);
+        if (above is { } newest)
+            _shared.Clock.TryObserve(newest);
+        if (!_shared.Clock.TryNext(out var version))
         {
-            if (!_plan.Replicas.Contains(owner))
-                hints.Add(owner, _entry, copies);
+            Refuse(new Unavailable(_shared.Clock.Hindrance, _shared.Settings.RetryAfter));
+            return;
         }
+
+        _isAboveEarlier = version > above;
+        _entry = _shared.Stamp(_plan.Request, version);
+        AskAll();
     }
 
     /// <summary>Answers the client and stops without writing anything.</summary>
@@ -139,7 +153,13 @@ internal sealed class WriteCoordinator : UntypedActor
 
     private void AskAll()
     {
-        var request = new WriteReplica(_entry!) { Ring = _shared.VersionOf(_plan.Ring), Deadline = _until };
+        var request = new WriteReplica(_entry!)
+        {
+            // That a new owner once showed the entry does not place it before what was written meanwhile.
+            MustHold = _hasMoved,
+            Ring = _shared.VersionOf(_plan.Ring),
+            Deadline = _until,
+        };
         for (var replica = 0; replica < _plan.Quorum.From; replica++)
         {
             if (_quorum.IsToBeAsked(replica))
@@ -147,21 +167,7 @@ internal sealed class WriteCoordinator : UntypedActor
         }
     }
 
-    private void Ask(int replica, ReplicaRequest request)
-    {
-        if (replica >= _plan.Replicas.Count)
-        {
-            Self.Tell(new ReplicaAnswer(_quorum.Round, replica, NotAsked.NoSuchNode), Self);
-            return;
-        }
-
-        _asks.Ask(new ReplicaQuestion(_shared.Peers[_plan.Replicas[replica]], request, _quorum.Round, replica)
-        {
-            Ring = _plan.Ring,
-            Shared = _shared,
-            Span = _span,
-        });
-    }
+    private void Ask(int replica, ReplicaRequest request) => _plan.Ask(_asks, request, _quorum.Round, replica, _span);
 
     /// <summary>A write that is replacing its version waits for the outcome in the old ring instead.</summary>
     private bool IsReasonToMove(ReplicaAnswer answer) => !_answered && answer.IsMoved
@@ -175,23 +181,38 @@ internal sealed class WriteCoordinator : UntypedActor
     {
         _plan = _plan.Renewed();
         _quorum = _quorum.Moved(_plan.Quorum);
-        _keepsVersion = _quorum.WasSentBefore;
+        (_keepsVersion, _hasMoved, _isAboveEarlier) = (_quorum.WasSentBefore, true, false);
         AskAll();
     }
 
     private void Count(ReplicaAnswer answer)
     {
-        if (answer.Reply is Superseded superseded)
+        var reply = answer.Reply;
+        if (reply is Superseded superseded)
+        {
             _shared.Clock.TryObserve(superseded.Version);
-        _quorum = _quorum.Add(answer.Round, answer.Replica, answer.Reply);
+            _hasMetPromise |= superseded.IsPromised;
+            // As if the replica had taken this entry just before the newer one.
+            if (_isAboveEarlier && superseded.IsOverwritten)
+                reply = new Journaled(_entry!.Version);
+        }
+
+        _quorum = _quorum.Add(answer.Round, answer.Replica, reply);
     }
 
     private void Decide()
     {
         switch (_quorum.Verdict)
         {
-            case WriteVerdict.Acknowledged or WriteVerdict.Failed:
+            case WriteVerdict.Acknowledged:
                 Answer(_quorum.Response(_entry!.Version, NameOf));
+                break;
+            case WriteVerdict.Waiting when _hasMetPromise && _quorum.IsOutvoted:
+                // A ballot needs only a majority, while restamping would wait for the slowest replica.
+                TryFinishByBallot();
+                break;
+            case WriteVerdict.Failed:
+                Fail(_quorum);
                 break;
             case WriteVerdict.StampAnew or WriteVerdict.Replace:
                 Restamp();
@@ -206,11 +227,30 @@ internal sealed class WriteCoordinator : UntypedActor
     private void Restamp()
     {
         if (!TryStamp(out var entry))
-            Answer(_quorum.GiveUp("not waited for").Response(_entry!.Version, NameOf));
+            Fail(_quorum.GiveUp("not waited for"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)
             Begin(entry);
         else
             Replace(entry);
+    }
+
+    private void Fail(WriteQuorum quorum)
+    {
+        if (!TryFinishByBallot())
+            Answer(quorum.Response(_entry!.Version, NameOf));
+    }
+
+    /// <summary>After an unanswered replacement two versions may surface, and a ballot can judge only one.</summary>
+    private bool TryFinishByBallot()
+    {
+        if (!_hasMetPromise || _quorum.IsReplacing || !_plan.SuitsBallot || _shared.FinishByBallot is not { } finish)
+            return false;
+        var sentIn = _keepsVersion ? null : _plan.Ring;
+        finish(new UnfinishedWrite(_plan.Request, _plan.ReplyTo, _entry!.Version, sentIn, _until));
+        // It leaves no hints, which would count as shown.
+        (_answered, _entry) = (true, null);
+        Context.Stop(Self);
+        return true;
     }
 
     private void Replace(Entry entry)
@@ -233,8 +273,9 @@ internal sealed class WriteCoordinator : UntypedActor
     }
 
     /// <summary>A lone write's expiry is provisional, and would not be corrected under a final version.</summary>
-    private Entry Restamped(Version version) =>
-        _isLone && _quorum.Verdict == WriteVerdict.StampAnew ? _plan.Stamp(version) : _entry!.Restamp(version);
+    private Entry Restamped(Version version) => _isLone && _quorum.Verdict == WriteVerdict.StampAnew
+        ? _shared.Stamp(_plan.Request, version)
+        : _entry!.Restamp(version);
 
     /// <summary>Begins a round with the restamped entry; the previous version is dead.</summary>
     private void Begin(Entry entry)

@@ -1,6 +1,9 @@
+using System.Diagnostics;
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Peers.Health;
 using KvNode.Ring;
 
 namespace KvNode.Requests;
@@ -24,14 +27,41 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
     public PreferenceList Replicas { get; } =
         ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From);
 
-    public Entry Stamp(Version version) => Request is PutEntity put
-        ? Entry.Put(put.Key, version, put.Value, ExpiryOf(put))
-        : Entry.Tombstone(Request.Key, version);
+    /// <summary>Whether a replica is known to be down, while enough others are left for a majority write.</summary>
+    public bool LacksReplica
+    {
+        get
+        {
+            var up = 0;
+            foreach (var replica in Replicas.AsSpan())
+                up += Shared.Peers[replica].State == HealthState.Closed ? 1 : 0;
+            return Quorum.IsMajority && up >= Quorum.Ack && up < Quorum.From;
+        }
+    }
+
+    /// <summary>Whether a ballot would use the same replicas, and the ring allows one.</summary>
+    public bool SuitsBallot =>
+        Quorum == Quorum.Majority(Shared.Settings.ReplicasIn(Ring)) && Shared.Ring.Allows(RingLevel.Conditions);
+
+    /// <param name="replica">A position in <see cref="Replicas"/>, or beyond.</param>
+    public void Ask(ReplicaAsks asks, ReplicaRequest question, int round, int replica, Activity? span)
+    {
+        if (replica >= Replicas.Count)
+        {
+            asks.Skip(round, replica);
+            return;
+        }
+
+        asks.Ask(new ReplicaQuestion(Shared.Peers[Replicas[replica]], question, round, replica)
+        {
+            Ring = Ring,
+            Shared = Shared,
+            Span = span,
+        });
+    }
 
     /// <summary>The same request on the current ring.</summary>
     public WritePlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring);
 
     public ActorBase Produce() => new WriteCoordinator(this);
-
-    private long? ExpiryOf(PutEntity put) => put.TimeToLive is { } ttl ? Shared.Clock.Expiry.After(ttl) : put.ExpiresAt;
 }

@@ -101,6 +101,12 @@ public readonly struct WriteQuorum
     /// <summary>True when a replica may hold the entry under the version of an earlier round.</summary>
     public bool WasSentBefore { get; }
 
+    /// <summary>True when a replica was asked to replace the version, and has not refused.</summary>
+    internal bool IsReplacing => _replacing > 0;
+
+    /// <summary>True when no majority can take this round's version any more.</summary>
+    internal bool IsOutvoted => Accepted + CountOpen() < Majority;
+
     public WriteQuorum Add(int round, int replica, ReplicaReply answer)
     {
         if (round != Round || _answers[replica] is not null)
@@ -216,10 +222,9 @@ public readonly struct WriteQuorum
 
     private WriteVerdict OfMajority()
     {
-        var open = CountOpen();
-        // A majority may still take it.
-        if (Accepted + open >= Majority)
+        if (!IsOutvoted)
             return WriteVerdict.Waiting;
+        var open = CountOpen();
         var lacking = Quorum.From - Majority + 1 - CountClean();
         // No quorum read returns it any more.
         if (lacking <= 0)

@@ -37,6 +37,14 @@ public sealed class KeyHandoverTests : ActorTest
     }
 
     [Fact]
+    public void The_former_replicas_are_read_only_when_their_promises_are_closed()
+    {
+        _stage.Get(new Quorum(2, 3));
+
+        Assert.True(_stage.ProbeOf("c:1").ExpectMsg<ReadReplica>().AwaitsPromise);
+    }
+
+    [Fact]
     public void Without_a_former_quorum_a_read_fails_and_says_why()
     {
         _stage.Get(new Quorum(2, 3));

@@ -104,6 +104,18 @@ public sealed class OtherRingTests : ActorTest
     }
 
     [Fact]
+    public void A_write_that_is_sent_again_to_other_members_must_be_held_by_them()
+    {
+        _stage.Put(TwoOfThree);
+        Assert.False(_stage.ProbeOf("b:1").ExpectMsg<WriteReplica>().MustHold);
+        _stage.Peers.Follow(HashRing.Of(Moved));
+
+        _stage.ProbeOf("b:1").Reply(OtherRing(Moved.Version));
+
+        Assert.True(_stage.ProbeOf("d:1").ExpectMsg<WriteReplica>().MustHold);
+    }
+
+    [Fact]
     public void A_write_that_former_replicas_may_hold_is_not_stamped_anew()
     {
         _stage.Put(TwoOfThree);

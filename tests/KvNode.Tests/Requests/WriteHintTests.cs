@@ -18,6 +18,12 @@ public sealed class WriteHintTests : ActorTest
     {
         _stage.PeerAt(2).Lost("connection refused");
         var coordinator = _stage.Put(TwoOfThree, "missed");
+        foreach (var replica in _stage.Replicas[..2])
+        {
+            replica.ExpectMsg<ReadReplica>();
+            replica.Reply(new Held(null));
+        }
+
         Journal(0);
         Journal(1);
         ExpectTerminated(coordinator);

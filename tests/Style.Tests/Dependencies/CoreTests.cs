@@ -17,7 +17,8 @@ public sealed class CoreTests
         "MoveGuards", "MoveNotes", "MovePlan", "MarkRules", "ExchangeRules", "StampMerge", "TransferRules", "Horizon",
         "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
         "RingMove", "FormerQuorums", "HandoverTally", "KeeperPlacement", "LossRules", "Pace", "StopRules",
-        "FolderHistory", "Lineage",
+        "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
+        "BallotQuorum", "BallotPause",
     ];
 
     [Theory]

@@ -20,16 +20,23 @@ internal sealed class Survey(
     private int Configured { get; } = answers.Select(answer => answer.Roots.Copies).DefaultIfEmpty(1).Max();
 
     /// <summary>Asks each of the nodes that was not declared dead.</summary>
-    public static async Task<Survey> TakeAsync(Caller caller, IEnumerable<RingMember> nodes, int[] partitions)
+    /// <param name="awaitsPromises">See <see cref="ReadRoots.AwaitsPromises"/>.</param>
+    public static async Task<Survey> TakeAsync(
+        Caller caller, IEnumerable<RingMember> nodes, int[] partitions, bool awaitsPromises = false)
     {
+        var question = new ReadRoots(partitions) { AwaitsPromises = awaitsPromises };
         var calls = await caller.CallAsync(
-            nodes.Where(node => !caller.Ring.IsDead(node)).Select(node => new Call(node, new ReadRoots(partitions))));
+            nodes.Where(node => !caller.Ring.IsDead(node)).Select(node => new Call(node, question)));
         var faults = string.Join("; ", calls.Select(call => call.Fault).OfType<string>());
         return new Survey(
             caller.Ring, partitions,
             [.. calls.Where(call => call.Fault is null).Select(call => (call.Node, call.Answer<Roots>()))],
             faults.Length > 0 ? faults : null);
     }
+
+    /// <param name="others">The <see cref="Absence"/> of nodes that were not asked.</param>
+    public Survey AlsoWithout(string? others) =>
+        new(ring, partitions, answers, absence is null || others is null ? absence ?? others : $"{others}; {absence}");
 
     /// <param name="placement">The ring, or its next or former placement.</param>
     public int CopiesIn(HashRing placement) => placement.Copies ?? Configured;

@@ -34,7 +34,8 @@ internal sealed class RepairMarks(IMarkStore? store, ulong ringId, RingMember se
     /// <inheritdoc cref="Peers.RingGuard.Refusal"/>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) => ring.IsDead(self) ? Dead : request switch
     {
-        ReadReplica or WriteReplica or ReplaceReplica when !IsWhole(ring, request.Key.Partition) => Refilling,
+        ReadReplica or WriteReplica or ReplaceReplica or PrepareReplica when !IsWhole(ring, request.Key.Partition) =>
+            Refilling,
         ScanPage when Lost(ring).Length > 0 => Refilling,
         _ => null,
     };

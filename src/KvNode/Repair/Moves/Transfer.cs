@@ -50,7 +50,7 @@ internal sealed class Transfer(
         if (_left.Count == 0)
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
-        var survey = await Survey.TakeAsync(caller, ring.Nodes.Union([self]), [.. _left]);
+        var survey = await PromiseBarrier.SurveyAsync(caller, stage, ring.Nodes.Union([self]), [.. _left]);
         if (survey.Absence is { } absence && !(IsRefill && RefillRules.IsConfirmed(survey, self)))
             throw new RepairException(absence);
         if (stage == TransferStage.Copying && TransferRules.Misconfigured(survey) is { } joiner)

@@ -1,0 +1,293 @@
+using System.Diagnostics;
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Membership;
+using KvNode.Peers.Health;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Ballots;
+
+/// <summary>
+/// One conditional PUT or DELETE, or a plain one that has met a promise. It waits for the key's turn on this node, and
+/// holds ballots until one has an outcome or the deadline has passed. <see cref="BallotQuorum"/> decides each step.
+/// </summary>
+internal sealed class BallotCoordinator : UntypedActor
+{
+    private readonly BallotPlan _plan;
+    private readonly Replication _shared;
+    private readonly Activity? _span;
+    private readonly ReplicaAsks _asks;
+    private readonly TimeSpan _until;
+    private readonly Alarm _alarm;
+    private RequestTimer? _deadline;
+    private Action? _leaveQueue;
+
+    /// <summary>The last ballot; it is over unless <see cref="_isVoting"/>.</summary>
+    private Ballot? _ballot;
+
+    private bool _isVoting;
+    private bool _answered;
+    private int _conflicts;
+
+    /// <summary>The tag of the request's entry while a replica may hold that, and the ring it was sent in.</summary>
+    private (Version Tag, HashRing? Ring) _attempt;
+
+    /// <summary>The answer if the deadline passes before the ring allows ballots.</summary>
+    private LevelRefused? _obstacle;
+
+    internal BallotCoordinator(BallotPlan plan)
+    {
+        (_plan, _shared) = (plan, plan.Node.Shared);
+        _asks = new ReplicaAsks(Context, _shared, plan.Request);
+        _alarm = new Alarm(_shared.Time, Self);
+        _until = plan.Unfinished?.Until ?? Now + plan.Request.Timeout;
+        _attempt = (plan.Unfinished?.Version ?? Version.None, plan.Unfinished?.Ring);
+        _span = Spans.BeginUnder(plan.Request.Span, "kv.ballots", ActivityKind.Internal);
+    }
+
+    private static TimeSpan Now => Context.System.Scheduler.MonotonicClock;
+
+    private Key Key => _plan.Request.Key;
+
+    private TimeSpan TimeLeft => _until - Now is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero;
+
+    protected override void PreStart()
+    {
+        _deadline = new RequestTimer(Context.System.Scheduler, TimeLeft, Self, Deadline.Passed);
+        Enter();
+    }
+
+    protected override void OnReceive(object message)
+    {
+        if (message is ReplicaAnswer answer)
+            Count(answer);
+        else if (message is ReplicaQuestion again)
+            _asks.AskByActor(again);
+        else if (!_answered)
+            Proceed(message);
+
+        if (_answered && (message is Deadline || _ballot?.Quorum.IsComplete != false))
+            Context.Stop(Self);
+    }
+
+    protected override void PostStop()
+    {
+        _leaveQueue?.Invoke();
+        _asks.GiveUp();
+        _alarm.Clear();
+        _deadline?.Cancel();
+        _span?.Dispose();
+        _ballot?.LeaveHints();
+    }
+
+    private void Proceed(object message)
+    {
+        switch (message)
+        {
+            case LevelReached:
+                Enter();
+                break;
+            case LevelRefused refused:
+                OnLevelRefused(refused);
+                break;
+            case YourTurn:
+                Begin();
+                break;
+            case Found or NotFound or NotEnoughReplicas:
+                OnRead((ClientReply)message);
+                break;
+            case Alarm.Ringing ringing when _alarm.Take(ringing) is { } action:
+                action();
+                break;
+            case Deadline when _obstacle is not null:
+                Refuse(_obstacle.Reason);
+                break;
+            case Deadline:
+                Fail(WhyLate());
+                break;
+        }
+    }
+
+    private void Enter()
+    {
+        if (!_shared.Ring.Allows(RingLevel.Conditions))
+        {
+            _plan.Node.RingKeeper.Tell(new RaiseLevel(RingLevel.Conditions), Self);
+            return;
+        }
+
+        _obstacle = null;
+        if (_plan.IsClosing)
+            Self.Tell(YourTurn.Instance, Self);
+        else
+            _leaveQueue = _plan.Node.Turns.Enter(Key, Self);
+    }
+
+    private void OnLevelRefused(LevelRefused refused)
+    {
+        _obstacle = refused;
+        if (refused.Obstacle == LevelObstacle.Unsettled)
+            _alarm.Set(_plan.Node.Settings.Patience, Enter);
+        else if (refused.Obstacle == LevelObstacle.Storage)
+            Answer(new Unsupported(refused.Reason));
+        else
+            Refuse(refused.Reason);
+    }
+
+    private void Begin()
+    {
+        if (_shared.Clock.IsApart)
+        {
+            Refuse("this node has not heard from another one since its start, or is still catching up with their time");
+        }
+        else if (!_plan.IsClosing && _attempt.Tag == Version.None && _plan.Request.Condition is { } condition
+            && !_plan.Node.IsLikely(Key, condition))
+        {
+            var read = new GetEntity(Key, default, TimeLeft) { Given = _plan.Request.Given, Span = _span };
+            _asks.Spawn(ReadCoordinator.Props(read, Self, _shared));
+        }
+        else
+        {
+            Prepare();
+        }
+    }
+
+    private void OnRead(ClientReply read)
+    {
+        var tag = (read as Found)?.Entry.Tag;
+        if (read is NotEnoughReplicas)
+            Answer(read);
+        else if (_plan.Request.Condition!.Holds(tag))
+            Prepare();
+        else
+            Answer(new ConditionFailed(tag, read.Acks, read.From));
+    }
+
+    private void Prepare()
+    {
+        var ring = _shared.Ring;
+        var acceptors = Acceptors.Of(ring, Key.Partition, _shared.Settings);
+        // A ballot without a chance would leave promises that nobody can close.
+        if (!acceptors.IsMajority(position => WhyDown(acceptors.Nodes[position]) is null))
+        {
+            Fail(string.Join("; ", acceptors.Nodes.Select(WhyDown).OfType<string>()));
+            return;
+        }
+
+        if (!_shared.Clock.TryNext(out var version))
+        {
+            Refuse(_shared.Clock.Hindrance);
+            return;
+        }
+
+        var attempt = new Attempt(_attempt.Tag, _attempt.Ring is { } sentIn && _shared.HasReplicasOf(ring, sentIn));
+        var quorum = new BallotQuorum(Key, acceptors, version, _plan.Request.Condition, attempt);
+        _ballot = new Ballot((_ballot?.Number ?? 0) + 1, quorum, ring, _shared, _asks, _until) { Span = _span };
+        _isVoting = true;
+        _plan.Node.Metrics.CountBallot();
+        _ballot.Prepare(Key);
+    }
+
+    private void Count(ReplicaAnswer answer)
+    {
+        if (_ballot?.TryCount(answer) != true || !_isVoting)
+            return;
+        if (answer.IsMoved)
+            BeginAgain(TimeSpan.Zero);
+        else
+            Decide();
+    }
+
+    private void Decide()
+    {
+        var quorum = _ballot!.Quorum;
+        var step = quorum.Next(_shared.Clock.Expiry.Now);
+        _attempt.Tag = quorum.Attempt.Tag;
+        switch (step)
+        {
+            case BallotStep.WaitBriefly when !_alarm.IsSet:
+                _alarm.Set(_plan.Node.Settings.Patience, LosePatience);
+                break;
+            case BallotStep.Write:
+                _alarm.Clear();
+                _attempt.Ring = _ballot.Ring;
+                _ballot.Write(_shared.Stamp(_plan.Request, quorum.Ballot));
+                break;
+            case BallotStep.Lift:
+                _alarm.Clear();
+                _ballot.Lift();
+                Decide();
+                break;
+            case BallotStep.Applied:
+                Answer(new Written(_attempt.Tag, quorum.Acks, quorum.Acceptors.Owners.From));
+                break;
+            case BallotStep.Refused:
+                Answer(new ConditionFailed(quorum.LiveTag, quorum.Acks, quorum.Acceptors.Owners.From));
+                break;
+            case BallotStep.Continue:
+                BeginAgain(TimeSpan.Zero);
+                break;
+            case BallotStep.Conflict:
+                _plan.Node.Metrics.CountConflict();
+                BeginAgain(BallotPause.After(quorum.Ballot, _conflicts++, _plan.Node.Settings.MaxPause));
+                break;
+            case BallotStep.Undecided:
+                Fail("the key was written again, and too few replicas can tell whether this write came before that");
+                break;
+            case BallotStep.Failed:
+                Fail(quorum.Explain("not waited for"));
+                break;
+        }
+    }
+
+    private void LosePatience()
+    {
+        _ballot!.Quorum.LosePatience();
+        Decide();
+    }
+
+    private void BeginAgain(TimeSpan pause)
+    {
+        _isVoting = false;
+        _alarm.Set(pause, Begin);
+    }
+
+    private string? WhyDown(RingMember node) => _shared.Peers[node].Condition is (HealthState.Open, var reason, _)
+        ? $"{node.Address}: {reason ?? "is down"}"
+        : null;
+
+    private string WhyLate()
+    {
+        var silence = Deadline.Explain(_plan.Request.Timeout);
+        if (_conflicts > 0)
+            return $"{silence}: other writes of the key were in the way {_conflicts} times";
+        return _isVoting ? _ballot!.Quorum.Explain(silence) : $"{silence}: waited for other requests for the key";
+    }
+
+    /// <summary>Answers 503, which says that nothing was written, unless something may have been.</summary>
+    private void Refuse(string reason)
+    {
+        if (_attempt.Tag == Version.None)
+            Answer(new Unavailable(reason, _shared.Settings.RetryAfter));
+        else
+            Fail(reason);
+    }
+
+    private void Fail(string reason)
+    {
+        var (needed, from) = _shared.Settings.QuorumOf(_plan.Request, _shared.Ring);
+        var acks = Math.Min(_ballot?.Quorum.Acks ?? 0, needed - 1);
+        Answer(new NotEnoughReplicas(needed, acks, from, OutcomeUnknown: _attempt.Tag != Version.None, reason));
+    }
+
+    private void Answer(ClientReply reply)
+    {
+        (_answered, _isVoting) = (true, false);
+        if (!_plan.IsClosing)
+            _plan.Node.Metrics.CountReply(reply);
+        _plan.ReplyTo.Tell(reply, Self);
+        _leaveQueue?.Invoke();
+    }
+}

@@ -1,0 +1,57 @@
+using System.Diagnostics.Metrics;
+using KvMessages.Client;
+using KvNode.Replica;
+
+namespace KvNode.Ballots;
+
+/// <summary>Counts the ballots of this node's coordinators, and how their requests end. Thread-safe.</summary>
+internal sealed class BallotMetrics
+{
+    private long _ballots;
+    private long _conflicts;
+    private long _overdue;
+    private long _applied;
+    private long _refused;
+    private long _notApplied;
+    private long _unknown;
+
+    public BallotMetrics(Meter meter, OpenPromises promises)
+    {
+        meter.CreateObservableCounter(
+            "kv.ballots", () => Volatile.Read(ref _ballots), "{ballot}", "Ballots that this node has begun.");
+        meter.CreateObservableCounter(
+            "kv.ballot.conflicts", () => Volatile.Read(ref _conflicts), "{ballot}",
+            "Ballots that another ballot or a newer write has stopped.");
+        meter.CreateObservableCounter(
+            "kv.ballot.writes", ByOutcome, "{request}",
+            "Conditional writes, and plain ones that needed a ballot, by outcome.");
+        meter.CreateObservableCounter(
+            "kv.promises.overdue", () => Volatile.Read(ref _overdue), "{promise}",
+            "Promises that this node had to close for their coordinator.");
+        meter.CreateObservableGauge(
+            "kv.promises.open", () => promises.Count, "{promise}", "Keys that have an open promise on this node.");
+    }
+
+    public void CountBallot() => Interlocked.Increment(ref _ballots);
+
+    public void CountConflict() => Interlocked.Increment(ref _conflicts);
+
+    public void CountOverdue() => Interlocked.Increment(ref _overdue);
+
+    public void CountReply(ClientReply reply) => _ = reply switch
+    {
+        Written => Interlocked.Increment(ref _applied),
+        ConditionFailed => Interlocked.Increment(ref _refused),
+        NotEnoughReplicas { OutcomeUnknown: true } => Interlocked.Increment(ref _unknown),
+        _ => Interlocked.Increment(ref _notApplied),
+    };
+
+    private static Measurement<long> Of(string outcome, ref long count) =>
+        new(Volatile.Read(ref count), new KeyValuePair<string, object?>("outcome", outcome));
+
+    private IEnumerable<Measurement<long>> ByOutcome() =>
+    [
+        Of("applied", ref _applied), Of("refused", ref _refused), Of("not_applied", ref _notApplied),
+        Of("unknown", ref _unknown),
+    ];
+}

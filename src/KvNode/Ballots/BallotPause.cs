@@ -1,0 +1,21 @@
+using System.Buffers.Binary;
+using KvMessages;
+
+namespace KvNode.Ballots;
+
+/// <summary>The pause after a conflict. With equal pauses, coordinators would keep outbidding each other.</summary>
+internal static class BallotPause
+{
+    private static readonly TimeSpan First = TimeSpan.FromMilliseconds(1);
+
+    /// <param name="ballot">Unique in the ring, so its hash serves as chance.</param>
+    /// <param name="conflicts">How many the request has had before this one.</param>
+    /// <returns>Zero after the first conflict, which often only shows that the clock was behind.</returns>
+    public static TimeSpan After(Version ballot, int conflicts, TimeSpan longest)
+    {
+        Span<byte> bytes = stackalloc byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes, ballot.Value);
+        var share = XxHash64.Hash(bytes) / (double)ulong.MaxValue;
+        return TimeSpan.FromTicks((long)(share * Math.Min(First.Ticks * (Math.Pow(2, conflicts) - 1), longest.Ticks)));
+    }
+}

@@ -1,0 +1,35 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Requests;
+
+namespace KvNode.Ballots;
+
+/// <summary>The arguments of a <see cref="BallotCoordinator"/>.</summary>
+/// <param name="request">Uses the ring's default quorum.</param>
+internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Balloting node)
+    : IActorProducer<BallotCoordinator>
+{
+    public ClientRequest Request { get; } = request with { Given = default(Quorum) };
+
+    public IActorRef ReplyTo { get; } = replyTo;
+
+    public Balloting Node { get; } = node;
+
+    /// <summary>The plain write that the ballots have to finish; null = nothing was sent yet.</summary>
+    public UnfinishedWrite? Unfinished { get; init; }
+
+    /// <summary>No client waits: the ballots only close this node's promise, and do not wait for their turn.</summary>
+    public bool IsClosing { get; private init; }
+
+    /// <summary>A deletion whose condition never holds, so that its ballots only lift.</summary>
+    public static BallotPlan ToClose(Key key, IActorRef replyTo, Balloting node)
+    {
+        var never = new DeleteEntity(key, default, node.Shared.Settings.Deadline) { Condition = Condition.Match() };
+        return new BallotPlan(never, replyTo, node) { IsClosing = true };
+    }
+
+    public Props ToProps() => Props.CreateBy(this);
+
+    public ActorBase Produce() => new BallotCoordinator(this);
+}

@@ -1,0 +1,26 @@
+using Akka.Actor;
+using KvNode.Lifecycle;
+using KvNode.Replica;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Ballots;
+
+/// <summary>
+/// Starts what conditional writes need. Read <see cref="BallotCoordinator"/> next, then <see cref="BallotQuorum"/>.
+/// </summary>
+internal static class BallotStartup
+{
+    /// <param name="partitions">Finds the actor of a partition.</param>
+    /// <param name="isWhole">See <see cref="PromiseCloser"/>.</param>
+    public static Balloting Start(
+        NodeContext node, BallotSettings settings, Replication shared, LocalReplica store, IActorRef ringKeeper,
+        Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
+    {
+        var metrics = new BallotMetrics(node.Meter, store.Promises);
+        var balloting = new Balloting(shared, settings, metrics, store.State, ringKeeper);
+        node.System.ActorOf(
+            Props.Create(() => new PromiseCloser(balloting, store.Promises, partitions, isWhole)), PromiseCloser.Name);
+        return balloting;
+    }
+}

@@ -1,0 +1,34 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Requests;
+using KvNode.Storage;
+
+namespace KvNode.Ballots;
+
+/// <summary>What the ballots of a node share. Read <see cref="BallotCoordinator"/> next.</summary>
+/// <param name="State">This node's entries.</param>
+/// <param name="RingKeeper">Raises the ring's level for the first conditional write.</param>
+internal sealed record Balloting(
+    Replication Shared, BallotSettings Settings, BallotMetrics Metrics, IEntryState State, IActorRef RingKeeper)
+{
+    public KeyTurns Turns { get; } = new();
+
+    /// <summary>
+    /// Whether this node's copy suggests that the condition holds. If not, a quorum read may refuse the write for less
+    /// than a ballot costs. It may block.
+    /// </summary>
+    public bool IsLikely(Key key, Condition condition)
+    {
+        try
+        {
+            return State.TryFind(key, Version.None, out var held)
+                && condition.Holds(held?.IsLiveAt(Shared.Clock.Expiry.Now) == true ? held.Tag : null);
+        }
+        catch (EntryTableException)
+        {
+            // The read meets the same fault, and reports it if the other replicas do not make up for it.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,189 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Ballots;
+using KvNode.Membership;
+using KvNode.Peers;
+using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Tests.Requests;
+using KvNode.Tests.Ring;
+using static KvNode.Tests.Ballots.BallotSamples;
+
+namespace KvNode.Tests.Ballots;
+
+public sealed class BallotCoordinatorTests : BallotTest
+{
+    private static readonly Promised Empty = Holds(null);
+    private static readonly Journaled Taken = new(V(1));
+    private static readonly ReplicaFailed Down = new("no disk");
+
+    [Fact]
+    public void A_write_takes_two_rounds_has_its_ballot_as_tag_and_leaves_a_hint_for_who_missed_it()
+    {
+        Watch(Put(Condition.Absent));
+
+        var prepare = Answer<PrepareReplica>(Empty, Empty);
+        var write = Answer<WriteReplica>(Taken, Taken, Down);
+
+        Assert.Equal((prepare.Ballot, false), (write.Entry.Version, write.IsWriteBack));
+        Assert.Equal(new Written(prepare.Ballot, 2, 3), Stage.Client.ExpectMsg<Written>());
+        ExpectMsg<Akka.Actor.Terminated>();
+        Assert.Equal(write.Entry, Assert.Single(Stage.Hints.Take()).Hint.Entry);
+    }
+
+    [Fact]
+    public void A_condition_that_fails_on_the_own_copy_is_refused_by_a_read_without_a_ballot()
+    {
+        Stage.Peers.FindOther("c:1")!.Lost("connection refused");
+        Put(Condition.Match(V(3)));
+
+        foreach (var replica in new[] { "a:1", "b:1" })
+        {
+            Stage.ProbeOf(replica).ExpectMsg<ReadReplica>();
+            Stage.ProbeOf(replica).Reply(new Held(Value(5).Lift(V(7))));
+        }
+
+        Assert.Equal(new ConditionFailed(V(5), 2, 3), Stage.Client.ExpectMsg<ConditionFailed>());
+    }
+
+    [Fact]
+    public void A_lift_is_a_write_back_that_the_replicas_must_hold()
+    {
+        Put(Condition.Absent);
+        Answer<PrepareReplica>(Holds(Value(5)), Empty);
+
+        var lift = Answer<WriteReplica>(Taken, Taken);
+
+        Assert.Equal((true, true, V(5)), (lift.IsWriteBack, lift.MustHold, lift.Entry.Tag));
+        Assert.Equal(V(5), Stage.Client.ExpectMsg<ConditionFailed>().Tag);
+    }
+
+    [Fact]
+    public void After_a_conflict_the_next_ballot_is_higher_and_asks_for_the_attempt()
+    {
+        Put(Condition.Absent);
+        var first = Answer<PrepareReplica>(Empty, Empty).Ballot;
+        var other = Version.Of(first.Milliseconds + 1000, 0, 1);
+        Answer<WriteReplica>(Taken, new Superseded(other), new Superseded(other));
+
+        var built = new Promised(Entry.Tombstone(Stage.Key, other), [first], MayHaveForgotten: false);
+        var second = Answer<PrepareReplica>(built, built);
+
+        Assert.True(second.Ballot > other);
+        Assert.Equal(first, second.Attempt);
+        Assert.Equal(first, Stage.Client.ExpectMsg<Written>().Version);
+    }
+
+    [Fact]
+    public void A_failure_has_an_unknown_outcome_only_once_the_entry_was_sent()
+    {
+        Put(Condition.Absent);
+        Answer<PrepareReplica>(Down, Down);
+        Assert.False(Stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
+
+        Put(Condition.Absent);
+        Answer<PrepareReplica>(Empty, Empty);
+        Answer<WriteReplica>(Down, Down);
+        var failure = Stage.Client.ExpectMsg<NotEnoughReplicas>();
+        Assert.True(failure.OutcomeUnknown);
+        Assert.Contains("no disk", failure.Detail);
+    }
+
+    [Fact]
+    public void No_promise_is_asked_for_while_a_majority_is_known_to_be_down()
+    {
+        foreach (var address in new[] { "b:1", "c:1" })
+            Stage.Peers.FindOther(address)!.Lost("connection refused");
+
+        Put(Condition.Absent);
+
+        Assert.Contains("b:1: connection refused", Stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
+        Assert.False(Stage.ProbeOf("a:1").HasMessages);
+    }
+
+    [Fact]
+    public void Requests_for_one_key_take_turns_and_one_that_never_gets_its_turn_is_not_applied()
+    {
+        Put(Condition.Absent);
+        Answer<PrepareReplica>(Empty, Empty);
+        Put(Condition.Absent, Moment);
+        Assert.False(Stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
+        Put(Condition.Absent);
+
+        Answer<WriteReplica>(Taken, Taken);
+
+        Stage.Client.ExpectMsg<Written>();
+        Answer<PrepareReplica>();
+    }
+
+    [Fact]
+    public void Promises_from_before_a_node_lost_its_data_do_not_count_after_it()
+    {
+        Put(Condition.Absent);
+        var first = Answer<PrepareReplica>(Empty);
+        var emptied = Conditional.Started().With(Conditional.Started().Nodes[1].Renew(200));
+        Stage.Peers.Follow(HashRing.Of(emptied));
+
+        Stage.Replicas[1].Reply(FencedAsker.Overtaken);
+
+        var second = Answer<PrepareReplica>(null, null, Empty);
+        Assert.True(second.Ballot > first.Ballot);
+        Assert.Equal(emptied.Version, second.Ring);
+        Stage.Replicas[0].ExpectNoMsg(Moment);
+    }
+
+    [Fact]
+    public void The_first_conditional_write_waits_until_the_ring_has_its_level()
+    {
+        Stage.Peers.Follow(HashRing.Of(Stage.First.Identified()));
+        Node = Node with { Settings = Node.Settings with { Patience = TimeSpan.FromMilliseconds(1) } };
+        Put(Condition.Absent);
+
+        Keeper.ExpectMsg<RaiseLevel>();
+        Keeper.Reply(new LevelRefused(LevelObstacle.Unsettled, "c:1 was not heard"));
+        Keeper.ExpectMsg<RaiseLevel>();
+        Assert.False(Stage.Replicas[0].HasMessages);
+        Stage.Peers.Follow(HashRing.Of(Conditional));
+        Keeper.Reply(new LevelReached());
+
+        Assert.Equal(Conditional.Version, Answer<PrepareReplica>().Ring);
+    }
+
+    [Theory]
+    [InlineData(nameof(LevelObstacle.Release), typeof(Unavailable))]
+    [InlineData(nameof(LevelObstacle.Storage), typeof(Unsupported))]
+    public void A_ring_that_cannot_rise_refuses_with_the_reason(string obstacle, Type reply)
+    {
+        Stage.Peers.Follow(HashRing.Of(Stage.First));
+        Put(Condition.Absent);
+        Keeper.ExpectMsg<RaiseLevel>();
+
+        Keeper.Reply(new LevelRefused(Enum.Parse<LevelObstacle>(obstacle), "c:1 cannot"));
+
+        var refusal = Stage.Client.ExpectMsg<ClientReply>();
+        Assert.IsType(reply, refusal);
+        Assert.Contains("c:1 cannot", refusal.ToString());
+    }
+
+    [Fact]
+    public void A_plain_write_that_a_ballot_has_built_on_is_finished_under_its_first_version()
+    {
+        var shared = Stage.Shared with
+        {
+            FinishByBallot = write =>
+                Sys.ActorOf(new BallotPlan(write.Request, write.ReplyTo, Node) { Unfinished = write }.ToProps()),
+        };
+        var delete = new DeleteEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline);
+        Sys.ActorOf(WriteCoordinator.Props(delete, Stage.Client.Ref, shared));
+        var sent = Answer<WriteReplica>().Entry;
+        var lifted = sent.Lift(new Version(sent.Version.Value + 1));
+        foreach (var replica in Stage.Replicas[..2])
+            replica.Reply(new Superseded(lifted.Version, MayHaveBeenShown: true) { IsPromised = true });
+
+        var promise = new Promised(lifted, [lifted.Version], MayHaveForgotten: false);
+        Assert.Equal(sent.Version, Answer<PrepareReplica>(promise, promise).Attempt);
+
+        Assert.Equal(sent.Version, Stage.Client.ExpectMsg<Written>().Version);
+    }
+}

@@ -1,0 +1,55 @@
+using Akka.Actor;
+using Akka.TestKit;
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Ballots;
+using KvNode.Replica;
+using KvNode.Ring;
+using KvNode.Tests.Replica;
+using KvNode.Tests.Requests;
+
+namespace KvNode.Tests.Ballots;
+
+/// <summary>The ballots of a node whose ring allows them, with probes for the replicas and the ring's keeper.</summary>
+public abstract class BallotTest : ActorTest
+{
+    protected BallotTest()
+    {
+        Stage = new Stage(this);
+        Stage.Peers.Follow(HashRing.Of(BallotSamples.Conditional));
+        Keeper = CreateTestProbe();
+        var settings = new BallotSettings { CloseAfter = TimeSpan.FromMilliseconds(20), Patience = Stage.Deadline };
+        var metrics = new BallotMetrics(TestNode.In(Sys).Meter, Promises);
+        Node = new Balloting(Stage.Shared, settings, metrics, State, Keeper.Ref);
+    }
+
+    protected static TimeSpan Moment { get; } = TimeSpan.FromMilliseconds(100);
+
+    protected TestProbe Keeper { get; }
+
+    internal Stage Stage { get; }
+
+    internal MemoryState State { get; } = new();
+
+    internal OpenPromises Promises { get; } = new();
+
+    internal Balloting Node { get; set; }
+
+    internal IActorRef Put(Condition condition, TimeSpan? timeout = null)
+    {
+        var put = new PutEntity(Stage.Key, new Quorum(2, 3), timeout ?? Stage.Deadline, "v"u8.ToArray(), null);
+        return Sys.ActorOf(new BallotPlan(put with { Condition = condition }, Stage.Client.Ref, Node).ToProps());
+    }
+
+    /// <summary>Takes one question at each replica, and gives the answers by position; null = none.</summary>
+    internal T Answer<T>(params ReplicaReply?[] answers)
+        where T : ReplicaRequest
+    {
+        var replicas = Stage.Replicas;
+        var questions = Array.ConvertAll(replicas, replica => replica.ExpectMsg<T>());
+        foreach (var (replica, answer) in Enumerable.Zip(replicas, answers).Where(one => one.Second is not null))
+            replica.Reply(answer!);
+        return questions[0];
+    }
+}
