@@ -91,6 +91,21 @@ public sealed class IdentitySpecs : IAsyncLifetime
         Assert.Equal(identity, (await emptied.Ring()).Identity);
     }
 
+    [Fact]
+    public async Task A_member_starts_although_its_join_names_an_emptied_one_which_then_rejoins()
+    {
+        var identity = (await Found()).Identity;
+        await Task.WhenAll(First.Stop(), Second.Stop());
+        Directory.Delete(Second.DataFolder, recursive: true);
+        await Second.Start([], Repairs.Quick);
+
+        await First.Join(Second);
+
+        await Second.Host.WhenEnded.WaitAsync(Repairs.Patience);
+        Assert.True(Second.Host.WantsRestart);
+        Assert.Equal(identity, (await First.Ring()).Identity);
+    }
+
     private async Task<RingState> Found()
     {
         await Task.WhenAll(_cluster.Nodes.Select(node => _cluster.Start(node, Repairs.Quick)));

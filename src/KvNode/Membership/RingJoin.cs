@@ -28,7 +28,7 @@ internal static class RingJoin
         var ring = await FetchAsync(node, members, settings, knowsThem ? TimeSpan.Zero : settings.JoinTimeout);
         if (ring is null && stored is not { Nodes.Length: > 1 })
             throw new IOException($"kv.ring.join: no answer from {string.Join(", ", members)}. Is it a remote port?");
-        if (ring is null || (stored is not null && stored.WhyForeign(ring) is null))
+        if (ring is null || (stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored))))
             return;
         if (stored is not null)
         {
@@ -62,6 +62,11 @@ internal static class RingJoin
         self = self.Renew(Math.Max(time.GetUtcNow().ToUnixTimeMilliseconds(), self.Incarnation + 1));
         return ring.With(hasData ? self.Renew(self.Incarnation + 1) : self);
     }
+
+    /// <summary>Whether a member of the stored ring answers as a ring of one. It rejoins when it is called.</summary>
+    private static bool IsEmptied(RingState answered, RingState stored) =>
+        answered.Nodes is [var lone] && stored.Nodes.Length > 1
+        && RingLineage.KnownMember(stored, lone.Address) is not null;
 
     /// <summary>A command line that always has <c>--join</c> must not mix in a folder mounted by mistake.</summary>
     private static void CheckFolder(RingState stored, RingState ring, string address)
