@@ -57,7 +57,7 @@ public sealed class PartitionReplaceTests : PartitionTest
             Write(replica, Value(5)));
         Assert.Equal(new Journaled(Value(8).Version), Write(replica, Value(8)));
         Write(replica, Value(10));
-        Assert.Equal(new Superseded(Value(10).Version), Write(replica, Value(8)));
+        Assert.Equal(new Superseded(Value(10).Version) { IsOverwritten = true }, Write(replica, Value(8)));
     }
 
     [Fact]
