@@ -116,8 +116,11 @@ public sealed class MoveSpecs : IAsyncLifetime
         Assert.Equal("kept", (await First.Client.Get("own")).Body);
     }
 
-    [Fact]
-    public async Task A_node_with_values_that_the_ring_would_take_for_deleted_is_refused_and_keeps_them()
+    [Theory]
+    [InlineData("10d")]
+    [InlineData("30d")]
+    [InlineData("off")]
+    public async Task A_node_with_values_that_the_ring_would_take_for_deleted_is_refused_and_keeps_them(string grace)
     {
         var outsider = _cluster.Add();
         outsider.ClockOffset = TimeSpan.FromDays(-11);
@@ -126,7 +129,8 @@ public sealed class MoveSpecs : IAsyncLifetime
         await outsider.Stop();
         outsider.ClockOffset = TimeSpan.Zero;
 
-        var refusal = await Assert.ThrowsAsync<IOException>(() => outsider.Join(First, Two));
+        var refusal = await Assert.ThrowsAsync<IOException>(
+            () => outsider.Join(First, Two, $"kv.tombstones.gc-grace={grace}"));
 
         Assert.Contains("gc-grace or older, such as 'old'", refusal.Message);
         Assert.False(First.Host.Replication.Ring.IsMoving);

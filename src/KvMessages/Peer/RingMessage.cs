@@ -15,6 +15,9 @@ public abstract record RingMessage(string Node)
     /// release does not say.
     /// </summary>
     public int DefaultFrom { get; init; }
+
+    /// <summary>The sender's <c>kv.tombstones.gc-grace</c>; null = it is off, or its release does not say.</summary>
+    public TimeSpan? Grace { get; init; }
 }
 
 /// <summary>

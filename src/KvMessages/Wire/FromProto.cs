@@ -106,6 +106,7 @@ internal static class FromProto
         Level = (int)Math.Min(proto.Level, int.MaxValue),
         CommonLevel = (int)Math.Min(proto.CommonLevel, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
+        Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
     };
 
     public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer)
@@ -113,6 +114,7 @@ internal static class FromProto
         Level = (int)Math.Min(proto.Level, int.MaxValue),
         CommonLevel = (int)Math.Min(proto.CommonLevel, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
+        Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
     };
 
     public static HintsDelivered Map(Proto.HintsDelivered proto) =>

@@ -212,6 +212,7 @@ internal static class ToProto
         Level = (uint)digest.Level,
         CommonLevel = (uint)digest.CommonLevel,
         DefaultFrom = (uint)digest.DefaultFrom,
+        GraceS = uint.CreateSaturating(digest.Grace?.TotalSeconds ?? 0),
     };
 
     private static Proto.RingNews Map(RingNews news) => new()
@@ -222,5 +223,6 @@ internal static class ToProto
         Level = (uint)news.Level,
         CommonLevel = (uint)news.CommonLevel,
         DefaultFrom = (uint)news.DefaultFrom,
+        GraceS = uint.CreateSaturating(news.Grace?.TotalSeconds ?? 0),
     };
 }

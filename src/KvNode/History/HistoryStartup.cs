@@ -18,6 +18,7 @@ namespace KvNode.History;
 internal sealed class HistoryStartup
 {
     private readonly NodeContext _node;
+    private readonly RingGrace _grace;
     private readonly HistoryStores _stores;
     private readonly FolderHistory _history;
     private readonly string? _owner;
@@ -26,9 +27,9 @@ internal sealed class HistoryStartup
 
     /// <exception cref="IOException">The history cannot be read.</exception>
     /// <exception cref="InvalidDataException">It is damaged.</exception>
-    public HistoryStartup(NodeContext node, INodeStorage storage)
+    public HistoryStartup(NodeContext node, INodeStorage storage, RingGrace grace)
     {
-        (_node, _address) = (node, NodeAddress.Canonical(node.Remoting.Address));
+        (_node, _grace, _address) = (node, grace, NodeAddress.Canonical(node.Remoting.Address));
         _stores = new HistoryStores(storage.OpenHistory(), storage.OpenTableHistory());
         _history = _stores.Load();
         _owner = storage.Owner ?? (_history.Runs.IsEmpty ? null : _history.Address);
@@ -73,8 +74,8 @@ internal sealed class HistoryStartup
 
     /// <summary>Checks a joining node's data, before the ring hears of the join.</summary>
     /// <exception cref="IOException">The ring would purge restored values.</exception>
-    public void CheckJoin(IEntryState state, RingState ring, TimeSpan? grace) =>
-        RestoreCheckOf(state, grace).Run(ring, ring.Find(_address)!, needsRefill: false);
+    public void CheckJoin(IEntryState state, RingState ring) =>
+        RestoreCheckOf(state).Run(ring, ring.Find(_address)!, needsRefill: false);
 
     /// <summary>Declares a loss that the data shows, and starts the keeper. Call it before the node serves.</summary>
     /// <param name="interval">Between two saves.</param>
@@ -92,7 +93,7 @@ internal sealed class HistoryStartup
 
         var begun = found.Begin(_address, _node.Time.GetUtcNow().ToUnixTimeMilliseconds());
         var witness = new Witness(begun, found.Journal, () => repair.Ring.State!, repair.Self.Ordinal, Accuse);
-        var live = new LiveHistory(repair, _stores, witness, RestoreCheckOf(repair.State, repair.Settings.Grace));
+        var live = new LiveHistory(repair, _stores, witness, RestoreCheckOf(repair.State));
         live.CheckRestore();
         var props = Props.Create(() => new HistoryKeeper(_node, live, ringKeeper, interval));
         var keeper = system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryKeeper.Name);
@@ -110,14 +111,14 @@ internal sealed class HistoryStartup
             ? "its file 'repairs' was deleted, or is an older copy"
             : null;
 
-    private RestoreCheck RestoreCheckOf(IEntryState state, TimeSpan? grace)
+    private RestoreCheck RestoreCheckOf(IEntryState state)
     {
         var past = Found.Past;
         // Data without a history is as old as its newest entry.
         var lineage = _stores.KeepsHistory && state.Highest > Version.None
             ? past.Origin ?? past.Lineage ?? new Lineage(0, state.Highest.Milliseconds)
             : null;
-        return new RestoreCheck(lineage, past.Origin is null ? past.Incarnation : 0, state.Table, grace, _node.Time);
+        return new RestoreCheck(lineage, past.Origin is null ? past.Incarnation : 0, state.Table, _grace, _node.Time);
     }
 
     private void Accuse(string reason)

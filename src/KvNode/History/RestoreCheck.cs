@@ -1,3 +1,4 @@
+using KvNode.Membership;
 using KvNode.Repair;
 using KvNode.Ring;
 using KvNode.Storage;
@@ -11,9 +12,8 @@ namespace KvNode.History;
 /// </summary>
 /// <param name="lineage">Of the data that the node has started with; null if it had none.</param>
 /// <param name="checkedFor">The incarnation for which the data was checked in an earlier run; 0 = none.</param>
-/// <param name="grace">Null = tombstones stay.</param>
 internal sealed class RestoreCheck(
-    Lineage? lineage, long checkedFor, IEntryTable table, TimeSpan? grace, TimeProvider time)
+    Lineage? lineage, long checkedFor, IEntryTable table, RingGrace grace, TimeProvider time)
 {
     private const string Steps =
         "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty data folder, "
@@ -40,7 +40,7 @@ internal sealed class RestoreCheck(
             return;
         if (origin.WhyBroken(ring) is { } reason)
         {
-            if (isFilled && ForeignData.FindOld(table, grace, time.GetUtcNow()) is { } old)
+            if (isFilled && ForeignData.FindOld(table, grace.Shortest, time.GetUtcNow()) is { } old)
             {
                 throw new IOException(
                     $"this node's data cannot be restored into this ring: {reason}. The ring would take values that "

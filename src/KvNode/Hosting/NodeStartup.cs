@@ -35,15 +35,16 @@ internal static class NodeStartup
         var admin = new AdminStartup(node, settings.Admin);
 
         // The ring, the clock and the peers.
-        var past = new HistoryStartup(node, storage);
-        var (ring, opened) = await LoadRingAsync(node, settings, storage, past);
-        var (peers, shared, ringKeeper) = FollowRing(node, settings, storage, ring);
+        var grace = new RingGrace(settings.Repair.Grace);
+        var past = new HistoryStartup(node, storage, grace);
+        var (ring, opened) = await LoadRingAsync(node, settings, storage, past, grace);
+        var (peers, shared, ringKeeper) = FollowRing(node, settings, storage, ring, grace);
 
         // The local data.
         var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
         var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         store = store with { Marks = marks.Of };
-        ringKeeper.Tell(Describe(store.State, settings, time));
+        ringKeeper.Tell(Describe(store.State, grace, time));
         var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);
         await repair.AdmitDamageAsync(store, ringKeeper);
         var history = await past.StartAsync(repair.Context, ringKeeper, settings.Peers.HistoryInterval);
@@ -85,35 +86,35 @@ internal static class NodeStartup
         return new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers);
     }
 
-    private static OwnData Describe(IEntryState state, NodeSettings settings, TimeProvider time) => new(
+    private static OwnData Describe(IEntryState state, RingGrace grace, TimeProvider time) => new(
         () => state.Highest > Version.None,
-        () => ForeignData.Check(state.Table, settings.Repair.Grace, time.GetUtcNow()),
+        () => ForeignData.Check(state.Table, grace.Shortest, time.GetUtcNow()),
         state.Table.KeepsTags);
 
     /// <returns>The ring, and the local data if a join had to look at it.</returns>
     private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
-        NodeContext node, NodeSettings settings, INodeStorage storage, HistoryStartup past)
+        NodeContext node, NodeSettings settings, INodeStorage storage, HistoryStartup past, RingGrace grace)
     {
         var store = storage.OpenRing();
         past.CheckFolder(RingStartup.Read(store));
         LocalReplica? data = null;
-        await RingJoin.RunAsync(node, settings.RingKeeping, store, CheckAsync, OpenAsync);
+        await RingJoin.RunAsync(node, settings.RingKeeping, store, grace, CheckAsync, OpenAsync);
         var ring = RingStartup.Load(store, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
         storage.Remember(node.Remoting.Address);
         if (ring.State.Find(ring.Self.Address) is { Status: RingStatus.Joining })
-            past.CheckJoin((await OpenAsync(ring.State)).State, ring.State, settings.Repair.Grace);
+            past.CheckJoin((await OpenAsync(ring.State)).State, ring.State);
         return (ring, data);
 
         async Task<LocalReplica> OpenAsync(RingState state) =>
             data ??= await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, state);
 
         async Task CheckAsync(RingState other) =>
-            ForeignData.Check((await OpenAsync(other)).State.Table, settings.Repair.Grace, node.Time.GetUtcNow());
+            ForeignData.Check((await OpenAsync(other)).State.Table, grace.Shortest, node.Time.GetUtcNow());
     }
 
     /// <summary>Starts the clock, the table of the peers, and the keeper that updates it as the ring changes.</summary>
     private static (PeerStartup Peers, Replication Shared, IActorRef RingKeeper) FollowRing(
-        NodeContext node, NodeSettings settings, INodeStorage storage, RingStartup ring)
+        NodeContext node, NodeSettings settings, INodeStorage storage, RingStartup ring, RingGrace grace)
     {
         var clock = ClockStartup.Start(
             node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
@@ -123,7 +124,7 @@ internal static class NodeStartup
         var shared = new Replication(peers.Table, clock, settings.Replication, node.Time);
         var requests = new RequestDefaults(settings.Replication.ConfiguredCopies, settings.Replication.AskAgainAfter);
         var ringKeeper = ring.Start(
-            node, settings.RingKeeping, settings.Ring, peers.Table, requests, settings.Storage.NewBackoff());
+            node, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
         return (peers, shared, ringKeeper);
     }
 }

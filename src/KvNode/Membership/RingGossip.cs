@@ -10,7 +10,8 @@ namespace KvNode.Membership;
 /// <param name="address">This node's.</param>
 /// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
 internal sealed class RingGossip(
-    NodeContext node, PeerTable peers, RingGate gate, string address, TimeSpan askAgainAfter, IActorRef keeper)
+    NodeContext node, PeerTable peers, RingGate gate, RingGrace grace, string address, TimeSpan askAgainAfter,
+    IActorRef keeper)
 {
     /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
     private readonly Dictionary<string, long> _told = [];
@@ -74,6 +75,7 @@ internal sealed class RingGossip(
             Level = (int)gate.Supported,
             CommonLevel = (int)gate.CommonLevel(ring),
             DefaultFrom = DefaultFrom,
+            Grace = grace.Own,
         };
 
     private IActorRef KeeperOf(string peer) => node.Remoting.Resolve(peer, RingKeeper.Name);

@@ -16,7 +16,7 @@ internal static class RingJoin
     /// keeps none.</param>
     /// <exception cref="IOException">The node cannot join; the message says why.</exception>
     public static async Task RunAsync(
-        NodeContext node, RingSettings settings, IRingStore store, Func<RingState, Task> checkData,
+        NodeContext node, RingSettings settings, IRingStore store, RingGrace grace, Func<RingState, Task> checkData,
         Func<RingState, Task> openData)
     {
         var (address, stored) = (node.Remoting.Address, RingStartup.Read(store));
@@ -25,7 +25,7 @@ internal static class RingJoin
         var knowsThem = stored?.Nodes.Any(known => members.Contains(known.Address)) == true;
         if (members.Length == 0 || (knowsThem && stored!.HasChanged))
             return;
-        var ring = await FetchAsync(node, members, settings, knowsThem ? TimeSpan.Zero : settings.JoinTimeout);
+        var ring = await FetchAsync(node, members, settings, grace, knowsThem ? TimeSpan.Zero : settings.JoinTimeout);
         if (ring is null && stored is not { Nodes.Length: > 1 })
             throw new IOException($"kv.ring.join: no answer from {string.Join(", ", members)}. Is it a remote port?");
         if (ring is null || (stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored))))
@@ -97,14 +97,17 @@ internal static class RingJoin
 
     /// <summary>Asks at least once. Null when nobody has answered.</summary>
     private static async Task<RingState?> FetchAsync(
-        NodeContext node, string[] members, RingSettings settings, TimeSpan patience)
+        NodeContext node, string[] members, RingSettings settings, RingGrace grace, TimeSpan patience)
     {
         var answer = new TaskCompletionSource<RingNews?>(TaskCreationOptions.RunContinuationsAsynchronously);
         var limit = patience + node.Remoting.LongestDial;
         node.System.ActorOf(Props.Create(() => new RingInquiry(node, members, settings.GossipInterval, limit, answer)));
+        if (await answer.Task is not { } news)
+            return null;
+        grace.Hear(news);
         try
         {
-            return await answer.Task is { } news ? RingText.Read(news.State) : null;
+            return RingText.Read(news.State);
         }
         catch (FormatException e)
         {

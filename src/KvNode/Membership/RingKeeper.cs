@@ -16,7 +16,7 @@ namespace KvNode.Membership;
 /// </summary>
 internal sealed class RingKeeper(
     NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
-    RequestDefaults requests, Backoff backoff) : UntypedActor
+    RingGrace grace, RequestDefaults requests, Backoff backoff) : UntypedActor
 {
     public const string Name = "ring";
 
@@ -25,7 +25,7 @@ internal sealed class RingKeeper(
     private readonly OwnPlace _place = new(node, start, Context.GetLogger());
     private readonly RingGate _gate = start.Gate;
     private readonly RingGossip _gossip =
-        new(node, peers, start.Gate, start.Self.Address, requests.AskAgainAfter, Context.Self);
+        new(node, peers, start.Gate, grace, start.Self.Address, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 
@@ -64,6 +64,8 @@ internal sealed class RingKeeper(
     {
         if (_place.IsRestarting)
             return;
+        if (message is RingMessage heard)
+            grace.Hear(heard);
         switch (message)
         {
             case RingDigest digest when digest.Ring != _ring.Version:

@@ -58,13 +58,14 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
     /// <returns>The <see cref="RingKeeper"/>.</returns>
     public IActorRef Start(
         NodeContext node, RingSettings settings, IReadOnlyList<string> configured, PeerTable peers,
-        RequestDefaults requests, Backoff backoff)
+        RingGrace grace, RequestDefaults requests, Backoff backoff)
     {
         var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
         // Before the keeper runs: a node with a wrong ring must not be ready even for a moment.
         RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
         new OwnPlace(node, this, node.System.Log).Follow(State);
-        var keeper = Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, requests, backoff));
+        var keeper =
+            Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, grace, requests, backoff));
         return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingKeeper.Name);
     }
 

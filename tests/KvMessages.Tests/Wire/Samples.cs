@@ -140,6 +140,8 @@ internal static class Samples
         ["RingDigest.level"] = new RingDigest("127.0.0.1:4053", 5) { Level = 1, DefaultFrom = 3 },
         ["RingNews.level"] = new RingNews("127.0.0.1:4053", "ring") { Level = 1, DefaultFrom = 1024 },
         ["RingDigest.common-level"] = new RingDigest("127.0.0.1:4053", 5) { Level = 2, CommonLevel = 2 },
+        ["RingDigest.grace"] = new RingDigest("127.0.0.1:4053", 5) { Grace = TimeSpan.FromDays(10) },
+        ["RingNews.grace"] = new RingNews("127.0.0.1:4053", "ring") { Grace = TimeSpan.FromDays(10) },
         ["RingNews.common-level"] = new RingNews("127.0.0.1:4053", "ring") { Level = 2, CommonLevel = 1 },
         ["RingDigest"] = new RingDigest("127.0.0.1:4053", 0x1122334455667788),
         ["RingNews"] = new RingNews("127.0.0.1:4053", "ring 1122334455667788 1\n0 up 5 5 127.0.0.1:4053\n"),

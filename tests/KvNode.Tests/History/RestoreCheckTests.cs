@@ -57,7 +57,7 @@ public sealed class RestoreCheckTests
     public void Data_that_no_refill_would_purge_may_come_from_any_ring()
     {
         var (self, other) = (Founded.Nodes[0], new Lineage(8, 500));
-        var withoutGrace = new RestoreCheck(other, 0, _table, grace: null, TimeProvider.System);
+        var withoutGrace = new RestoreCheck(other, 0, _table, new(own: null), TimeProvider.System);
         withoutGrace.Run(Founded, self, needsRefill: true);
         _table.Put(Samples.Tombstone("old", 2), Samples.Put("expired", 1, expiresAt: 5));
         var withoutValues = Check(other);
@@ -83,7 +83,8 @@ public sealed class RestoreCheckTests
     [Fact]
     public void Each_later_loss_is_checked_again_and_none_before_the_node_knows_its_ring()
     {
-        var check = new RestoreCheck(new Lineage(7, 2000), 1000, _table, TimeSpan.FromDays(1), TimeProvider.System);
+        var check =
+            new RestoreCheck(new Lineage(7, 2000), 1000, _table, new(TimeSpan.FromDays(1)), TimeProvider.System);
         var (fresh, lost) = (RingState.Of("a:1", "b:1"), Founded.Nodes[0].Renew(3000));
 
         Assert.Null(check.PendingFor(Founded.Nodes[0]));
@@ -102,5 +103,5 @@ public sealed class RestoreCheckTests
     }
 
     private RestoreCheck Check(Lineage lineage) =>
-        new(lineage, checkedFor: 0, _table, TimeSpan.FromDays(10), TimeProvider.System);
+        new(lineage, checkedFor: 0, _table, new(TimeSpan.FromDays(10)), TimeProvider.System);
 }

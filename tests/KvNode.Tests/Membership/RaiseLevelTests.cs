@@ -35,6 +35,7 @@ public sealed class RaiseLevelTests : ActorTest
         var settings = NodeSettings.Read(ConfigLayers.Load([], ["kv.storage.restart-backoff-min=10ms"]));
         _keeper = new RingStartup(_store, Two, "a:1").Start(
             _node, settings.RingKeeping, ["a:1", "b:1"], _peers,
+            new RingGrace(own: null),
             new RequestDefaults(RingCopies.All, settings.Replication.AskAgainAfter), settings.Storage.NewBackoff());
     }
 

@@ -240,6 +240,7 @@ public sealed class RingKeeperTests : ActorTest
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
         return new RingStartup(_store, _ring, "a:1").Start(
             _node, settings.RingKeeping, ["a:1", "b:1", "c:1"], _peers,
+            new RingGrace(own: null),
             new RequestDefaults(RingCopies.All, settings.Replication.AskAgainAfter), settings.Storage.NewBackoff());
     }
 }

@@ -1,0 +1,37 @@
+using KvMessages.Peer;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// The <c>kv.tombstones.gc-grace</c> by which a node judges the data that it brings along. The node with the shortest
+/// one decides how old a value may be before the ring takes it for deleted.
+/// </summary>
+/// <param name="own">Null = this node's tombstones stay.</param>
+internal sealed class RingGrace(TimeSpan? own)
+{
+    private readonly Lock _lock = new();
+
+    public TimeSpan? Own { get; } = own;
+
+    /// <summary>Of this node and all that it has heard in this run; null = all keep their tombstones.</summary>
+    public TimeSpan? Shortest
+    {
+        get
+        {
+            lock (_lock)
+                return field;
+        }
+
+        private set;
+    } = own;
+
+    /// <summary>Call it before acting on the message.</summary>
+    public void Hear(RingMessage message)
+    {
+        lock (_lock)
+        {
+            if (Shortest is null || message.Grace < Shortest)
+                Shortest = message.Grace;
+        }
+    }
+}
