@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.RegularExpressions;
 using KvCluster.Tests.Load;
 using KvCluster.Tests.Processes;
@@ -33,10 +34,12 @@ public sealed partial class UpgradeTests : IDisposable
             Assert.All(_cluster.Nodes, member => Assert.Equal("", IdentityOf(member)));
         }
 
+        await ConditionsAreRefusedFor(_cluster[2]);
         await Restart(load, 2, today);
         var identities = await Eventually.Holds(
             () => Task.FromResult(_cluster.Nodes.Select(IdentityOf).ToList()), all => !all.Contains(""),
             "every node has saved an identity", Limit);
+        await ConditionsWork();
         await load.WaitForProgress(50, Limit);
         await load.Stop();
         await load.ReadAll();
@@ -52,6 +55,8 @@ public sealed partial class UpgradeTests : IDisposable
                 Assert.Equal(key, (await client.Get(key)).Body);
             AssertUntroubled(node);
         }
+
+        await FormerReleaseRefusesFolderOf(_cluster[0]);
     }
 
     public void Dispose() => _cluster.Dispose();
@@ -62,6 +67,47 @@ public sealed partial class UpgradeTests : IDisposable
 
     private static void AssertUntroubled(Node node) =>
         Assert.False(Trouble().IsMatch(node.Process.Output), $"{node.Name} said:\n{node.Process.Output}");
+
+    private static string FormatOf(Node node) => File.ReadAllText(Path.Combine(node.DataFolder, "format"));
+
+    /// <summary>A PUT with <c>If-None-Match: *</c>.</summary>
+    private static async Task<(HttpStatusCode Status, string Body)> Create(Node through, string key)
+    {
+        using var client = new HttpClient { DefaultRequestHeaders = { { "If-None-Match", "*" } } };
+        using var answer = await client.PutAsync(
+            new Uri(through.Url, $"/v0/entity?id={key}&timeout=30000"), new StringContent(key));
+        return (answer.StatusCode, await answer.Content.ReadAsStringAsync());
+    }
+
+    /// <summary>A backup checks the format as a start does, and needs no stop of the node.</summary>
+    private static async Task FormerReleaseRefusesFolderOf(Node node)
+    {
+        using var former = new ChildProcess(
+            [ReleasedBuild.Node, "backup", "--data", node.DataFolder, "--to", node.DataFolder + "-backup"]);
+        await former.WaitForExit(Limit);
+        Assert.Contains("has the format 4", former.Output);
+        Assert.NotEqual(0, former.ExitCode);
+    }
+
+    private async Task ConditionsAreRefusedFor(Node former)
+    {
+        var refusal = await Eventually.Holds(
+            () => Create(_cluster[0], "created"),
+            answer => answer.Body.Contains($"an earlier release runs on 127.0.0.1:{former.RemotePort}"),
+            "a conditional write is refused for the node of the released commit", Limit);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, refusal.Status);
+    }
+
+    private async Task ConditionsWork()
+    {
+        Assert.All(_cluster.Nodes, node => Assert.Equal("3", FormatOf(node)));
+        Assert.Equal(HttpStatusCode.Created, (await Create(_cluster[1], "created")).Status);
+        _kept.Add("created");
+        Assert.Equal(HttpStatusCode.PreconditionFailed, (await Create(_cluster[2], _kept[0])).Status);
+        await Eventually.Holds(
+            () => Task.FromResult(_cluster.Nodes.All(node => FormatOf(node) == "4")), haveAll => haveAll,
+            "every data folder has format 4", Limit);
+    }
 
     private void Launch(Node node, string build)
     {
