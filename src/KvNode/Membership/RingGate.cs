@@ -47,6 +47,9 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         _words[message.Node] = new Word(version, level, message.DefaultFrom, (RingLevel)message.CommonLevel);
         if (!IsStarting(message))
             _levels[message.Node] = level;
+        // It may have been restarted just to support more.
+        else if (_levels.GetValueOrDefault(message.Node) < RingHeader.Supported)
+            _levels.Remove(message.Node);
     }
 
     /// <inheritdoc cref="RingMessage.CommonLevel"/>

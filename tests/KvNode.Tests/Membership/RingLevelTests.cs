@@ -76,6 +76,18 @@ public sealed class RingLevelTests
         AssertRefused(LevelObstacle.Storage, "c:1", Three);
     }
 
+    [Theory]
+    [InlineData(Former)]
+    [InlineData(WithoutTags)]
+    public void A_node_that_restarts_is_no_longer_blamed_for_what_it_was(int level)
+    {
+        Hear("a:1", WithTags);
+        Hear("c:1", level);
+        Hear("c:1", WithoutTags, from: 0);
+
+        AssertRefused(LevelObstacle.Unsettled, "c:1", Three);
+    }
+
     [Fact]
     public void A_joining_node_is_in_the_way_but_not_a_cancelled_or_a_dead_one()
     {
