@@ -62,6 +62,31 @@ public sealed class PageTests(WebCluster cluster) : IClassFixture<WebCluster>
     }
 
     [Fact]
+    public async Task A_condition_is_chosen_in_the_form_and_a_412_names_the_current_ETag()
+    {
+        await using var open = await cluster.Open();
+        var (condition, tag) = (open.Page.Locator("[name=condition]"), open.Page.Locator("[name=etag]"));
+
+        await condition.SelectOptionAsync("the key has no value");
+        await open.Send("PUT", "guarded", "first");
+        await Expect(open.Status).ToContainTextAsync("201 Created");
+        await Expect(open.Answer).ToContainTextAsync("-H 'If-None-Match: *'");
+        var first = await tag.InputValueAsync();
+
+        await condition.SelectOptionAsync("the value has this ETag");
+        await open.Send("PUT", "guarded", "second");
+        await Expect(open.Answer).ToContainTextAsync($"-H 'If-Match: {first}'");
+        await Expect(open.Status).ToContainTextAsync("201 Created");
+        var second = await tag.InputValueAsync();
+
+        await tag.FillAsync(first.Trim('"'));
+        await open.Send("DELETE", "guarded");
+        await Expect(open.Status).ToContainTextAsync("412 Precondition Failed");
+        await Expect(open.Answer).ToContainTextAsync($"the ETag {second.Trim('"')}. Nothing was written.");
+        await Expect(tag).ToHaveValueAsync(first.Trim('"'));
+    }
+
+    [Fact]
     public async Task A_refused_request_says_what_is_wrong()
     {
         await using var open = await cluster.Open();

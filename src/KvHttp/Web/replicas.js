@@ -36,10 +36,11 @@ function verdict(list) {
         + (silent === 0 ? '.' : `; not answered: ${count(silent)} of ${count(list.length)}.`);
 }
 
-function details({ reason, version, writtenAt, expiresAt, size }) {
+function details({ reason, version, tag, writtenAt, expiresAt, size }) {
     return [
         reason,
         version && `version ${version}`,
+        tag && `ETag ${tag}`,
         writtenAt !== undefined && `written ${date(writtenAt)}`,
         size !== undefined && bytes(size),
         expiresAt !== undefined && `expires ${date(expiresAt)}`,

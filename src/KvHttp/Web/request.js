@@ -7,9 +7,11 @@ import { readable } from './value.js';
 const form = document.getElementById('request');
 const status = document.getElementById('status');
 const answer = document.getElementById('answer');
+const { condition, etag } = form.elements;
 
 /** Calls back with the key after each answer. */
 export function onRequest(done) {
+    condition.addEventListener('change', () => etag.disabled = condition.value !== 'match');
     form.addEventListener('submit', async event => {
         event.preventDefault();
         const request = read(event.submitter?.value ?? 'GET');
@@ -32,16 +34,31 @@ function read(method) {
         method,
         key,
         url: new URL(`v0/entity?${options}`, document.baseURI).href,
+        headers: conditionHeaders(),
         body: method === 'PUT' ? textOf('value') : undefined,
     };
+}
+
+const conditionHeaders = () => ({
+    absent: { 'If-None-Match': '*' },
+    present: { 'If-Match': '*' },
+    match: { 'If-Match': `"${etag.value.replaceAll('"', '')}"` },
+})[condition.value] ?? {};
+
+/** Only a value that was read or written is a base for the next write: the ETag of a 412 names an unseen one. */
+function rememberTag(request, response) {
+    if (response.ok && request.method !== 'DELETE')
+        etag.value = response.headers.get('ETag');
 }
 
 async function send(request) {
     const began = performance.now();
     try {
-        const response = await fetch(request.url, { method: request.method, body: request.body, cache: 'no-store' });
+        const { url, method, headers } = request;
+        const response = await fetch(url, { method, headers, body: request.body, cache: 'no-store' });
         const body = await response.arrayBuffer();
         show(request, response, body, performance.now() - began);
+        rememberTag(request, response);
     } catch {
         render(status, h('strong', null, 'No answer'), ': the node is gone, or the connection broke.');
         render(answer,
@@ -52,7 +69,7 @@ async function send(request) {
 
 function show(request, response, body, took) {
     render(status,
-        h('strong', { class: response.ok ? null : 'bad' }, `${response.status} ${response.statusText}`),
+        h('strong', { class: response.status < 400 ? null : 'bad' }, `${response.status} ${response.statusText}`),
         ` for ${request.method}, in ${milliseconds(took)}`);
     render(answer,
         h('dl', { class: 'facts' }, ['ETag', 'Kv-Acks', 'Retry-After'].map(name => response.headers.has(name)
@@ -83,12 +100,13 @@ function problem({ detail, outcome }) {
 }
 
 /** The line that does the same in a shell. */
-function curl({ method, url, body }) {
+function curl({ method, url, headers, body }) {
+    const lines = Object.entries(headers).map(([name, value]) => ` -H ${quoted(`${name}: ${value}`)}`).join('');
     const data = body === undefined ? '' : ` --data-raw ${quoted(body)}`;
     return [
         h('p', { class: 'label', id: 'curl-label' }, 'The same with curl'),
         h('pre', { class: 'curl', tabindex: 0, 'aria-labelledby': 'curl-label' },
-            `curl -i${method === 'GET' ? '' : ` -X ${method}`}${data} ${quoted(url)}`),
+            `curl -i${method === 'GET' ? '' : ` -X ${method}`}${lines}${data} ${quoted(url)}`),
     ];
 }
 
