@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what the tests start and the .NET SDK does not bring: a browser, strace, ip, nft, and a PostgreSQL server.
+# Installs what the tests start and the .NET SDK does not bring: a browser, curl, strace, ip, nft, and a PostgreSQL server.
 # Where it cannot, since this is not root on Debian or a package does not come, it says what to install.
 set -euo pipefail
 
@@ -25,6 +25,7 @@ install() {
 
 missing=()
 has_browser || missing+=(chromium)
+has curl || missing+=(curl)
 has strace || missing+=(strace)
 has ip || missing+=(iproute2)
 has nft || missing+=(nftables)

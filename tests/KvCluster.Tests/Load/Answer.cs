@@ -16,6 +16,11 @@ internal sealed record Answer(HttpStatusCode? Status, string Body, string? Failu
 
     public bool IsSuccess => (int?)Status is >= 200 and < 300;
 
+    /// <summary>The header with which a write applies only to the value of this answer.</summary>
+    public string IfMatch => Version is { } tag
+        ? $"If-Match: \"{tag:x16}\""
+        : throw new InvalidOperationException($"the answer has no ETag: {this}");
+
     /// <summary>How a write with this answer ended.</summary>
     public Outcome WriteOutcome => (int?)Status switch
     {

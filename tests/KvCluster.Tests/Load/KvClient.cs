@@ -22,9 +22,17 @@ internal sealed class KvClient(
 
     public Task<Answer> Delete(string key, string quorum = "") => Send(HttpMethod.Delete, key, quorum, null);
 
+    /// <param name="condition">A header line, as <c>If-Match: *</c>.</param>
+    public Task<Answer> PutIf(string condition, string key, string value, string parameters = "") =>
+        Send(HttpMethod.Put, key, parameters, value, condition);
+
+    /// <inheritdoc cref="PutIf"/>
+    public Task<Answer> DeleteIf(string condition, string key) => Send(HttpMethod.Delete, key, "", null, condition);
+
     public void Dispose() => _http.Dispose();
 
-    private async Task<Answer> Send(HttpMethod method, string key, string quorum, string? value)
+    private async Task<Answer> Send(
+        HttpMethod method, string key, string quorum, string? value, string? condition = null)
     {
         var clock = Stopwatch.StartNew();
         try
@@ -34,6 +42,8 @@ internal sealed class KvClient(
             using var request = new HttpRequestMessage(method, uri);
             if (value is not null)
                 request.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(value));
+            if (condition?.Split(": ") is [var header, var tags])
+                request.Headers.Add(header, tags);
             using var response = await _http.SendAsync(request);
             return new Answer(response.StatusCode, await response.Content.ReadAsStringAsync(), null, clock.Elapsed)
             {

@@ -20,12 +20,24 @@ internal sealed class Inspector : IAsyncDisposable
     /// <summary>What this node's replica has committed; null when it never saw the key.</summary>
     public async Task<Entry?> Read(string node, Key key)
     {
-        // No selection: a node takes those of nobody.
-        var replica = ((ExtendedActorSystem)_system).Provider.ResolveActorRef(
-            $"akka.tcp://kv@{node}/user/replicas/replica-{key.Partition}");
-        var answer = await replica.Ask<ReplicaReply>(new ReadReplica(key), Patience);
+        var answer = await Ask(node, new ReadReplica(key));
         return Assert.IsType<Held>(answer).Entry;
     }
 
+    /// <summary>Leaves a promise just above the entry, like a coordinator that dies after its first step.</summary>
+    public async Task AbandonBallot(string node, Entry held)
+    {
+        var ballot = Version.Of(held.Version.Milliseconds + 1, 0, Version.MaxField);
+        Assert.IsType<Promised>(await Ask(node, new PrepareReplica(held.Key, ballot, Version.None)));
+    }
+
     public async ValueTask DisposeAsync() => await _system.Terminate();
+
+    private Task<ReplicaReply> Ask(string node, ReplicaRequest request)
+    {
+        // No selection: a node takes those of nobody.
+        var replica = ((ExtendedActorSystem)_system).Provider.ResolveActorRef(
+            $"akka.tcp://kv@{node}/user/replicas/replica-{request.Key.Partition}");
+        return replica.Ask<ReplicaReply>(request, Patience);
+    }
 }

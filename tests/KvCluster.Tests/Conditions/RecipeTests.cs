@@ -1,0 +1,73 @@
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Conditions;
+
+/// <summary>
+/// Runs docs/recipes.md. A block of bash that a block of text follows is an example with its output; the other blocks
+/// define functions.
+/// </summary>
+[Collection(nameof(SharedRing))]
+public sealed class RecipeTests(SharedRing ring)
+{
+    /// <summary>
+    /// The next PUT gets a 504: with <c>fault=answer</c> after it has applied, with <c>fault=request</c> without.
+    /// </summary>
+    private const string Faults =
+        """
+        eval "real_$(declare -f kv)"
+        sleep() { :; }
+        kv() {
+          [[ $1 = PUT && $fault ]] || { real_kv "$@"; return; }
+          [[ $fault = request ]] || real_kv "$@"
+          fault= status=504 etag= body='{"outcome":"unknown"}'
+        }
+
+        """;
+
+    private static readonly string[][] Blocks =
+    [
+        .. File.ReadAllText(Path.Combine(KvNodeBinary.Root, "docs", "recipes.md")).Split("```")
+            .Where((_, i) => i % 2 == 1)
+            .Select(block => block.Split('\n', 2)),
+    ];
+
+    [Fact]
+    public async Task Each_example_prints_what_the_page_says()
+    {
+        Assert.All(Blocks, block => Assert.Contains(block[0], (string[])["bash", "text"]));
+        Assert.Equal(4, Blocks.Count(block => block[0] == "text"));
+
+        Assert.Equal(All("text"), await Run(All("bash")));
+
+        static string All(string kind) => string.Concat(Blocks.Where(one => one[0] == kind).Select(one => one[1]));
+    }
+
+    [Theory]
+    [InlineData("fault=answer; append a x; append a y; kv GET a; echo $body", "x y")]
+    [InlineData("append b x; fault=request; append b y; kv GET b; echo $body", "x y")]
+    [InlineData("fault=answer; increment c || kv GET c; echo $body", "1")]
+    [InlineData("fault=answer; take d 60000 && fault=answer && renew d 60000 && release d; echo $status", "202")]
+    [InlineData("take e 60000; fault=request; renew e 60000 || echo failed", "failed")]
+    [InlineData("take f 60000; fault=answer; take f 60000 || echo failed", "failed")]
+    public async Task A_recipe_stays_right_after_an_unknown_outcome(string script, string printed)
+    {
+        var functions = Blocks.Index()
+            .Where(block => block.Item[0] == "bash" && Blocks.ElementAtOrDefault(block.Index + 1)?[0] != "text")
+            .Select(block => block.Item[1]);
+
+        Assert.Equal(printed + "\n", await Run(string.Concat(functions) + Faults + script));
+    }
+
+    /// <returns>What it has printed, errors included.</returns>
+    private async Task<string> Run(string script)
+    {
+        var environment = new Dictionary<string, string>
+        {
+            ["KV"] = $"http://{ring.Cluster[0].Url.Authority}",
+            ["no_proxy"] = "*",
+        };
+        using var shell = new ChildProcess(["-c", script], environment, "bash");
+        await shell.WaitForExit(TimeSpan.FromSeconds(60));
+        return shell.Output;
+    }
+}

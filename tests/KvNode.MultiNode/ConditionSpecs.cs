@@ -1,0 +1,204 @@
+using System.Net;
+using KvNode.MultiNode.Support;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Tests.Hosting;
+using TestPostgres;
+
+namespace KvNode.MultiNode;
+
+/// <summary>Conditional writes over HTTP, on rings of several sizes and kinds of storage.</summary>
+public sealed class ConditionSpecs : IAsyncLifetime
+{
+    private const string Absent = "If-None-Match: *";
+    private const string Present = "If-Match: *";
+
+    private readonly TestCluster _cluster = TestCluster.Empty();
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync() => await _cluster.DisposeAsync();
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(2, 0)]
+    [InlineData(3, 1)]
+    [InlineData(5, 2)]
+    public async Task Conditions_hold_through_every_node_and_also_with_a_minority_down(int size, int down)
+    {
+        await Start(size, $"kv.replication.default-from={size}");
+        await LiveAndDie("k", _cluster.Nodes);
+        await Count(_cluster.Nodes);
+
+        await Task.WhenAll(_cluster.Nodes.Take(down).Select(node => node.Stop()));
+
+        await LiveAndDie("k", [.. _cluster.Nodes.Skip(down)]);
+    }
+
+    [Fact]
+    public async Task A_node_coordinates_conditions_on_keys_that_it_does_not_hold()
+    {
+        await Start(5, "kv.replication.default-from=3");
+
+        await LiveAndDie("k", [.. _cluster.Nodes.Except(_cluster.ReplicasOf("k", 3))]);
+        await Count(_cluster.Nodes);
+    }
+
+    [Fact]
+    public async Task Without_a_majority_a_conditional_write_is_not_applied_and_blocks_nothing()
+    {
+        await Start(3);
+        var created = await Is(201, _cluster[0].Client.PutIf(Absent, "k", "old"));
+        await Task.WhenAll(_cluster[1].Stop(), _cluster[2].Stop());
+
+        var refused = await Is(504, _cluster[0].Client.PutIf(created.IfMatch, "k", "new", "timeout=300"));
+
+        Assert.Contains("\"outcome\":\"not-applied\"", refused.Body);
+        await _cluster.Start(_cluster[1], Repairs.Quick);
+        var read = await Eventually.Holds(
+            () => _cluster[1].Client.Get("k"), get => get.IsSuccess, "a majority is back", Repairs.Patience);
+        Assert.Equal(("old", created.Version), (read.Body, read.Version));
+        await Is(201, _cluster[1].Client.PutIf(created.IfMatch, "k", "new"));
+    }
+
+    [Fact]
+    public async Task An_expired_value_is_absent_and_a_renewal_sets_the_time_anew()
+    {
+        await Start(3);
+        var (first, second) = (_cluster[0].Client, _cluster[1].Client);
+        var taken = await Is(201, first.PutIf(Absent, "lease", "first", "ttl=60000"));
+        await Is(412, second.PutIf(Absent, "lease", "second", "ttl=60000"));
+
+        var renewed = await Is(201, first.PutIf(taken.IfMatch, "lease", "first", "ttl=200"));
+
+        await Eventually.Holds(
+            () => first.Get("lease"), get => get.Status == HttpStatusCode.NotFound, "it expires", Repairs.Patience);
+        Assert.Null((await Is(412, first.PutIf(renewed.IfMatch, "lease", "first", "ttl=60000"))).Version);
+        var next = await Is(201, second.PutIf(Absent, "lease", "second", "ttl=60000"));
+        Assert.True(next.Version > renewed.Version, "the fencing token has not risen");
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_lifted_value_keeps_its_ETag_and_its_expiry_through_restarts(bool isInPostgres)
+    {
+        var storage = new[] { _cluster.Add(), _cluster.Add(), _cluster.Add() }
+            .ToDictionary(node => node, _ => isInPostgres ? NewSchema() : []);
+        await StartAll(node => storage[node]);
+        await LiveAndDie("other", _cluster.Nodes);
+        var put = await Is(201, _cluster[0].Client.Put("k", "v", "ack=3&ttl=600000"));
+        var before = (await _cluster.Held("k"))[0]!;
+
+        await _cluster.Inspector.AbandonBallot(_cluster[0].Address, before);
+        await Eventually.Holds(
+            () => _cluster.Held("k"), held => held.All(entry => entry!.IsLifted), "it is lifted", Repairs.Patience);
+        await Task.WhenAll(_cluster.Nodes.Select(node => node.Stop()));
+        await StartAll(node => storage[node]);
+
+        Assert.All(await _cluster.Held("k"), entry => Assert.Equal(
+            (true, before.Tag, before.ExpiresAt), (entry!.IsLifted, entry.Tag, entry.ExpiresAt)));
+        Assert.Equal(put.Version, (await Is(200, _cluster[1].Client.Get("k"))).Version);
+        Assert.Equal(put.Version, (await Is(412, _cluster[2].Client.PutIf(Absent, "k", "w"))).Version);
+        await Is(201, _cluster[2].Client.PutIf(put.IfMatch, "k", "w"));
+        await Count(_cluster.Nodes);
+    }
+
+    [Fact]
+    public async Task A_ring_with_a_table_that_keeps_no_tags_refuses_conditions_and_serves_plain_requests()
+    {
+        var (usual, own) = (_cluster.Add(), _cluster.Add());
+        var provider = $"kv.storage.provider={ConfigLayers.Quote(typeof(OwnStorage).AssemblyQualifiedName!)}";
+        await StartAll(node => node == own ? [provider] : []);
+
+        foreach (var node in new[] { usual, own })
+        {
+            var put = await Is(201, node.Client.Put("k", "plain"));
+            var refused = await Is(501, node.Client.PutIf(put.IfMatch, "k", "conditional"));
+
+            Assert.Contains(own.Address, refused.Body);
+            Assert.Equal("plain", (await node.Client.Get("k")).Body);
+        }
+    }
+
+    [Fact]
+    public async Task Plain_writes_of_a_hot_key_succeed_while_one_of_three_nodes_is_stopped()
+    {
+        const int Rounds = 400;
+        await Start(3);
+        await _cluster[2].Stop();
+        var clients = new[] { _cluster[0].Client, _cluster[1].Client };
+
+        var puts = Task.WhenAll(clients.Select(client => Failures(() => client.Put("hot", "v"))));
+        var gets = Task.WhenAll(clients.Select(client => Failures(() => client.Get("hot"))));
+
+        var failed = (await puts).SelectMany(answers => answers).ToList();
+        Assert.True(failed.Count < 2 * Rounds * 0.005, $"{failed.Count} PUTs failed, as {failed.FirstOrDefault()}");
+        Assert.All(await gets, Assert.Empty);
+
+        static async Task<List<Answer>> Failures(Func<Task<Answer>> request)
+        {
+            var answers = new List<Answer>();
+            while (answers.Count < Rounds)
+                answers.Add(await request());
+            return answers.FindAll(answer => answer.ReadOutcome != Outcome.Acknowledged);
+        }
+    }
+
+    /// <summary>Takes a key without a value through each condition, true and false, with the nodes in turn.</summary>
+    private static async Task LiveAndDie(string key, IReadOnlyList<TestNode> nodes)
+    {
+        var turn = 0;
+        KvClient Next() => nodes[turn++ % nodes.Count].Client;
+
+        Assert.Null((await Is(412, Next().PutIf(Present, key, "no"))).Version);
+        var created = await Is(201, Next().PutIf(Absent, key, "created"));
+        Assert.Equal(created.Version, (await Is(412, Next().PutIf(Absent, key, "no"))).Version);
+        var changed = await Is(201, Next().PutIf(created.IfMatch, key, "changed"));
+        Assert.Equal(changed.Version, (await Is(412, Next().DeleteIf(created.IfMatch, key))).Version);
+        var read = await Is(200, Next().Get(key));
+        Assert.Equal(("changed", changed.Version), (read.Body, read.Version));
+        var plain = await Is(201, Next().Put(key, "plain"));
+        Assert.Equal(plain.Version, (await Is(412, Next().PutIf(changed.IfMatch, key, "no"))).Version);
+        var replaced = await Is(201, Next().PutIf(Present, key, "replaced"));
+        var deleted = await Is(202, Next().DeleteIf(replaced.IfMatch, key));
+        Assert.Null((await Is(412, Next().PutIf(deleted.IfMatch, key, "no"))).Version);
+        await Is(404, Next().Get(key));
+
+        var tags = new[] { created, changed, plain, replaced, deleted }.Select(answer => answer.Version).ToList();
+        Assert.Equal(tags.Distinct().Order(), tags);
+    }
+
+    private static async Task Count(IEnumerable<TestNode> nodes)
+    {
+        await using var load = new CounterLoad([.. nodes.Select(node => node.Client)], clients: 6);
+        await load.WaitForProgress(20);
+        await load.StopAndCheck();
+    }
+
+    private static async Task<Answer> Is(int status, Task<Answer> request)
+    {
+        var answer = await request;
+        Assert.True(status == (int?)answer.Status, $"expected {status}, got {answer}");
+        return answer;
+    }
+
+    private static string[] NewSchema() =>
+    [
+        "kv.storage.provider=postgres", $"kv.storage.postgres.schema=kv_{Guid.NewGuid():n}",
+        $"kv.storage.postgres.connection-string={ConfigLayers.Quote(PostgresServer.Shared.ConnectionString)}",
+    ];
+
+    private Task Start(int size, params string[] settings)
+    {
+        while (_cluster.Nodes.Count < size)
+            _cluster.Add();
+        return StartAll(_ => settings);
+    }
+
+    private async Task StartAll(Func<TestNode, string[]> settings)
+    {
+        await Task.WhenAll(_cluster.Nodes.Select(node => _cluster.Start(node, [.. Repairs.Quick, .. settings(node)])));
+        await _cluster.Nodes.Agree("all have started", ring => ring.Allows(RingLevel.Identified));
+    }
+}
