@@ -22,6 +22,9 @@ internal sealed class Cluster : IDisposable
 
     public IReadOnlyList<Server> Nodes => _nodes;
 
+    /// <summary>The <c>KvNode.dll</c> of another build; null = this repository's.</summary>
+    public string? Build { get; init; }
+
     /// <summary>Starts the nodes; when it is done, all are ready.</summary>
     /// <param name="environment">Extra environment variables for each node.</param>
     public async Task StartNodes(int count, params (string Name, string Value)[] environment)
@@ -31,6 +34,7 @@ internal sealed class Cluster : IDisposable
         {
             var http = FreePort();
             var arguments = NodeArguments(_root, http, remotePorts, i, Path.Combine(_folder, $"node{i + 1}"));
+            arguments[0] = Build ?? arguments[0];
             _nodes.Add(Server.Start($"node {i + 1}", http, LogOf($"node{i + 1}"), arguments, environment));
         }
 

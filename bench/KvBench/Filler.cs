@@ -9,23 +9,26 @@ internal static class Filler
     private const int Keys = 100_000;
 
     /// <summary>Writes the keys through a node of this store.</summary>
-    public static Task Fill(Uri node, int connections) => Fill(
+    public static Task Fill(Uri node, int connections, int keys = Keys) => Fill(
         node, connections,
         (key, value) => new HttpRequestMessage(HttpMethod.Put, $"/v0/entity?id={key}")
         {
             Content = new StringContent(value),
-        });
+        },
+        keys);
 
     /// <param name="node">The server that gets the writes.</param>
     /// <param name="connections">The most connections to open.</param>
     /// <param name="put">Makes the request for a key and a value.</param>
+    /// <param name="keys">How many to write.</param>
     /// <exception cref="HttpRequestException">A write was not acknowledged.</exception>
-    public static async Task Fill(Uri node, int connections, Func<string, string, HttpRequestMessage> put)
+    public static async Task Fill(
+        Uri node, int connections, Func<string, string, HttpRequestMessage> put, int keys = Keys)
     {
         using var handler = new SocketsHttpHandler { MaxConnectionsPerServer = connections };
         using var http = new HttpClient(handler) { BaseAddress = node };
         var options = new ParallelOptions { MaxDegreeOfParallelism = connections };
-        await Parallel.ForEachAsync(Enumerable.Range(1, Keys), options, async (number, cancellation) =>
+        await Parallel.ForEachAsync(Enumerable.Range(1, keys), options, async (number, cancellation) =>
         {
             using var request = put(
                 string.Create(CultureInfo.InvariantCulture, $"key{number}"),

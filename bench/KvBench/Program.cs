@@ -1,5 +1,6 @@
 using System.CommandLine;
 using KvBench;
+using KvBench.Conditions;
 using KvBench.Moves;
 using KvBench.OpenLoop;
 using KvBench.Outage;
@@ -30,6 +31,7 @@ var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kest
 {
     seconds, connections, rounds, nodes, output, ceiling, profile, storage, outage,
     ShapeCommand.Create(output, RepositoryRoot, Report),
+    ConditionCommand.Create(output, RepositoryRoot, Report),
 };
 foreach (var command in OpenLoopCommands.Create(output, RepositoryRoot, Report))
     root.Add(command);

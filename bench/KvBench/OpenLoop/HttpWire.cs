@@ -16,8 +16,12 @@ internal sealed class HttpWire : IDisposable
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
     private readonly IPEndPoint _target;
     private readonly byte[] _buffer = new byte[16 * 1024];
+    private int _length;
 
     public HttpWire(Uri target) => _target = new IPEndPoint(IPAddress.Loopback, target.Port);
+
+    /// <summary>The last answer, with its headers.</summary>
+    public ReadOnlySpan<byte> Answer => _buffer.AsSpan(0, _length);
 
     /// <returns>The status.</returns>
     /// <exception cref="SocketException">The connection broke.</exception>
@@ -35,8 +39,10 @@ internal sealed class HttpWire : IDisposable
             length += read;
             if (expected == int.MaxValue)
                 expected = LengthOf(_buffer.AsSpan(0, length));
-            if (length >= expected)
-                return StatusOf(_buffer);
+            if (length < expected)
+                continue;
+            _length = length;
+            return StatusOf(_buffer);
         }
     }
 

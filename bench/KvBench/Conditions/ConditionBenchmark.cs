@@ -1,0 +1,85 @@
+using Calibration;
+using ConsoleTables;
+
+namespace KvBench.Conditions;
+
+/// <summary>Measures conditional writes on three nodes, in turn with plain ones from the same clients.</summary>
+internal sealed class ConditionBenchmark(string root, TimeSpan window, int rounds)
+{
+    private const int Separate = 64;
+    private const int Contending = 16;
+
+    private readonly ConsoleTable _table = Markdown.Table(
+        "load", "clients", "writes/s", "of plain PUT", "us of processor time", "412s", "errors",
+        "fewest of a client", "most", "longest wait ms");
+
+    /// <param name="baseline">The node of another build; null = none.</param>
+    public async Task<string> Run(string? baseline)
+    {
+        using var ring = new Cluster(root);
+        await ring.StartNodes(3);
+        await EnableConditions(ring.Nodes[0].Url);
+        var plain = baseline is null ? "" : await new BaselineComparison(root, window, rounds).Run(ring, baseline);
+        await OnSeparateKeys(ring.Nodes);
+        await OnOneKey(ring.Nodes);
+        var handOver = CacheLine.HandOversPerSecond() / 1e6;
+        return $"{_table.ToMarkDownString()}\n{plain}\nCache-line hand-over: {handOver:F1} M/s.\n";
+    }
+
+    /// <summary>The first conditional write raises the ring's level. Plain requests are measured after that.</summary>
+    private static async Task EnableConditions(Uri node)
+    {
+        using var writer = new Writer(node, "first");
+        for (var tries = 1; await writer.PutIfUnchanged() is not (201 or 412) and var status; tries++)
+        {
+            if (tries == 30)
+                throw new InvalidOperationException($"the ring still answers a conditional write with {status}");
+            await Task.Delay(TimeSpan.FromSeconds(1));
+        }
+    }
+
+    private async Task OnSeparateKeys(IReadOnlyList<Server> nodes)
+    {
+        Writer[] writers = [.. Enumerable.Range(0, Separate).Select(i => new Writer(nodes[0].Url, $"own{i}"))];
+        await Compare(
+            warmUp: TimeSpan.FromSeconds(15),
+            ("own keys, plain PUT", new WriteLoad(nodes, writers, writer => writer.Put())),
+            ("own keys, If-Match", new WriteLoad(nodes, writers, writer => writer.PutIfUnchanged())));
+        Array.ForEach(writers, writer => writer.Dispose());
+    }
+
+    private async Task OnOneKey(IReadOnlyList<Server> nodes)
+    {
+        Writer[] On(string key) =>
+            [.. Enumerable.Range(0, Contending).Select(i => new Writer(nodes[i % nodes.Count].Url, key))];
+
+        var (writers, counters) = (On("hot"), On("counter"));
+        await Compare(
+            warmUp: TimeSpan.FromSeconds(4),
+            ("one key, plain PUT", new WriteLoad(nodes, writers, writer => writer.Put())),
+            ("one key, GET and If-Match", new WriteLoad(nodes, counters, writer => writer.Increment())),
+            ("one key, If-Match: *", new WriteLoad(nodes, writers, writer => writer.PutIfPresent())));
+        Array.ForEach([.. writers, .. counters], writer => writer.Dispose());
+    }
+
+    /// <param name="loads">The first is the plain one.</param>
+    private async Task Compare(TimeSpan warmUp, params (string Name, WriteLoad Load)[] loads)
+    {
+        foreach (var (name, load) in loads)
+        {
+            Console.WriteLine($"warming up: {name}");
+            await load.WarmUp(warmUp);
+        }
+
+        foreach (var (_, load) in Enumerable.Repeat(loads, rounds).SelectMany(round => round))
+            await load.Measure(window);
+        foreach (var (name, load) in loads)
+        {
+            _table.AddRow(
+                name, load.Clients, $"{load.WritesPerSecond:N0}",
+                $"{load.WritesPerSecond / loads[0].Load.WritesPerSecond:P0}", $"{load.Microseconds:N0}",
+                load.Conflicts, load.Errors, load.Successes.Min(), load.Successes.Max(),
+                $"{load.LongestWait.TotalMilliseconds:N0}");
+        }
+    }
+}

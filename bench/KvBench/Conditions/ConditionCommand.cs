@@ -1,0 +1,36 @@
+using System.CommandLine;
+
+namespace KvBench.Conditions;
+
+/// <summary>The command <c>conditions</c> and its own options.</summary>
+internal static class ConditionCommand
+{
+    private static readonly Option<int> Seconds =
+        new("--seconds") { Description = "length of each run", DefaultValueFactory = _ => 2 };
+
+    private static readonly Option<int> Rounds =
+        new("--rounds") { Description = "how often each load is measured", DefaultValueFactory = _ => 6 };
+
+    private static readonly Option<FileInfo> Baseline = new Option<FileInfo>("--baseline")
+    {
+        Description = "the published KvNode.dll of another build: also compare plain PUT and GET with it",
+    }.AcceptExistingOnly();
+
+    /// <param name="output">An option that other commands have, too.</param>
+    /// <param name="root">The repository.</param>
+    /// <param name="report">Takes the result.</param>
+    public static Command Create(Option output, Func<string> root, Func<ParseResult, string, Task> report)
+    {
+        var command = new Command("conditions", "conditional writes on separate keys and on one, beside plain ones")
+        {
+            Seconds, Rounds, Baseline, output,
+        };
+        command.SetAction(async parsed =>
+        {
+            var benchmark = new ConditionBenchmark(
+                root(), TimeSpan.FromSeconds(parsed.GetValue(Seconds)), parsed.GetValue(Rounds));
+            await report(parsed, await benchmark.Run(parsed.GetValue(Baseline)?.FullName));
+        });
+        return command;
+    }
+}
