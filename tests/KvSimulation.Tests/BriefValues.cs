@@ -27,7 +27,7 @@ internal sealed record BriefValues(int Expired, int Cleared, int Swept)
             reads.Count(read => read is { Value: not null, ExpiresAt: null }
                 && writes[read.Key].Any(write => write.ExpiresAt is not null && write.Version < read.Version)),
             run.Replicas.Sum(replica => replica.Entries.Values.Count(
-                entry => entry.Value is null && expiring.Contains(entry.Version))));
+                entry => entry.Value is null && expiring.Contains(entry.Tag))));
     }
 
     /// <summary>Null when that is not certain.</summary>

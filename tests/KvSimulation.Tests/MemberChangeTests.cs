@@ -16,6 +16,7 @@ public sealed class MemberChangeTests
     [
         "ring grown to 3", "ring grown to 5", "ring shrunk to 3", "ring shrunk to 1", "backup restored", "step: empty",
         "step: remove", "served while copying", "served while catching up", "tombstone dropped under load",
+        "conditional: applied while catching up",
     ];
 
     [SimulatedFact]
@@ -34,6 +35,7 @@ public sealed class MemberChangeTests
         var load = Plan.Of(MemberProfile.Of(seed: 1, nodes: 1) with
         {
             Faults = FaultKinds.None,
+            Conditions = ConditionUse.Mixed,
             Length = pause * (Tour.Length + 3),
             Set = ["kv.repair { move-rate = 32MiB, interval = 900ms }", "akka.simulation.longest-sync = 2ms"],
         });

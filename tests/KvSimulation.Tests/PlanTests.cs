@@ -95,12 +95,33 @@ public sealed class PlanTests
     }
 
     [Fact]
+    public void Keys_of_conditional_writes_have_only_quorum_requests_and_most_faults_strike_during_one()
+    {
+        var plan = Plan.Of(new RunOptions
+        {
+            Seed = 5,
+            Conditions = ConditionUse.Mixed,
+            Faults = FaultKinds.Sudden,
+            Length = TimeSpan.FromMinutes(5),
+        });
+        var writes = plan.Operations.Where(operation => operation.Condition != PlannedCondition.None).ToList();
+        var keys = writes.Select(write => write.Key).ToHashSet();
+        var aimed = plan.Faults.Count(
+            fault => writes.Exists(write => (fault.At - write.At).TotalMilliseconds is >= 0 and <= 7));
+
+        Assert.Equal(ConditionPlanner.Keys, keys.Order(StringComparer.Ordinal));
+        Assert.All(plan.Operations.Where(one => keys.Contains(one.Key)), one => Assert.True(one.Quorum.IsMajority));
+        Assert.InRange(aimed, plan.Faults.Count() / 2, plan.Faults.Count() - 1);
+    }
+
+    [Fact]
     public void Each_seed_has_a_profile_of_its_own()
     {
         var profiles = Enumerable.Range(1, 100).Select(seed => Profile.Of((ulong)seed)).ToList();
 
         Assert.Equal([1, 3, 5], profiles.Select(profile => profile.Nodes).Distinct().Order());
         Assert.Equal([1, 2, 3], profiles.Select(profile => profile.HotKeys).Distinct().Order());
+        Assert.Equal(Enum.GetValues<ConditionUse>(), profiles.Select(one => one.Conditions).Distinct().Order());
         Assert.Equal(profiles[6].Describe(), Profile.Of(7).Describe());
         Assert.All(profiles, profile => Assert.InRange(profile.Clients * profile.Rate, 12, 36));
     }

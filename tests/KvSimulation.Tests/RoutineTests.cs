@@ -44,6 +44,7 @@ public sealed class RoutineTests
         {
             Members = new MemberOptions(DefaultFrom: 3, From: 3, DefaultShare: 1, Fewest: 3),
             Faults = FaultKinds.None,
+            Conditions = ConditionUse.Mixed,
             Clients = 2,
             Rate = 4,
             Length = Pause * (routines.Length + 2),

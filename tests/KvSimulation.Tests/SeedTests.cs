@@ -23,6 +23,9 @@ public sealed class SeedTests
         "answer: Written", "answer: not enough replicas", "answer: unknown", "comparison", "flush",
         "hedge", "hint delivered", "hint dropped", "hint overwritten", "hint stored", "journal",
         "read repair", "stamped anew", "start", "trimmed event",
+        "PrepareReplica", "Promised", "lift", "write under a ballot", "attempt traced", "plain write in a ballot",
+        "conditional: refused", "conditional: applied", "conditional: not applied", "conditional: unknown",
+        "answer: Unsupported", "version asked first", "refused as overwritten",
     ];
 
     [SimulatedFact]
@@ -45,7 +48,10 @@ public sealed class SeedTests
         var operations = 0;
         for (var seed = 1UL; seed <= Seeds; seed++)
         {
-            var result = SimulationRun.Of(Plan.Of(Profile.Of(seed)));
+            // Tables without tags are too rare to be drawn in so few seeds.
+            var drawn = Profile.Of(seed);
+            var options = seed == Seeds ? drawn with { Conditions = ConditionUse.Refused } : drawn;
+            var result = SimulationRun.Of(Plan.Of(options));
             Assert.True(result.Objections.Count == 0, $"seed {seed}: {string.Join('\n', result.Objections)}");
             brief += BriefValues.Of(result);
             var ranges = result.History.Entries.OfType<RangeRead>();

@@ -6,7 +6,7 @@ namespace KvSimulation.Clients;
 /// <param name="Node">Who was asked.</param>
 /// <param name="Outcome">Null: nobody could be asked, nothing has left the client.</param>
 /// <param name="Value">What was read.</param>
-/// <param name="Version">Of what was written or read.</param>
+/// <param name="Version">The tag of what was written or read, or the one that a 412 names.</param>
 internal sealed record Answer(int Node, Outcome? Outcome, string? Value = null, ulong? Version = null)
 {
     /// <summary>As HTTP has it, when the store has said that it failed.</summary>
@@ -18,7 +18,7 @@ internal sealed record Answer(int Node, Outcome? Outcome, string? Value = null, 
     /// <inheritdoc cref="Operation.ExpirySlack"/>
     public long ExpirySlack { get; init; }
 
-    /// <summary>Of a read of a key whose values expire.</summary>
+    /// <summary>Of a read or a conditional write of a key whose values expire.</summary>
     public ClockReadings? Clocks { get; init; }
 
     public static Answer NobodyThere { get; } = new(-1, null);

@@ -1,7 +1,8 @@
+using KvHistory;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Clients;
 
 /// <summary>One try of an operation.</summary>
 /// <param name="Value">What it puts.</param>
-internal sealed record Call(PlannedOperation Planned, string Value);
+internal sealed record Call(PlannedOperation Planned, string Value, Precondition? Condition);

@@ -13,14 +13,16 @@ internal sealed class Client
     private readonly SimulationWorld _world;
     private readonly IService _service;
     private readonly History _history;
+    private readonly KnownTags _tags;
     private readonly Queue<PlannedRequest> _due = new();
     private bool _busy;
 
-    public Client(SimulationWorld world, IService service, History history)
+    public Client(SimulationWorld world, IService service, History history, KnownTags tags)
     {
         _world = world;
         _service = service;
         _history = history;
+        _tags = tags;
     }
 
     /// <summary>True when nothing is under way and nothing waits.</summary>
@@ -60,14 +62,19 @@ internal sealed class Client
     private void Try(PlannedOperation operation, int attempt)
     {
         var start = _world.Ticks;
-        var call = new Call(operation, operation.ValueOf(attempt));
+        var call = new Call(operation, operation.ValueOf(attempt), _tags.ConditionOf(operation));
         _service.Ask(call, answer => Finish(call, attempt, start, answer));
     }
 
     private void Finish(Call call, int attempt, long start, Answer answer)
     {
         if (answer.Outcome is { } outcome)
-            _history.Add(Record(call, start, answer, outcome));
+        {
+            var operation = Record(call, start, answer, outcome);
+            _history.Add(operation);
+            _tags.Learn(operation);
+        }
+
         if (answer.Outcome is not Outcome.Acknowledged && attempt < call.Planned.Retries)
             Try(call.Planned, attempt + 1);
         else
@@ -86,6 +93,7 @@ internal sealed class Client
             OperationKind.Get => answer.Value,
             _ => null,
         },
+        Condition = call.Condition,
         Ack = call.Planned.Quorum.Ack,
         From = call.Planned.Quorum.From,
         Outcome = outcome,

@@ -22,6 +22,7 @@ internal static class ClientCalls
             OperationKind.Delete => new DeleteEntity(key, planned.Quorum, planned.Timeout),
             _ => new GetEntity(key, planned.Quorum, planned.Timeout),
         };
+        request = request with { Condition = ConditionOf(call.Condition) };
         var ack = planned.Quorum.IsMajority ? 0 : planned.Quorum.Ack;
         return planned.UsesDefaults ? request with { Given = new Quorum(ack, 0) } : request;
     }
@@ -33,16 +34,26 @@ internal static class ClientCalls
             node,
             Outcome.Acknowledged,
             Encoding.ASCII.GetString(found.Entry.Value.Span),
-            found.Entry.Version.Value)
+            found.Entry.Tag.Value)
         {
             ExpiresAt = found.Entry.ExpiresAt,
         },
         NotFound => new Answer(node, Outcome.Acknowledged),
+        ConditionFailed failed => new Answer(node, Outcome.Refused, Version: failed.Tag?.Value) { Status = 412 },
         NotEnoughReplicas few => new Answer(node, few.OutcomeUnknown ? Outcome.Unknown : Outcome.Refused)
         {
             Status = 504,
         },
         Unavailable => new Answer(node, Outcome.Refused) { Status = 503 },
+        Unsupported => new Answer(node, Outcome.Refused) { Status = 501 },
         _ => throw new InvalidOperationException($"{reply} is no answer to a single key"),
+    };
+
+    private static Condition? ConditionOf(Precondition? condition) => condition switch
+    {
+        null => null,
+        { Tag: { } tag } => Condition.Match(new Version(tag)),
+        { NeedsValue: true } => Condition.Present,
+        _ => Condition.Absent,
     };
 }

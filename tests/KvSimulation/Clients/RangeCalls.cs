@@ -24,6 +24,6 @@ internal static class RangeCalls
     public static RangeItem ItemOf(Entry entry) => new(
         Encoding.ASCII.GetString(entry.Key.Utf8.Span),
         Encoding.ASCII.GetString(entry.Value.Span),
-        entry.Version.Value,
+        entry.Tag.Value,
         entry.ExpiresAt);
 }

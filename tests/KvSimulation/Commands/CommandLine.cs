@@ -28,6 +28,11 @@ internal static class CommandLine
     private static readonly Option<bool?> Members =
         new("--change-members") { Description = "whether nodes come, go and lose their data [default: drawn]" };
 
+    private static readonly Option<ConditionUse?> Conditions = new("--conditions")
+    {
+        Description = "conditional writes: none, mixed with plain ones, or refused by the tables [default: drawn]",
+    };
+
     private static readonly Option<int?> Clients = new("--clients") { Description = "how many [default: drawn]" };
 
     private static readonly Option<int?> HotKeys =
@@ -74,7 +79,7 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Members, Shrink, UntilObjection, Serve,
+            Members, Conditions, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -119,6 +124,7 @@ internal static class CommandLine
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
             Faults = Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true),
             Nodes = parsed.GetValue(Nodes) ?? drawn.Nodes,
+            Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,
             Rate = parsed.GetValue(Rate) ?? drawn.Rate,

@@ -29,6 +29,11 @@ internal static class DrawnSettings
     /// <summary>As with PostgreSQL. The nodes begin with what the release before has stored.</summary>
     private static readonly IReadOnlyList<string> SlowTable = [$"{SimulatedStorage.BufferedKey} = on"];
 
+    /// <summary>As a storage class of one's own that was written for an earlier release.</summary>
+    public static IReadOnlyList<string> NoTags { get; } = [.. SlowTable, $"{SimulatedStorage.KeepsTagsKey} = off"];
+
+    public static IReadOnlyList<string> ThreeCopies { get; } = ["kv.replication.default-from = 3"];
+
     public static IReadOnlyList<string> Of(ulong seed) =>
     [
         .. new SimulationRandom(seed, "table").Chance(0.15) ? SlowTable : [],

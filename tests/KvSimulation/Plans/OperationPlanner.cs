@@ -10,8 +10,9 @@ namespace KvSimulation.Plans;
 /// <param name="rate">Operations of a client in a second.</param>
 internal class OperationPlanner(RunOptions options, string stream, int firstNumber, double rate)
 {
+    /// <summary>Conditional writes take the place of a part of the load, so that a run costs the same.</summary>
     public OperationPlanner(RunOptions options)
-        : this(options, "operations", firstNumber: 0, options.Rate)
+        : this(options, "operations", firstNumber: 0, options.Rate * (options.HasConditions ? 0.5 : 1))
     {
     }
 
@@ -54,7 +55,7 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
     }
 
     /// <summary>Exponential, as clients that know nothing of each other come.</summary>
-    private TimeSpan NextPause() => TimeSpan.FromSeconds(-Math.Log(1 - Chance.NextDouble()) / rate);
+    protected TimeSpan NextPause() => TimeSpan.FromSeconds(-Math.Log(1 - Chance.NextDouble()) / rate);
 
     protected virtual OperationKind DrawKind() => Chance.Next(10) switch
     {

@@ -17,12 +17,16 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
     {
         // Each version of the ring starts the stage of a move anew.
         var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
+        List<PlannedOperation> races = [.. options.HasConditions ? new ConditionPlanner(options).Plan() : []];
+        var aim = new FaultAim(options, races);
         IEnumerable<PlanElement> elements =
         [
             .. new OperationPlanner(options).Plan(),
             .. new BriefPlanner(options).Plan(),
+            .. races,
             .. new RangePlanner(options).Plan(),
-            .. new FaultPlanner(options, "faults", FaultKinds.Sudden, options.FaultInterval, -1).Plan(),
+            .. new FaultPlanner(options, "faults", FaultKinds.Sudden, options.FaultInterval, -1).Plan()
+                .Select(aim.Aim),
             .. new FaultPlanner(
                 options, "gradual faults", FaultKinds.Gradual, Rarer * options.FaultInterval, -1_000_000).Plan(),
             .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, ringInterval, -2_000_000).Plan(),

@@ -8,7 +8,7 @@ namespace KvSimulation.Plans;
 /// </summary>
 /// <param name="Timeout">How long the coordinator may try.</param>
 /// <param name="Patience">How long the client waits; one that is shorter than the timeout leaves early.</param>
-/// <param name="Retries">How often it tries again, with a new value, when the outcome is open.</param>
+/// <param name="Retries">How often it tries again, with a new value, when it is not acknowledged.</param>
 internal sealed record PlannedOperation(
     int Number,
     TimeSpan At,
@@ -24,6 +24,11 @@ internal sealed record PlannedOperation(
 {
     /// <summary>Of a value that is put; null = for ever.</summary>
     public TimeSpan? TimeToLive { get; init; }
+
+    public PlannedCondition Condition { get; init; }
+
+    /// <summary>It begins only when, after its time, the new owners of a move are catching up.</summary>
+    public bool AwaitsSwitch { get; init; }
 
     /// <summary>
     /// It leaves <c>from</c> to the node, and a majority's <c>ack</c> too. The history has it with

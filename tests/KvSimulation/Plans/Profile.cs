@@ -53,6 +53,7 @@ internal static class Profile
             Beat = Draw(chance, Beats),
             Timeout = Draw(chance, Timeouts),
             ShortTimeout = Draw(chance, ShortTimeouts),
+            Conditions = DrawConditions(new SimulationRandom(seed, "use of conditions")),
             Settings =
             [
                 $"kv.storage.memtable-size = {Draw(chance, Memtables)}",
@@ -70,6 +71,13 @@ internal static class Profile
     /// <summary>Few quick ones or many slow ones: together they do 12 to 36 operations in a second.</summary>
     private static int DrawClients(SimulationRandom chance, double rate) =>
         Math.Max(2, (int)((12 + chance.Next(25)) / rate));
+
+    private static ConditionUse DrawConditions(SimulationRandom chance) => chance.Next(20) switch
+    {
+        0 => ConditionUse.Refused,
+        < 4 => ConditionUse.None,
+        _ => ConditionUse.Mixed,
+    };
 
     private static T Draw<T>(SimulationRandom chance, T[] choices) => choices[chance.Next(choices.Length)];
 }

@@ -21,6 +21,14 @@ internal sealed record RunOptions
 
     public int Clients { get; init; } = 6;
 
+    /// <summary>With those that race for the keys of conditional writes.</summary>
+    public int AllClients => Clients + (HasConditions ? ConditionPlanner.Clients : 0);
+
+    public ConditionUse Conditions { get; init; }
+
+    /// <summary>Runs whose requests all give <c>from</c> have none, since the ring's copies may differ.</summary>
+    public bool HasConditions => Conditions != ConditionUse.None && Members is not { DefaultShare: 0 };
+
     public FaultKinds Faults { get; init; } = FaultKinds.All;
 
     /// <summary>Keys that many clients use at the same time.</summary>
@@ -52,7 +60,14 @@ internal sealed record RunOptions
     public IReadOnlyList<string> Set { get; init; } = [];
 
     /// <summary>Those that the seed draws; what is in <see cref="Set"/> wins.</summary>
-    public IReadOnlyList<string> Drawn => [.. Settings, .. DrawnSettings.Of(Seed)];
+    public IReadOnlyList<string> Drawn =>
+    [
+        .. Settings,
+        .. DrawnSettings.Of(Seed),
+        .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
+        // Conditional writes use the ring's copies, and must meet the requests that give their own number.
+        .. HasConditions && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
+    ];
 
     /// <summary>By name, for the history's head.</summary>
     public IReadOnlyDictionary<string, string> Describe() => new Dictionary<string, string>
@@ -60,6 +75,7 @@ internal sealed record RunOptions
         ["beat"] = Text(Beat.TotalSeconds),
         ["clients"] = Text(Clients),
         ["cold-keys"] = Text(ColdKeys),
+        ["conditions"] = (HasConditions ? Conditions : ConditionUse.None).ToString().ToLowerInvariant(),
         ["drawn"] = string.Join(" ", Drawn),
         ["fault-interval"] = Text(FaultInterval.TotalSeconds),
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),

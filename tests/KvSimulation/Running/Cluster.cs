@@ -141,13 +141,13 @@ internal sealed class Cluster : IService
         var asked = machine.Ask(request);
         Answers.Watch(machine, request, asked);
         asked.ContinueWith(
-            reply => Return(machine, open, reply),
+            reply => Return(machine, request, open, reply),
             CancellationToken.None,
             TaskContinuationOptions.ExecuteSynchronously,
             TaskScheduler.Default);
     }
 
-    private void Return(Machine machine, OpenCall open, Task<ClientReply> reply)
+    private void Return(Machine machine, ClientRequest request, OpenCall open, Task<ClientReply> reply)
     {
         if (!reply.IsCompletedSuccessfully)
         {
@@ -158,7 +158,25 @@ internal sealed class Cluster : IService
         Answered?.Invoke(reply.Result);
         if (reply.Result is Written or Found or NotFound && machine.Node?.Replication.Ring is { IsMoving: true } ring)
             Reached.Add(ring.Former is null ? "served while copying" : "served while catching up");
+        if (request.Condition is not null)
+            CountConditional(machine, reply.Result);
         _world.After(Way(), () => open.Answer(ClientCalls.AnswerOf(machine.Number, reply.Result)));
+    }
+
+    private void CountConditional(Machine machine, ClientReply reply)
+    {
+        var outcome = reply switch
+        {
+            Written => "applied",
+            ConditionFailed => "refused",
+            NotEnoughReplicas { OutcomeUnknown: true } => "unknown",
+            _ => "not applied",
+        };
+        Reached.Add($"conditional: {outcome}");
+        if (machine.Node?.Replication.Ring.Former is not null)
+            Reached.Add($"conditional: {outcome} while catching up");
+        if (_options.Members is not null && Members.Any(member => !Rings.IsWhole(member)))
+            Reached.Add($"conditional: {outcome} during a refill");
     }
 
     /// <summary>Every tenth client knows nothing of joins and leaves. HTTP refuses more replicas than nodes.</summary>
@@ -166,7 +184,7 @@ internal sealed class Cluster : IService
     {
         if (_options.Members is null)
             return FirstUp(request.Node);
-        var isCareless = request.Number % 10 == 0 && request.Client < _options.Clients;
+        var isCareless = request.Number % 10 == 0 && request.Client < _options.AllClients;
         var isQuorum = request is PlannedOperation { Quorum.IsMajority: true } or PlannedRange { IsCluster: true };
         var fitting = (isCareless ? InRing : Members).Concat(Strays.Accountable(isQuorum))
             .Where(machine => usesDefaults || machine.Node!.Replication.Ring.Members.Length >= _options.Copies)

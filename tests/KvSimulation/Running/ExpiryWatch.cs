@@ -19,9 +19,12 @@ internal sealed class ExpiryWatch(SimulationWorld world, ClockErrors errors)
     {
         if (ComparisonOf(machine) is { Confirmed: not null, Verdict: not ClockVerdict.Differs })
             _informed.Add(machine.Hardware.Process);
-        if (call.Planned.TimeToLive is { } timeToLive)
-            return WatchPut(machine, (long)timeToLive.TotalMilliseconds);
-        return call.Planned is { Kind: OperationKind.Get, IsOfBriefKey: true } ? WatchGet(machine) : answer => answer;
+        var reads = call.Planned.Kind == OperationKind.Get || call.Condition is not null;
+        var withClocks = reads && call.Planned.IsOfBriefKey ? WatchGet(machine) : answer => answer;
+        if (call.Planned.TimeToLive is not { } timeToLive)
+            return withClocks;
+        var withExpiry = WatchPut(machine, (long)timeToLive.TotalMilliseconds);
+        return answer => withExpiry(withClocks(answer));
     }
 
     /// <summary>Begins with a range, whose node may lose and regain its majority between the chunks.</summary>

@@ -10,5 +10,8 @@ internal static class HeldEntry
     public static ReplicaEntry Of(Entry entry) => new(
         entry.Version.Value,
         entry.IsTombstone ? null : Encoding.ASCII.GetString(entry.Value.Span),
-        entry.ExpiresAt);
+        entry.ExpiresAt)
+    {
+        LiftedFrom = entry.IsLifted ? entry.Tag.Value : null,
+    };
 }

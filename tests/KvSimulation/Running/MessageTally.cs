@@ -16,6 +16,7 @@ internal sealed class MessageTally(Tally reached)
 {
     private readonly Dictionary<(Key Key, string Value), Version> _versions = [];
     private readonly HashSet<Version> _replacements = [];
+    private readonly HashSet<Version> _ballots = [];
 
     /// <summary>Any message of one node to another.</summary>
     public void Sent(RemoteMessage sent)
@@ -32,6 +33,23 @@ internal sealed class MessageTally(Tally reached)
     {
         switch (message)
         {
+            case PrepareReplica prepare:
+                // The attempt of a conditional write is an earlier ballot.
+                if (_ballots.Add(prepare.Ballot) && prepare.Attempt != Version.None)
+                    reached.Add(_ballots.Contains(prepare.Attempt) ? "attempt traced" : "plain write in a ballot");
+                break;
+            case WriteReplica { Entry.IsLifted: true, MustHold: true }:
+                reached.Add("lift");
+                break;
+            case WriteReplica write when !write.IsWriteBack && _ballots.Contains(write.Entry.Version):
+                reached.Add("write under a ballot");
+                break;
+            case ReadReplica { IsOfVersion: true }:
+                reached.Add("version asked first");
+                break;
+            case Superseded { IsOverwritten: true }:
+                reached.Add("refused as overwritten");
+                break;
             // Hints go to a replica whatever its ring.
             case WriteReplica { IsWriteBack: true, Ring: 0 }:
                 break;

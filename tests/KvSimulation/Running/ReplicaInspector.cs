@@ -31,8 +31,10 @@ internal sealed class ReplicaInspector(SimulationWorld world, Cluster cluster)
     private Entry? Read(Machine machine, Key key)
     {
         var replica = machine.Node!.System.ActorSelection($"/user/{Replicas.Name}/{Replicas.NameOf(key.Partition)}");
+        // So a promise that stays open is an objection.
+        var request = new ReadReplica(key) { AwaitsPromise = true };
         var asked = machine.Hardware.Process.Begin(
-            () => replica.Ask<ReplicaReply>(new ReadReplica(key), Timeout.InfiniteTimeSpan));
+            () => replica.Ask<ReplicaReply>(request, Timeout.InfiniteTimeSpan));
         world.Await(asked, Patience);
         return asked.Result is Held held
             ? held.Entry

@@ -1,7 +1,6 @@
 using Simulator;
 using KvHistory;
 using KvHistory.Promises;
-using KvMessages;
 using KvNode.Hints;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
@@ -12,7 +11,7 @@ namespace KvSimulation.Running;
 
 /// <summary>
 /// Runs a plan: the cluster starts, clients and faults do their part, all heals, every key is read through every node,
-/// and what the replicas hold is looked at. Then the checkers judge.
+/// and what the replicas hold is looked at. Each key of conditional writes gets one more. Then the checkers judge.
 /// </summary>
 internal sealed class SimulationRun
 {
@@ -31,6 +30,7 @@ internal sealed class SimulationRun
     private readonly Cluster _cluster;
     private readonly DiskInspector _disks;
     private readonly Client[] _clients;
+    private readonly KnownTags _tags = new();
     private readonly Tally _reached;
 
     /// <summary>Null = the members are fixed.</summary>
@@ -50,8 +50,7 @@ internal sealed class SimulationRun
         var messages = new MessageTally(_reached);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
-        _clients =
-            [.. Enumerable.Range(0, plan.Options.Clients).Select(_ => new Client(world, _cluster, _history))];
+        _clients = [.. Enumerable.Range(0, plan.Options.AllClients).Select(_ => NewClient())];
     }
 
     /// <summary>A run that cannot come to an end is an objection, too.</summary>
@@ -82,8 +81,7 @@ internal sealed class SimulationRun
         var injector = new FaultInjector(_world, _cluster, _history, _operator);
         _operator?.Look();
         injector.Plan(_plan.Faults);
-        for (var client = 0; client < _clients.Length; client++)
-            _clients[client].Plan(_plan.Requests.Where(request => request.Client == client));
+        PlanRequests();
         _disks.Begin(_plan.Options.Length);
         _world.RunFor(_plan.Options.Length);
         Wait(() => _clients.All(client => client.IsIdle), "the clients have not come to an end");
@@ -97,12 +95,23 @@ internal sealed class SimulationRun
         // Else one could arrive at some of the replicas while they are compared.
         Wait(() => _cluster.Machines.All(machine => machine.HasNoHints), "hints are not delivered");
         _history.Add(new Event(_world.Ticks, "all has healed"));
-        ReadAll();
+        var last = new LastRequests(_plan.Options, _cluster.Members.Count());
+        Perform(last.Reads(Keys), "the last reads");
         _disks.LookAtAll();
         var replicas = new ReplicaInspector(_world, _cluster).Read(Keys);
+        Perform(last.Writes(Keys.Intersect(ConditionPlanner.Keys)), "the last conditional writes");
         var answers = _cluster.Answers;
         return ResultOf(
             [.. Judge(replicas), .. answers.Objections, .. answers.AtRest(_cluster.Machines)], replicas);
+    }
+
+    private void PlanRequests()
+    {
+        var timed = _plan.Requests.Where(request => request is not PlannedOperation { AwaitsSwitch: true }).ToList();
+        for (var client = 0; client < _clients.Length; client++)
+            _clients[client].Plan(timed.Where(request => request.Client == client));
+        new SwitchWatch(_world, _cluster, operation => _clients[operation.Client].Take(operation))
+            .Plan(_plan.Operations.Where(operation => operation.AwaitsSwitch), _plan.Options.Length);
     }
 
     private void Start()
@@ -144,17 +153,19 @@ internal sealed class SimulationRun
     {
         // All clocks are right again.
         var now = _cluster.Machines[0].Clock.Now;
-        var lastReads = _history.Operations.Where(operation => operation.Client == _clients.Length);
+        var byClient = _history.Operations.ToLookup(operation => operation.Client);
         var load = _history.Operations.Where(operation => operation.Client < _clients.Length);
         return new Judge(
             [.. load],
             [.. _history.Entries.OfType<RangeRead>()],
-            [.. lastReads],
+            [.. byClient[LastRequests.ReaderOf(_plan.Options)]],
             [.. snapshots.Select(snapshot => snapshot.AsOf(now))],
             _disks.Snapshots,
             key => _healing?.OwnersOf(key) ?? _cluster.ReplicasOf(key, _plan.Options.Copies),
             new VersionBound(_world.Options.Epoch, _cluster.Machines[0].MaxDrift + Drift))
         {
+            LastWrites = [.. byClient[LastRequests.WriterOf(_plan.Options)]],
+            KeepsTags = _plan.Options.Conditions != ConditionUse.Refused,
             RowsGo = _healing is not null,
             LastLoss = _operator?.Fleet.LastLoss ?? 0,
             Emptied = _operator?.Fleet.Emptied,
@@ -165,28 +176,15 @@ internal sealed class SimulationRun
     private IReadOnlyList<string> Keys =>
         [.. _plan.Operations.Select(operation => operation.Key).Distinct().Order(StringComparer.Ordinal)];
 
-    /// <summary>Each key through each node: with all replicas, which mends stale ones, and with a quorum.</summary>
-    private void ReadAll()
+    private void Perform(IEnumerable<PlannedOperation> operations, string name)
     {
-        var (nodes, copies) = (_cluster.Members.Count(), _plan.Options.Copies);
-        var reader = new Client(_world, _cluster, _history);
-        var number = _plan.Elements.Count;
-        foreach (var key in Keys)
-        {
-            for (var node = 0; node < nodes; node++)
-            {
-                var quorum = node == 0 && _healing is null ? new Quorum(copies, copies) : Quorum.Majority(copies);
-                reader.Take(new PlannedOperation(
-                    number++, TimeSpan.Zero, _clients.Length, node, OperationKind.Get, key, quorum,
-                    TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(11), Retries: 3)
-                {
-                    UsesDefaults = _healing is not null,
-                });
-            }
-        }
-
-        Wait(() => reader.IsIdle, "the last reads have not come to an end");
+        var client = NewClient();
+        foreach (var operation in operations)
+            client.Take(operation);
+        Wait(() => client.IsIdle, $"{name} have not come to an end");
     }
+
+    private Client NewClient() => new(_world, _cluster, _history, _tags);
 
     private void Wait(Func<bool> condition, string complaint)
     {

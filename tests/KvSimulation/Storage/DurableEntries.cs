@@ -34,7 +34,7 @@ internal static class DurableEntries
         .Select(stored => KvSerializer.Read(stored.Payload.Bytes, stored.Payload.Manifest))
         .SelectMany(@event => @event switch
         {
-            EntryGroup group => group.Entries,
+            EntryGroup group => group.Entries.Where(entry => !entry.IsPromise),
             // Of the release before.
             Entry entry => [entry],
             _ => [],

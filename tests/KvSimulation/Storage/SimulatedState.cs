@@ -40,6 +40,8 @@ internal sealed class SimulatedState : IDirectTable
 
     public bool CanPurge => true;
 
+    public bool KeepsTags => true;
+
     public JournalMark Mark => _content.Mark;
 
     public Version Highest => _content.Highest;

@@ -15,6 +15,9 @@ internal sealed class SimulatedStorage : INodeStorage
 {
     public const string BufferedKey = "akka.simulation.buffered-table";
 
+    /// <summary>Whether the slower table keeps tags; it does if this is not set.</summary>
+    public const string KeepsTagsKey = "akka.simulation.keeps-tags";
+
     /// <summary>With slow syncs the ring may switch during a commit.</summary>
     public const string LongestSyncKey = "akka.simulation.longest-sync";
 
@@ -24,12 +27,14 @@ internal sealed class SimulatedStorage : INodeStorage
     private readonly SimulatedNode _node;
     private readonly SimulatedDisk _disk;
     private readonly bool _isBuffered;
+    private readonly bool _keepsTags;
 
     public SimulatedStorage(NodeSettings settings)
     {
         _node = SimulatedNode.Of(settings.Config);
         _disk = _node.Disk;
         _isBuffered = settings.Config.GetBoolean(BufferedKey, false);
+        _keepsTags = settings.Config.GetBoolean(KeepsTagsKey, true);
         var (least, most) = _disk.Times.Sync;
         if (settings.Config.GetString(SlowHostKey, settings.Host) == settings.Host)
             _disk.Times = _disk.Times with { Sync = (least, settings.Config.GetTimeSpan(LongestSyncKey, most)) };
@@ -43,7 +48,7 @@ internal sealed class SimulatedStorage : INodeStorage
 
     public IMarkStore OpenMarks() => new SimulatedMarks(_disk);
 
-    public IEntryTable OpenTable() => _isBuffered ? new SimulatedTable(_disk) : new SimulatedState(_node);
+    public IEntryTable OpenTable() => _isBuffered ? new SimulatedTable(_disk, _keepsTags) : new SimulatedState(_node);
 
     public void SyncJournal()
     {

@@ -16,8 +16,9 @@ internal sealed class SimulatedTable : IEntryTable
     private readonly TableDisk _disk;
     private readonly SimulatedFile<TableState> _file;
 
-    public SimulatedTable(SimulatedDisk disk)
+    public SimulatedTable(SimulatedDisk disk, bool keepsTags)
     {
+        KeepsTags = keepsTags;
         _disk = new TableDisk(disk);
         _file = FileOf(disk);
         _disk.Perform(DiskOperation.Read);
@@ -31,6 +32,8 @@ internal sealed class SimulatedTable : IEntryTable
     public IReadOnlyList<FlushMark> Marks { get; }
 
     public bool CanPurge => true;
+
+    public bool KeepsTags { get; }
 
     /// <summary>The file of a disk that holds the table.</summary>
     public static SimulatedFile<TableState> FileOf(SimulatedDisk disk) =>
@@ -91,6 +94,8 @@ internal sealed class SimulatedTable : IEntryTable
 
         public void Merge(IReadOnlyList<Entry> entries)
         {
+            if (entries.FirstOrDefault(entry => entry.IsPromise || (entry.IsLifted && !table.KeepsTags)) is { } alien)
+                throw new InvalidOperationException($"the table cannot store {alien}");
             table._disk.Perform(DiskOperation.Write);
             IReadOnlyList<Entry> batch = [.. entries];
             table._file.Write(state => state.Merge(batch));

@@ -25,6 +25,8 @@ internal sealed record StateContent(JournalMark Mark)
         var (rows, expiring, highest) = (Rows.ToBuilder(), Expiring.ToBuilder(), Highest);
         foreach (var entry in entries)
         {
+            if (entry.IsPromise)
+                throw new InvalidOperationException($"a promise has reached the state: {entry}");
             if (rows.GetValueOrDefault(entry.Key)?.ExpiresAt is { } former)
                 expiring.Remove((former, entry.Key));
             if (entry.ExpiresAt is { } expiresAt)

@@ -1,4 +1,5 @@
 using KvHistory;
+using KvHistory.Conditions;
 using KvHistory.Linearizability;
 using KvHistory.Promises;
 
@@ -37,6 +38,12 @@ internal sealed class Judge(
     /// <summary>The times at which an operator has given up writes, in their order.</summary>
     public IReadOnlyList<Setback> Setbacks { get; init; } = [];
 
+    /// <summary>After the snapshots: a read and a conditional write of each key that has had those.</summary>
+    public IReadOnlyList<Operation> LastWrites { get; init; } = [];
+
+    /// <summary>Whether the nodes' tables allow conditional writes.</summary>
+    public bool KeepsTags { get; init; } = true;
+
     /// <summary>A line or more for each promise that was not kept.</summary>
     public IReadOnlyList<string> Objections()
     {
@@ -47,7 +54,8 @@ internal sealed class Judge(
         [
             .. ReplicaOrder.Objections(RowsGo ? [] : disks),
             .. lives.Objections(),
-            .. UniqueVersions.Objections([.. load, .. reads], [.. snapshots, .. disks], Emptied),
+            .. KeepsTags ? ConditionAnswers.WithTags(load, LastWrites) : ConditionAnswers.WithoutTags(load, LastWrites),
+            .. UniqueVersions.Objections([.. load, .. reads, .. LastWrites], [.. snapshots, .. disks], Emptied),
         ];
         var since = long.MinValue;
         foreach (var setback in Setbacks)
@@ -56,7 +64,8 @@ internal sealed class Judge(
             (load, since) = (setback.After(load), setback.At);
         }
 
-        objections.AddRange(OfAnswers([.. load, .. lastReads], RangesBetween(since, long.MaxValue), snapshots));
+        objections.AddRange(
+            OfAnswers([.. load, .. lastReads, .. LastWrites], RangesBetween(since, long.MaxValue), snapshots));
         return [.. objections.Concat(OfEnd(load)).Distinct()];
     }
 
@@ -67,6 +76,8 @@ internal sealed class Judge(
         return
         [
             .. LinearizabilityChecker.Check(all).Select(verdict => verdict.Message),
+            .. ConditionChecker.Objections(all),
+            .. StableTags.Objections(all),
             .. VersionOrder.Objections(all),
             .. Comebacks.Objections(all, held, bound),
             .. Expiry.Objections(withRanges),

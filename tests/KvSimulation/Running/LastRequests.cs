@@ -1,0 +1,42 @@
+using KvHistory;
+using KvMessages;
+using KvSimulation.Plans;
+
+namespace KvSimulation.Running;
+
+/// <summary>What clients ask of the cluster after all has healed.</summary>
+/// <param name="nodes">The number of members.</param>
+internal sealed class LastRequests(RunOptions options, int nodes)
+{
+    private const int FirstNumber = 9_000_000;
+
+    private int _number = FirstNumber;
+
+    public static int ReaderOf(RunOptions options) => options.AllClients;
+
+    public static int WriterOf(RunOptions options) => options.AllClients + 1;
+
+    /// <summary>Each key through each node: with all replicas, which mends stale ones, and with a quorum.</summary>
+    public IEnumerable<PlannedOperation> Reads(IEnumerable<string> keys) => keys.SelectMany(
+        key => Enumerable.Range(0, nodes).Select(node => node == 0 && options.Members is null
+            ? Read(ReaderOf(options), node, key) with { Quorum = new Quorum(options.Copies, options.Copies) }
+            : Read(ReaderOf(options), node, key)));
+
+    /// <summary>Each key is read through one node, and written through the next if it still has that tag.</summary>
+    public IEnumerable<PlannedOperation> Writes(IEnumerable<string> keys) => keys.SelectMany((key, index) => new[]
+    {
+        Read(WriterOf(options), index % nodes, key),
+        Read(WriterOf(options), (index + 1) % nodes, key) with
+        {
+            Kind = OperationKind.Put,
+            Condition = PlannedCondition.OwnTag,
+        },
+    });
+
+    private PlannedOperation Read(int client, int node, string key) => new(
+        _number++, TimeSpan.Zero, client, node, OperationKind.Get, key, Quorum.Majority(options.Copies),
+        TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(11), Retries: 3)
+    {
+        UsesDefaults = options.Members is not null,
+    };
+}
