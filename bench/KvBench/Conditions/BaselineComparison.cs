@@ -1,13 +1,17 @@
 namespace KvBench.Conditions;
 
 /// <summary>The processor time of plain PUT and GET, in turn with a ring of another build.</summary>
-internal sealed class BaselineComparison(string root, TimeSpan window, int rounds)
+/// <param name="length">How long each ring is measured under each load.</param>
+internal sealed class BaselineComparison(string root, TimeSpan length)
 {
     private const int Keys = 10_000;
     private const int Connections = 64;
 
     /// <summary>How long the runtime takes under load to optimize the hot code.</summary>
     private static readonly TimeSpan Compiling = TimeSpan.FromSeconds(15);
+
+    /// <summary>The shortest that wrk takes, so that both rings meet the same speed of the machine.</summary>
+    private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
 
     private static readonly string[] Loads = ["put", "get"];
 
@@ -22,23 +26,29 @@ internal sealed class BaselineComparison(string root, TimeSpan window, int round
         await WarmUp(baseline.Nodes[0].Url);
         await WarmUp(ring.Nodes[0].Url);
         var table = Markdown.Table(
-            "plain load", "us of processor time", "baseline", "ratio", "lowest and highest of a round", "errors");
+            "plain load", "us of processor time", "baseline", "ratio", "its standard error", "errors");
         foreach (var load in Loads)
         {
             var pairs = new List<(LoadResult Ours, LoadResult Theirs)>();
-            while (pairs.Count < rounds)
+            while (pairs.Count * Window < length)
                 pairs.Add((await Measure(load, ring), await Measure(load, baseline)));
             var (ours, theirs) = (Mean(pairs.Select(pair => pair.Ours)), Mean(pairs.Select(pair => pair.Theirs)));
-            var ratios = pairs.ConvertAll(pair => pair.Ours.Microseconds / pair.Theirs.Microseconds);
+            var error = StandardError(pairs.ConvertAll(pair => pair.Ours.Microseconds / pair.Theirs.Microseconds));
             table.AddRow(
                 load.ToUpperInvariant(), $"{ours:F0}", $"{theirs:F0}", $"{ours / theirs:F2}",
-                $"{ratios.Min():F2} to {ratios.Max():F2}", pairs.Sum(pair => Errors(pair.Ours) + Errors(pair.Theirs)));
+                $"{error:F2}", pairs.Sum(pair => Errors(pair.Ours) + Errors(pair.Theirs)));
         }
 
         return table.ToMarkDownString();
     }
 
     private static double Mean(IEnumerable<LoadResult> runs) => runs.Average(run => run.Microseconds);
+
+    private static double StandardError(List<double> samples)
+    {
+        var mean = samples.Average();
+        return Math.Sqrt(samples.Sum(sample => Math.Pow(sample - mean, 2)) / (samples.Count - 1) / samples.Count);
+    }
 
     private static long Errors(LoadResult run) => run.StatusErrors + run.SocketErrors;
 
@@ -53,7 +63,7 @@ internal sealed class BaselineComparison(string root, TimeSpan window, int round
     private async Task<LoadResult> Measure(string load, Cluster ring)
     {
         var before = ring.Nodes.Sum(node => node.Processor.TotalMicroseconds);
-        var result = await _wrk.Run(load, ring.Nodes[0].Url, window);
+        var result = await _wrk.Run(load, ring.Nodes[0].Url, Window);
         var spent = ring.Nodes.Sum(node => node.Processor.TotalMicroseconds) - before;
         return result with { Microseconds = spent / result.Requests };
     }

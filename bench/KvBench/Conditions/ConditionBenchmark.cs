@@ -9,21 +9,29 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
     private const int Separate = 64;
     private const int Contending = 16;
 
+    public static readonly string[] Topics = ["plain", "own", "hot"];
+
     private readonly ConsoleTable _table = Markdown.Table(
-        "load", "clients", "writes/s", "of plain PUT", "us of processor time", "412s", "errors",
+        "load", "clients", "writes/s", "of plain PUT", "us of processor time", "ballots a write", "412s", "errors",
         "fewest of a client", "most", "longest wait ms");
 
     /// <param name="baseline">The node of another build; null = none.</param>
-    public async Task<string> Run(string? baseline)
+    /// <param name="only">One of <see cref="Topics"/>; null = all.</param>
+    public async Task<string> Run(string? baseline, string? only)
     {
         using var ring = new Cluster(root);
         await ring.StartNodes(3);
         await EnableConditions(ring.Nodes[0].Url);
-        var plain = baseline is null ? "" : await new BaselineComparison(root, window, rounds).Run(ring, baseline);
-        await OnSeparateKeys(ring.Nodes);
-        await OnOneKey(ring.Nodes);
+        var plain = baseline is not null && only is null or "plain"
+            ? await new BaselineComparison(root, window * rounds).Run(ring, baseline)
+            : "";
+        if (only is null or "own")
+            await OnSeparateKeys(ring.Nodes);
+        if (only is null or "hot")
+            await OnOneKey(ring.Nodes);
+        var conditional = _table.Rows.Count == 0 ? "" : _table.ToMarkDownString() + "\n";
         var handOver = CacheLine.HandOversPerSecond() / 1e6;
-        return $"{_table.ToMarkDownString()}\n{plain}\nCache-line hand-over: {handOver:F1} M/s.\n";
+        return $"{conditional}{plain}\nCache-line hand-over: {handOver:F1} M/s.\n";
     }
 
     /// <summary>The first conditional write raises the ring's level. Plain requests are measured after that.</summary>
@@ -78,7 +86,7 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
             _table.AddRow(
                 name, load.Clients, $"{load.WritesPerSecond:N0}",
                 $"{load.WritesPerSecond / loads[0].Load.WritesPerSecond:P0}", $"{load.Microseconds:N0}",
-                load.Conflicts, load.Errors, load.Successes.Min(), load.Successes.Max(),
+                $"{load.BallotsPerWrite:F1}", load.Refusals, load.Errors, load.Successes.Min(), load.Successes.Max(),
                 $"{load.LongestWait.TotalMilliseconds:N0}");
         }
     }

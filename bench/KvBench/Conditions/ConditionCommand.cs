@@ -16,6 +16,9 @@ internal static class ConditionCommand
         Description = "the published KvNode.dll of another build: also compare plain PUT and GET with it",
     }.AcceptExistingOnly();
 
+    private static readonly Option<string?> Only = new Option<string?>("--only") { Description = "measure one topic" }
+        .AcceptOnlyFromAmong(ConditionBenchmark.Topics);
+
     /// <param name="output">An option that other commands have, too.</param>
     /// <param name="root">The repository.</param>
     /// <param name="report">Takes the result.</param>
@@ -23,13 +26,18 @@ internal static class ConditionCommand
     {
         var command = new Command("conditions", "conditional writes on separate keys and on one, beside plain ones")
         {
-            Seconds, Rounds, Baseline, output,
+            Seconds, Rounds, Baseline, Only, output,
         };
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(Only)?.Tokens is [{ Value: "plain" }] && result.GetResult(Baseline) is null)
+                result.AddError("--only plain needs --baseline");
+        });
         command.SetAction(async parsed =>
         {
             var benchmark = new ConditionBenchmark(
                 root(), TimeSpan.FromSeconds(parsed.GetValue(Seconds)), parsed.GetValue(Rounds));
-            await report(parsed, await benchmark.Run(parsed.GetValue(Baseline)?.FullName));
+            await report(parsed, await benchmark.Run(parsed.GetValue(Baseline)?.FullName, parsed.GetValue(Only)));
         });
         return command;
     }

@@ -1,68 +1,89 @@
 using System.Diagnostics;
+using System.Globalization;
 
 namespace KvBench.Conditions;
 
-/// <summary>Clients that write in one way, in a closed loop. It adds up the windows in which it runs.</summary>
-/// <param name="nodes">Their processor time is counted.</param>
+/// <summary>Clients that write in one way, in a closed loop. It joins the windows in which it runs.</summary>
+/// <param name="nodes">Their processor time and their ballots are counted.</param>
 internal sealed class WriteLoad(
     IReadOnlyList<Server> nodes, IReadOnlyList<Writer> writers, Func<Writer, ValueTask<int>> write)
 {
-    private readonly List<Tally> _tallies = [];
+    private readonly Tally[] _tallies = [.. writers.Select(_ => new Tally())];
     private TimeSpan _length;
     private double _microseconds;
+    private double _ballots;
 
     public int Clients => writers.Count;
 
     /// <summary>The successful writes of each client.</summary>
-    public IEnumerable<int> Successes =>
-        _tallies.GroupBy(tally => tally.Client, (_, windows) => windows.Sum(tally => tally.Successes));
+    public IEnumerable<int> Successes => _tallies.Select(tally => tally.Successes);
 
     public double WritesPerSecond => Successes.Sum() / _length.TotalSeconds;
 
     /// <summary>The processor time of all nodes for a successful write.</summary>
     public double Microseconds => _microseconds / Successes.Sum();
 
+    public double BallotsPerWrite => _ballots / Successes.Sum();
+
     /// <summary>Answers with 412.</summary>
-    public int Conflicts => _tallies.Sum(tally => tally.Conflicts);
+    public int Refusals => _tallies.Sum(tally => tally.Refusals);
 
     public int Errors => _tallies.Sum(tally => tally.Errors);
 
-    /// <summary>The longest time that a client went without a success.</summary>
+    /// <summary>The longest time that a client has tried without a success, also across windows.</summary>
     public TimeSpan LongestWait => _tallies.Max(tally => tally.LongestWait);
 
     /// <summary>Runs without counting.</summary>
-    public Task WarmUp(TimeSpan length) => RunAll(length);
+    public Task WarmUp(TimeSpan length) => Task.WhenAll(writers.Select(writer => Run(writer, new Tally(), length)));
 
     public async Task Measure(TimeSpan length)
     {
+        var ballots = await Ballots();
         var (before, clock) = (nodes.Sum(node => node.Processor.TotalMicroseconds), Stopwatch.StartNew());
-        _tallies.AddRange(await RunAll(length));
+        await Task.WhenAll(writers.Zip(_tallies, (writer, tally) => Run(writer, tally, length)));
         _length += clock.Elapsed;
         _microseconds += nodes.Sum(node => node.Processor.TotalMicroseconds) - before;
+        _ballots += await Ballots() - ballots;
     }
 
-    private Task<Tally[]> RunAll(TimeSpan length) =>
-        Task.WhenAll(Enumerable.Range(0, writers.Count).Select(client => Run(client, length)));
-
-    private async Task<Tally> Run(int client, TimeSpan length)
+    private async Task Run(Writer writer, Tally tally, TimeSpan length)
     {
-        var (clock, lastSuccess) = (Stopwatch.StartNew(), TimeSpan.Zero);
-        var (successes, conflicts, errors, longestWait) = (0, 0, 0, TimeSpan.Zero);
-        while (clock.Elapsed < length)
-        {
-            var status = await write(writers[client]);
-            if (clock.Elapsed - lastSuccess is var wait && wait > longestWait)
-                longestWait = wait;
-            if (status == 201)
-                (successes, lastSuccess) = (successes + 1, clock.Elapsed);
-            else if (status == 412)
-                conflicts++;
-            else
-                errors++;
-        }
-
-        return new Tally(client, successes, conflicts, errors, longestWait);
+        for (var clock = Stopwatch.StartNew(); clock.Elapsed is var began && began < length;)
+            tally.Count(await write(writer), clock.Elapsed - began);
     }
 
-    private sealed record Tally(int Client, int Successes, int Conflicts, int Errors, TimeSpan LongestWait);
+    private async Task<double> Ballots()
+    {
+        using var http = new HttpClient();
+        var pages = await Task.WhenAll(nodes.Select(node => http.GetStringAsync(new Uri(node.Url, "/metrics"))));
+        return pages.SelectMany(page => page.Split('\n'))
+            .Where(line => line.StartsWith("kv_ballots_total ", StringComparison.Ordinal))
+            .Sum(line => double.Parse(line.Split(' ')[1], CultureInfo.InvariantCulture));
+    }
+
+    private sealed class Tally
+    {
+        private TimeSpan _wait;
+
+        public int Successes { get; private set; }
+
+        public int Refusals { get; private set; }
+
+        public int Errors { get; private set; }
+
+        public TimeSpan LongestWait { get; private set; }
+
+        public void Count(int status, TimeSpan took)
+        {
+            _wait += took;
+            if (_wait > LongestWait)
+                LongestWait = _wait;
+            if (status == 201)
+                (Successes, _wait) = (Successes + 1, TimeSpan.Zero);
+            else if (status == 412)
+                Refusals++;
+            else
+                Errors++;
+        }
+    }
 }
