@@ -22,17 +22,23 @@ internal sealed class Acceptors
     /// <summary>The ring's default quorum over the present owners.</summary>
     public Quorum Owners => Quorum.Majority(_groups[0].Positions.Length);
 
-    public static Acceptors Of(HashRing ring, int partition, ReplicationSettings settings)
+    /// <param name="isClosing">The ballot only lifts. A catch-up waits for it, and dead owners leave the ring only
+    /// after that, so it does without them.</param>
+    public static Acceptors Of(HashRing ring, int partition, ReplicationSettings settings, bool isClosing = false)
     {
         var owners = OwnersIn(ring);
-        var present = (Enumerable.Range(0, owners.Length).ToArray(), Quorum.Majority(owners.Length).Ack);
+        var needed = isClosing && ring.Former is not null ? OfLiving(owners) : Quorum.Majority(owners.Length).Ack;
+        var present = (Enumerable.Range(0, owners.Length).ToArray(), needed);
         if (ring.Former is null)
             return new Acceptors(owners, present);
         var former = OwnersIn(ring.Former);
         RingMember[] all = [.. owners.Union(former)];
+        var positions = Array.ConvertAll(former, node => Array.IndexOf(all, node));
+        return new Acceptors(all, present, (positions, OfLiving(former)));
+
         // What only the dead had is lost, and the move goes on without them.
-        var needed = Math.Min(Quorum.Majority(former.Length).Ack, former.Count(node => !ring.IsDead(node)));
-        return new Acceptors(all, present, (Array.ConvertAll(former, node => Array.IndexOf(all, node)), needed));
+        int OfLiving(RingMember[] group) =>
+            Math.Min(Quorum.Majority(group.Length).Ack, group.Count(node => !ring.IsDead(node)));
 
         RingMember[] OwnersIn(HashRing placement) =>
             placement.Owners(partition, settings.ReplicasIn(placement)).AsSpan().ToArray();

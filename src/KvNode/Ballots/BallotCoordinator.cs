@@ -168,7 +168,7 @@ internal sealed class BallotCoordinator : UntypedActor
     private void Prepare()
     {
         var ring = _shared.Ring;
-        var acceptors = Acceptors.Of(ring, Key.Partition, _shared.Settings);
+        var acceptors = Acceptors.Of(ring, Key.Partition, _shared.Settings, _plan.IsClosing);
         // A ballot without a chance would leave promises that nobody can close.
         if (!acceptors.IsMajority(position => WhyDown(acceptors.Nodes[position]) is null))
         {

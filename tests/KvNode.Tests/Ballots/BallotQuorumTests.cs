@@ -201,6 +201,20 @@ public sealed class BallotQuorumTests
     }
 
     [Fact]
+    public void During_a_catch_up_only_a_closing_ballot_does_without_a_dead_majority_of_the_new_owners()
+    {
+        var switched = Conditional.Switched(new TakeIn("d:1"), new TakeOut("c:1"));
+        var ring = HashRing.Of(switched.WithEach(node => node with { IsDead = node.Address is "b:1" or "d:1" }));
+        bool Suffice(bool isClosing, params string[] addresses) =>
+            Acceptors.Of(ring, Stage.Key.Partition, Settings, isClosing) is var acceptors
+            && acceptors.IsMajority(position => addresses.Contains(acceptors.Nodes[position].Address));
+
+        Assert.True(Suffice(isClosing: true, "a:1", "c:1"));
+        Assert.False(Suffice(isClosing: true, "a:1"));
+        Assert.False(Suffice(isClosing: false, "a:1", "c:1"));
+    }
+
+    [Fact]
     public void Pauses_begin_at_zero_differ_between_ballots_and_stay_below_their_limit()
     {
         var longest = TimeSpan.FromMilliseconds(32);
