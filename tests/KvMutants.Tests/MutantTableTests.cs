@@ -21,14 +21,25 @@ public sealed partial class MutantTableTests
         var section = document.Split("\n## ").Single(part => part.StartsWith("Seeded bugs", StringComparison.Ordinal));
 
         Assert.Equal(
-            Mutants.All.Select(mutant => (mutant.Name, mutant.Wrong, $"{mutant.Limit}")),
+            Mutants.All.Select(mutant => (mutant.Name, mutant.Wrong, mutant.Test is null ? $"{mutant.Limit}" : "test")),
             Row().Matches(section).Select(row => (row.Groups[1].Value, row.Groups[2].Value, row.Groups[3].Value)));
     }
+
+    [Fact]
+    public void A_mutant_has_a_limit_of_seeds_or_names_a_test_that_exists() => Assert.All(Mutants.All, mutant =>
+    {
+        Assert.NotEqual(mutant.Limit > 0, mutant.Test is not null);
+        if (mutant.Test?.Split('.') is not [var type, var method])
+            return;
+        var project = Repository.PathOf(Mutant.TestProject);
+        var files = Directory.GetFiles(project, $"{type}.cs", SearchOption.AllDirectories);
+        Assert.Contains($" {method}(", File.ReadAllText(Assert.Single(files)));
+    });
 
     [Fact]
     public void Names_are_unique() =>
         Assert.Equal(Mutants.All.Count, Mutants.All.Select(mutant => mutant.Name).Distinct().Count());
 
-    [GeneratedRegex(@"^\| `([a-z-]+)` \| (.+?) \| ([0-9]+) \|", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\| `([a-z-]+)` \| (.+?) \| ([0-9]+|test) \|", RegexOptions.Multiline)]
     private static partial Regex Row();
 }

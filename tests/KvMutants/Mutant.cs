@@ -1,11 +1,18 @@
 namespace KvMutants;
 
-/// <summary>The store with one seeded bug, which the simulation has to find.</summary>
+/// <summary>The store with one seeded bug, which the simulation or a scripted test has to find.</summary>
 /// <param name="Name">What the bug does, in kebab-case.</param>
 /// <param name="Wrong">The same in a sentence.</param>
 /// <param name="Edits">What makes it, all in one project; none when the store has it as it is.</param>
 internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Edit> Edits)
 {
+    public const string TestProject = "tests/KvNode.Tests";
+
+    /// <summary>
+    /// The test of <see cref="TestProject"/> that must fail, as <c>Class.Method</c>; null = the simulation must object.
+    /// </summary>
+    public string? Test { get; init; }
+
     /// <summary>The simulation's options, as on its command line: what makes the bug matter.</summary>
     public string Options { get; init; } = "";
 
@@ -17,8 +24,11 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether the runs are those in which members change.</summary>
     public bool ChangesMembers { get; init; }
 
+    /// <summary>Whether the runs have conditional writes.</summary>
+    public bool HasConditions { get; init; }
+
     /// <summary>A checker has to object within so many seeds.</summary>
-    public required int Limit { get; init; }
+    public int Limit { get; init; }
 
     /// <summary>The folder of the project that it is in, relative to the repository.</summary>
     public string Project => string.Join('/', Edits[0].File.Split('/')[..2]);

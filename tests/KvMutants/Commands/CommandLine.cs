@@ -21,7 +21,7 @@ internal static class CommandLine
     {
         Names.AcceptOnlyFromAmong([.. Mutants.All.Select(mutant => mutant.Name)]);
         var command = new RootCommand("Puts bugs into the store, one at a time, and runs the simulation until a "
-            + "checker objects. The exit status is 1 when one was not found")
+            + "checker objects, or the test that the bug names. The exit status is 1 when one was not found")
         {
             Names, Seeds, FirstSeed,
         };

@@ -21,7 +21,7 @@ internal static class SearchCommand
             missed += finding.Seeds is null ? 1 : 0;
             Write(
                 mutant.Name,
-                finding.Seeds?.ToString(CultureInfo.InvariantCulture) ?? "MISSED",
+                finding.Seeds is 0 ? "test" : finding.Seeds?.ToString(CultureInfo.InvariantCulture) ?? "MISSED",
                 finding.Took.TotalSeconds.ToString("F1", CultureInfo.InvariantCulture),
                 finding.Said.Length > MostText ? finding.Said[..MostText] : finding.Said);
         }

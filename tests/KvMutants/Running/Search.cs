@@ -4,7 +4,7 @@ using KvMutants.Building;
 
 namespace KvMutants.Running;
 
-/// <summary>Builds mutants, and runs the simulation with each until a checker objects.</summary>
+/// <summary>Builds mutants, and runs the simulation with each until a checker objects, or else its test.</summary>
 internal sealed class Search
 {
     /// <summary>A bug may be one that lets a run go on for ever.</summary>
@@ -18,13 +18,17 @@ internal sealed class Search
     public async Task<Finding> Find(Mutant mutant, ulong firstSeed, int? seeds = null)
     {
         var clock = Stopwatch.StartNew();
-        using var simulation = new SimulationCopy();
+        using var copy = new ProgramCopy(mutant.Test is null ? "tests/KvSimulation" : Mutant.TestProject);
         if (mutant.Edits.Count > 0)
-            await (await CompilerOf(mutant.Project)).Compile(mutant.Edits, simulation.Folder);
+            await (await CompilerOf(mutant.Project)).Compile(mutant.Edits, copy.Folder);
+        if (mutant.Test is { } test)
+            return await FailureOf(test, copy) is var failure and not null
+                ? new Finding(mutant, 0, clock.Elapsed, failure)
+                : new Finding(mutant, null, clock.Elapsed, $"{test} passes");
         var limit = seeds ?? mutant.Limit;
         for (var tried = 0; ;)
         {
-            var said = await RunAsync(simulation, mutant, firstSeed + (ulong)tried, limit - tried);
+            var said = await RunAsync(copy, mutant, firstSeed + (ulong)tried, limit - tried);
             tried += said.Count(line => line.StartsWith("seed ", StringComparison.Ordinal));
             var objections = said.SkipWhile(line => !line.Contains("OBJECTIONS", StringComparison.Ordinal)).Skip(1);
             if (objections.FirstOrDefault(line => line.Contains(mutant.Says, StringComparison.Ordinal)) is { } found)
@@ -36,7 +40,7 @@ internal sealed class Search
 
     /// <returns>What it says, up to the first seed with an objection.</returns>
     private static async Task<IReadOnlyList<string>> RunAsync(
-        SimulationCopy simulation, Mutant mutant, ulong firstSeed, int seeds)
+        ProgramCopy simulation, Mutant mutant, ulong firstSeed, int seeds)
     {
         string[] arguments =
         [
@@ -44,12 +48,23 @@ internal sealed class Search
             "--seed", firstSeed.ToString(CultureInfo.InvariantCulture),
             "--seeds", seeds.ToString(CultureInfo.InvariantCulture),
             "--change-members", mutant.ChangesMembers.ToString(),
+            "--conditions", mutant.HasConditions ? "mixed" : "none",
             .. mutant.Options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ];
-        var said = await simulation.Run(arguments, Patience);
+        var said = await simulation.Run("exec", arguments, Patience);
         return said.Any(line => line.StartsWith("seed ", StringComparison.Ordinal))
             ? said
             : throw new InvalidOperationException($"the simulation has not run: {said[^1]}");
+    }
+
+    /// <returns>The line that names a failed case; null if all have passed.</returns>
+    private static async Task<string?> FailureOf(string test, ProgramCopy tests)
+    {
+        var said = await tests.Run("test", ["--filter", $"FullyQualifiedName~.{test}"], Patience);
+        var failure = said.FirstOrDefault(line => line.StartsWith("  Failed ", StringComparison.Ordinal))?.Trim();
+        return failure is not null || said.Any(line => line.StartsWith("Passed!", StringComparison.Ordinal))
+            ? failure
+            : throw new InvalidOperationException($"{test} has not run: {said[^1]}");
     }
 
     private async Task<ProjectCompiler> CompilerOf(string project)

@@ -11,7 +11,7 @@ internal static class ClockMutants
         new(
             "clock-ceiling-not-saved",
             "Versions are handed out above a ceiling that was not saved",
-            new Edit(Clock, "TrySave(() => _store.Save(target))", "TrySave(() => { })"))
+            new Edit("src/KvNode/Clock/Ceiling.cs", "TrySave(() => store.Save(target))", "TrySave(() => { })"))
         {
             Options = Restarts,
             Limit = 40,
@@ -19,7 +19,7 @@ internal static class ClockMutants
         new(
             "version-reused-after-a-restart",
             "After a restart the clock goes on from the wall clock, not from its ceiling",
-            new Edit(Clock, "_last = Math.Max(_ceiling, _lone.End << CounterBits);", "_last = 0;"))
+            new Edit(Clock, "_last = Math.Max(_ceiling.Value, _lone.End) << CounterBits;", "_last = 0;"))
         {
             Options = Restarts,
             Limit = 40,
@@ -28,7 +28,7 @@ internal static class ClockMutants
             "refused-write-comes-back",
             "A node believes its clock, whatever the others show: a write that they refuse, since it is far ahead, "
             + "replaces a later one when the clock is right again",
-            new Edit(Clock, "if (others == Clock.RingTime.Own)", "if (wall > 0)"),
+            new Edit("src/KvNode/Clock/TimeSource.cs", "if (others == Clock.RingTime.Own)", "if (wall > 0)"),
             new Edit(Clock, "if (comparison.Verdict == ClockVerdict.OddOneOut || next", "if (next"))
         {
             Options = "--nodes 3 --faults farclock",

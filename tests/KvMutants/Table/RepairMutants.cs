@@ -30,8 +30,8 @@ internal static class RepairMutants
             "A node that has lost its data counts in quorums before it is refilled",
             new Edit(
                 "src/KvNode/Repair/Marks/RepairMarks.cs",
-                "request.Key.Partition) => Refilling",
-                "request.Key.Partition) => null"))
+                "when !IsWhole(ring, request.Key.Partition)",
+                "when ring is null"))
         {
             ChangesMembers = true,
             Options = Stale + " --faults loss,crash --fault-interval 30",

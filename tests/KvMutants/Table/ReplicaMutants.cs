@@ -12,8 +12,8 @@ internal static class ReplicaMutants
             "A replica acknowledges a write before its journal has committed it",
             new Edit(
                 Partition,
-                "_state.Begin(write.Entry);",
-                "_state.Begin(write.Entry); asker.Tell(new Journaled(write.Entry.Version), Self);"))
+                "_store.Journal.Tell(write, Self);",
+                "_store.Journal.Tell(write, Self); asker.Tell(new Journaled(entry.Version), Self);"))
         {
             Options = "--nodes 1 --faults disk --hot-keys 1 --rate 20",
             Limit = 10,
@@ -21,7 +21,7 @@ internal static class ReplicaMutants
         new(
             "older-write-not-looked-up",
             "A write that may be older than what is held is journaled without a look at that",
-            new Edit(Partition, "!_state.IsNewest(write.Entry) && !TryFind(", "false && !TryFind("))
+            new Edit(Partition, "_state.IsNewest(entry) ||", "true ||"))
         {
             Limit = 40,
         },
