@@ -24,6 +24,9 @@ internal sealed class Ballot(
     /// <summary>The coordinator's span; null = the request is not traced.</summary>
     public Activity? Span { get; init; }
 
+    /// <summary>The request's entry, if this ballot has sent it.</summary>
+    public Entry? Written => quorum.Lifted is null ? _sent : null;
+
     private int PrepareRound => 2 * number;
 
     private int AcceptRound => 2 * number + 1;

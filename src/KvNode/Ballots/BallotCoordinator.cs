@@ -22,7 +22,7 @@ internal sealed class BallotCoordinator : UntypedActor
     private readonly TimeSpan _until;
     private readonly Alarm _alarm;
     private RequestTimer? _deadline;
-    private Action? _leaveQueue;
+    private Turn? _turn;
 
     /// <summary>The last ballot; it is over unless <see cref="_isVoting"/>.</summary>
     private Ballot? _ballot;
@@ -34,8 +34,13 @@ internal sealed class BallotCoordinator : UntypedActor
     /// <summary>The tag of the request's entry while a replica may hold that, and the ring it was sent in.</summary>
     private (Version Tag, HashRing? Ring) _attempt;
 
-    /// <summary>The answer if the deadline passes before the ring allows ballots.</summary>
-    private LevelRefused? _obstacle;
+    /// <summary>The requests that had entered a queue when the running read or ballot began.</summary>
+    private long _arrivals;
+
+    private Sighting? _sighting;
+
+    /// <summary>Until then the request lets another node's ballot go first; null = it has met none yet.</summary>
+    private TimeSpan? _yieldsUntil;
 
     internal BallotCoordinator(BallotPlan plan)
     {
@@ -51,12 +56,16 @@ internal sealed class BallotCoordinator : UntypedActor
 
     private Key Key => _plan.Request.Key;
 
+    private BallotSettings Settings => _plan.Node.Settings;
+
     private TimeSpan TimeLeft => _until - Now is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero;
 
     protected override void PreStart()
     {
-        _deadline = new RequestTimer(Context.System.Scheduler, TimeLeft, Self, Deadline.Passed);
-        Enter();
+        if (_shared.Ring.Allows(RingLevel.Conditions))
+            Enter();
+        else
+            _asks.Spawn(LevelWait.Props(_plan.Node, TimeLeft));
     }
 
     protected override void OnReceive(object message)
@@ -74,7 +83,7 @@ internal sealed class BallotCoordinator : UntypedActor
 
     protected override void PostStop()
     {
-        _leaveQueue?.Invoke();
+        LeaveQueue();
         _asks.GiveUp();
         _alarm.Clear();
         _deadline?.Cancel();
@@ -89,20 +98,18 @@ internal sealed class BallotCoordinator : UntypedActor
             case LevelReached:
                 Enter();
                 break;
-            case LevelRefused refused:
-                OnLevelRefused(refused);
-                break;
-            case YourTurn:
+            case YourTurn turn:
+                _sighting = turn.Last;
                 Begin();
                 break;
-            case Found or NotFound or NotEnoughReplicas:
+            case Found or NotFound:
                 OnRead((ClientReply)message);
+                break;
+            case ClientReply failure:
+                Answer(failure);
                 break;
             case Alarm.Ringing ringing when _alarm.Take(ringing) is { } action:
                 action();
-                break;
-            case Deadline when _obstacle is not null:
-                Refuse(_obstacle.Reason);
                 break;
             case Deadline:
                 Fail(WhyLate());
@@ -112,58 +119,40 @@ internal sealed class BallotCoordinator : UntypedActor
 
     private void Enter()
     {
-        if (!_shared.Ring.Allows(RingLevel.Conditions))
-        {
-            _plan.Node.RingKeeper.Tell(new RaiseLevel(RingLevel.Conditions), Self);
-            return;
-        }
-
-        _obstacle = null;
+        _deadline = new RequestTimer(Context.System.Scheduler, TimeLeft, Self, Deadline.Passed);
         if (_plan.IsClosing)
-            Self.Tell(YourTurn.Instance, Self);
+            Self.Tell(new YourTurn(Last: null), Self);
         else
-            _leaveQueue = _plan.Node.Turns.Enter(Key, Self);
-    }
-
-    private void OnLevelRefused(LevelRefused refused)
-    {
-        _obstacle = refused;
-        if (refused.Obstacle == LevelObstacle.Unsettled)
-            _alarm.Set(_plan.Node.Settings.Patience, Enter);
-        else if (refused.Obstacle == LevelObstacle.Storage)
-            Answer(new Unsupported(refused.Reason));
-        else
-            Refuse(refused.Reason);
+            _turn = _plan.Node.Turns.Enter(Key, Self);
     }
 
     private void Begin()
     {
-        if (_shared.Clock.IsApart)
-        {
+        var condition = _plan.IsClosing || _attempt.Tag != Version.None ? null : _plan.Request.Condition;
+        _arrivals = _plan.Node.Turns.Arrivals;
+        if (_sighting?.Refuses(_turn!.Number, condition) == true)
+            Answer(_sighting.State);
+        else if (_shared.Clock.IsApart)
             Refuse("this node has not heard from another one since its start, or is still catching up with their time");
-        }
-        else if (!_plan.IsClosing && _attempt.Tag == Version.None && _plan.Request.Condition is { } condition
-            && !_plan.Node.IsLikely(Key, condition))
-        {
-            var read = new GetEntity(Key, default, TimeLeft) { Given = _plan.Request.Given, Span = _span };
-            _asks.Spawn(ReadCoordinator.Props(read, Self, _shared));
-        }
+        else if (!_plan.IsClosing && _plan.Node.IsContended(Key) && Now < (_yieldsUntil ??= Now + Settings.Patience))
+            _alarm.Set(BallotPause.Shortest, Begin);
+        else if (condition is not null && !_plan.Node.IsLikely(Key, condition))
+            _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(TimeLeft, _span), Self, _shared));
         else
-        {
             Prepare();
-        }
     }
 
     private void OnRead(ClientReply read)
     {
-        var tag = (read as Found)?.Entry.Tag;
-        if (read is NotEnoughReplicas)
-            Answer(read);
-        else if (_plan.Request.Condition!.Holds(tag))
+        var state = See((read as Found)?.Entry.Tag, read.Acks, read.From);
+        if (_plan.Request.Condition!.Holds(state.Tag))
             Prepare();
         else
-            Answer(new ConditionFailed(tag, read.Acks, read.From));
+            Answer(state);
     }
+
+    private ConditionFailed See(Version? tag, int acks, int from) =>
+        (_sighting = new Sighting(new ConditionFailed(tag, acks, from), _arrivals)).State;
 
     private void Prepare()
     {
@@ -202,17 +191,17 @@ internal sealed class BallotCoordinator : UntypedActor
 
     private void Decide()
     {
-        var quorum = _ballot!.Quorum;
+        var (quorum, from) = (_ballot!.Quorum, _ballot.Quorum.Acceptors.Owners.From);
         var step = quorum.Next(_shared.Clock.Expiry.Now);
         _attempt.Tag = quorum.Attempt.Tag;
         switch (step)
         {
             case BallotStep.WaitBriefly when !_alarm.IsSet:
-                _alarm.Set(_plan.Node.Settings.Patience, LosePatience);
+                _alarm.Set(Settings.Patience, LosePatience);
                 break;
             case BallotStep.Write:
                 _alarm.Clear();
-                _attempt.Ring = _ballot.Ring;
+                (_attempt.Ring, _arrivals) = (_ballot.Ring, _plan.Node.Turns.Arrivals);
                 _ballot.Write(_shared.Stamp(_plan.Request, quorum.Ballot));
                 break;
             case BallotStep.Lift:
@@ -221,17 +210,19 @@ internal sealed class BallotCoordinator : UntypedActor
                 Decide();
                 break;
             case BallotStep.Applied:
-                Answer(new Written(_attempt.Tag, quorum.Acks, quorum.Acceptors.Owners.From));
+                if (_ballot.Written is { } entry && (entry.IsTombstone || entry.IsLiveAt(_shared.Clock.Expiry.Now)))
+                    See(entry.IsTombstone ? null : entry.Tag, quorum.Acks, from);
+                Answer(new Written(_attempt.Tag, quorum.Acks, from));
                 break;
             case BallotStep.Refused:
-                Answer(new ConditionFailed(quorum.LiveTag, quorum.Acks, quorum.Acceptors.Owners.From));
+                Answer(See(quorum.LiveTag, quorum.Acks, from));
                 break;
             case BallotStep.Continue:
                 BeginAgain(TimeSpan.Zero);
                 break;
             case BallotStep.Conflict:
                 _plan.Node.Metrics.CountConflict();
-                BeginAgain(BallotPause.After(quorum.Ballot, _conflicts++, _plan.Node.Settings.MaxPause));
+                BeginAgain(BallotPause.After(quorum.Ballot, _conflicts++, Settings.MaxPause));
                 break;
             case BallotStep.Undecided:
                 Fail("the key was written again, and too few replicas can tell whether this write came before that");
@@ -288,6 +279,12 @@ internal sealed class BallotCoordinator : UntypedActor
         if (!_plan.IsClosing)
             _plan.Node.Metrics.CountReply(reply);
         _plan.ReplyTo.Tell(reply, Self);
-        _leaveQueue?.Invoke();
+        LeaveQueue();
+    }
+
+    private void LeaveQueue()
+    {
+        if (_turn is not null)
+            _plan.Node.Turns.Leave(_turn, _sighting);
     }
 }

@@ -6,7 +6,7 @@ namespace KvNode.Ballots;
 /// <summary>The pause after a conflict. With equal pauses, coordinators would keep outbidding each other.</summary>
 internal static class BallotPause
 {
-    private static readonly TimeSpan First = TimeSpan.FromMilliseconds(1);
+    public static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(1);
 
     /// <param name="ballot">Unique in the ring, so its hash serves as chance.</param>
     /// <param name="conflicts">How many the request has had before this one.</param>
@@ -16,6 +16,7 @@ internal static class BallotPause
         Span<byte> bytes = stackalloc byte[sizeof(ulong)];
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, ballot.Value);
         var share = XxHash64.Hash(bytes) / (double)ulong.MaxValue;
-        return TimeSpan.FromTicks((long)(share * Math.Min(First.Ticks * (Math.Pow(2, conflicts) - 1), longest.Ticks)));
+        var limit = Math.Min(Shortest.Ticks * (Math.Pow(2, conflicts) - 1), longest.Ticks);
+        return TimeSpan.FromTicks((long)(share * limit));
     }
 }

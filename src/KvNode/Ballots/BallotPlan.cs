@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
@@ -28,6 +29,10 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
         var never = new DeleteEntity(key, default, node.Shared.Settings.Deadline) { Condition = Condition.Match() };
         return new BallotPlan(never, replyTo, node) { IsClosing = true };
     }
+
+    /// <summary>The quorum read that may refuse the request.</summary>
+    public GetEntity ToRead(TimeSpan timeout, Activity? span) =>
+        new(Request.Key, default, timeout) { Given = Request.Given, Span = span };
 
     public Props ToProps() => Props.CreateBy(this);
 

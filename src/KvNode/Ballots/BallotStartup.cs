@@ -18,9 +18,8 @@ internal static class BallotStartup
         Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
     {
         var metrics = new BallotMetrics(node.Meter, store.Promises);
-        var balloting = new Balloting(shared, settings, metrics, store.State, ringKeeper);
-        node.System.ActorOf(
-            Props.Create(() => new PromiseCloser(balloting, store.Promises, partitions, isWhole)), PromiseCloser.Name);
+        var balloting = new Balloting(shared, settings, metrics, store.State, store.Promises, ringKeeper);
+        node.System.ActorOf(Props.Create(() => new PromiseCloser(balloting, partitions, isWhole)), PromiseCloser.Name);
         return balloting;
     }
 }

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
+using KvNode.Replica;
 using KvNode.Requests;
 using KvNode.Storage;
 
@@ -10,9 +11,14 @@ namespace KvNode.Ballots;
 /// <param name="State">This node's entries.</param>
 /// <param name="RingKeeper">Raises the ring's level for the first conditional write.</param>
 internal sealed record Balloting(
-    Replication Shared, BallotSettings Settings, BallotMetrics Metrics, IEntryState State, IActorRef RingKeeper)
+    Replication Shared, BallotSettings Settings, BallotMetrics Metrics, IEntryState State, OpenPromises Promises,
+    IActorRef RingKeeper)
 {
     public KeyTurns Turns { get; } = new();
+
+    /// <summary>Whether the key has an open promise here to another node, whose ballot a new one would stop.</summary>
+    public bool IsContended(Key key) =>
+        Promises.Of(key) is { } open && open.Ballot.Node != Shared.Peers.Self.Member.Ordinal;
 
     /// <summary>
     /// Whether this node's copy suggests that the condition holds. If not, a quorum read may refuse the write for less

@@ -11,43 +11,49 @@ internal sealed class KeyTurns
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<Key, LinkedList<IActorRef>> _queues = [];
+    private long _arrivals;
+
+    /// <summary>The <see cref="Turn.Number"/> of the last request that has entered a queue.</summary>
+    public long Arrivals => Interlocked.Read(ref _arrivals);
 
     /// <summary>The actor is sent <see cref="YourTurn"/> when all before it have left.</summary>
-    /// <returns>Leaves the queue, whether the turn has come or not. Further calls do nothing.</returns>
-    public Action Enter(Key key, IActorRef actor)
+    public Turn Enter(Key key, IActorRef actor)
     {
-        var place = new LinkedListNode<IActorRef>(actor);
+        var turn = new Turn(key, Interlocked.Increment(ref _arrivals), new LinkedListNode<IActorRef>(actor));
         bool isFirst;
         lock (_lock)
         {
             if (!_queues.TryGetValue(key, out var queue))
                 _queues[key] = queue = [];
-            queue.AddLast(place);
+            queue.AddLast(turn.Place);
             isFirst = queue.Count == 1;
         }
 
         if (isFirst)
-            actor.Tell(YourTurn.Instance);
-        return () => Leave(key, place)?.Tell(YourTurn.Instance);
+            actor.Tell(new YourTurn(Last: null));
+        return turn;
     }
 
-    /// <returns>The actor whose turn begins.</returns>
-    private IActorRef? Leave(Key key, LinkedListNode<IActorRef> place)
+    /// <summary>Leaves the queue, whether the turn has come or not. Further calls do nothing.</summary>
+    /// <param name="last">Is passed on to the next request.</param>
+    public void Leave(Turn turn, Sighting? last)
     {
+        IActorRef? next;
         lock (_lock)
         {
-            if (place.List is not { } queue)
-                return null;
-            var next = place == queue.First ? place.Next?.Value : null;
-            queue.Remove(place);
+            if (turn.Place.List is not { } queue)
+                return;
+            next = turn.Place == queue.First ? turn.Place.Next?.Value : null;
+            queue.Remove(turn.Place);
             if (queue.Count == 0)
-                _queues.Remove(key);
-            return next;
+                _queues.Remove(turn.Key);
         }
+
+        next?.Tell(new YourTurn(last));
     }
 }
 
-internal sealed class YourTurn : INoSerializationVerificationNeeded
-{
-    public static readonly YourTurn Instance = new();
-}
+internal sealed record Turn(Key Key, long Number, LinkedListNode<IActorRef> Place);
+
+/// <param name="Last">What the requests before have last found out about the key.</param>
+internal sealed record YourTurn(Sighting? Last) : INoSerializationVerificationNeeded;

@@ -13,8 +13,7 @@ namespace KvNode.Ballots;
 /// </summary>
 /// <param name="partitions">Finds the actor of a partition.</param>
 /// <param name="isWhole">False while this node has lost a partition's data, and with it the promises.</param>
-internal sealed class PromiseCloser(
-    Balloting node, OpenPromises promises, Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
+internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
     : UntypedActor, IWithTimers
 {
     public const string Name = "promise-closer";
@@ -37,13 +36,13 @@ internal sealed class PromiseCloser(
     protected override void PreStart()
     {
         var self = Self;
-        promises.Opened += _wake = (_, _) => self.Tell(Wake.Instance, self);
+        node.Promises.Opened += _wake = (_, _) => self.Tell(Wake.Instance, self);
         Look();
     }
 
     protected override void PostStop()
     {
-        promises.Opened -= _wake;
+        node.Promises.Opened -= _wake;
         _ballots.Stop();
     }
 
@@ -66,7 +65,7 @@ internal sealed class PromiseCloser(
 
     private void Look()
     {
-        _watched = promises.All.ToDictionary(promise => promise.Key, Watch);
+        _watched = node.Promises.All.ToDictionary(promise => promise.Key, Watch);
         foreach (var watched in _watched.Values.Where(watched => watched.Due <= Now).OrderBy(watched => watched.Due))
             Close(watched);
         if (_watched.Count > 0)
@@ -83,7 +82,7 @@ internal sealed class PromiseCloser(
         var key = watched.Promise.Key;
         if (!IsCountedOn(key.Partition))
         {
-            promises.Drop(watched.Promise);
+            node.Promises.Drop(watched.Promise);
         }
         else if (_running.Count < AtOnce && !_running.ContainsValue(key))
         {

@@ -107,13 +107,58 @@ public sealed class BallotCoordinatorTests : BallotTest
     {
         Put(Condition.Absent);
         Answer<PrepareReplica>(Empty, Empty);
+        Answer<WriteReplica>();
         Put(Condition.Absent, Moment);
         Assert.False(Stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
         Put(Condition.Absent);
+        AwaitCondition(() => Node.Turns.Arrivals == 3);
+
+        foreach (var replica in Stage.Replicas)
+            replica.Reply(Taken);
+
+        Stage.Client.ExpectMsg<Written>();
+        // It has come after the write was sent, and the key may have changed again before that.
+        Answer<PrepareReplica>();
+    }
+
+    [Fact]
+    public void Requests_that_were_queued_before_a_write_are_refused_by_its_result()
+    {
+        Put(Condition.Absent);
+        Answer<PrepareReplica>();
+        Put(Condition.Absent);
+        Put(Condition.Absent);
+        AwaitCondition(() => Node.Turns.Arrivals == 3);
+        foreach (var replica in Stage.Replicas)
+            replica.Reply(Empty);
 
         Answer<WriteReplica>(Taken, Taken);
 
-        Stage.Client.ExpectMsg<Written>();
+        var tag = Stage.Client.ExpectMsg<Written>().Version;
+        Assert.All(Stage.Client.ReceiveN(2), reply => Assert.Equal(new ConditionFailed(tag, 2, 3), reply));
+    }
+
+    [Fact]
+    public void A_ballot_waits_while_that_of_another_node_is_open_here()
+    {
+        var other = Version.Of(5, 0, node: 1);
+        Promises.Record([Entry.Promise(Stage.Key, other)], 1);
+        Put(Condition.Absent);
+        Stage.Replicas[0].ExpectNoMsg(Moment);
+
+        Promises.Record([Entry.Tombstone(Stage.Key, other)], 2);
+
+        Answer<PrepareReplica>();
+    }
+
+    [Fact]
+    public void It_does_not_wait_for_long()
+    {
+        Node = Node with { Settings = Node.Settings with { Patience = Moment } };
+        Promises.Record([Entry.Promise(Stage.Key, Version.Of(5, 0, node: 1))], 1);
+
+        Put(Condition.Absent);
+
         Answer<PrepareReplica>();
     }
 

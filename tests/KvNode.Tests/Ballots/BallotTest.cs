@@ -21,7 +21,7 @@ public abstract class BallotTest : ActorTest
         Keeper = CreateTestProbe();
         var settings = new BallotSettings { CloseAfter = TimeSpan.FromMilliseconds(20), Patience = Stage.Deadline };
         var metrics = new BallotMetrics(TestNode.In(Sys).Meter, Promises);
-        Node = new Balloting(Stage.Shared, settings, metrics, State, Keeper.Ref);
+        Node = new Balloting(Stage.Shared, settings, metrics, State, Promises, Keeper.Ref);
     }
 
     protected static TimeSpan Moment { get; } = TimeSpan.FromMilliseconds(100);

@@ -64,9 +64,9 @@ public sealed class PromiseCloserTests : BallotTest
 
     private void Start(bool isWhole)
     {
-        var (node, promises, partition) = (Node, Promises, TestActor);
+        var (node, partition) = (Node, TestActor);
         Func<int, IActorRef> partitions = _ => partition;
         Func<HashRing, int, bool> whole = (_, _) => isWhole;
-        Sys.ActorOf(Props.Create(() => new PromiseCloser(node, promises, partitions, whole)));
+        Sys.ActorOf(Props.Create(() => new PromiseCloser(node, partitions, whole)));
     }
 }

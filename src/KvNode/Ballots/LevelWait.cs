@@ -1,0 +1,64 @@
+using Akka.Actor;
+using KvMessages.Client;
+using KvNode.Membership;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Ballots;
+
+/// <summary>
+/// Has the ring raised to the level of conditions, for a request that has found it below. It sends its parent
+/// <see cref="LevelReached"/>, or the client's refusal.
+/// </summary>
+/// <param name="timeout">How long the nodes may take to hear of each other.</param>
+internal sealed class LevelWait(Balloting node, TimeSpan timeout) : UntypedActor, IWithTimers
+{
+    private static readonly RaiseLevel Raise = new(RingLevel.Conditions);
+
+    private string _reason = "the ring is not ready for conditional writes yet";
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    public static Props Props(Balloting node, TimeSpan timeout) =>
+        Akka.Actor.Props.Create(() => new LevelWait(node, timeout));
+
+    protected override void PreStart()
+    {
+        Timers.StartPeriodicTimer("ask", Raise, TimeSpan.Zero, node.Settings.Patience);
+        Timers.StartSingleTimer("end", Deadline.Passed, timeout);
+    }
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case RaiseLevel:
+                node.RingKeeper.Tell(message, Self);
+                break;
+            case LevelRefused { Obstacle: LevelObstacle.Unsettled } unsettled:
+                _reason = unsettled.Reason;
+                break;
+            case LevelRefused { Obstacle: LevelObstacle.Storage } storage:
+                End(new Unsupported(storage.Reason));
+                break;
+            case LevelRefused release:
+                End(new Unavailable(release.Reason, node.Shared.Settings.RetryAfter));
+                break;
+            case Deadline:
+                End(new Unavailable(_reason, node.Shared.Settings.RetryAfter));
+                break;
+            case LevelReached:
+                End(message);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    private void End(object result)
+    {
+        Context.Parent.Tell(result, Self);
+        Context.Stop(Self);
+    }
+}
