@@ -28,9 +28,13 @@ internal sealed class ProgramCopy : IDisposable
     public async Task<IReadOnlyList<string>> Run(string verb, IEnumerable<string> arguments, TimeSpan patience)
     {
         var start = new ProcessStartInfo("dotnet", [verb, Assembly, .. arguments]) { RedirectStandardOutput = true };
+        // The test runner repeats there what its output says of each failure.
+        start.RedirectStandardError = verb == "test";
         // The output is parsed.
         start.Environment["DOTNET_CLI_UI_LANGUAGE"] = "en";
         using var process = Process.Start(start)!;
+        if (start.RedirectStandardError)
+            process.BeginErrorReadLine();
         using var end = new CancellationTokenSource(patience);
         using var kill = end.Token.Register(() => process.Kill(entireProcessTree: true));
         var output = await process.StandardOutput.ReadToEndAsync();

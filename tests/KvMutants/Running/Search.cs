@@ -19,6 +19,8 @@ internal sealed class Search
     {
         var clock = Stopwatch.StartNew();
         using var copy = new ProgramCopy(mutant.Test is null ? "tests/KvSimulation" : Mutant.TestProject);
+        if (mutant.Test is not null && await FailureOf(mutant.Test, copy) is { } unsound)
+            throw new InvalidOperationException($"a test fails even without the bug {mutant.Name}: {unsound}");
         if (mutant.Edits.Count > 0)
             await (await CompilerOf(mutant.Project)).Compile(mutant.Edits, copy.Folder);
         if (mutant.Test is { } test)

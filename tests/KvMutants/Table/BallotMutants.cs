@@ -100,7 +100,7 @@ internal static class BallotMutants
             new Edit(Plain, "if (_isAboveEarlier && superseded", "if (superseded"))
         {
             HasConditions = true,
-            Limit = 30,
+            Limit = 80,
         },
     ];
 }
