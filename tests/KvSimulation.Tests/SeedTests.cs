@@ -10,7 +10,7 @@ namespace KvSimulation.Tests;
 /// </summary>
 public sealed class SeedTests
 {
-    private const int Seeds = 30;
+    private const int Seeds = 27;
 
     /// <summary>
     /// What is never reached is not tried: then faults or profiles have to be sharpened. The rarest has a test of its

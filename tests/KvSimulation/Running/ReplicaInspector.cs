@@ -31,11 +31,11 @@ internal sealed class ReplicaInspector(SimulationWorld world, Cluster cluster)
     private Entry? Read(Machine machine, Key key)
     {
         var replica = machine.Node!.System.ActorSelection($"/user/{Replicas.Name}/{Replicas.NameOf(key.Partition)}");
-        // So a promise that stays open is an objection.
         var request = new ReadReplica(key) { AwaitsPromise = true };
         var asked = machine.Hardware.Process.Begin(
             () => replica.Ask<ReplicaReply>(request, Timeout.InfiniteTimeSpan));
-        world.Await(asked, Patience);
+        if (!world.RunUntil(() => asked.IsCompleted, Patience))
+            throw new SimulationException($"n{machine.Number} has a promise of {key} that stays open, or hangs");
         return asked.Result is Held held
             ? held.Entry
             : throw new SimulationException($"n{machine.Number} cannot say what it holds of {key}: {asked.Result}");
