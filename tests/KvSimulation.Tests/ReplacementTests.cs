@@ -7,31 +7,41 @@ using KvSimulation.Running;
 namespace KvSimulation.Tests;
 
 /// <summary>
-/// The rarest round of a write, which drawn runs meet once in a while: one replica takes the entry, one holds something
-/// newer, one is down. The first gets the entry under a new version in the place of the old one.
+/// The rarest rounds of a write, which drawn runs meet once in a while: its clock is behind, one replica is stale, one
+/// holds something newer, and one fails.
 /// </summary>
 public sealed class ReplacementTests
 {
     private const string Key = "hot0";
 
     [SimulatedFact]
-    public void A_version_that_nobody_has_read_is_replaced()
+    public void A_version_that_nobody_has_read_is_replaced_unless_the_failure_was_known_before()
+    {
+        var (during, before) = (Run(crashAt: 750), Run(crashAt: 500));
+
+        Assert.True(during["replaced"] == 1, during.ToString());
+        Assert.True(before["replaced"] == 0 && before["version asked first"] > 0, before.ToString());
+    }
+
+    /// <param name="crashAt">The second write begins at 700.</param>
+    private static Tally Run(int crashAt)
     {
         var options = new RunOptions { Seed = 1, Nodes = 5, Length = TimeSpan.FromSeconds(3) };
         var (stale, newer, down, other) = NodesOf(options);
+        PlanElement[] story =
+        [
+            Fault(-1, 0, 0, new ClockJump(other, TimeSpan.FromMilliseconds(-600))),
+            Fault(-2, 100, 300, new BadLink(newer, stale, Loss: 1, 0, 0, TimeSpan.Zero)),
+            Put(1, 200, newer),
+            Fault(-3, 690, 30, new BadLink(other, down, Loss: 1, 0, 0, TimeSpan.Zero)),
+            Put(2, 700, other),
+            Fault(-4, crashAt, 2_000, new Crash(down)),
+        ];
 
-        var run = SimulationRun.Of(new Plan(
-            options,
-            [
-                Fault(-1, 0, 0, new ClockJump(other, TimeSpan.FromMilliseconds(-600))),
-                Fault(-2, 100, 300, new BadLink(newer, stale, Loss: 1, 0, 0, TimeSpan.Zero)),
-                Put(1, 200, newer),
-                Fault(-3, 500, 2_000, new Crash(down)),
-                Put(2, 700, other),
-            ]));
+        var run = SimulationRun.Of(new Plan(options, [.. story.OrderBy(element => element.At)]));
 
         Assert.Empty(run.Objections);
-        Assert.True(run.Reached["replaced"] == 1, run.Reached.ToString());
+        return run.Reached;
     }
 
     /// <summary>The three replicas of the key, and a node that has none.</summary>
