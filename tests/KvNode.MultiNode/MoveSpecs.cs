@@ -44,6 +44,24 @@ public sealed class MoveSpecs : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_node_whose_rows_are_rolled_back_to_before_a_move_sheds_them_again()
+    {
+        await First.Stop();
+        var snapshot = First.Snapshot();
+        await First.Start([], [.. Repairs.Quick, Two]);
+        await Task.WhenAll(_cluster.Add().Join(First, Two), _cluster.Add().Join(First, Two));
+        await Repairs.AreTheRing([.. _cluster.Nodes]);
+        await _cluster.Nodes.Hold(2 * Keys);
+        await First.Stop();
+        First.PutBack(snapshot, "journal.db*", "state");
+
+        await First.Start([], [.. Repairs.Quick, Two]);
+
+        await _cluster.Nodes.Hold(2 * Keys);
+        await First.AssertFilled(Keys);
+    }
+
+    [Fact]
     public async Task A_range_goes_on_across_a_move_without_a_gap_or_a_repeat()
     {
         await First.Stop();

@@ -172,10 +172,12 @@ internal sealed class Transfer(
 
     /// <summary>
     /// A new copy turns old hints away from the start. One that is shed vouches for nothing, nor does one that is
-    /// refilled: its marks may be from another history.
+    /// refilled: its marks may be from another history, and its rows from before the last shedding.
     /// </summary>
     private MarkSheet Before(MarkSheet sheet, Job job)
     {
+        if (IsRefill)
+            sheet = sheet with { ShedAt = 0 };
         if (stage is TransferStage.Shedding or TransferStage.Refilling)
             sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });
         return stage is TransferStage.Copying or TransferStage.Refilling
