@@ -1,3 +1,4 @@
+using KvNode.Hints;
 using KvNode.Membership;
 using KvNode.MultiNode.Support;
 
@@ -51,8 +52,32 @@ public sealed class CopiesSpecs : IAsyncLifetime
         await _cluster[0].AssertFilled(Keys);
     }
 
+    [Fact]
+    public async Task A_late_hint_does_not_bring_back_a_copy_that_was_shed()
+    {
+        await _cluster[0].Change(new SetCopies(3));
+        await Keep(3);
+        await _cluster[2].Stop();
+        await _cluster[0].Fill(Keys);
+        await _cluster[0].Stop();
+        var withHints = _cluster[0].Snapshot();
+        await Task.WhenAll(Start(_cluster[0], "1"), Start(_cluster[2], "1"));
+        await _cluster[0].Change(new SetCopies(1));
+        await _cluster.Nodes.Hold(Keys);
+
+        await _cluster[0].Stop();
+        _cluster[0].PutBack(withHints, "hints");
+        await Start(_cluster[0], "1");
+
+        var hints = ((HintBuffer)_cluster[0].Host.Replication.Hints!).Counters;
+        await Eventually.Holds(
+            () => Task.FromResult(hints), seen => seen[HintOutcome.Moved] > 0 && seen.Pending.Count == 0,
+            "hints for shed keys are dropped", Repairs.Patience);
+        await _cluster.Nodes.Hold(Keys);
+    }
+
     private Task Start(TestNode node, string from) =>
-        _cluster.Start(node, [.. Repairs.Quick, $"kv.replication.default-from={from}"]);
+        _cluster.Start(node, [.. Repairs.Quick, "kv.hints.enabled=on", $"kv.replication.default-from={from}"]);
 
     private async Task Restart(TestNode node, string from)
     {

@@ -22,10 +22,13 @@ public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvide
 
     public HintCounters Counters => counters;
 
+    /// <summary>Gives the <see cref="Hint.From"/> for a write's <c>from</c>.</summary>
+    internal Func<int, int> StoredFrom { get; init; } = static from => from;
+
     public void Add(RingMember replica, Entry entry, int from)
     {
         var size = HintCodec.SizeOf(entry) + Overhead;
-        var hint = new Hint(entry, time.GetUtcNow().ToUnixTimeMilliseconds(), from);
+        var hint = new Hint(entry, time.GetUtcNow().ToUnixTimeMilliseconds(), StoredFrom(from));
         bool isFirst;
         lock (_lock)
         {

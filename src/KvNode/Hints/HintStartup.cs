@@ -26,7 +26,9 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
     public HintBuffer? Start(IHintFolder folder)
     {
         var time = new RingTimeProvider(shared.Clock, node.Time);
-        var buffer = settings.Enabled ? new HintBuffer(settings.MaxWaiting, _counters, time) : null;
+        var buffer = settings.Enabled
+            ? new HintBuffer(settings.MaxWaiting, _counters, time) { StoredFrom = StoredFrom }
+            : null;
         var limits = new HintLogLimits(settings.MaxSize, Math.Min(LargestSegment, settings.MaxSize / 4));
         var retention = new HintRetention(settings.Window, time, (peer, hint) => IsReplica(shared.Ring, peer, hint))
         {
@@ -51,10 +53,22 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
         await done.Task;
     }
 
+    /// <summary>
+    /// A hint for an owner follows the ring's number of copies: after a decrease it would land on a node that has shed
+    /// the key, and stay there. A ring that holds no number may still go back to a release that needs one in each hint.
+    /// </summary>
+    private int StoredFrom(int from) =>
+        shared.Ring is var ring && (from <= ring.Copies || from <= ring.Next?.Copies || from <= ring.Former?.Copies)
+            ? Hint.Owners
+            : from;
+
     /// <summary>A joining node that has never started in this ring may still be serving another one.</summary>
-    private static bool IsReplica(HashRing ring, string peer, Hint hint) =>
-        (ring.Find(peer) is { } member && ring.Owners(hint.Entry.Key.Partition, hint.From).Contains(member))
-        || (ring.Next is { } next && IsReplica(next, peer, hint) && ring.State!.Find(peer)!.First > 0);
+    private bool IsReplica(HashRing ring, string peer, Hint hint)
+    {
+        var from = hint.From == Hint.Owners ? shared.Settings.CopiesIn(ring) : hint.From;
+        return (ring.Find(peer) is { } member && ring.Owners(hint.Entry.Key.Partition, from).Contains(member))
+            || (ring.Next is { } next && IsReplica(next, peer, hint) && ring.State!.Find(peer)!.First > 0);
+    }
 
     /// <summary>Runs when the node stops, once no coordinator adds hints any more.</summary>
     private async Task HandOverAsync()
