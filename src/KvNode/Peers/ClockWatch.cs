@@ -2,6 +2,7 @@ using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Clock;
 using KvNode.Peers.Health;
+using KvNode.Ring;
 
 namespace KvNode.Peers;
 
@@ -20,7 +21,7 @@ internal sealed class ClockWatch
     private readonly Holdover _holdover;
     private readonly Dictionary<Peer, (ClockReading Reading, ClockReading? RingTime, long At)> _readings = [];
 
-    /// <summary>A peer has answered, with or without its time, or the ring had no peers.</summary>
+    /// <summary>A voter has answered, with its time if its release tells it, or the ring had no other voter.</summary>
     private bool _isAnswered;
 
     private ClockVerdict _verdict = ClockVerdict.Agrees;
@@ -49,11 +50,14 @@ internal sealed class ClockWatch
     {
         if (_peers.FindOther(alive.Node) is not { } peer)
             return;
-        var isNews = !_isAnswered;
-        _isAnswered = true;
         var now = _clock.Steady;
         // Skip answers to a former run of this node, whose steady clock had another origin.
-        if (alive.AskedAt is { } asked && asked <= now)
+        if (alive.AskedAt > now)
+            return;
+        // A node without a vote, such as one that is joining, leaves the local clock unchecked.
+        var isNews = !_isAnswered && IsVoter(peer, _peers.Ring);
+        _isAnswered |= isNews;
+        if (alive.AskedAt is { } asked)
         {
             var reading = ClockReading.Of(alive.Time, asked, now);
             isNews |= !_readings.TryGetValue(peer, out var former);
@@ -70,8 +74,7 @@ internal sealed class ClockWatch
     public void Look()
     {
         var ring = _peers.Ring;
-        var voters = _peers.Others.Where(peer => ring.Members.Contains(peer.Member) && !ring.IsDead(peer.Member))
-            .ToList();
+        var voters = _peers.Others.Where(peer => IsVoter(peer, ring)).ToList();
         var (members, own) = (voters.Count + 1, WallClock - _clock.Steady);
         // Only answers count: a peer's own hellos also arrive over a link that works one way only.
         var heardSince = _clock.Steady - (long)_silentAfter.TotalMilliseconds;
@@ -84,6 +87,9 @@ internal sealed class ClockWatch
         _clock.Comparison = _holdover.Apply(comparison, members, own, known);
         Tell(_clock.Comparison, _clock.Refusal);
     }
+
+    private static bool IsVoter(Peer peer, HashRing ring) =>
+        ring.Members.Contains(peer.Member) && !ring.IsDead(peer.Member);
 
     private void Tell(ClockComparison comparison, ClockRefusal? refusal)
     {

@@ -93,6 +93,15 @@ public sealed class ClockWatchTests : ActorTest
         Assert.Equal(ClockVerdict.Agrees, _clock.Comparison.Verdict);
     }
 
+    [Fact]
+    public void An_answer_to_a_former_run_leaves_the_clock_unchecked()
+    {
+        _watch.Hear(new PeerAlive("b:1", 1) { AskedAt = _clock.Steady + 1, Time = _time.Milliseconds });
+        _watch.Look();
+
+        Assert.False(_clock.Comparison.IsMade);
+    }
+
     private void Answer(string node, long ahead) => _watch.Hear(
         new PeerAlive(node, 1) { AskedAt = _watch.Ask(Hello).AskedAt, Time = _time.Milliseconds + ahead });
 }

@@ -116,6 +116,9 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
             var busy = survey.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
             if (busy.Count > 0)
                 transfer.Meter.Wait($"{string.Join(", ", busy)}: not finished yet");
+            // As the last member, this node would acknowledge quorum writes whose tags are still to change.
+            else if (repair.Shared.Clock.IsApart)
+                transfer.Meter.Wait("this node still uses provisional versions");
             else if (TransferRules.MayEndStage(ring, repair.Self))
                 ringKeeper.Tell(new EndStage(ring.Version), Self);
         }
