@@ -11,6 +11,7 @@ internal struct RangeQuery : IQueryParameters
     private Given _given;
     private long _limit;
     private long _cluster;
+    private long _summary;
 
     [Flags]
     private enum Given
@@ -19,6 +20,7 @@ internal struct RangeQuery : IQueryParameters
         End = 2,
         Limit = 4,
         Cluster = 8,
+        Summary = 16,
     }
 
     /// <summary>Never null after a success.</summary>
@@ -31,6 +33,8 @@ internal struct RangeQuery : IQueryParameters
     public readonly long Limit => _limit == 0 ? long.MaxValue : _limit;
 
     public readonly bool IsCluster => _cluster == 1;
+
+    public readonly bool WantsSummary => _summary == 1;
 
     /// <param name="query">With or without the question mark.</param>
     /// <returns>Null, or what is wrong.</returns>
@@ -54,6 +58,8 @@ internal struct RangeQuery : IQueryParameters
             ?? QueryText.ReadNumber("limit", value, buffer, least: 1, most: long.MaxValue, out _limit),
         "cluster" => Once(Given.Cluster, "cluster")
             ?? QueryText.ReadNumber("cluster", value, buffer, least: 0, most: 1, out _cluster),
+        "summary" => Once(Given.Summary, "summary")
+            ?? QueryText.ReadNumber("summary", value, buffer, least: 0, most: 1, out _summary),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 

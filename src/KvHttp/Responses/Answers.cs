@@ -30,12 +30,12 @@ internal static class Answers
             : Flushed(context.Response.BodyWriter.WriteAsync(body));
     }
 
-    /// <summary>An answer whose body is chunked by the caller: Kestrel passes it on as it is.</summary>
-    public static Task BeginChunksAsync(this HttpContext context, int status, string contentType)
+    /// <summary>An answer of unknown length. The caller frames any chunks: Kestrel passes them on.</summary>
+    public static Task BeginStreamAsync(this HttpContext context, int status, string contentType, bool isChunked)
     {
         context.Response.Headers.ContentType = contentType;
         // Kestrel would close the connection after a chunked response without a body.
-        if (context.Request.Method is not "HEAD")
+        if (isChunked && context.Request.Method is not "HEAD")
             context.Response.Headers.TransferEncoding = "chunked";
         context.Send(status, contentLength: null);
         return context.Response.StartAsync();

@@ -65,9 +65,10 @@ internal static class Problems
         Kind + "no-such-route", "No Such Route", 400,
         "the target of the request is no path, so it names no route of this API");
 
-    /// <summary>Without chunks a range that breaks off would look like a complete one.</summary>
-    public static readonly ProblemDocument NeedsChunks =
-        VersionNotSupported("a range is sent in chunks, which HTTP/1.0 does not know");
+    /// <summary>In the binary form of a range, only chunks separate the entries.</summary>
+    public static readonly ProblemDocument NeedsChunks = VersionNotSupported(
+        "the request arrived in HTTP/1.0, perhaps through a proxy, so there are no chunks to separate the entries. "
+        + "Send the header Accept: application/x-ndjson");
 
     /// <summary>The problem for a request line or headers that Kestrel rejects.</summary>
     public static ProblemDocument Malformed(BadHttpRequestException error, HttpSettings limits) =>

@@ -11,12 +11,15 @@ namespace KvHttp.Store;
 internal sealed class RangeCheck(HttpSettings settings)
 {
     /// <returns>Null, or why the request is refused.</returns>
-    public ProblemDocument? Check(HttpContext context, out RangeEntities? request)
+    public ProblemDocument? Check(HttpContext context, out RangeEntities? request, out RangeForm form)
     {
-        request = null;
+        (request, form) = (null, default);
         if (RangeQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed)
             return Problems.BadParameter(malformed);
-        if (context.Request.Protocol == "HTTP/1.0")
+        form = RangeForm.Of(context.Request, query.WantsSummary);
+        if (form is { IsJson: false, HasSummary: true })
+            return Problems.BadParameter(new("summary", $"summary=1 needs the header Accept: {RangeForm.JsonLines}"));
+        if (form is { IsJson: false, IsChunked: false })
             return Problems.NeedsChunks;
         var nodes = settings.NodesInRing();
         if (nodes < 1)

@@ -1,11 +1,22 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.Net.Http.Headers;
+
 namespace KvHttp.Store;
 
-/// <summary>The forms in which a range is sent.</summary>
-internal enum RangeForm
+/// <summary>The form in which a range is sent.</summary>
+/// <param name="IsJson">Each entry is a line of JSON; otherwise the key, a line feed and the value.</param>
+/// <param name="IsChunked">False in HTTP/1.0, where the body ends with the connection.</param>
+/// <param name="HasSummary">A last line confirms that the range is complete.</param>
+internal readonly record struct RangeForm(bool IsJson, bool IsChunked, bool HasSummary)
 {
-    /// <summary>Each entry is one chunk of the transfer encoding: the key, a line feed, the value.</summary>
-    Chunks,
+    public const string JsonLines = "application/x-ndjson";
 
-    /// <summary>Each entry is a line of JSON.</summary>
-    Lines,
+    public string ContentType => IsJson ? JsonLines : "application/octet-stream";
+
+    /// <summary>Chooses JSON lines when <c>Accept</c> names that type with a quality other than 0.</summary>
+    public static RangeForm Of(HttpRequest request, bool hasSummary) => new(
+        IsJson: MediaTypeHeaderValue.TryParseList(request.Headers.Accept, out var types) && types.Any(
+            type => type.MediaType.Equals(JsonLines, StringComparison.OrdinalIgnoreCase) && type.Quality is not 0),
+        IsChunked: !HttpProtocol.IsHttp10(request.Protocol),
+        hasSummary);
 }

@@ -1,9 +1,11 @@
+using System.Net.Sockets;
 using Akka.Actor;
 using KvHttp.Logging;
 using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvMessages.Client;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -23,13 +25,13 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
 
     public ValueTask HandleAsync(HttpContext context)
     {
-        if (_check.Check(context, out var request) is { } problem)
+        if (_check.Check(context, out var request, out var form) is { } problem)
             return context.RefuseAsync(problem);
         var status = ReadConditions.Evaluate(context.Request.Headers, tag: null, modified: null);
-        return status == 200 ? AnswerAsync(context, request!) : EntityReply.WriteUnmet(context, status);
+        return status == 200 ? AnswerAsync(context, request!, form) : EntityReply.WriteUnmet(context, status);
     }
 
-    private async ValueTask AnswerAsync(HttpContext context, RangeEntities request)
+    private async ValueTask AnswerAsync(HttpContext context, RangeEntities request, RangeForm form)
     {
         var reply = await AskAsync(front, request, request);
         if (reply is not RangeChunk first)
@@ -40,7 +42,13 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
 
         try
         {
-            await SendAsync(context, request, first);
+            await SendAsync(context, request, form, first);
+        }
+        catch when (context.Response.HasStarted)
+        {
+            // Kestrel would close in order, which completes a body without chunks.
+            Exchange.Of(context).Fail();
+            throw;
         }
         finally
         {
@@ -49,45 +57,74 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
         }
     }
 
-    private async ValueTask SendAsync(HttpContext context, RangeEntities request, RangeChunk first)
+    private async ValueTask SendAsync(HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
     {
-        var form = RangeForms.Wanted(context.Request.Headers.Accept);
         if (first.From > 0)
             context.Response.Headers["Kv-Acks"] = AcksText.Of(first.Acks, first.From);
-        await context.BeginChunksAsync(StatusOf.Reply(request, first), RangeForms.ContentType(form));
+        await context.BeginStreamAsync(StatusOf.Reply(request, first), form.ContentType, form.IsChunked);
         if (context.Request.Method is "HEAD")
             return;
 
-        using var patience = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
-        for (var chunk = first; await TrySendAsync(context, chunk, form, patience) && !chunk.IsLast;)
+        if (!form.IsChunked)
+            ResetOnClose(context, true);
+        var isComplete = await TrySendAllAsync(context, request, form, first);
+        if (isComplete && !form.IsChunked)
+            ResetOnClose(context, false);
+    }
+
+    /// <summary>
+    /// Without chunks, an orderly close means a complete body, and that is how the kernel closes the sockets of a
+    /// killed process. A linger time of zero makes it reset the connection instead.
+    /// </summary>
+    private static void ResetOnClose(HttpContext context, bool resets)
+    {
+        try
         {
+            context.Features.Get<IConnectionSocketFeature>()?.Socket.LingerState = new LingerOption(resets, 0);
+        }
+        catch (Exception e) when (e is ObjectDisposedException or SocketException)
+        {
+            // The client has gone.
+            context.Abort();
+        }
+    }
+
+    private async ValueTask<bool> TrySendAllAsync(
+        HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
+    {
+        var writer = new RangeWriter(context.Response.BodyWriter, form);
+        using var patience = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
+        for (var chunk = first; await TrySendAsync(context, chunk, writer, patience);)
+        {
+            if (chunk.IsLast)
+                return true;
             var reply = await AskAsync(first.Stream, NextChunk.Instance, request);
-            if (reply is RangeChunk next)
+            if (reply is not RangeChunk next)
             {
-                chunk = next;
-                continue;
+                HttpLog.RangeCutOff(log, context.Request.QueryString.Value!, ReasonOf(reply));
+                Exchange.Of(context).Fail();
+                return false;
             }
 
-            HttpLog.RangeCutOff(log, context.Request.QueryString.Value!, ReasonOf(reply));
-            Exchange.Of(context).Fail();
-            return;
+            chunk = next;
         }
+
+        return false;
     }
 
     /// <returns>False when the client has gone.</returns>
     private async ValueTask<bool> TrySendAsync(
-        HttpContext context, RangeChunk chunk, RangeForm form, CancellationTokenSource patience)
+        HttpContext context, RangeChunk chunk, RangeWriter writer, CancellationTokenSource patience)
     {
-        var writer = context.Response.BodyWriter;
         foreach (var entry in chunk.Entries)
-            RangeWriter.Write(writer, entry, form);
+            writer.Write(entry);
         if (chunk.IsLast)
-            RangeWriter.WriteEnd(writer);
+            writer.WriteEnd();
 
         patience.CancelAfter(settings.RangeIdleTimeout);
         try
         {
-            var flushed = await writer.FlushAsync(patience.Token);
+            var flushed = await context.Response.BodyWriter.FlushAsync(patience.Token);
             patience.CancelAfter(Timeout.InfiniteTimeSpan);
             if (!flushed.IsCompleted && !context.RequestAborted.IsCancellationRequested)
                 return true;

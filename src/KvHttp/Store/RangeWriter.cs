@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Buffers.Text;
 using System.Globalization;
 using System.IO.Pipelines;
+using System.Text;
 using System.Text.Encodings.Web;
 using KvMessages;
 
@@ -9,9 +10,9 @@ namespace KvHttp.Store;
 
 /// <summary>
 /// Writes each entry as one chunk of the transfer encoding, so that a client reading chunk by chunk needs no other
-/// delimiter. Kestrel's own chunking would make one chunk per flush.
+/// delimiter. Kestrel's own chunking would make one chunk per flush. In HTTP/1.0 the lines of JSON go unframed.
 /// </summary>
-internal static class RangeWriter
+internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
 {
     /// <summary>A chunk's length in hex, at most 8 digits, and the end of its line.</summary>
     private const int HeadSize = 10;
@@ -21,6 +22,8 @@ internal static class RangeWriter
 
     private const int VersionSize = 16;
 
+    private long _count;
+
     private static ReadOnlySpan<byte> BeforeKey => "{\"key\":\""u8;
 
     private static ReadOnlySpan<byte> BeforeValue => "\",\"value\":\""u8;
@@ -29,28 +32,41 @@ internal static class RangeWriter
 
     private static ReadOnlySpan<byte> End => "\"}\n"u8;
 
-    public static void Write(PipeWriter writer, Entry entry, RangeForm form)
+    public void Write(Entry entry)
     {
-        if (form == RangeForm.Lines)
-            WriteLine(writer, entry);
+        _count++;
+        if (form.IsJson)
+            WriteLine(entry);
         else
-            WriteOctets(writer, entry);
+            WriteOctets(entry);
     }
 
-    /// <summary>Writes the final chunk, which marks the range as complete.</summary>
-    public static void WriteEnd(PipeWriter writer) => writer.Write("0\r\n\r\n"u8);
+    /// <summary>Marks the range as complete.</summary>
+    public void WriteEnd()
+    {
+        if (form.HasSummary)
+        {
+            var summary = Encoding.UTF8.GetBytes($"{{\"complete\":true,\"count\":{_count}}}\n");
+            BeginChunk(summary.Length);
+            writer.Write(summary);
+            EndChunk();
+        }
 
-    private static void WriteOctets(PipeWriter writer, Entry entry)
+        BeginChunk(0);
+        EndChunk();
+    }
+
+    private void WriteOctets(Entry entry)
     {
         var key = entry.Key.Utf8.Span;
-        WriteHead(writer, key.Length + 1 + entry.Value.Length);
+        BeginChunk(key.Length + 1 + entry.Value.Length);
         writer.Write(key);
         writer.Write("\n"u8);
         writer.Write(entry.Value.Span);
-        writer.Write("\r\n"u8);
+        EndChunk();
     }
 
-    private static void WriteLine(PipeWriter writer, Entry entry)
+    private void WriteLine(Entry entry)
     {
         Span<byte> escaped = stackalloc byte[LongestEscape * Key.MaxBytes];
         JavaScriptEncoder.UnsafeRelaxedJsonEscaping.EncodeUtf8(entry.Key.Utf8.Span, escaped, out _, out var length);
@@ -58,29 +74,36 @@ internal static class RangeWriter
         entry.Tag.Value.TryFormat(version, out _, "x16", CultureInfo.InvariantCulture);
         var base64 = Base64.GetMaxEncodedToUtf8Length(entry.Value.Length);
 
-        WriteHead(
-            writer,
+        BeginChunk(
             BeforeKey.Length + length + BeforeValue.Length + base64 + BeforeVersion.Length + VersionSize + End.Length);
         writer.Write(BeforeKey);
         writer.Write(escaped[..length]);
         writer.Write(BeforeValue);
-        WriteBase64(writer, entry.Value.Span);
+        WriteBase64(entry.Value.Span);
         writer.Write(BeforeVersion);
         writer.Write(version);
         writer.Write(End);
-        writer.Write("\r\n"u8);
+        EndChunk();
     }
 
-    private static void WriteHead(PipeWriter writer, int length)
+    private void BeginChunk(int length)
     {
+        if (!form.IsChunked)
+            return;
         var head = writer.GetSpan(HeadSize);
         length.TryFormat(head, out var digits, "x", CultureInfo.InvariantCulture);
         "\r\n"u8.CopyTo(head[digits..]);
         writer.Advance(digits + 2);
     }
 
+    private void EndChunk()
+    {
+        if (form.IsChunked)
+            writer.Write("\r\n"u8);
+    }
+
     /// <summary>Encodes in pieces, since a value may be larger than the writer's buffers.</summary>
-    private static void WriteBase64(PipeWriter writer, ReadOnlySpan<byte> value)
+    private void WriteBase64(ReadOnlySpan<byte> value)
     {
         const int Piece = 3 * 1024;
         while (!value.IsEmpty)

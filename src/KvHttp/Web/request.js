@@ -47,8 +47,9 @@ const conditionHeaders = () => ({
 
 /** Only a value that was read or written is a base for the next write: the ETag of a 412 names an unseen one. */
 function rememberTag(request, response) {
+    // A proxy that compresses the value marks its tag as weak, which If-Match would never accept.
     if (response.ok && request.method !== 'DELETE')
-        etag.value = response.headers.get('ETag');
+        etag.value = response.headers.get('ETag')?.replace(/^W\//, '') ?? '';
 }
 
 async function send(request) {
