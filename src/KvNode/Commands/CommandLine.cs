@@ -28,12 +28,26 @@ internal static class CommandLine
     };
 
     private static readonly Option<string> Host =
-        new("--host") { Description = "name or address of this machine [default: 127.0.0.1]" };
+        new("--host") { Description = "name or address by which other nodes reach this one [default: 127.0.0.1]" };
     private static readonly Option<string> Data =
         new("--data") { Description = "folder for all that is stored [default: ./data]" };
     private static readonly Option<int?> HttpPort = new("--http-port") { Description = "port of HTTP [default: 8080]" };
     private static readonly Option<int?> RemotePort =
         new("--remote-port") { Description = "port of remoting [default: 4053]" };
+
+    private static readonly Option<string> BindHost = new("--bind-host")
+    {
+        Description = "where to listen for other nodes; 0.0.0.0 = all of IPv4, * = all addresses [default: --host]",
+    };
+
+    private static readonly Option<int?> BindPort =
+        new("--bind-port") { Description = "port that remoting listens on [default: --remote-port]" };
+
+    private static readonly Option<int?> ClusterPort =
+        new("--cluster-port") { Description = "port of Akka.Cluster [default: a free one]" };
+
+    private static readonly Option<int?> ClusterBindPort =
+        new("--cluster-bind-port") { Description = "port that Akka.Cluster listens on [default: --cluster-port]" };
 
     private static readonly Option<int?> PbmPort =
         new("--pbm-port") { Description = "port for the commands of pbm [default: 9110]" };
@@ -83,6 +97,7 @@ internal static class CommandLine
         var command = new Command("run", "Runs one node")
         {
             Config, Set, Host, HttpPort, RemotePort, PbmPort, Data, Peers, Join, Restore, Stdin,
+            BindHost, BindPort, ClusterPort, ClusterBindPort,
         };
         command.SetAction(parsed => RunCommand.RunAsync(
             parsed.GetValue(Config) ?? [],
@@ -127,6 +142,14 @@ internal static class CommandLine
             yield return $"kv.http.port={httpPort}";
         if (parsed.GetValue(RemotePort) is { } remotePort)
             yield return $"kv.node.remote-port={remotePort}";
+        if (parsed.GetValue(BindHost) is { } bindHost)
+            yield return $"kv.node.bind-host={ConfigLayers.Quote(bindHost)}";
+        if (parsed.GetValue(BindPort) is { } bindPort)
+            yield return $"kv.node.bind-port={bindPort}";
+        if (parsed.GetValue(ClusterPort) is { } clusterPort)
+            yield return $"kv.cluster.port={clusterPort}";
+        if (parsed.GetValue(ClusterBindPort) is { } clusterBindPort)
+            yield return $"kv.cluster.bind-port={clusterBindPort}";
         if (parsed.CommandResult.Command.Options.Contains(PbmPort) && parsed.GetValue(PbmPort) is { } pbmPort)
             yield return $"petabridge.cmd.port={pbmPort}";
         if (parsed.GetValue(Data) is { } data)

@@ -1,4 +1,3 @@
-using System.Globalization;
 using Akka.Configuration;
 using KvNode.Files;
 using KvNode.Remoting;
@@ -21,8 +20,8 @@ internal static class AkkaLayer
             akka {
               loglevel = {{AkkaLevel(settings.Log)}}
               remote.dot-netty.tcp {
-                hostname = {{ConfigLayers.Quote(settings.Host)}}
-                port = {{settings.RemotePort.ToString(CultureInfo.InvariantCulture)}}
+                hostname = {{ConfigLayers.Quote(settings.Bind.Host ?? settings.Host)}}
+                {{BindSettings.AkkaPorts(settings.RemotePort, settings.Bind.Port)}}
                 maximum-frame-size = {{FrameSize.Default}}b
               }
               persistence.journal.sql { {{plugin}} }
@@ -33,6 +32,7 @@ internal static class AkkaLayer
             akka {
               actor.range-dispatcher.dedicated-thread-pool.thread-count = {{settings.Range.Threads}}
               actor.background-dispatcher.nice = {{settings.Storage.BackgroundNice}}
+              remote.dot-netty.tcp.public-hostname = {{ConfigLayers.Quote(settings.Host)}}
               coordinated-shutdown {
                 terminate-actor-system = off
                 run-by-actor-system-terminate = off

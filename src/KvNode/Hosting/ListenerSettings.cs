@@ -1,4 +1,5 @@
 using System.Net;
+using KvNode.Hosting;
 using KvNode.Remoting;
 using KvNode.Ring;
 
@@ -75,7 +76,7 @@ public sealed record ListenerSettings
         var host = reader.Text("kv.http.host");
         if (host != "auto")
             return host;
-        return IsLoopback(NodeAddress.HostIn(reader.Text("kv.node.host"))) ? "localhost" : "*";
+        return IsLoopback(NodeAddress.HostIn(reader.Text(RingAddresses.KeyOfHost(reader)))) ? "localhost" : "*";
     }
 
     private static bool IsLoopback(string? host) =>

@@ -13,7 +13,7 @@ public sealed record NodeSettings
 {
     private const string DataKey = Variables.DataKey;
 
-    /// <summary>What remoting listens on.</summary>
+    /// <summary>The name or address by which the other nodes reach this one.</summary>
     public required string Host { get; init; }
 
     /// <summary>0 = a free one.</summary>
@@ -73,6 +73,8 @@ public sealed record NodeSettings
     /// <summary>This node's name in the ring, unless <see cref="RemotePort"/> is 0.</summary>
     public string Address => $"{Host}:{RemotePort}";
 
+    internal BindSettings Bind { get; init; } = new();
+
     internal BallotSettings Ballots { get; init; } = new();
 
     /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
@@ -102,6 +104,7 @@ public sealed record NodeSettings
         {
             Host = RingAddresses.Host(reader),
             RemotePort = reader.Number("kv.node.remote-port", 0, ushort.MaxValue),
+            Bind = BindSettings.Read(reader),
             DataFolder = reader.Folder(DataKey) is { Length: > 0 } folder ? Path.GetFullPath(folder) : "",
             Ring = RingAddresses.Members(reader),
             RingKeeping = RingSettings.Read(reader) with

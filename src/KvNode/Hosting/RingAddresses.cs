@@ -13,20 +13,36 @@ internal static partial class RingAddresses
     public const string JoinKey = "kv.ring.join";
 
     private const string HostKey = "kv.node.host";
+    private const string PublicHostKey = "akka.remote.dot-netty.tcp.public-hostname";
     private const string NodesKey = "kv.ring.nodes";
     private const string Form = "write it as 10.0.0.1:4053 or [2001:db8::1]:4053";
 
+    /// <summary>The key with the announced host: Akka.NET's counts while the node's own has its default.</summary>
+    public static string KeyOfHost(SettingsReader reader) =>
+        reader.Text(PublicHostKey).Length > 0 && reader.Text(HostKey) == ConfigLayers.Reference.GetString(HostKey)
+            ? PublicHostKey
+            : HostKey;
+
     public static string Host(SettingsReader reader)
     {
-        var host = reader.Text(HostKey);
-        if (NodeAddress.HostIn(host) is { } good)
-            return good;
-        reader.Fault(
-            HostKey,
-            host.Length == 0
-                ? $"{HostKey} is empty"
-                : $"{HostKey} = {host}: must be a name or an address alone, as node1.example.com, 10.0.0.1 or [::1]");
-        return host;
+        var key = KeyOfHost(reader);
+        var (text, akkas) = (reader.Text(key), reader.Text(PublicHostKey));
+        var host = NodeAddress.HostIn(text);
+        var fault = host switch
+        {
+            _ when text.Length == 0 => $"{key} is empty",
+            _ when text == "*" || host is "0.0.0.0" or "[::]" =>
+                $"{key} = {text}: other nodes cannot dial this address. Give --host the name or address that reaches "
+                + $"this node, and listen on every address with --bind-host '{text}' (kv.node.bind-host, KV_BIND_HOST)",
+            null => $"{key} = {text}: must be a name or an address alone, as node1.example.com, 10.0.0.1 or [::1]",
+            _ when akkas.Length > 0 && NodeAddress.HostIn(akkas) != host =>
+                $"{key} = {text}, but {PublicHostKey} = {akkas}. Both are the name that this node announces; set the "
+                + "address to listen on with --bind-host",
+            _ => null,
+        };
+        if (fault is not null)
+            reader.Fault(key, fault);
+        return host ?? text;
     }
 
     public static IReadOnlyList<string> Members(SettingsReader reader, string key = NodesKey)

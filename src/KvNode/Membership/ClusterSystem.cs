@@ -1,4 +1,3 @@
-using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
@@ -60,8 +59,7 @@ internal sealed class ClusterSystem
               }
               scheduler.tick-duration = 100ms
               remote.dot-netty.tcp {
-                port = {{settings.Port.ToString(CultureInfo.InvariantCulture)}}
-                public-port = 0
+                {{BindSettings.AkkaPorts(settings.Port, settings.BindPort)}}
                 reader-threads = 0
               }
               coordinated-shutdown {

@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Remoting;
 using KvNode.Settings;
 
 namespace KvNode.Membership;
@@ -17,6 +18,9 @@ public sealed record MembershipSettings(
     /// <summary>The most keepers that move between members at a time.</summary>
     public int MoveAtOnce { get; init; } = 8;
 
+    /// <summary>The port to listen on; null = <see cref="Port"/>.</summary>
+    internal int? BindPort { get; init; }
+
     internal static MembershipSettings Read(SettingsReader reader) => new(
         reader.Switch("kv.cluster.enabled"),
         reader.Number("kv.cluster.port", 0, ushort.MaxValue),
@@ -24,6 +28,7 @@ public sealed record MembershipSettings(
         reader.Duration("kv.cluster.look-interval", TimeSpan.FromMilliseconds(10)),
         reader.Duration("kv.cluster.leave-timeout", TimeSpan.FromMilliseconds(1)))
     {
+        BindPort = BindSettings.ReadPort(reader, "kv.cluster.bind-port", "kv.cluster.port"),
         Sharding = reader.Switch("kv.cluster.sharding"),
         MoveAtOnce = reader.Number("kv.cluster.move-at-once", 1, Key.Partitions),
     };

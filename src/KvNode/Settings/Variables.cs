@@ -12,6 +12,10 @@ internal static class Variables
     {
         ["KV_HOST"] = "kv.node.host",
         ["KV_REMOTE_PORT"] = "kv.node.remote-port",
+        ["KV_BIND_HOST"] = "kv.node.bind-host",
+        ["KV_BIND_PORT"] = "kv.node.bind-port",
+        ["KV_CLUSTER_PORT"] = "kv.cluster.port",
+        ["KV_CLUSTER_BIND_PORT"] = "kv.cluster.bind-port",
         ["KV_DATA"] = DataKey,
         ["KV_PEERS"] = "kv.ring.nodes",
         ["KV_JOIN"] = "kv.ring.join",

@@ -34,8 +34,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
         [
             "kv.node.host=127.0.0.1",
             $"kv.node.remote-port={relay?.Port ?? _listenPort}",
-            $"akka.remote.dot-netty.tcp.port={_listenPort}",
-            $"akka.remote.dot-netty.tcp.public-port={relay?.Port ?? _listenPort}",
+            $"kv.node.bind-port={_listenPort}",
             $"kv.node.data={dataFolder}",
             $"kv.ring.nodes={ConfigLayers.Quote(string.Join(',', ring))}",
             "kv.http.host=127.0.0.1",

@@ -34,6 +34,9 @@ internal sealed class SocketSettings(Config config)
     {
         if (_host.Length == 0)
             return new IPEndPoint(IPAddress.Any, _port);
+        // The resolver refuses 0.0.0.0 and [::].
+        if (IPAddress.TryParse(_host, out var literal))
+            return new IPEndPoint(literal, _port);
         var addresses = await Dns.GetHostAddressesAsync(_host);
         var wanted = config.GetBoolean("dns-use-ipv6", false)
             ? AddressFamily.InterNetworkV6

@@ -54,13 +54,18 @@ internal sealed class SocketTransport : Transport, IDisposable
         {
             var endpoint = await _settings.EndpointAsync();
             _listener = new Socket(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            if (endpoint.Address.Equals(IPAddress.IPv6Any))
+                _listener.DualMode = true;
             _listener.Bind(endpoint);
             _listener.Listen(_settings.Backlog);
         }
         catch (SocketException e)
         {
             _listener?.Dispose();
-            throw new IOException($"other nodes cannot be listened to at {_settings.Name}: {e.Message}", e);
+            var advice = e.SocketErrorCode is SocketError.AddressAlreadyInUse or SocketError.AccessDenied
+                ? ""
+                : ". If that is not an address of this machine, listen on another with --bind-host";
+            throw new IOException($"other nodes cannot be listened to at {_settings.Name}: {e.Message}{advice}", e);
         }
 
         _local = _settings.AddressOf(SchemeIdentifier, System.Name, ((IPEndPoint)_listener.LocalEndPoint!).Port);
