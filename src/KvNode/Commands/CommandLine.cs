@@ -60,7 +60,7 @@ internal static class CommandLine
 
     private static readonly Option<string> Join = new("--join")
     {
-        Description = "members of a running ring that this node joins; one is enough",
+        Description = "members of a running ring to join, or any name that reaches one; one is enough",
         HelpName = "host:remote-port,...",
     };
 

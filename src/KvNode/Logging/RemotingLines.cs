@@ -42,12 +42,15 @@ internal sealed class RemotingLines
         // Tell refused certificates apart by subject: the peer's port changes with every attempt.
         if (LogEvents.Of(line).Names is [_, "subject", ..])
             text += message!.Parameters().ElementAt(1);
+        else if (LogEvents.Of(line).Names is ["host", ..])
+            text += message!.Parameters().First();
         return !Array.Exists(OfConnections, start => text.StartsWith(start, StringComparison.Ordinal))
             && TryRecord((line.LogClass, text), line.Timestamp);
     }
 
     private static bool IsOfRemoting(LogEvent line) =>
         line.LogClass.Assembly == typeof(RemotingLifecycleEvent).Assembly
+        || line.LogClass.Namespace?.StartsWith("KvNode.Remoting", StringComparison.Ordinal) == true
         || line.LogSource.StartsWith("remoting", StringComparison.Ordinal)
         || line.LogSource.Contains("/system/endpointManager", StringComparison.Ordinal)
         || line.LogSource.Contains("/system/transports", StringComparison.Ordinal);

@@ -1,37 +1,135 @@
 using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
+using KvNode.Remoting;
 using KvNode.Ring;
 
 namespace KvNode.Membership;
 
-/// <summary>Asks members for their ring, again and again, until one answers or the time is up.</summary>
+/// <summary>
+/// Finds the nodes behind the contacts, and asks them for their ring until one answers or the time is up. A node that
+/// is itself still looking for a ring does not answer.
+/// </summary>
+/// <param name="contacts">As <c>host:port</c>.</param>
+/// <param name="hasJoined">Whether this node has joined the given one before, which ends the inquiry.</param>
 internal sealed class RingInquiry(
-    NodeContext node, string[] members, TimeSpan interval, TimeSpan limit, TaskCompletionSource<RingNews?> answer)
-    : UntypedActor, IWithTimers
+    NodeContext node, string[] contacts, Func<string, bool> hasJoined, TimeSpan interval, TimeSpan limit,
+    TaskCompletionSource<RingInquiry.Outcome> outcome) : UntypedActor, IWithTimers
 {
+    /// <summary>A balancer may lead each new connection to another node.</summary>
+    private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(250);
+
+    private readonly NodeFinder? _finder = RemotingStartup.FinderOf(node.System, node.Remoting.LongestDial);
+
+    /// <summary>No ring has the version 0, so whoever gets this answers with its own.</summary>
+    private readonly RingDigest _question = new(node.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
+
+    private readonly List<string> _nodes = [];
+    private readonly SortedDictionary<string, string> _findings = new(StringComparer.Ordinal);
+    private RingNews? _ringOfOne;
+
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
-        // No ring has the version 0, so whoever gets this answers with its own.
-        var question = new RingDigest(node.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
-        Timers.StartPeriodicTimer("ask", question, TimeSpan.Zero, interval);
+        if (_finder is null)
+            _nodes.AddRange(contacts);
+        else
+            Timers.StartPeriodicTimer("search", new Search(), TimeSpan.Zero, SearchInterval);
+        Timers.StartPeriodicTimer("ask", _question, TimeSpan.Zero, interval);
         Timers.StartSingleTimer("end", new TimeUp(), limit);
     }
 
     protected override void OnReceive(object message)
     {
-        if (message is RingDigest question)
+        switch (message)
         {
-            foreach (var member in members)
-                node.Remoting.Resolve(member, RingKeeper.Name).Tell(question, Self);
+            case Search:
+                var self = Self;
+                foreach (var contact in contacts)
+                    _ = _finder!.FindAsync(contact, result => self.Tell(result, ActorRefs.NoSender));
+                break;
+            case NodeFinder.Found found:
+                Meet(found.Node);
+                break;
+            case NodeFinder.Missed missed:
+                _findings[missed.Address] = missed.Reason;
+                break;
+            case RingDigest:
+                _nodes.ForEach(Ask);
+                break;
+            case RingNews news:
+                Hear(news);
+                break;
+            case TimeUp:
+                End(_ringOfOne);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    private static bool IsRingOfOne(RingNews news)
+    {
+        try
+        {
+            return RingText.Read(news.State).Nodes.Length == 1;
+        }
+        catch (FormatException)
+        {
+            // The caller reads it too, and reports the fault.
+            return false;
+        }
+    }
+
+    private void Meet(string name)
+    {
+        if (name == node.Remoting.Address)
+        {
+            _findings[name] = "this node itself";
             return;
         }
 
-        answer.TrySetResult(message as RingNews);
+        _findings[name] = "sent no ring. Either it has none yet, or it and this node cannot dial each other by name";
+        if (hasJoined(name))
+            End(null);
+        else if (!_nodes.Contains(name))
+        {
+            _nodes.Add(name);
+            Ask(name);
+        }
+    }
+
+    /// <summary>
+    /// A ring of one behind a service may be a member that has lost its folder, so the others get time to answer.
+    /// </summary>
+    private void Hear(RingNews news)
+    {
+        if (contacts.Contains(news.Node) || !IsRingOfOne(news))
+        {
+            End(news);
+            return;
+        }
+
+        if (_ringOfOne is null)
+            Timers.StartSingleTimer("end", new TimeUp(), 4 * SearchInterval);
+        _ringOfOne = news;
+    }
+
+    private void Ask(string name) => node.Remoting.Resolve(name, RingKeeper.Name).Tell(_question, Self);
+
+    private void End(RingNews? news)
+    {
+        outcome.TrySetResult(new Outcome(news, [.. _findings.Select(finding => $"{finding.Key}: {finding.Value}")]));
         Context.Stop(Self);
     }
+
+    /// <param name="News">Null without an answer.</param>
+    /// <param name="Findings">What was met at each address, for an error message.</param>
+    internal sealed record Outcome(RingNews? News, string[] Findings);
+
+    private sealed record Search : INoSerializationVerificationNeeded;
 
     private sealed record TimeUp : INoSerializationVerificationNeeded;
 }

@@ -1,13 +1,12 @@
 using Akka.Actor;
 using Akka.Event;
-using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Ring;
 using KvNode.Settings;
 
 namespace KvNode.Membership;
 
-/// <summary>Gives a starting node the ring of the members that <c>kv.ring.join</c> names.</summary>
+/// <summary>Gives a starting node the ring of the members that <c>kv.ring.join</c> leads to.</summary>
 internal static class RingJoin
 {
     /// <summary>Saves their ring with this node in it, unless the data folder has that ring already.</summary>
@@ -20,14 +19,7 @@ internal static class RingJoin
         Func<RingState, Task> openData)
     {
         var (address, stored) = (node.Remoting.Address, RingStartup.Read(store));
-        string[] members = [.. settings.Join.Where(member => member != address)];
-        // A node that knows those members may have joined long ago, and has to start while they are down.
-        var knowsThem = stored?.Nodes.Any(known => members.Contains(known.Address)) == true;
-        if (members.Length == 0 || (knowsThem && stored!.HasChanged))
-            return;
-        var ring = await FetchAsync(node, members, settings, grace, knowsThem ? TimeSpan.Zero : settings.JoinTimeout);
-        if (ring is null && stored is not { Nodes.Length: > 1 })
-            throw new IOException($"kv.ring.join: no answer from {string.Join(", ", members)}. Is it a remote port?");
+        var ring = await FetchAsync(node, settings, stored, grace);
         if (ring is null || (stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored))))
             return;
         if (stored is not null)
@@ -95,15 +87,29 @@ internal static class RingJoin
         }
     }
 
-    /// <summary>Asks at least once. Null when nobody has answered.</summary>
+    /// <returns>Null when the node is to start without their ring.</returns>
     private static async Task<RingState?> FetchAsync(
-        NodeContext node, string[] members, RingSettings settings, RingGrace grace, TimeSpan patience)
+        NodeContext node, RingSettings settings, RingState? stored, RingGrace grace)
     {
-        var answer = new TaskCompletionSource<RingNews?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var limit = patience + node.Remoting.LongestDial;
-        node.System.ActorOf(Props.Create(() => new RingInquiry(node, members, settings.GossipInterval, limit, answer)));
-        if (await answer.Task is not { } news)
+        string[] contacts = [.. settings.Join.Where(contact => contact != node.Remoting.Address)];
+        Func<string, bool> hasJoined =
+            member => stored is { HasChanged: true } && stored.Nodes.Any(known => known.Address == member);
+        if (contacts.Length == 0 || contacts.Any(hasJoined))
             return null;
+        // A node with peers may have joined long ago, and has to start while they are down.
+        var hasPeers = stored is { Nodes.Length: > 1 };
+        var limit = node.Remoting.LongestDial + (hasPeers ? TimeSpan.Zero : settings.JoinTimeout);
+        var outcome = new TaskCompletionSource<RingInquiry.Outcome>(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.System.ActorOf(
+            Props.Create(() => new RingInquiry(node, contacts, hasJoined, settings.GossipInterval, limit, outcome)));
+        var (news, findings) = await outcome.Task;
+        if (news is null)
+        {
+            return hasPeers ? null : throw new IOException(
+                $"kv.ring.join: no answer from {string.Join(", ", contacts)}. Is it a remote port?"
+                + string.Concat(findings.Select(finding => $"\n  {finding}")));
+        }
+
         grace.Hear(news);
         try
         {

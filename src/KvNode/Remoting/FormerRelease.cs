@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
-using System.Net.Sockets;
-using System.Security.Authentication;
+using System.Net;
 using Akka.Event;
+using KvNode.Remoting.Sockets;
 
 namespace KvNode.Remoting;
 
@@ -23,29 +23,26 @@ internal sealed class FormerRelease(PeerTls? tls, TimeSpan patience, TimeProvide
     /// <summary>A hello frame: the magic bytes, and a protocol version that no release used.</summary>
     private static readonly byte[] Question = [6, 0, 0, 0, Hello, (byte)'A', (byte)'K', (byte)'K', (byte)'V', 0];
 
-    /// <summary>Whether this payload of a frame is that hello, which Akka.Remote would log as an error.</summary>
-    public static bool IsQuestion(ReadOnlySpan<byte> payload) => payload.SequenceEqual(Question.AsSpan(LengthBytes));
+    private readonly NameResolver _names = new(Dns.GetHostAddresses, NoLogger.Instance);
+    private readonly Dialer _dialer = new(tls, NoLogger.Instance);
 
     /// <param name="address">The peer's remoting address, as <c>host:port</c>.</param>
     public async Task<bool> RunsAtAsync(string address)
     {
         var uri = new Uri($"tcp://{address}");
         using var limit = new CancellationTokenSource(patience, time);
-        using var client = new TcpClient();
         try
         {
-            await client.ConnectAsync(uri.DnsSafeHost, uri.Port, limit.Token);
-            Stream connection = client.GetStream();
-            if (tls is not null)
-                connection = await tls.AuthenticateAsync(connection, uri.DnsSafeHost, NoLogger.Instance, limit.Token);
+            var addresses = await _names.ResolveAsync(uri.DnsSafeHost, limit.Token);
+            var dialed = await _dialer.DialAsync(uri.DnsSafeHost, addresses, uri.Port, limit.Token);
+            await using var connection = dialed.Stream;
             await connection.WriteAsync(Question, limit.Token);
             var answer = new byte[LengthBytes + 2];
             await connection.ReadExactlyAsync(answer, limit.Token);
             return answer[LengthBytes..] is [Refusal, WrongVersion]
                 && BinaryPrimitives.ReadInt32LittleEndian(answer) is > 2 and < 4096;
         }
-        catch (Exception e) when (
-            e is SocketException or IOException or AuthenticationException or OperationCanceledException)
+        catch (Exception e) when (Dialer.IsFailure(e))
         {
             // The peer is down, slow or not a node: in any case, it did not answer in the former protocol.
             return false;

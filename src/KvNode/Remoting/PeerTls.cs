@@ -47,6 +47,9 @@ internal sealed class PeerTls
         _certificate, suppressValidation: false, requireMutualAuthentication: true,
         (certificate, chain, peer, errors, log) => Validate(certificate, chain, peer, errors, log));
 
+    /// <summary>The same trust in issuers, for an address behind which any node may answer.</summary>
+    public PeerTls ForAnyHost() => new(_certificate, _tolerated | SslPolicyErrors.RemoteCertificateNameMismatch);
+
     /// <summary>Runs the client side of the handshake on an outbound connection.</summary>
     /// <param name="host">The host name that was dialled.</param>
     /// <param name="log">Logs a refused certificate.</param>

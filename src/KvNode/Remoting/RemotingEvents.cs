@@ -12,4 +12,13 @@ internal static class RemotingEvents
 
     [LogEvent(2110, "reason")]
     public const string ConnectionNotTaken = "a peer's connection could not be taken: {0}";
+
+    [LogEvent(2151, "host", "reason")]
+    public const string NameUnresolved = "{0} does not resolve: {1}";
+
+    [LogEvent(2152, "host", "address", "node")]
+    public const string WrongNode = "dialled {0} at {1}, but reached {2}; retrying. If this lasts, check DNS";
+
+    [LogEvent(2153, "limit", "address")]
+    public const string TooManyPending = "more than {0} connections to {1} have sent no handshake; closing the oldest";
 }

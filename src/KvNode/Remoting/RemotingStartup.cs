@@ -1,3 +1,4 @@
+using System.Net;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
@@ -55,9 +56,22 @@ internal static class RemotingStartup
     public static Func<string, Task<bool>> LookForFormer(ActorSystem system, TimeSpan patience, TimeProvider time)
     {
         var config = system.Settings.Config;
-        var transport = config.GetString(TransportClass);
-        return transport == SocketTransport.ClassName || transport.StartsWith("Akka.Remote.", StringComparison.Ordinal)
+        return UsesSockets(config)
             ? new FormerRelease(PeerTls.Of(config), patience, time).RunsAtAsync
             : static _ => Task.FromResult(false);
     }
+
+    /// <returns>Null with a custom transport, or a certificate that only Akka.NET can load.</returns>
+    public static NodeFinder? FinderOf(ActorSystem system, TimeSpan limit)
+    {
+        var config = system.Settings.Config;
+        var tls = PeerTls.Of(config);
+        if (!UsesSockets(config) || (tls is null && config.GetBoolean(EnableSsl, false)))
+            return null;
+        var log = Akka.Event.Logging.GetLogger(system, typeof(NodeFinder));
+        return new NodeFinder(system.Name, tls, new NameResolver(Dns.GetHostAddresses, log), limit, log);
+    }
+
+    private static bool UsesSockets(Config config) => config.GetString(TransportClass, "") is var transport
+        && (transport == SocketTransport.ClassName || transport.StartsWith("Akka.Remote.", StringComparison.Ordinal));
 }

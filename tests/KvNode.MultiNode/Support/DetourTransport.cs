@@ -24,7 +24,7 @@ internal sealed class DetourTransport : Transport, IDisposable
     public override Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen() => _sockets.Listen();
 
     public override Task<AssociationHandle> Associate(Address remoteAddress) =>
-        _sockets.Associate(remoteAddress.WithPort(Config.GetInt($"detours.{remoteAddress.Port}")));
+        _sockets.AssociateAsync(remoteAddress, Config.GetInt($"detours.{remoteAddress.Port}"));
 
     public override Task<bool> Shutdown() => _sockets.Shutdown();
 

@@ -14,6 +14,8 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
     /// <summary>Its name in the ring.</summary>
     public string Address => $"127.0.0.1:{relay?.Port ?? _listenPort}";
 
+    public int ListenPort => _listenPort;
+
     public string DataFolder => dataFolder;
 
     /// <summary>How wrong its wall clock is from the next start on.</summary>

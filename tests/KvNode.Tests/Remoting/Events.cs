@@ -15,6 +15,8 @@ internal sealed class Events<T> : IHandleEventListener, IAssociationEventListene
     /// <summary>The reader thread that has told the latest event; null for any other thread.</summary>
     public ReaderThread? Reader { get; private set; }
 
+    public int Count => _events.Reader.Count;
+
     public void Notify(IHandleEvent ev)
     {
         Reader = ReaderThread.Current;

@@ -16,6 +16,9 @@ public sealed class SocketTransportTests : ActorTest
 
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
+    private static readonly IPAddress OtherLoopback = IPAddress.Parse("127.0.0.2");
+    private static readonly ByteString Greeting = Handshake.From(new Address("tcp", "kv", "caller.test", 1));
+
     private readonly SocketTransport _near;
     private readonly SocketTransport _far;
 
@@ -61,8 +64,10 @@ public sealed class SocketTransportTests : ActorTest
         incoming.SetResult(connections);
         using var silent = new TcpClient();
         await silent.ConnectAsync(address.Host, address.Port!.Value);
+        await Handshake.WriteAsync(silent.GetStream(), Greeting, default);
         var first = (SocketConnection)(await connections.Next<InboundAssociation>()).Association;
         var received = Listen(first);
+        await received.Next<InboundPayload>();
         await silent.GetStream().WriteAsync(new byte[sizeof(int)]);
         await received.Next<InboundPayload>();
         Assert.NotNull(received.Reader);
@@ -73,7 +78,7 @@ public sealed class SocketTransportTests : ActorTest
         await _near.Listen();
         await AwaitConditionAsync(async () =>
         {
-            await _near.Associate(address);
+            await Dial(address);
             return (await connections.Next<InboundAssociation>()).Association is SocketConnection { Reader: not null };
         });
     }
@@ -105,14 +110,12 @@ public sealed class SocketTransportTests : ActorTest
         incoming.SetResult(connections);
         using var stranger = new TcpClient();
         await stranger.ConnectAsync(address.Host, address.Port!.Value);
-        var received = Listen((await connections.Next<InboundAssociation>()).Association);
 
         await stranger.GetStream().WriteAsync(System.Text.Encoding.ASCII.GetBytes(sent));
 
-        Assert.Equal(0, await stranger.GetStream().ReadAsync(new byte[1]).AsTask().WaitAsync(Limit));
-        await received.Next<Disassociated>();
+        await Closed(stranger);
         await _near.Listen();
-        await _near.Associate(address);
+        await Dial(address);
         await connections.Next<InboundAssociation>();
     }
 
@@ -125,8 +128,70 @@ public sealed class SocketTransportTests : ActorTest
 
         var isFormer = new FormerRelease(null, Limit, TimeProvider.System).RunsAtAsync($"127.0.0.1:{address.Port}");
 
-        await Listen((await connections.Next<InboundAssociation>()).Association).Next<Disassociated>();
         Assert.False(await isFormer);
+        Assert.Equal(0, connections.Count);
+    }
+
+    [Fact]
+    public async Task Idle_strangers_give_way_to_each_other_and_to_a_peer()
+    {
+        var (address, incoming) = await _far.Listen();
+        var connections = new Events<InboundAssociation>();
+        incoming.SetResult(connections);
+        await _near.Listen();
+        var strangers = Enumerable.Range(0, 10).Select(_ => new TcpClient(address.Host, address.Port!.Value)).ToList();
+
+        await Dial(address);
+
+        Assert.NotNull(((SocketConnection)(await connections.Next<InboundAssociation>()).Association).Reader);
+        await Task.WhenAll(strangers.SkipLast(3).Select(Closed));
+        strangers.ForEach(stranger => stranger.Dispose());
+    }
+
+    [Fact]
+    public async Task A_connection_to_the_wrong_node_reaches_remoting_on_neither_side()
+    {
+        var (address, incoming) = await _far.Listen();
+        var connections = new Events<InboundAssociation>();
+        incoming.SetResult(connections);
+        await _near.Listen();
+
+        await Listen(await Dial(address.WithHost("stale.test"))).Next<Disassociated>();
+
+        Assert.Equal(0, connections.Count);
+    }
+
+    [Theory]
+    [InlineData("refuses")]
+    [InlineData("drops packets")]
+    [InlineData("accepts and is silent")]
+    [InlineData("is another node")]
+    public async Task The_second_address_of_a_name_gets_its_turn_when_the_first(string fault)
+    {
+        var peer = new Address("tcp", "kv", "two.test", 1);
+        using var right = new Listener((client, end) => Answer(client.GetStream(), peer, end));
+        using var first = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        using var filler = new TcpClient();
+        first.Bind(new IPEndPoint(OtherLoopback, right.Port));
+        if (fault != "refuses")
+            first.Listen(backlog: 0);
+        if (fault == "drops packets")
+            await filler.ConnectAsync(OtherLoopback, right.Port);
+        await _near.Listen();
+        if (fault is "accepts and is silent" or "is another node")
+        {
+            var failed = Listen(await Dial(peer, right.Port));
+            if (fault == "is another node")
+            {
+                await using var stream = new NetworkStream(await first.AcceptAsync(), ownsSocket: true);
+                await Answer(stream, peer.WithHost("other.test"), default);
+                await failed.Next<Disassociated>();
+            }
+        }
+
+        var answer = await Listen(await Dial(peer, right.Port)).Next<InboundPayload>();
+
+        Assert.Equal("two.test:1", Handshake.Parse(answer.Payload)!.Node);
     }
 
     [Fact]
@@ -148,9 +213,28 @@ public sealed class SocketTransportTests : ActorTest
         base.AfterAll();
     }
 
-    private SocketTransport Transport() => new(Sys, ConfigurationFactory.ParseString(
-        $"hostname = 127.0.0.1, port = 0, maximum-frame-size = {MaxFrame}b, connection-timeout = 5s, "
-        + "reader-threads = 1"));
+    private SocketTransport Transport() => new(
+        Sys,
+        ConfigurationFactory.ParseString(
+            $"hostname = 127.0.0.1, port = 0, maximum-frame-size = {MaxFrame}b, connection-timeout = 60s, "
+            + "reader-threads = 1, max-pending-handshakes = 4"),
+        host => host == "two.test" ? [OtherLoopback, IPAddress.Loopback] : [IPAddress.Loopback]);
+
+    private async Task<AssociationHandle> Dial(Address address, int? port = null)
+    {
+        var connection = await _near.AssociateAsync(address, port ?? address.Port!.Value);
+        Assert.True(connection.Write(Greeting));
+        return connection;
+    }
+
+    private static async Task Answer(Stream stream, Address self, CancellationToken end)
+    {
+        await Handshake.ReadAsync(stream, end);
+        await Handshake.WriteAsync(stream, Handshake.From(self), end);
+    }
+
+    private static Task Closed(TcpClient client) => Assert.ThrowsAnyAsync<IOException>(
+        () => client.GetStream().ReadExactlyAsync(new byte[1]).AsTask().WaitAsync(Limit));
 
     private static Address AddressOf(IPEndPoint endpoint) => new("tcp", "kv", $"{endpoint.Address}", endpoint.Port);
 
@@ -163,12 +247,14 @@ public sealed class SocketTransportTests : ActorTest
         if (!hasThread)
         {
             // This connection takes the only thread.
-            await _near.Associate(address);
+            await Dial(address);
             await connections.Next<InboundAssociation>();
         }
 
-        var sender = await _near.Associate(address);
-        return (sender, Listen((await connections.Next<InboundAssociation>()).Association));
+        var sender = await Dial(address);
+        var received = Listen((await connections.Next<InboundAssociation>()).Association);
+        await received.Next<InboundPayload>();
+        return (sender, received);
     }
 
     private static Events<IHandleEvent> Listen(AssociationHandle connection)

@@ -43,7 +43,16 @@ internal sealed class ReaderThread
     public Task RunAsync(Func<Task> read)
     {
         var reading = new TaskCompletionSource<Task>(TaskCreationOptions.RunContinuationsAsynchronously);
-        new Thread(Serve) { Name = "reader", IsBackground = true }.UnsafeStart();
+        try
+        {
+            new Thread(Serve) { Name = "reader", IsBackground = true }.UnsafeStart();
+        }
+        catch (OutOfMemoryException)
+        {
+            // The runtime's word for a process that is out of threads or descriptors. The pool reads instead.
+            return read();
+        }
+
         return reading.Task.Unwrap();
 
         void Serve()

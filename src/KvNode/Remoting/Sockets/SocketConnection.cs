@@ -33,8 +33,9 @@ internal sealed class SocketConnection : AssociationHandle
     private Task _room = Task.CompletedTask;
 
     private bool _isClosed;
+    private bool _hasWritten;
 
-    /// <summary>The first frame is a handshake. Its low limit cuts off callers that speak another protocol.</summary>
+    /// <summary>The first frame is a handshake. Its low limit cuts off servers that speak another protocol.</summary>
     private bool _hasRead;
 
     public SocketConnection(Stream stream, int maxFrame, Address local, Address remote)
@@ -46,6 +47,12 @@ internal sealed class SocketConnection : AssociationHandle
     /// <summary>The thread of the <see cref="ReaderStream"/> below; null = the pool reads.</summary>
     public ReaderThread? Reader { get; init; }
 
+    /// <summary>Of an inbound connection: the caller's handshake, which the transport has read already.</summary>
+    public ByteString? Greeting { get; init; }
+
+    /// <summary>Of an outbound connection: whether the answer to its handshake comes from the dialled node.</summary>
+    public Func<Handshake?, bool>? Verify { get; init; }
+
     public void Begin() => _ = RunAsync();
 
     /// <returns>False when it is closed, or too much waits to be sent.</returns>
@@ -55,6 +62,9 @@ internal sealed class SocketConnection : AssociationHandle
         {
             if (_isClosed || !_room.IsCompleted)
                 return false;
+            if (!_hasWritten && Verify is not null)
+                payload = Handshake.WithTarget(payload, Handshake.NameOf(RemoteAddress));
+            _hasWritten = true;
             var writer = _unsent.Writer;
             BinaryPrimitives.WriteInt32LittleEndian(writer.GetSpan(sizeof(int)), payload.Length);
             writer.Advance(sizeof(int));
@@ -130,6 +140,12 @@ internal sealed class SocketConnection : AssociationHandle
         if (await Task.WhenAny(ReadHandlerSource.Task, _closed.Task) == _closed.Task)
             return;
         var listener = await ReadHandlerSource.Task;
+        if (Greeting is not null)
+        {
+            _hasRead = true;
+            listener.Notify(new InboundPayload(Greeting));
+        }
+
         await (Reader is null ? ReadAsync(listener) : Reader.RunAsync(() => ReadAsync(listener)));
     }
 
@@ -159,7 +175,7 @@ internal sealed class SocketConnection : AssociationHandle
         listener.Notify(new Disassociated(DisassociateInfo.Unknown));
     }
 
-    /// <exception cref="InvalidDataException">The peer uses another protocol, or a larger frame limit.</exception>
+    /// <exception cref="InvalidDataException">Another node, another protocol, or a larger frame limit.</exception>
     private bool TryReadFrame(ref ReadOnlySequence<byte> rest, out ByteString payload)
     {
         payload = ByteString.Empty;
@@ -172,8 +188,8 @@ internal sealed class SocketConnection : AssociationHandle
         if (reader.Remaining < length)
             return false;
         payload = UnsafeByteOperations.UnsafeWrap(reader.UnreadSequence.Slice(0, length).ToArray());
-        if (FormerRelease.IsQuestion(payload.Span))
-            throw new InvalidDataException("a hello in the former protocol");
+        if (!_hasRead && Verify?.Invoke(Handshake.Parse(payload)) == false)
+            throw new InvalidDataException("the answer is not from the dialled node");
         rest = rest.Slice(sizeof(int) + length);
         _hasRead = true;
         return true;

@@ -22,6 +22,10 @@ internal sealed class SocketSettings(Config config)
     /// <summary>The most connections that get a <see cref="ReaderThread"/>.</summary>
     public int ReaderThreads { get; } = config.GetInt("reader-threads", 0);
 
+    public int MaxPendingHandshakes { get; } = config.GetInt("max-pending-handshakes", 32) is > 0 and var max
+        ? max
+        : throw new ConfigurationException("akka.remote.dot-netty.tcp.max-pending-handshakes must be at least 1");
+
     /// <summary>From the first packet to the end of the handshake.</summary>
     public TimeSpan ConnectionTimeout { get; } = config.GetTimeSpan("connection-timeout", TimeSpan.FromSeconds(15));
 

@@ -1,16 +1,17 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Security.Authentication;
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote.Transport;
+using Google.Protobuf;
 
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>
 /// An Akka.Remote transport over .NET sockets, with the same frames and configuration keys as the DotNetty transport.
-/// It avoids DotNetty's thread switch for every message sent or received.
+/// It avoids DotNetty's thread switch for every message sent or received, and hands remoting only connections whose
+/// <see cref="Handshake"/> is between the right nodes.
 /// </summary>
 internal sealed class SocketTransport : Transport, IDisposable
 {
@@ -22,6 +23,10 @@ internal sealed class SocketTransport : Transport, IDisposable
     private readonly SocketSettings _settings;
     private readonly PeerTls? _tls;
     private readonly ILoggingAdapter _log;
+    private readonly NameResolver _names;
+    private readonly Dialer _dialer;
+    private readonly AddressTurns _turns = new();
+    private readonly PendingHandshakes _pending;
     private readonly HashSet<SocketConnection> _open = [];
     private readonly CancellationTokenSource _ending = new();
     private Socket? _listener;
@@ -32,18 +37,27 @@ internal sealed class SocketTransport : Transport, IDisposable
 
     /// <param name="config">The section <c>akka.remote.dot-netty.tcp</c>.</param>
     public SocketTransport(ActorSystem system, Config config)
+        : this(system, config, Dns.GetHostAddresses)
+    {
+    }
+
+    internal SocketTransport(ActorSystem system, Config config, Func<string, IPAddress[]> lookUp)
     {
         (System, Config) = (system, config);
         _log = Akka.Event.Logging.GetLogger(system, typeof(SocketTransport));
         _settings = new SocketSettings(config);
         _tls = PeerTls.Of(system.Settings.Config);
-        SchemeIdentifier = _tls is null ? "tcp" : "ssl.tcp";
+        (_names, _dialer) = (new NameResolver(lookUp, _log), new Dialer(_tls, _log));
+        _pending = new PendingHandshakes(_settings.MaxPendingHandshakes);
+        SchemeIdentifier = SchemeOf(_tls);
         MaximumPayloadBytes = _settings.MaxFrame;
     }
 
     /// <summary>The value for the key <c>transport-class</c>.</summary>
     public static string ClassName { get; } =
         $"{typeof(SocketTransport).FullName}, {typeof(SocketTransport).Assembly.GetName().Name}";
+
+    public static string SchemeOf(PeerTls? tls) => tls is null ? "tcp" : "ssl.tcp";
 
     public override bool IsResponsibleFor(Address remote) => true;
 
@@ -76,21 +90,27 @@ internal sealed class SocketTransport : Transport, IDisposable
     }
 
     /// <exception cref="InvalidAssociationException">The connection or the handshake failed.</exception>
-    public override async Task<AssociationHandle> Associate(Address remoteAddress)
+    public override Task<AssociationHandle> Associate(Address remoteAddress) =>
+        AssociateAsync(remoteAddress, remoteAddress.Port!.Value);
+
+    /// <param name="port">The port to dial.</param>
+    public async Task<AssociationHandle> AssociateAsync(Address remoteAddress, int port)
     {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        var (host, peer) = (remoteAddress.Host!, Handshake.NameOf(remoteAddress));
         using var patience = new CancellationTokenSource(_settings.ConnectionTimeout);
+        Socket? socket = null;
         try
         {
-            await socket.ConnectAsync(remoteAddress.Host, remoteAddress.Port!.Value, patience.Token);
-            Stream stream = new NetworkStream(socket, ownsSocket: true);
-            if (_tls is not null)
-                stream = await _tls.AuthenticateAsync(stream, remoteAddress.Host, _log, patience.Token);
-            return Begin(socket, stream, remoteAddress, reader: null);
+            var due = _turns.Next(peer, await _names.ResolveAsync(host, patience.Token));
+            (var address, socket, var stream) = await _dialer.DialAsync(host, due, port, patience.Token);
+            _turns.Take(peer, address);
+            return Begin(
+                socket, stream, remoteAddress, reader: null, greeting: null, answer => Verify(peer, address, answer));
         }
-        catch (Exception e) when (IsOfConnection(e))
+        catch (Exception e) when (Dialer.IsFailure(e))
         {
-            socket.Dispose();
+            socket?.Dispose();
+            _turns.Reset(peer);
             var reason = e is OperationCanceledException
                 ? $"no connection within {_settings.ConnectionTimeout.TotalMilliseconds} ms"
                 : e.Message;
@@ -117,8 +137,18 @@ internal sealed class SocketTransport : Transport, IDisposable
         _ending.Dispose();
     }
 
-    private static bool IsOfConnection(Exception e) =>
-        e is SocketException or IOException or AuthenticationException or OperationCanceledException;
+    /// <summary>
+    /// Remoting would record another node's UID under the peer's name, and quarantine that UID when the real peer
+    /// calls. The quarantine would reach the other node and end it.
+    /// </summary>
+    private bool Verify(string peer, IPAddress address, Handshake? answer)
+    {
+        if (answer?.Sender == peer)
+            _turns.Confirm(peer, address);
+        else if (answer is not null)
+            _log.Warning(RemotingEvents.WrongNode, peer, address, answer.Sender);
+        return answer?.Sender == peer;
+    }
 
     private async Task AcceptAsync(Socket listener, Task<IAssociationEventListener> listening)
     {
@@ -129,7 +159,7 @@ internal sealed class SocketTransport : Transport, IDisposable
             {
                 _ = WelcomeAsync(await listener.AcceptAsync(_ending.Token), events);
             }
-            catch (OperationCanceledException)
+            catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException)
             {
                 return;
             }
@@ -146,26 +176,55 @@ internal sealed class SocketTransport : Transport, IDisposable
 
     private async Task WelcomeAsync(Socket socket, IAssociationEventListener events)
     {
-        using var patience = new CancellationTokenSource(_settings.ConnectionTimeout);
+        if (_pending.Add(socket) is { } oldest)
+        {
+            oldest.Dispose();
+            _log.Warning(RemotingEvents.TooManyPending, _settings.MaxPendingHandshakes, _settings.Name);
+        }
+
         try
         {
-            var from = (IPEndPoint)socket.RemoteEndPoint!;
-            var inner = new ReaderStream(socket);
-            Stream stream = inner;
-            if (_tls is not null)
-                stream = await _tls.WelcomeAsync(stream, from.ToString(), _log, patience.Token);
-            var remote = new Address(SchemeIdentifier, System.Name, from.Address.ToString(), from.Port);
-            events.Notify(new InboundAssociation(Begin(socket, stream, remote, inner.Reader)));
+            if (await AdmitAsync(socket) is { } connection)
+            {
+                events.Notify(new InboundAssociation(connection));
+                return;
+            }
         }
-        catch (Exception e) when (IsOfConnection(e))
+        catch (Exception e) when (Dialer.IsFailure(e))
         {
             // Not logged: the caller may not be a node, and PeerTls has already logged a refused certificate.
-            socket.Dispose();
         }
+
+        _pending.Remove(socket);
+        socket.Dispose();
+    }
+
+    /// <returns>Null when the caller is not a node, or has dialled another one.</returns>
+    private async Task<SocketConnection?> AdmitAsync(Socket socket)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token);
+        patience.CancelAfter(_settings.ConnectionTimeout);
+        var from = (IPEndPoint)socket.RemoteEndPoint!;
+        var inner = new ReaderStream(socket);
+        var stream = _tls is null ? inner : await _tls.WelcomeAsync(inner, from.ToString(), _log, patience.Token);
+        var greeting = await Handshake.ReadAsync(stream, patience.Token);
+        if (Handshake.Parse(greeting) is not { } caller || !_pending.Remove(socket))
+            return null;
+        if (caller.Target.Length > 0 && caller.Target != Handshake.NameOf(_local!))
+        {
+            // Remoting must not see this connection, or it would drop the caller's working one for it.
+            await Handshake.WriteAsync(stream, Handshake.From(_local!), patience.Token);
+            return null;
+        }
+
+        var remote = new Address(SchemeIdentifier, System.Name, from.Address.ToString(), from.Port);
+        return Begin(socket, stream, remote, inner.Reader, greeting, verify: null);
     }
 
     /// <param name="reader">Null for an outbound connection: peers send over those that they have opened.</param>
-    private SocketConnection Begin(Socket socket, Stream stream, Address remote, ReaderThread? reader)
+    private SocketConnection Begin(
+        Socket socket, Stream stream, Address remote, ReaderThread? reader, ByteString? greeting,
+        Func<Handshake?, bool>? verify)
     {
         socket.NoDelay = true;
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
@@ -176,6 +235,8 @@ internal sealed class SocketTransport : Transport, IDisposable
             connection = new SocketConnection(stream, _settings.MaxFrame, _local!, remote)
             {
                 Reader = _readers < _settings.ReaderThreads ? reader : null,
+                Greeting = greeting,
+                Verify = verify,
             };
             _readers += connection.Reader is null ? 0 : 1;
             _open.Add(connection);
