@@ -15,6 +15,8 @@ internal static partial class Secrets
             return value;
         if (SecretKey().IsMatch(path))
             return Mask;
+        if (path.EndsWith(".otlp-endpoint", StringComparison.Ordinal))
+            return UserOrQuery().Replace(value, "$1" + Mask);
         value = AddressPart().Replace(value, Mask);
         // In a malformed connection string the password may contain a semicolon, so mask everything after it too.
         return IsConnectionString(value)
@@ -40,6 +42,10 @@ internal static partial class Secrets
     /// <summary>The password of an address such as http://name:password@host.</summary>
     [GeneratedRegex("(?<=://[^:/@]*:).+(?=@)")]
     private static partial Regex AddressPart();
+
+    /// <summary>Collectors also take a token as the user's name or in the query. The URL may be malformed.</summary>
+    [GeneratedRegex(@"^(\w+://)?(?:.*\?.*@.*|.+(?=@))|(?<=\?).+", RegexOptions.Singleline)]
+    private static partial Regex UserOrQuery();
 
     /// <summary>The password of a connection string; inside quotes, a doubled quote is an escape.</summary>
     [GeneratedRegex(

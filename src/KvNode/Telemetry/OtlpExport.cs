@@ -1,7 +1,7 @@
-using Akka.Actor;
 using KvMessages;
 using KvNode.Lifecycle;
 using KvNode.Peers;
+using Microsoft.Extensions.Logging;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Metrics;
@@ -21,22 +21,25 @@ internal static class OtlpExport
     /// <summary>Exports until the actor system terminates, then flushes.</summary>
     /// <param name="endpoint">The collector's base URL, without the OTLP paths.</param>
     /// <param name="self">The node that sends.</param>
-    public static void Begin(ActorSystem system, Uri endpoint, double traceShare, Peer self)
+    public static void Begin(NodeContext node, Uri endpoint, double traceShare, Peer self)
     {
+        var log = node.Loggers.CreateLogger(typeof(OtlpExport));
+        var forMetrics = OtlpTarget.Of(endpoint, "metrics", Environment.GetEnvironmentVariable);
+        var forTraces = OtlpTarget.Of(endpoint, "traces", Environment.GetEnvironmentVariable);
         var resource = ResourceBuilder.CreateDefault().AddService(
             "akka-kv", serviceVersion: Build.Version, serviceInstanceId: self.Member.Address);
         var metrics = Sdk.CreateMeterProviderBuilder()
             .SetResourceBuilder(resource)
             .AddMeter(TelemetryStartup.MeterName, "Microsoft.AspNetCore.Server.Kestrel", "System.Runtime")
-            .AddOtlpExporter(options => SendTo(options, endpoint, "v1/metrics"))
+            .AddOtlpExporter(options => SendTo(options, forMetrics, log))
             .Build();
         var traces = Sdk.CreateTracerProviderBuilder()
             .SetResourceBuilder(resource)
             .AddSource(Spans.SourceName)
             .SetSampler(new ParentBasedSampler(new TraceIdRatioBasedSampler(traceShare)))
-            .AddOtlpExporter(options => SendTo(options, endpoint, "v1/traces"))
+            .AddOtlpExporter(options => SendTo(options, forTraces, log))
             .Build();
-        system.RegisterOnTermination(() =>
+        node.System.RegisterOnTermination(() =>
         {
             traces.Shutdown(Patience);
             metrics.Shutdown(Patience);
@@ -45,10 +48,16 @@ internal static class OtlpExport
         });
     }
 
-    private static void SendTo(OtlpExporterOptions options, Uri endpoint, string path)
+    private static void SendTo(OtlpExporterOptions options, OtlpTarget target, ILogger log)
     {
         options.Protocol = OtlpExportProtocol.HttpProtobuf;
-        options.Endpoint = new Uri($"{endpoint.AbsoluteUri.TrimEnd('/')}/{path}");
+        options.Endpoint = target.Url;
+        options.Headers = null;
         options.TimeoutMilliseconds = Patience;
+        var createClient = options.HttpClientFactory;
+        options.HttpClientFactory = () => new HttpClient(new OtlpHandler(target, createClient(), log))
+        {
+            Timeout = TimeSpan.FromMilliseconds(Patience),
+        };
     }
 }

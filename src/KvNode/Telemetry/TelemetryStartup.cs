@@ -40,6 +40,6 @@ internal static class TelemetryStartup
         if (hints is not null)
             HintMetrics.AddTo(node.Meter, hints, node.Time);
         if (settings.OtlpEndpoint is { } collector)
-            OtlpExport.Begin(node.System, collector, settings.TraceShare, shared.Peers.Self);
+            OtlpExport.Begin(node, collector, settings.TraceShare, shared.Peers.Self);
     }
 }

@@ -24,6 +24,10 @@ public sealed class EffectiveConfigTests
     [InlineData("a.connection", "Host=db;Password=hush;hush", "Host=db;Password=***")]
     [InlineData("a.endpoint", "http://me:hush@host:4318", "http://me:***@host:4318")]
     [InlineData("a.endpoint", "http://host:4318", "http://host:4318")]
+    [InlineData("a.otlp-endpoint", "http://host:4318", "http://host:4318")]
+    [InlineData("a.otlp-endpoint", "https://hush@host/otlp?key=hush", "https://***@host/otlp?***")]
+    [InlineData("a.otlp-endpoint", "me:hu/s@h@host", "***@host")]
+    [InlineData("a.otlp-endpoint", "http://host?user=me@home&key=hush", "http://***")]
     public void Secrets_are_masked(string path, string value, string expected) =>
         Assert.Equal(expected, Secrets.Masked(path, value));
 
