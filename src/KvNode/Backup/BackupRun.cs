@@ -112,18 +112,16 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             throw new IOException($"the folder {target} cannot be made: {e.Message}", e);
         }
 
-        if (Directory.EnumerateFileSystemEntries(target).FirstOrDefault() is { } found)
-        {
-            throw new IOException(
-                $"the folder {target} is not empty ({Path.GetFileName(found)}): a backup needs a folder of its own");
-        }
+        var names = Directory.EnumerateFileSystemEntries(target).Select(Path.GetFileName);
+        if (names.FirstOrDefault(name => name != DataFolder.LostAndFound) is { } found)
+            throw new IOException($"the folder {target} is not empty ({found}): a backup needs a folder of its own");
 
         return !exists;
     }
 
     private void Remove(bool withFolder)
     {
-        FolderContent.Remove(target);
+        FolderContent.Remove(target, DataFolder.LostAndFound);
         if (withFolder)
             Directory.Delete(target);
     }

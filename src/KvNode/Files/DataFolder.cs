@@ -17,8 +17,11 @@ public sealed class DataFolder : IDisposable
     /// <summary>The first release's format, which <c>Takeover</c> migrates.</summary>
     private const string FormerFormat = "2";
 
+    /// <summary>A new ext4 volume has this folder, which only root may read.</summary>
+    internal const string LostAndFound = "lost+found";
+
     /// <summary>Names that may exist in a folder that still counts as empty.</summary>
-    internal static readonly string[] NoData = [FolderFiles.LockName, "lost+found"];
+    internal static readonly string[] NoData = [FolderFiles.LockName, LostAndFound];
 
     private readonly FileStream _lock;
 

@@ -194,6 +194,21 @@ public sealed class BackupRunTests : BackupTest
     }
 
     [Fact]
+    public void A_new_volume_counts_as_empty_and_a_failure_leaves_its_lost_and_found()
+    {
+        var inTarget = Directory.CreateDirectory(Path.Combine(Target, "lost+found")).FullName;
+        var inRestored = Directory.CreateDirectory(Path.Combine(Restored, "lost+found")).FullName;
+
+        Assert.Throws<OperationCanceledException>(() => Backup(isStopped: () => true));
+        Assert.Equal([inTarget], Directory.GetFileSystemEntries(Target));
+        var entries = Backup().Entries;
+
+        Assert.Throws<OperationCanceledException>(() => Restore(isStopped: () => true));
+        Assert.Equal([inRestored], Directory.GetDirectories(Restored));
+        Assert.Equal(entries, Restore().Entries);
+    }
+
+    [Fact]
     public void A_folder_that_is_not_empty_is_refused_and_left_alone()
     {
         Directory.CreateDirectory(Target);
