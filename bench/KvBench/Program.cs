@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Net;
 using KvBench;
 using KvBench.Conditions;
 using KvBench.Moves;
@@ -7,6 +8,9 @@ using KvBench.Outage;
 using KvBench.Profiling;
 using KvBench.Shapes;
 using KvBench.Storage;
+
+// The nodes are on this machine, whatever http_proxy says.
+HttpClient.DefaultProxy = new WebProxy();
 
 var seconds = new Option<int>("--seconds") { Description = "length of each run", DefaultValueFactory = _ => 10 };
 var connections = new Option<int>("--connections") { Description = "open connections", DefaultValueFactory = _ => 64 };

@@ -55,7 +55,7 @@ internal sealed class NodeProcess : IDisposable
     /// <summary>Waits until the node serves; false if it exits, keeps refusing, or times out.</summary>
     public async Task<bool> WaitUntilReadyAsync(TimeSpan limit)
     {
-        using var http = new HttpClient { Timeout = limit };
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = limit };
         using var timer = new PeriodicTimer(LookEvery);
         using var deadline = new CancellationTokenSource(limit);
         var refusals = 0;
