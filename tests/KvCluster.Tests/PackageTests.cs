@@ -16,12 +16,17 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
 
     private readonly int _pbmPort = FreePorts.Next();
 
+    private string Standalone => Path.GetDirectoryName(packages.StandaloneNode)!;
+
     public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task One_command_in_an_empty_folder_starts_three_nodes_that_an_interrupt_ends()
     {
-        using var local = Start([packages.Node, "local"]);
+        // Nothing listens at the proxy's port.
+        using var local = Start(
+            ["-u", "no_proxy", "-u", "NO_PROXY", $"http_proxy=http://127.0.0.1:{FreePorts.Next()}",
+                packages.Node, "local"]);
         await Says(local, "Ctrl+C stops all");
         Assert.True(File.Exists(Path.Combine(_folder.Path, "data", "node3", "format")), local.Output);
 
@@ -50,12 +55,30 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
     public async Task What_the_first_release_stored_opens(bool isStandalone)
     {
         ReleasedFolder.Extract(Path.Combine(_folder.Path, "data"));
+        // A library without RocksDB's functions: a node that loaded it from its working directory would fail.
+        File.Copy(Path.Combine(Standalone, "libe_sqlite3.so"), Path.Combine(_folder.Path, "librocksdb.so"));
         // Without any variable nothing of an installed .NET is found.
         string[] program = isStandalone ? ["--ignore-environment", packages.StandaloneNode] : [packages.Node];
         using var node = Start([.. program, "run"]);
         await Says(node, "Ready at");
 
         Assert.Equal(ReleasedFolder.Entries, await ReleasedFolder.Read(new Uri($"http://127.0.0.1:{_port}")));
+    }
+
+    [Fact]
+    public void The_standalone_form_has_one_build_of_RocksDB() =>
+        Assert.Single(Directory.GetFiles(Standalone, "librocksdb*", SearchOption.AllDirectories));
+
+    [Fact]
+    public async Task A_refused_start_prints_its_reason_without_a_stack_trace()
+    {
+        await File.WriteAllTextAsync(Path.Combine(_folder.Path, "data"), "a file, not a folder");
+        using var node = Start([packages.StandaloneNode, "run"]);
+        await node.WaitForExit(Limit);
+
+        Assert.Equal(1, node.ExitCode);
+        Assert.Contains("The node cannot run", node.Output);
+        Assert.DoesNotContain(" at KvNode.", node.Output);
     }
 
     /// <summary>In the folder of this test.</summary>

@@ -2,6 +2,7 @@ using KvNode.Backup;
 using KvNode.Hosting;
 using KvNode.Logging;
 using KvNode.Settings;
+using KvNode.Storage.Rocks;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Commands;
@@ -17,6 +18,7 @@ internal static class BackupCommand
         {
             settings = NodeSettings.Read(ConfigLayers.Load(files, assignments));
             BackupProvider.Check(settings);
+            RocksLibrary.Load();
         }
         catch (SettingsException e)
         {
@@ -33,8 +35,7 @@ internal static class BackupCommand
         }
         catch (Exception e)
         {
-            var isKnown = e is IOException or UnauthorizedAccessException or InvalidDataException
-                or OperationCanceledException;
+            var isKnown = StartFault.IsExpected(e) || e is OperationCanceledException;
             BackupLog.Failed(log, isKnown ? null : e, e.Message);
             return ExitCode.Failure;
         }

@@ -27,7 +27,7 @@ internal static class RunCommand
             if (restore is not null)
                 BackupProvider.Check(settings);
             if (!settings.Database.IsPostgres)
-                RocksLibrary.BeginLoading();
+                RocksLibrary.Load();
         }
         catch (SettingsException e)
         {
@@ -88,7 +88,7 @@ internal static class RunCommand
         }
         catch (Exception e)
         {
-            NodeLog.Failed(log, e, StartFault.CauseOf(e).Message);
+            NodeLog.Failed(log, StartFault.IsExpected(e) ? null : e, StartFault.CauseOf(e).Message);
             return ExitCode.Failure;
         }
     }

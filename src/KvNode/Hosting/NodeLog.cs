@@ -24,7 +24,7 @@ internal static partial class NodeLog
     public static partial void Misconfigured(ILogger log, string reason);
 
     [LoggerMessage(7, LogLevel.Critical, "The node cannot run: {Reason}")]
-    public static partial void Failed(ILogger log, Exception cause, string reason);
+    public static partial void Failed(ILogger log, Exception? cause, string reason);
 
     [LoggerMessage(8, LogLevel.Warning, "These keys have no effect any more:\n{Keys}")]
     public static partial void Retired(ILogger log, string keys);

@@ -58,7 +58,7 @@ internal sealed class NodeService(
         }
         catch (Exception e)
         {
-            NodeLog.Failed(log, e, StartFault.CauseOf(e).Message);
+            NodeLog.Failed(log, StartFault.IsExpected(e) ? null : e, StartFault.CauseOf(e).Message);
         }
 
         application.StopApplication();

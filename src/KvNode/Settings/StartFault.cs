@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Reflection;
 using System.Security.Cryptography;
 using Akka.Configuration;
@@ -18,6 +19,10 @@ internal static class StartFault
         failure is AggregateException or TargetInvocationException && failure.InnerException is { } inner
             ? CauseOf(inner)
             : failure;
+
+    /// <summary>True when the cause lies outside the program, so a stack trace would only bury the message.</summary>
+    public static bool IsExpected(Exception failure) => CauseOf(failure)
+        is IOException or InvalidDataException or UnauthorizedAccessException or SocketException or SettingsException;
 
     /// <summary>What is wrong with the configuration; null when that is not the cause.</summary>
     public static string? In(Config config, Exception failure) => CauseOf(failure) switch

@@ -7,12 +7,35 @@ namespace KvNode.Storage.Rocks;
 internal static class RocksLibrary
 {
     /// <summary>
-    /// Loads the binding in the background. It resolves about five hundred functions on first use, which takes a fifth
-    /// of a node's startup time. A thread that needs the library earlier blocks until it is loaded.
+    /// The binding searches the working directory first, and has no setting for that. So the process changes to the
+    /// program's folder while it loads: call this before other threads use relative paths.
     /// </summary>
-    public static void BeginLoading() => new Thread(Load) { IsBackground = true, Name = "rocksdb-load" }.Start();
+    public static void Load()
+    {
+        var working = ReachableWorkingDirectory();
+        if (working is not null)
+            Directory.SetCurrentDirectory(AppContext.BaseDirectory);
+        Bind();
+        if (working is not null)
+            Directory.SetCurrentDirectory(working);
+    }
 
-    private static void Load()
+    /// <returns>Null if it was deleted, or is closed to this user, and so to the binding.</returns>
+    private static string? ReachableWorkingDirectory()
+    {
+        try
+        {
+            var working = Directory.GetCurrentDirectory();
+            Directory.SetCurrentDirectory(working);
+            return working;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
+    private static void Bind()
     {
         try
         {
