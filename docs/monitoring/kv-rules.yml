@@ -90,6 +90,24 @@ groups:
           summary: "{{ $labels.instance }} is about to delay or refuse writes"
           description: "Flushes fail or do not keep up. The log says why."
 
+      - alert: KvDiskLow
+        expr: kv_disk_free_bytes < 2 * kv_disk_floor_bytes
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has only {{ $value | humanize1024 }}B of disk space left"
+          description: "It will refuse new values at kv.storage.min-free-space. Delete keys, or add space or nodes."
+
+      - alert: KvDiskFull
+        expr: kv_disk_full == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} refuses new values: its disk is nearly full"
+          description: "Reads and deletes still work. Delete keys or add space. See docs/storage.md."
+
       - alert: KvRingsDiffer
         expr: count(count by (version) (kv_ring_info)) > 1
         for: 5m

@@ -10,7 +10,8 @@ namespace KvHttp;
 
 /// <summary>Maps <see cref="HttpSettings"/> to Kestrel's options.</summary>
 internal sealed class KestrelConfiguration(
-    HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, Func<Exchange> newExchange)
+    HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, ConnectionLimit limit,
+    Func<Exchange> newExchange)
 {
     public void Configure(SocketTransportOptions options)
     {
@@ -26,7 +27,6 @@ internal sealed class KestrelConfiguration(
             options.Listen(socket.LocalEndPoint!, Configure);
 
         var limits = options.Limits;
-        limits.MaxConcurrentConnections = settings.MaxConnections;
         limits.MaxRequestLineSize = settings.MaxRequestLineSize;
         limits.MaxRequestHeadersTotalSize = settings.MaxHeadersSize;
         // A header takes at least four bytes, so the size limit is always reached first.
@@ -44,6 +44,7 @@ internal sealed class KestrelConfiguration(
     private void Configure(ListenOptions endPoint)
     {
         endPoint.Protocols = HttpProtocols.Http1;
+        endPoint.Use(limit.Release);
         endPoint.Use(connections.Count);
         endPoint.Use(HalfClose.Allow);
         endPoint.Use(Exchange.Each(newExchange));

@@ -7,11 +7,13 @@ using KvHttp.Metrics;
 using KvHttp.Requests;
 using KvHttp.Settings;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -29,12 +31,17 @@ internal static class ListenerHost
         ILoggerFactory loggers)
     {
         var meter = new RequestMeter(settings.TimeProvider, node.Traffic, node.Meter);
+        var limit = new ConnectionLimit(settings, node.Meter, loggers.CreateLogger<KvHttpServer>());
         var kestrel = new KestrelConfiguration(
-            settings, sockets, connections, () => new Exchange(settings, meter, connections));
+            settings, sockets, connections, limit, () => new Exchange(settings, meter, connections));
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore();
         builder.Services
             .AddRoutingCore()
+            .RemoveAll<IConnectionListenerFactory>()
+            .AddSingleton<SocketTransportFactory>()
+            .AddSingleton<IConnectionListenerFactory>(services => new LimitedTransport(
+                services.GetRequiredService<SocketTransportFactory>(), limit, settings.TimeProvider))
             .Configure<RouteOptions>(options => options.SuppressCheckForUnhandledSecurityMetadata = true)
             .Configure<KestrelServerOptions>(kestrel.Configure)
             .Configure<SocketTransportOptions>(kestrel.Configure)

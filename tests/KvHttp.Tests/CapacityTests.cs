@@ -34,24 +34,6 @@ public sealed class CapacityTests
     }
 
     [Fact]
-    public async Task AConnectionTooManyIsClosedAndTheOthersServe()
-    {
-        await using var listener = await Listener.StartAsync(Listener.Settings with { MaxConnections = 2 });
-        using var first = await listener.ConnectAsync();
-        using var second = await listener.ConnectAsync();
-        await second.SendAsync(Listener.Request("GET", "/health/live"));
-        await first.SendAsync(Listener.Request("GET", "/health/live"));
-        Assert.Equal(200, (await second.ReadAsync()).Status);
-        Assert.Equal(200, (await first.ReadAsync()).Status);
-
-        using (var third = await listener.ConnectAsync())
-            Assert.True(await third.IsClosedAsync(), "a third connection was kept");
-
-        await first.SendAsync(Listener.Request("GET", "/v0/entity?id=k"));
-        Assert.Equal(404, (await first.ReadAsync()).Status);
-    }
-
-    [Fact]
     public async Task ARingThatIsNotKnownYetIs503()
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { NodesInRing = () => 0 });

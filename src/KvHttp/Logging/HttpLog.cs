@@ -21,6 +21,11 @@ internal static partial class HttpLog
     [LoggerMessage(1004, LogLevel.Warning, "Not listening on {Address}, which this machine does not have: {Reason}")]
     public static partial void AddressMissing(ILogger log, string address, string reason);
 
+    [LoggerMessage(1031, LogLevel.Warning,
+        "At the limit of {Limit} connections; {Count} were refused or closed so far. Look for a client that leaks "
+        + "connections, or raise kv.http.max-connections and the limit on open files")]
+    public static partial void AtConnectionLimit(ILogger log, int limit, long count);
+
     [LoggerMessage(1011, LogLevel.Debug, "{Method} {Path} is malformed: {Reason}")]
     public static partial void BadRequest(ILogger log, string method, string path, string reason);
 

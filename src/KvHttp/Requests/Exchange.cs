@@ -22,6 +22,8 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
 
     public HttpContext Context { get; private set; } = null!;
 
+    public ConnectionSlot Slot { get; private set; } = null!;
+
     /// <summary>A timestamp of the time provider.</summary>
     public long BeganAt { get; private set; }
 
@@ -47,12 +49,15 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
     /// <summary>Kestrel middleware that gives each connection an exchange.</summary>
     public static Func<ConnectionDelegate, ConnectionDelegate> Each(Func<Exchange> create) => next => connection =>
     {
-        connection.Features.Set(create());
+        var exchange = create();
+        exchange.Slot = connection.Features.GetRequiredFeature<ConnectionSlot>();
+        connection.Features.Set(exchange);
         return next(connection);
     };
 
     public void Begin(HttpContext context, string? route)
     {
+        Slot.BeginRequest();
         Context = context;
         BeganAt = settings.TimeProvider.GetTimestamp();
         Route = route;
@@ -93,6 +98,7 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
     private Task End()
     {
         meter.End(this);
+        Slot.EndRequest();
         return Task.CompletedTask;
     }
 }

@@ -16,11 +16,13 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
     /// <param name="path">The route's path; null when no route matched.</param>
     public async Task RunAsync(HttpContext context, string? path, Func<HttpContext, ValueTask> route)
     {
-        Exchange.Of(context).Begin(context, path);
+        var exchange = Exchange.Of(context);
+        exchange.Begin(context, path);
         var (request, response) = (context.Request, context.Response);
         try
         {
-            await route(context);
+            var slot = exchange.Slot;
+            await (slot.IsSpare ? slot.Limit.ServeSpareAsync(slot, context, route) : route(context));
         }
         catch (BadHttpRequestException error) when (!response.HasStarted)
         {

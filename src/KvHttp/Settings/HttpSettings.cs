@@ -60,6 +60,9 @@ public sealed record HttpSettings
     /// <summary>Open connections; one more is closed as soon as it is accepted.</summary>
     public int MaxConnections { get; init; } = 8192;
 
+    /// <summary>Connections beyond <see cref="MaxConnections"/>, for health probes and refusals; at least 1.</summary>
+    public int SpareConnections { get; init; } = 64;
+
     /// <summary>Longest request line, in bytes: a key of 1,024 bytes takes up to 3,072 of them. Beyond: 414.</summary>
     public int MaxRequestLineSize { get; init; } = 8192;
 

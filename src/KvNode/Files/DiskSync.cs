@@ -77,7 +77,11 @@ internal static class DiskSync
             return;
         var descriptor = Open(path, ReadOnly);
         if (descriptor < 0)
-            throw new IOException($"cannot open {path}: {Marshal.GetLastPInvokeErrorMessage()}");
+        {
+            var error = Marshal.GetLastPInvokeError();
+            throw new IOException($"cannot open {path}: {Marshal.GetPInvokeErrorMessage(error)}", error);
+        }
+
         using var folder = new SafeFileHandle(descriptor, ownsHandle: true);
         Sync(folder, path);
     }

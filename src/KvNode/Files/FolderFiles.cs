@@ -15,6 +15,7 @@ internal sealed record FolderFiles(string Folder)
     public const string LockName = "lock";
     public const string AddressName = "address";
     public const string ReserveName = "reserve";
+    public const string BallastName = "ballast";
     public const string HintsName = "hints";
     public const string TakeoverName = "takeover";
 
@@ -56,6 +57,9 @@ internal sealed record FolderFiles(string Folder)
 
     /// <summary>Disk space reserved for the next start.</summary>
     public string Reserve => At(ReserveName);
+
+    /// <summary>Disk space reserved for deletes.</summary>
+    public string Ballast => At(BallastName);
 
     /// <summary>The folder of writes that other nodes have missed.</summary>
     public string Hints => At(HintsName);

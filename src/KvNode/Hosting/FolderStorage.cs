@@ -119,6 +119,7 @@ internal sealed class FolderStorage : INodeStorage
                 CompactionNice = storage.BackgroundNice,
                 IsExpected = JournalOwner.Names(journal).Count > 0,
                 Log = Log,
+                MaxOpenFiles = DescriptorBudget.OfProcess.StateFiles,
             });
         try
         {

@@ -1,14 +1,17 @@
 using System.Net;
 using Akka.Actor;
+using Akka.Event;
 using KvHttp;
 using KvHttp.Front;
 using KvHttp.Settings;
 using KvHttp.Traffic;
 using KvNode.Clock;
+using KvNode.Files;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Sockets;
 using KvNode.Requests;
 using KvNode.Settings;
+using KvNode.Storage;
 
 namespace KvNode.Hosting;
 
@@ -40,6 +43,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     {
         if (!settings.Http.Enabled)
             return null;
+        FailureAssemblies.Load();
         var parts = new NodeParts
         {
             Front = front,
@@ -72,9 +76,19 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             ? $"http://{settings.Host}:{server.Port}"
             : server.Urls[0];
 
+    private (int Regular, int Spare) ConnectionsWithin(DescriptorBudget budget)
+    {
+        var spare = Math.Min(settings.Http.SpareConnections, budget.Http / 4);
+        var regular = Math.Min(settings.Http.MaxConnections, budget.Http - spare);
+        if (regular < settings.Http.MaxConnections)
+            node.System.Log.Warning(StorageEvents.FewDescriptors, budget.Limit, regular, settings.Http.MaxConnections);
+        return (regular, spare);
+    }
+
     private HttpSettings ServerSettings()
     {
         var http = settings.Http;
+        var connections = ConnectionsWithin(DescriptorBudget.OfProcess);
         return new HttpSettings
         {
             NodesInRing = () => replication.Ring.Members.Length,
@@ -92,7 +106,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             RangePageTimeout = settings.Range.PageTimeout,
             RangeIdleTimeout = settings.Range.IdleTimeout,
             ReportTimeout = settings.Admin.ReportTimeout,
-            MaxConnections = http.MaxConnections,
+            MaxConnections = connections.Regular,
+            SpareConnections = connections.Spare,
             MaxRequestLineSize = http.MaxRequestLineSize,
             MaxHeadersSize = http.MaxHeadersSize,
             HeadersTimeout = http.HeadersTimeout,

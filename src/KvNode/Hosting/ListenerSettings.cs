@@ -36,6 +36,8 @@ public sealed record ListenerSettings
 
     public required int MaxConnections { get; init; }
 
+    internal int SpareConnections { get; init; } = 64;
+
     public required int MaxRequestLineSize { get; init; }
 
     public required int MaxHeadersSize { get; init; }
@@ -61,6 +63,7 @@ public sealed record ListenerSettings
         OverloadWait = reader.DurationOr("off", "kv.http.overload-wait", AMillisecond),
         MaxInFlightPerClient = reader.NumberOr("off", "kv.http.max-in-flight-per-client", 1, int.MaxValue),
         RetryAfter = reader.Duration("kv.http.retry-after", TimeSpan.Zero),
+        SpareConnections = reader.Number("kv.http.spare-connections", 1, int.MaxValue),
         MaxConnections = reader.Number("kv.http.max-connections", 1, int.MaxValue),
         MaxRequestLineSize = reader.Size("kv.http.max-request-line-size", LeastRequestLine, 1 << 20),
         MaxHeadersSize = reader.Size("kv.http.max-headers-size", 1024, 1 << 20),

@@ -10,6 +10,8 @@ using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
+using KvNode.Storage.Rocks;
+using KvNode.Storage.Space;
 using KvNode.Takeover;
 
 namespace KvNode.Hosting;
@@ -31,9 +33,18 @@ internal static class NodeStorage
         var table = await OpenTableAsync(node, settings, storage, ring);
         // A node that is about to join gets the next ordinal.
         var ordinal = ring.Find(node.Remoting.Address)?.Ordinal ?? ring.Nodes.Length;
-        return await ReplicaStartup.RecoverAsync(
+        var store = await ReplicaStartup.RecoverAsync(
             node, settings with { FlushHeadStart = FlushTurns.HeadStartOf(ordinal) }, table, storage.SyncJournal,
             Examine(past, table, ring));
+        // Other storage keeps its entries on disks that the node cannot see.
+        if (storage is FolderStorage files && table is RocksTable rocks)
+        {
+            var disk = new DataDisk(files.Folder.Files);
+            store.Space.Watcher = node.System.ActorOf(
+                SpaceWatcher.Props(node.Status, store.Space, disk, rocks, settings.MinFreeSpace), SpaceWatcher.Name);
+        }
+
+        return store;
     }
 
     private static JournalProgress Examine(HistoryStartup past, IEntryTable table, RingState ring)

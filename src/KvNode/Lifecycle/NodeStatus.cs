@@ -16,6 +16,7 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     private volatile string _state = "starting";
     private volatile string? _url;
+    private volatile string? _putRefusal;
     private ImmutableSortedDictionary<string, Obstacle> _obstacles = ImmutableSortedDictionary<string, Obstacle>.Empty;
     private ImmutableList<Func<string?>> _checks = [];
 
@@ -35,6 +36,13 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     public bool HasStarted => _state == Ready;
 
     public bool IsStopping => _state == Stopping;
+
+    /// <summary>Why PUTs are refused. The node stays ready, so that a load balancer still sends it DELETEs.</summary>
+    public string? PutRefusal
+    {
+        get => _putRefusal;
+        set => _putRefusal = value;
+    }
 
     /// <summary>The reasons of all obstacles and failing checks; null when there are none.</summary>
     public string? Reason => string.Join("; ", Reasons) is { Length: > 0 } reasons ? reasons : null;
@@ -66,6 +74,8 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     /// <summary>Why this request must not be carried out now; null = it may.</summary>
     public string? WhyRefused(ClientRequest request)
     {
+        if (_putRefusal is { } refusal && request is PutEntity)
+            return refusal;
         var obstacles = Obstacles;
         if (obstacles.Count == 0)
             return null;

@@ -3,6 +3,7 @@ using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Space;
 
 namespace KvNode.Replica;
 
@@ -28,6 +29,8 @@ internal sealed record LocalReplica
     public required KnownDamage Damage { get; init; }
 
     public required LateRequests Late { get; init; }
+
+    public SpaceGate Space { get; } = new();
 
     /// <summary>Returns a partition's current mark. Called for every write, from any thread.</summary>
     public Func<int, RepairMark> Marks { get; init; } = static _ => default;

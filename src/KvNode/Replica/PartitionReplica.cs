@@ -160,6 +160,12 @@ internal sealed class PartitionReplica : UntypedActor
             {
                 Prepare = request as PrepareReplica,
             };
+            if (_store.Space.Refusal(request, entry) is { } reason)
+            {
+                Self.Tell(new JournalRefusal(write, reason), Self);
+                return;
+            }
+
             _store.Journal.Tell(write, Self);
         }
         else
@@ -170,6 +176,7 @@ internal sealed class PartitionReplica : UntypedActor
 
     private void OnWritten(JournalWrite written)
     {
+        _store.Space.OnStored(written.Entry);
         if (written.IsShown)
             _state.Show(written.Entry);
         _state.End(written.Entry);

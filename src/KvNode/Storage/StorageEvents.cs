@@ -44,4 +44,23 @@ internal static class StorageEvents
 
     [LogEvent(2464, "reason")]
     public const string SchemaTaken = "the node stops, because it no longer owns its PostgreSQL schema: {0}";
+
+    [LogEvent(2471, "limit", "connections", "configured")]
+    public const string FewDescriptors =
+        "the limit of {0} open files leaves room for {1} HTTP connections instead of {2} (kv.http.max-connections); "
+        + "raise it with ulimit -n or LimitNOFILE";
+
+    [LogEvent(2472, "reason")]
+    public const string OutOfDescriptors = "out of file descriptors; retrying flushes and compactions: {0}";
+
+    [LogEvent(2473, "free", "needed")]
+    public const string DiskLow =
+        "the disk is nearly full: {0} MiB are free, and new values are refused until {1} MiB are "
+        + "(kv.storage.min-free-space). Delete keys or add space";
+
+    [LogEvent(2474, "free")]
+    public const string DiskRecovered = "the disk has {0} MiB free; accepting new values";
+
+    [LogEvent(2475, "reason")]
+    public const string SpaceNotFreed = "cannot free or reserve disk space: {0}";
 }

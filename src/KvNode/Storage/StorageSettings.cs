@@ -10,6 +10,9 @@ public sealed record StorageSettings
     /// <summary>Without <see cref="Fsync"/>, the time between two syncs of the journal.</summary>
     internal TimeSpan SyncInterval { get; init; } = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>New values are refused below this many free bytes on the disk.</summary>
+    internal long MinFreeSpace { get; init; }
+
     /// <summary>The size limit of a group commit, in bytes; a single entry may exceed it.</summary>
     public int GroupSize { get; init; } = 512 * 1024;
 
@@ -88,6 +91,7 @@ public sealed record StorageSettings
         {
             Fsync = reader.Choice("kv.storage.durability", ("fsync", true), ("async", false)),
             SyncInterval = reader.Duration("kv.storage.sync-interval", TimeSpan.FromMilliseconds(10)),
+            MinFreeSpace = reader.LargeSize("kv.storage.min-free-space", 0, 1L << 50),
             GroupSize = reader.Size("kv.storage.group-size", 1024, int.MaxValue),
             GroupDelay = reader.Duration("kv.storage.group-delay", TimeSpan.Zero),
             MemtableSize = reader.Size("kv.storage.memtable-size", 64 * 1024, int.MaxValue),

@@ -20,5 +20,11 @@ internal static class StorageMetrics
             () => store.Damage.Count,
             "{row}",
             "Damaged rows, and ranges of keys whose rows nobody can tell, in the entry table.");
+        meter.CreateObservableGauge(
+            "kv.disk.free", () => store.Space.Reading.Free, "By", "Free space on the disk of the state.");
+        meter.CreateObservableGauge(
+            "kv.disk.floor", () => store.Space.Reading.Floor.Bytes, "By", "Free space below which values are refused.");
+        meter.CreateObservableGauge(
+            "kv.disk.full", () => store.Space.Reading.Refusal is null ? 0 : 1, null, "1 while values are refused.");
     }
 }

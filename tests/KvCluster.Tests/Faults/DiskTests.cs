@@ -7,6 +7,8 @@ namespace KvCluster.Tests.Faults;
 
 public sealed class DiskTests
 {
+    private const HttpStatusCode Unavailable = HttpStatusCode.ServiceUnavailable;
+
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
     [Fact]
@@ -34,6 +36,38 @@ public sealed class DiskTests
         await node.WaitUntilReady();
         foreach (var key in (string[])["before", "after", .. acknowledged])
             Assert.Equal(HttpStatusCode.OK, (await client.Get(key)).Status);
+    }
+
+    [Fact]
+    public async Task At_the_floor_values_are_refused_and_deletes_make_room_even_after_the_last_byte_is_taken()
+    {
+        using var disk = new SmallDisk(128);
+        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        node.Launch($"127.0.0.1:{node.RemotePort}", "--set", "kv.storage.memtable-size=4MiB");
+        await node.WaitUntilReady();
+        using var client = new KvClient(node.Url);
+        await Eventually.Holds(
+            () => client.PutIf("If-None-Match: *", "kept", "v"), put => put.IsSuccess, "conditions work", Limit);
+        var count = 0;
+        while (await client.Put($"k{count++}", new string('x', 500_000)) is { Status: not Unavailable })
+            Assert.InRange(count, 0, 200);
+
+        disk.Fill();
+        await Eventually.Holds(
+            () => client.Put("new", "v"),
+            put => put.Status == Unavailable && put.Body.Contains("min-free-space", StringComparison.Ordinal),
+            "the refusal names the floor", Limit);
+        await node.WaitUntilReady();
+        for (var i = 1; i < count; i++)
+            await Eventually.Holds(() => client.Delete($"k{i}"), delete => delete.IsSuccess, $"k{i} is deleted", Limit);
+        await Eventually.Holds(
+            () => Task.FromResult(new DriveInfo(disk.Path).AvailableFreeSpace), free => free > count * 400_000L,
+            "the space of the values is free", Limit);
+        Assert.Equal(HttpStatusCode.Accepted, (await client.DeleteIf("If-Match: *", "k0")).Status);
+        Assert.Equal("v", (await client.Get("kept")).Body);
+
+        disk.Free();
+        await Eventually.Holds(() => client.Put("new", "v"), put => put.IsSuccess, "values are taken again", Limit);
     }
 
     [Theory]

@@ -14,14 +14,20 @@ internal sealed class SyncFault : IDisposable
 
     public static Task<SyncFault> Begin(int processId, string file, int count) => Begin(processId, [file], count);
 
+    public static Task<SyncFault> Begin(int processId, IEnumerable<string> files, int count) =>
+        Inject(processId, files, "fsync,fdatasync", $"error=EIO:when=1..{count}");
+
+    /// <summary>The files cannot even be opened, as if the process had no descriptor left.</summary>
+    public static Task<SyncFault> OfDescriptors(int processId, IEnumerable<string> files) =>
+        Inject(processId, files, "openat", "error=EMFILE");
+
     /// <summary>Returns when it is in force.</summary>
-    public static async Task<SyncFault> Begin(int processId, IEnumerable<string> files, int count)
+    private static async Task<SyncFault> Inject(int processId, IEnumerable<string> files, string calls, string how)
     {
         string[] arguments =
         [
             "-f", "-o", "/dev/null", .. files.SelectMany(file => (string[])["-P", file]),
-            "-e", "trace=fsync,fdatasync",
-            "-e", $"inject=fsync,fdatasync:error=EIO:when=1..{count}", "-p", $"{processId}",
+            "-e", $"trace={calls}", "-e", $"inject={calls}:{how}", "-p", $"{processId}",
         ];
         var fault = new SyncFault(
             Process.Start(new ProcessStartInfo("strace", arguments) { RedirectStandardError = true })!);

@@ -86,6 +86,38 @@ public sealed class SyncTests
         Assert.Empty(HistoryChecker.Objections(history.Operations));
     }
 
+    [Fact]
+    public async Task A_lack_of_descriptors_is_no_failed_sync_and_passes_without_a_loss()
+    {
+        using var cluster = await Cluster.Start(
+            1, [.. CrashSettings.RestlessStorage, "--set", "kv.storage.durability=async"]);
+        var node = cluster[0];
+        var history = new History();
+        await using var load = new LoadDriver([node.Url], history, quorum: (1, 1));
+        await load.WaitForProgress(50, Limit);
+
+        var (state, log) = (Path.Combine(node.DataFolder, "state"), Path.Combine(node.DataFolder, "journal.db-wal"));
+        using (await SyncFault.OfDescriptors(node.Process.Id, NextRows(state).Append(log)))
+        {
+            // By the last line writes have stopped, and more than one flush has failed.
+            foreach (var line in (string[])["out of file descriptors", "cannot sync the journal", "anew in 1600 ms"])
+            {
+                await Eventually.Holds(
+                    () => Task.FromResult(node.Process.Output), said => said.Contains(line, StringComparison.Ordinal),
+                    $"the log says '{line}'", Limit);
+            }
+        }
+
+        using var client = new KvClient(node.Url);
+        await Eventually.Holds(() => client.Put("after", "v"), answer => answer.IsSuccess, "writes go on", Limit);
+        await load.WaitForProgress(300, Limit);
+        await node.Kill();
+        await cluster.Restart(node);
+        await load.Stop();
+        await load.ReadAll();
+        Assert.Empty(HistoryChecker.Objections(history.Operations));
+    }
+
     /// <summary>The files that flushes will write: RocksDB numbers all that it makes.</summary>
     private static IEnumerable<string> NextRows(string state)
     {

@@ -6,7 +6,8 @@ namespace KvNode.Admin.Commands;
 /// Connection middleware that runs before HTTP. Marks connections beyond the limit, so that they can be refused with a
 /// reason, and detects a <c>pbm</c> of an earlier release.
 /// </summary>
-internal sealed class Clients(int most, TimeProvider time)
+/// <param name="maxOpen">Connections beyond this are closed without a reason.</param>
+internal sealed class Clients(int most, int maxOpen, TimeProvider time)
 {
     /// <summary>
     /// A current client sends its request within this time, even on a busy machine. A client of an earlier release
@@ -21,12 +22,20 @@ internal sealed class Clients(int most, TimeProvider time)
 
     private int _count;
 
+    /// <summary>Counts a connection until <see cref="Watch"/> is done with it. Only the accept loop calls it.</summary>
+    public bool TryAdd(ConnectionContext connection)
+    {
+        if (Volatile.Read(ref _count) >= maxOpen)
+            return false;
+        if (Interlocked.Increment(ref _count) > most)
+            connection.Features.Set(new OneTooMany(most));
+        return true;
+    }
+
     public ConnectionDelegate Watch(ConnectionDelegate serve) => async connection =>
     {
         try
         {
-            if (Interlocked.Increment(ref _count) > most)
-                connection.Features.Set(new OneTooMany(most));
             if (await WaitForRequestAsync(connection))
                 await serve(connection);
             else

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using System.Net.Sockets;
+using KvNode.Files;
 using KvNode.Settings;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
@@ -82,10 +83,11 @@ internal sealed class CommandServer : IAsyncDisposable
             ? literal
             : (await Dns.GetHostAddressesAsync(settings.Host)).MinBy(one => one.AddressFamily)!;
         var options = new KestrelServerOptions { AddServerHeader = false };
+        var clients = new Clients(settings.MaxClients, DescriptorBudget.OfProcess.Commands, time);
         options.Listen(address, settings.Port, listener =>
         {
             listener.Protocols = HttpProtocols.Http1;
-            listener.Use(new Clients(settings.MaxClients, time).Watch);
+            listener.Use(clients.Watch);
         });
         var limits = options.Limits;
         limits.KeepAliveTimeout = settings.IdleTimeout;
@@ -94,8 +96,8 @@ internal sealed class CommandServer : IAsyncDisposable
         var grace = settings.IdleTimeout > LeastGrace ? settings.IdleTimeout : LeastGrace;
         limits.MinResponseDataRate = new MinDataRate(limits.MinResponseDataRate!.BytesPerSecond, grace);
         var sockets = new SocketTransportOptions { CreateBoundListenSocket = end => Listen(end, grace) };
-        return new KestrelServer(
-            Options.Create(options), new SocketTransportFactory(Options.Create(sockets), loggers), loggers);
+        var transport = new CommandTransport(new SocketTransportFactory(Options.Create(sockets), loggers), clients);
+        return new KestrelServer(Options.Create(options), transport, loggers);
     }
 
     /// <summary>Enables TCP keep-alive, so that an endless command stops when its client silently vanishes.</summary>

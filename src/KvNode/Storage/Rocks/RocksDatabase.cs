@@ -15,7 +15,9 @@ internal sealed class RocksDatabase : IDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly RocksDb _db;
-    private readonly WriteOptions _withoutLog = new WriteOptions().DisableWal(1);
+    private readonly BackgroundErrors _errors;
+    private readonly RocksWrites _writes;
+    private readonly FlushOptions _retry = new FlushOptions().SetWaitForFlush(true);
     private readonly FlushOptions _flush = new FlushOptions().SetWaitForFlush(true);
 
     /// <summary>Counts the active users, plus one until the database is disposed.</summary>
@@ -28,6 +30,9 @@ internal sealed class RocksDatabase : IDisposable
     public RocksDatabase(RocksSettings settings)
     {
         Place = settings.Folder;
+        _errors = new BackgroundErrors(Place, RetryFlush, settings.Log);
+        _writes = new RocksWrites(_errors);
+        Native.Instance.rocksdb_flushoptions_set_allow_write_stall(_retry.Handle, 1);
         try
         {
             if (settings.IsExpected && !File.Exists(Path.Combine(settings.Folder, "CURRENT")))
@@ -40,6 +45,7 @@ internal sealed class RocksDatabase : IDisposable
 
             DiskSync.CreateFolder(settings.Folder);
             var (options, families) = (RocksOptions.Of(settings), RocksOptions.Families(settings));
+            _errors.ListenTo(options);
             _db = settings switch
             {
                 { SecondaryFolder: { } scratch } => RocksSecondary.Open(options, families, settings.Folder, scratch),
@@ -128,23 +134,31 @@ internal sealed class RocksDatabase : IDisposable
     /// Writes a batch atomically. It is durable after the next <see cref="Flush"/>; the journal replaces RocksDB's WAL.
     /// </summary>
     /// <exception cref="EntryTableException">Nothing was written.</exception>
-    public void Write(WriteBatch batch) => Work(db => db.Write(batch, _withoutLog), Refusal);
+    public void Write(WriteBatch batch) => Work(db => _writes.Write(db, batch), Refusal);
 
     /// <summary>Makes all earlier writes durable.</summary>
     /// <exception cref="EntryTableException">The writes may not be on disk.</exception>
-    public void Flush() => Work(
-        db =>
-        {
-            // RocksDb.Flush would flush only the default column family.
-            IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle, Index.Handle];
-            Native.Instance.rocksdb_flush_cfs(db.Handle, _flush.Handle, families, families.Length);
-        },
-        Refusal);
+    public void Flush() => FlushWith(_flush);
+
+    /// <summary>
+    /// Turns RocksDB's own compactions of the entries on or off. On a nearly full disk they would take the space that
+    /// deletes need, or stop all writes by falling behind.
+    /// </summary>
+    /// <exception cref="EntryTableException">The change may or may not be in force.</exception>
+    public void SetAutoCompaction(bool isOn)
+    {
+        _errors.IsDiskLow = !isOn;
+        Work(
+            db => Native.Instance.rocksdb_set_options_cf(
+                db.Handle, Entries.Handle, 1, ["disable_auto_compactions"], [isOn ? "false" : "true"]),
+            e => RocksFailure.Of(Place, e));
+    }
 
     /// <summary>Rewrites the files without their deleted rows.</summary>
+    /// <param name="rewritesAll">False spares the files of the last level that no newer file overlaps.</param>
     /// <param name="stop">Ends this compaction and all later ones of its kind.</param>
     /// <exception cref="EntryTableException">The files cannot be written.</exception>
-    public void Compact(CancellationToken stop)
+    public void Compact(bool rewritesAll, CancellationToken stop)
     {
         Flush();
         Work(
@@ -152,7 +166,8 @@ internal sealed class RocksDatabase : IDisposable
             {
                 using var ending = stop.Register(() => Native.Instance.rocksdb_disable_manual_compaction(db.Handle));
                 var options = Native.Instance.rocksdb_compactoptions_create();
-                Native.Instance.rocksdb_compactoptions_set_bottommost_level_compaction(options, ForceOptimized);
+                if (rewritesAll)
+                    Native.Instance.rocksdb_compactoptions_set_bottommost_level_compaction(options, ForceOptimized);
                 foreach (var family in (ColumnFamilyHandle[])[Entries, Index])
                     Native.Instance.rocksdb_compact_range_cf_opt(db.Handle, family.Handle, options, 0, 0, 0, 0);
                 Native.Instance.rocksdb_compactoptions_destroy(options);
@@ -213,9 +228,31 @@ internal sealed class RocksDatabase : IDisposable
         if (_users.IsSet)
             return;
         _users.Signal();
+        _errors.Dispose();
         // After a timeout the database stays open until the process exits: closing it while in use would crash.
         if (_users.Wait(Patience))
             _db.Dispose();
+    }
+
+    private void FlushWith(FlushOptions options) => Work(
+        db =>
+        {
+            // RocksDb.Flush would flush only the default column family.
+            IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle, Index.Handle];
+            Native.Instance.rocksdb_flush_cfs(db.Handle, options.Handle, families, families.Length);
+        },
+        Refusal);
+
+    private void RetryFlush()
+    {
+        try
+        {
+            FlushWith(_retry);
+        }
+        catch (EntryTableException)
+        {
+            // The database is closed or has another error, which every write and flush reports.
+        }
     }
 
     private void Work(Action<RocksDb> work, Func<RocksDbException, EntryTableException> failure)

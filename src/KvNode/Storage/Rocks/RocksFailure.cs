@@ -1,3 +1,4 @@
+using KvNode.Files;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
@@ -17,7 +18,8 @@ internal static class RocksFailure
 
     /// <summary>
     /// Translates a failure to write. RocksDB resumes by itself once a full disk has space again. After any other I/O
-    /// error the disk's contents are unknown, and after corruption RocksDB refuses all writes.
+    /// error the disk's contents are unknown, and after corruption RocksDB refuses all writes. Errors that
+    /// <see cref="BackgroundErrors"/> has cleared do not get here.
     /// </summary>
     public static EntryTableException OfWrite(string place, RocksDbException failure)
     {
@@ -28,19 +30,20 @@ internal static class RocksFailure
                 + "copies all that can be read, which takes as long as reading it", failure);
         }
 
-        return Is(failure, "IO error") && !IsFull(failure)
+        return Is(failure, "IO error") && !IsFull(failure.Message)
             ? new SyncFailedException($"cannot write {place}: {failure.Message}")
             : new EntryTableException(Describe(place, failure), failure);
     }
 
-    public static bool IsDamage(RocksDbException failure) => Is(failure, "Corruption");
+    public static bool IsDamage(RocksDbException failure) =>
+        Is(failure, "Corruption") && !DescriptorShortage.IsNamedIn(failure.Message);
 
-    private static string Describe(string place, RocksDbException failure) => IsFull(failure)
+    public static bool IsFull(string message) => message.Contains("No space left", StringComparison.Ordinal);
+
+    private static string Describe(string place, RocksDbException failure) => IsFull(failure.Message)
         ? $"cannot write {place}, the disk is full: {failure.Message}. A running node goes on "
         + "once there is space"
         : $"{place}: {failure.Message}";
-
-    private static bool IsFull(RocksDbException failure) => Is(failure, "No space left");
 
     private static bool Is(RocksDbException failure, string kind) =>
         failure.Message.Contains(kind, StringComparison.Ordinal);

@@ -62,11 +62,15 @@ internal static class RocksOptions
             .SetCreateMissingColumnFamilies()
             .SetMaxBackgroundCompactions(1)
             .SetMaxBackgroundFlushes(1)
+            .SetMaxOpenFiles(settings.MaxOpenFiles ?? -1)
             .SetBytesPerSync(WriteBackStep)
             .SetKeepLogFileNum(LogFiles)
             .SetStatsDumpPeriodSec(0)
             .SetManifestPreallocationSize(ManifestPreallocation)
             .SetDbWriteBufferSize((ulong)settings.WriteBuffer);
+        // Each shard of the cache of open files rounds its share up, and by default there are 64.
+        if (settings.MaxOpenFiles is not null)
+            Native.Instance.rocksdb_options_set_table_cache_numshardbits(options.Handle, 2);
         // Without atomic flush, the journal could be trimmed while one column family is still only in memory.
         Native.Instance.rocksdb_options_set_atomic_flush(options.Handle, 1);
         var env = Native.Instance.rocksdb_create_default_env();

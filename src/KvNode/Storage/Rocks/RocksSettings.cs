@@ -21,6 +21,9 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>Added to the nice value of the compaction thread, by the first state that the process opens.</summary>
     public int CompactionNice { get; init; }
 
+    /// <summary>How many files stay open; null = all.</summary>
+    public int? MaxOpenFiles { get; init; }
+
     /// <summary>Receives the progress of a rescue, which can be slow.</summary>
     public ILoggingAdapter Log { get; init; } = NoLogger.Instance;
 }

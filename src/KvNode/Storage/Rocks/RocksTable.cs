@@ -97,7 +97,14 @@ internal sealed class RocksTable : IDirectTable
 
     public void ForgetLost() => _meta.ForgetLost();
 
-    public void Reclaim(CancellationToken stop) => _database.Compact(stop);
+    public void Reclaim(CancellationToken stop) => _database.Compact(rewritesAll: true, stop);
+
+    /// <summary>Frees the space of values that were deleted or overwritten.</summary>
+    /// <exception cref="EntryTableException">Some of the space may still be in use.</exception>
+    public void DropReplaced(CancellationToken stop) => _database.Compact(rewritesAll: false, stop);
+
+    /// <inheritdoc cref="RocksDatabase.SetAutoCompaction"/>
+    public void SetAutoCompaction(bool isOn) => _database.SetAutoCompaction(isOn);
 
     /// <inheritdoc cref="RocksDatabase.Save"/>
     public void Save(string folder) => _database.Save(folder);

@@ -49,6 +49,10 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
             if (!TrySyncLog(path + "-wal"))
                 DiskSync.SyncFolder(Path.GetDirectoryName(path)!);
         }
+        catch (IOException e) when (DescriptorShortage.Caused(e))
+        {
+            throw new EntryTableException(e.Message, e);
+        }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new SyncFailedException(e.Message);

@@ -1,0 +1,32 @@
+using Microsoft.AspNetCore.Connections;
+
+namespace KvHttp.Connections;
+
+/// <summary>An open connection, as the <see cref="ConnectionLimit"/> sees it.</summary>
+internal sealed class ConnectionSlot(ConnectionContext connection, ConnectionLimit limit, TimeProvider time)
+{
+    private const long Busy = long.MaxValue;
+
+    private long _idleSince = time.GetTimestamp();
+    private volatile bool _isSpare;
+
+    public ConnectionContext Connection => connection;
+
+    public ConnectionLimit Limit => limit;
+
+    /// <summary>Whether the connection is beyond the limit.</summary>
+    public bool IsSpare
+    {
+        get => _isSpare;
+        set => _isSpare = value;
+    }
+
+    /// <summary>A timestamp; later than any other while a request is in progress, however silent that is.</summary>
+    public long IdleSince => Volatile.Read(ref _idleSince);
+
+    public bool IsIdleFor(TimeSpan span) => IdleSince is not Busy and var since && time.GetElapsedTime(since) >= span;
+
+    public void BeginRequest() => Volatile.Write(ref _idleSince, Busy);
+
+    public void EndRequest() => Volatile.Write(ref _idleSince, time.GetTimestamp());
+}

@@ -1,0 +1,48 @@
+using System.Runtime.InteropServices;
+
+namespace KvNode.Files;
+
+/// <summary>
+/// Divides the limit on open files, so that clients cannot take what the node needs itself. The runtime needs
+/// descriptors even to start a thread or to load an assembly.
+/// </summary>
+internal sealed record DescriptorBudget(int Limit)
+{
+    /// <summary>Two for each assembly, and some for the journal, the log and the small files.</summary>
+    private const int Runtime = 480;
+
+    /// <summary>From this limit on, the state keeps all its files open, which spares each lookup a cache.</summary>
+    private const int Ample = 16_384;
+
+    private const int MinShare = 16;
+
+    /// <summary>By the soft limit, which the runtime has raised to the hard one.</summary>
+    public static DescriptorBudget OfProcess { get; } = new(ReadLimit());
+
+    /// <summary>How many files RocksDB may keep open; null = all.</summary>
+    public int? StateFiles => Limit < Ample ? State : null;
+
+    /// <summary>Connections to the <c>pbm</c> port.</summary>
+    public int Commands => Math.Max(MinShare, Limit / 25);
+
+    /// <summary>HTTP connections, including the spare ones.</summary>
+    public int Http => Math.Max(MinShare, Limit - Runtime - State - Peers - Commands);
+
+    private int State => Limit / (Limit < Ample ? 8 : 4);
+
+    /// <summary>Connections to other nodes and to PostgreSQL, and files of hints.</summary>
+    private int Peers => Limit / 12;
+
+    private static int ReadLimit()
+    {
+        // RLIMIT_NOFILE
+        var resource = OperatingSystem.IsLinux() ? 7 : 8;
+        var softAndHard = new nuint[2];
+        return OperatingSystem.IsWindows() || GetLimit(resource, softAndHard) != 0
+            ? int.MaxValue
+            : int.CreateSaturating(softAndHard[0]);
+    }
+
+    [DllImport("libc", EntryPoint = "getrlimit")]
+    private static extern int GetLimit(int resource, [Out] nuint[] limits);
+}

@@ -1,0 +1,24 @@
+using KvNode.Files;
+
+namespace KvNode.Storage.Space;
+
+/// <summary>The disk of a data folder. Sizes are in bytes; every member may throw <see cref="IOException"/>.</summary>
+internal sealed class DataDisk(FolderFiles files)
+{
+    private readonly DriveInfo _drive = new(Path.GetFullPath(files.Folder));
+
+    public long Size => _drive.TotalSize;
+
+    public long Free => _drive.AvailableFreeSpace;
+
+    /// <summary>The space that is held back for deletes, in case another program fills the disk.</summary>
+    public long Ballast => new FileInfo(files.Ballast) is { Exists: true } file ? file.Length : 0;
+
+    public void KeepBallast(long size)
+    {
+        using var file = File.OpenHandle(files.Ballast, FileMode.Create, FileAccess.Write, preallocationSize: size);
+        RandomAccess.SetLength(file, size);
+    }
+
+    public void ReleaseBallast() => File.Delete(files.Ballast);
+}

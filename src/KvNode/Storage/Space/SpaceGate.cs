@@ -1,0 +1,68 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+
+namespace KvNode.Storage.Space;
+
+/// <summary>
+/// Stands between the partitions, which must not wait for the disk, and the <see cref="SpaceWatcher"/>, which measures
+/// it. Without a watcher it admits everything. Thread-safe.
+/// </summary>
+internal sealed class SpaceGate
+{
+    /// <summary>The disk is measured after so many bytes, since fast writers would outrun a timer.</summary>
+    private const long MeasureEvery = 1 << 20;
+
+    private volatile SpaceReading _reading = new(SpaceLevel.Enough, 0, new SpaceFloor(0));
+    private volatile bool _isDeleteWanted;
+    private long _admitted;
+    private long _deletes;
+
+    public IActorRef Watcher { get; set; } = ActorRefs.Nobody;
+
+    public SpaceReading Reading
+    {
+        get => _reading;
+        set => _reading = value;
+    }
+
+    /// <summary>Whether a delete or a promise has arrived since space ran low.</summary>
+    public bool IsDeleteWanted
+    {
+        get => _isDeleteWanted;
+        set => _isDeleteWanted = value;
+    }
+
+    /// <summary>Tombstones and purges that the state has taken.</summary>
+    public long Deletes => Volatile.Read(ref _deletes);
+
+    /// <param name="entry">The entry that the request would journal.</param>
+    /// <returns>Null if it may.</returns>
+    public string? Refusal(ReplicaRequest request, Entry entry)
+    {
+        var (reading, size) = (_reading, entry.Value.Length);
+        if (!SpaceFloor.Admits(reading.Level, request))
+            return reading.Refusal;
+        var isFirstDelete = reading.Level != SpaceLevel.Enough && entry.IsTombstone && !_isDeleteWanted;
+        if (isFirstDelete)
+            _isDeleteWanted = true;
+        if (isFirstDelete || Interlocked.Add(ref _admitted, size) % MeasureEvery < size)
+            Watcher.Tell(SpaceWatcher.Measure.Instance, ActorRefs.NoSender);
+        return null;
+    }
+
+    public void OnStored(Entry entry)
+    {
+        if (entry is { IsTombstone: true, IsPromise: false })
+            Interlocked.Increment(ref _deletes);
+    }
+}
+
+/// <param name="Free">In bytes, less what the ballast lacks of its size.</param>
+internal sealed record SpaceReading(SpaceLevel Level, long Free, SpaceFloor Floor)
+{
+    public string? Refusal { get; } = Level == SpaceLevel.Enough
+        ? null
+        : $"the disk is nearly full: {Free >> 20} MiB are free, and new values are refused until "
+        + $"{Floor.ResumeAt >> 20} MiB are (kv.storage.min-free-space). Delete keys or add space";
+}

@@ -1,0 +1,17 @@
+using KvNode.Files;
+
+namespace KvNode.Tests.Files;
+
+public sealed class DescriptorBudgetTests
+{
+    [Theory]
+    [InlineData(1024, 291, 128)]
+    [InlineData(4096, 2600, 512)]
+    [InlineData(16_384, 9788, null)]
+    public void Clients_get_what_the_node_does_not_need(int limit, int http, int? stateFiles) =>
+        Assert.Equal((http, stateFiles), (new DescriptorBudget(limit).Http, new DescriptorBudget(limit).StateFiles));
+
+    [Fact]
+    public void The_limit_is_that_of_the_process() => Assert.Matches(
+        $"Max open files +{DescriptorBudget.OfProcess.Limit} ", File.ReadAllText("/proc/self/limits"));
+}

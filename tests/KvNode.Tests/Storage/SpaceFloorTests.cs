@@ -1,0 +1,52 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Storage.Space;
+
+namespace KvNode.Tests.Storage;
+
+public sealed class SpaceFloorTests
+{
+    private static readonly Entry Value = Entry.Put(Key.FromUtf8("k"u8), new Version(2), new byte[1]);
+
+    [Fact]
+    public void Values_of_clients_hints_and_repairs_stop_at_the_floor() =>
+        Assert.All(Arrivals(Value), request => Assert.Equal(SpaceLevel.Enough, LastLevelFor(request)));
+
+    [Fact]
+    public void Write_backs_and_lifts_go_on_to_half_of_it() =>
+        Assert.Equal(SpaceLevel.Low, LastLevelFor(new WriteReplica(Value, IsWriteBack: true)));
+
+    [Fact]
+    public void Tombstones_promises_and_purges_never_stop()
+    {
+        ReplicaRequest[] requests =
+        [
+            .. Arrivals(Value.Expire()), new PrepareReplica(Value.Key, Value.Version, Version.None),
+            new PurgeReplica(Value.Key, Value.Version),
+        ];
+
+        Assert.All(requests, request => Assert.Equal(SpaceLevel.Critical, LastLevelFor(request)));
+    }
+
+    [Fact]
+    public void Values_resume_only_somewhat_above_the_floor_which_is_at_most_half_the_disk()
+    {
+        var floor = SpaceFloor.Of(configured: 5000, diskSize: 3200);
+
+        Assert.Equal(SpaceLevel.Enough, floor.Next(SpaceLevel.Enough, 1600));
+        Assert.Equal(SpaceLevel.Low, floor.Next(SpaceLevel.Enough, 1599));
+        Assert.Equal(SpaceLevel.Critical, floor.Next(SpaceLevel.Low, 799));
+        Assert.Equal(SpaceLevel.Low, floor.Next(SpaceLevel.Critical, 1699));
+        Assert.Equal(SpaceLevel.Enough, floor.Next(SpaceLevel.Low, 1700));
+    }
+
+    private static ReplicaRequest[] Arrivals(Entry entry) =>
+    [
+        new WriteReplica(entry), new WriteReplica(entry, IsWriteBack: true) { RingId = 7 },
+        new RepairReplica(entry, Version.None),
+    ];
+
+    private static SpaceLevel LastLevelFor(ReplicaRequest request) =>
+        Enum.GetValues<SpaceLevel>().Last(level => SpaceFloor.Admits(level, request));
+}
