@@ -13,9 +13,13 @@ internal sealed class KestrelConfiguration(
     HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, ConnectionLimit limit,
     Func<Exchange> newExchange)
 {
+    /// <summary>Unread or unsent bytes at which a connection pauses. By default it reads 1 MiB ahead.</summary>
+    private const int BufferSize = 16 * 1024;
+
     public void Configure(SocketTransportOptions options)
     {
-        options.CreateBoundListenSocket = BoundTo;
+        options.CreateBoundListenSocket = endPoint => LimitUnsent(BoundTo(endPoint));
+        options.MaxReadBufferSize = options.MaxWriteBufferSize = BufferSize;
         // Saves two thread changes per request. Sockets complete on the thread pool, so no route runs on their thread.
         options.UnsafePreferInlineScheduling = true;
     }
@@ -48,6 +52,26 @@ internal sealed class KestrelConfiguration(
         endPoint.Use(connections.Count);
         endPoint.Use(HalfClose.Allow);
         endPoint.Use(Exchange.Each(newExchange));
+    }
+
+    /// <summary>
+    /// Linux would buffer megabytes for each slow reader, at the container's expense. Unlike a smaller send buffer,
+    /// TCP_NOTSENT_LOWAT leaves the window alone. Accepted sockets inherit it.
+    /// </summary>
+    private static Socket LimitUnsent(Socket listener)
+    {
+        const int NotSentLowWater = 25;
+        try
+        {
+            if (OperatingSystem.IsLinux())
+                listener.SetRawSocketOption((int)ProtocolType.Tcp, NotSentLowWater, BitConverter.GetBytes(BufferSize));
+        }
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.ProtocolOption)
+        {
+            // A sandbox's network stack may lack the option; its own buffer sizes apply then.
+        }
+
+        return listener;
     }
 
     private Socket BoundTo(EndPoint endPoint) =>

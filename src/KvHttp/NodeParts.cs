@@ -2,14 +2,15 @@ using System.Diagnostics.Metrics;
 using Akka.Actor;
 using KvHttp.Reports;
 using KvHttp.Traffic;
+using KvMessages.Client;
 
 namespace KvHttp;
 
 /// <summary>The parts of the node that the listener uses.</summary>
 public sealed record NodeParts
 {
-    /// <summary>Answers a <see cref="KvMessages.Client.ClientRequest"/> with a
-    /// <see cref="KvMessages.Client.ClientReply"/>.</summary>
+    /// <summary>Answers a <see cref="ClientRequest"/> with a
+    /// <see cref="ClientReply"/>.</summary>
     public required IActorRef Front { get; init; }
 
     /// <summary>Answers a <see cref="KvMessages.Admin.AdminRequest"/> with its report.</summary>
@@ -22,6 +23,9 @@ public sealed record NodeParts
 
     /// <summary>The node's meter; the listener adds its request metrics.</summary>
     public required Meter Meter { get; init; }
+
+    /// <summary>Bounds the bodies and responses in flight; beyond it, requests get 503.</summary>
+    public MemoryBudget Memory { get; init; } = new(long.MaxValue);
 
     /// <summary>
     /// Queues the writing of an entity's response. That never blocks, and the connection's next request goes on in the

@@ -18,8 +18,8 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 
     public void Map(NodeParts node)
     {
-        var entity = new EntityRoute(settings, node.Front, node.QueueResponse, log);
-        var range = new RangeRoute(settings, node.Front, log);
+        var entity = new EntityRoute(settings, node.Front, node.Memory, node.QueueResponse, log);
+        var range = new RangeRoute(settings, node.Front, node.Memory, log);
         var admin = new AdminRoute(settings, node.Reporter, node.Health, log);
         var health = new HealthRoute(settings, node.Health);
         var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());

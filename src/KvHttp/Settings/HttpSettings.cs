@@ -89,6 +89,12 @@ public sealed record HttpSettings
     /// <summary>How long a client may stay below <see cref="MinDataRate"/>; more than a second.</summary>
     public TimeSpan MinDataRateGrace { get; init; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>How long a client may take per MiB of a value while others are refused for lack of memory.</summary>
+    public TimeSpan SlowTransfer { get; init; } = TimeSpan.FromSeconds(3);
+
+    /// <summary>Bytes per second at which the bodies of refused requests are discarded.</summary>
+    public long DiscardRate { get; init; } = 32 << 20;
+
     /// <summary>Adds a <c>Server-Timing</c> header to each answer.</summary>
     public bool ServerTiming { get; init; }
 

@@ -14,15 +14,17 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="ClientRequest.Condition"/>
     public Condition? Condition { get; init; }
 
-    public ClientRequest ToRequest(ReadOnlyMemory<byte> value) => Operation switch
+    public ClientRequest ToRequest(ReadOnlyMemory<byte> value, MemoryLease memory) => Operation switch
     {
         Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt)
         {
             Given = Given,
             TimeToLive = TimeToLive,
             Condition = Condition,
+            Memory = memory,
         },
-        Operation.Delete => new DeleteEntity(Key, Quorum, Timeout) { Given = Given, Condition = Condition },
-        _ => new GetEntity(Key, Quorum, Timeout) { Given = Given },
+        Operation.Delete =>
+            new DeleteEntity(Key, Quorum, Timeout) { Given = Given, Condition = Condition, Memory = memory },
+        _ => new GetEntity(Key, Quorum, Timeout) { Given = Given, Memory = memory },
     };
 }

@@ -19,7 +19,7 @@ namespace KvHttp.Store;
 /// </summary>
 /// <param name="queue">Queues the writing of a response.</param>
 internal sealed class EntityRoute(
-    HttpSettings settings, IActorRef front, Action<IThreadPoolWorkItem> queue, ILogger log)
+    HttpSettings settings, IActorRef front, MemoryBudget memory, Action<IThreadPoolWorkItem> queue, ILogger log)
 {
     /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
@@ -28,7 +28,8 @@ internal sealed class EntityRoute(
     private readonly EntityCheck _check = new(settings);
     private readonly LoadGate _reads = new(settings.MaxInFlight, settings.OverloadWait);
     private readonly LoadGate _writes = new(settings.MaxInFlight, settings.OverloadWait);
-    private readonly ProblemDocument _tooLarge = Problems.TooLarge(settings.MaxValueSize);
+    private readonly DiscardPace _discards = new(settings);
+    private readonly BodyReader _bodies = new(settings, memory);
     private readonly ProblemDocument _noReads = Overloaded(settings, isWrite: false);
     private readonly ProblemDocument _noWrites = Overloaded(settings, isWrite: true);
 
@@ -39,24 +40,38 @@ internal sealed class EntityRoute(
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions options)
     {
-        byte[]? value = [];
-        // Without the length check, an Upgrade header would make the connection's next bytes this request's body.
-        if (options.Operation == Operation.Put && context.Request.Headers.ContentLength != 0)
-            value = await BodyReader.ReadAsync(context.Request.BodyReader, settings.MaxValueSize);
-        if (value is null)
+        using var lease = memory.Lease();
+        // Besides the value, each replica's message or journal event holds a copy.
+        var (value, problem) = options.Operation == Operation.Put
+            ? await _bodies.ReadAsync(context.Request, lease, copies: 1 + options.Quorum.From)
+            : new BodyReader.Body([]);
+        if (problem is not null)
         {
-            await context.RefuseAsync(_tooLarge);
+            lease.Resize(0);
+            await context.RefuseAsync(problem);
+            if (context.Request is { ContentLength: > MemoryBudget.SmallValue and var unread, Headers.Expect.Count: 0 })
+                await _discards.WaitAsync(unread);
             return;
         }
 
-        var request = options.ToRequest(value);
+        var request = options.ToRequest(value, lease);
         if (Spans.AreWanted)
             request = request with { Span = Exchange.Of(context).Span };
         var isRead = options.Operation == Operation.Get;
-        if (await AskAsync(isRead ? _reads : _writes, request) is { } reply)
-            await EntityReply.WriteAsync(context, request, reply, _time);
-        else
+        var reply = await AskAsync(isRead ? _reads : _writes, request);
+        if (reply is null)
             await context.RefuseAsync(isRead ? _noReads : _noWrites);
+        else if (reply is Found { Entry.Value.Length: > MemoryBudget.SmallValue } large)
+            await SendLargeAsync(context, request, large);
+        else
+            await EntityReply.WriteAsync(context, request, reply, _time);
+    }
+
+    private async ValueTask SendLargeAsync(HttpContext context, ClientRequest request, Found found)
+    {
+        using var transfer = new SlowTransfer(memory, settings, found.Entry.Value.Length);
+        await using var cutOff = transfer.CutOff.Register(context.Abort);
+        await EntityReply.WriteAsync(context, request, found, _time);
     }
 
     /// <returns>Null when the node is overloaded.</returns>

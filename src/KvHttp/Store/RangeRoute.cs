@@ -16,7 +16,7 @@ namespace KvHttp.Store;
 /// sent, so a slow client holds one chunk in memory. Any failure after the response has started aborts the connection,
 /// so that a partial range never looks complete.
 /// </summary>
-internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger log)
+internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryBudget memory, ILogger log)
 {
     /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
@@ -33,7 +33,12 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
 
     private async ValueTask AnswerAsync(HttpContext context, RangeEntities request, RangeForm form)
     {
-        var reply = await AskAsync(front, request, request);
+        using var lease = memory.Lease();
+        request = request with { Memory = lease };
+        // The values' sizes are unknown until the first chunk is there.
+        var reply = lease.TryGrowTo(ChargeOf(request, settings.MaxValueSize))
+            ? await AskAsync(front, request, request)
+            : new Unavailable(MemoryLease.Refusal, settings.RetryAfter);
         if (reply is not RangeChunk first)
         {
             await EntityReply.WriteAsync(context, request, reply, settings.TimeProvider);
@@ -94,8 +99,11 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
     {
         var writer = new RangeWriter(context.Response.BodyWriter, form);
         using var patience = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
-        for (var chunk = first; await TrySendAsync(context, chunk, writer, patience);)
+        for (var chunk = first; ;)
         {
+            request.Memory!.Resize(ChargeOf(request, chunk.Entries.Sum(entry => (long)entry.Value.Length)));
+            if (!await TrySendAsync(context, chunk, writer, patience))
+                return false;
             if (chunk.IsLast)
                 return true;
             var reply = await AskAsync(first.Stream, NextChunk.Instance, request);
@@ -108,9 +116,10 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, ILogger
 
             chunk = next;
         }
-
-        return false;
     }
+
+    /// <summary>A range holds its chunk, the chunk's text, and a page from each node that it reads.</summary>
+    private static long ChargeOf(RangeEntities request, long chunkSize) => chunkSize * (2 + request.Quorum.From);
 
     /// <returns>False when the client has gone.</returns>
     private async ValueTask<bool> TrySendAsync(

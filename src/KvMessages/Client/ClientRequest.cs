@@ -25,6 +25,9 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     /// write with a condition uses the ring's default quorum, whatever the request names.
     /// </summary>
     public Condition? Condition { get; init; }
+
+    /// <summary>Pays for the request's values until its coordinator has ended; null = they are not charged.</summary>
+    public MemoryLease? Memory { get; init; }
 }
 
 /// <param name="ExpiresAt">When the value expires, in milliseconds since the Unix epoch; null = never.</param>

@@ -3,7 +3,6 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
 using KvNode.Membership;
-using KvNode.Peers.Health;
 using KvNode.Requests;
 using KvNode.Ring;
 
@@ -136,7 +135,18 @@ internal sealed class BallotCoordinator : UntypedActor
             Refuse("this node has not heard from another one since its start, or is still catching up with their time");
         else if (!_plan.IsClosing && _plan.Node.IsContended(Key) && Now < (_yieldsUntil ??= Now + Settings.Patience))
             _alarm.Set(BallotPause.Shortest, Begin);
-        else if (condition is not null && !_plan.Node.IsLikely(Key, condition))
+        else if (condition is not null)
+            ReadOrPrepare(condition);
+        else
+            Prepare();
+    }
+
+    private void ReadOrPrepare(Condition condition)
+    {
+        var isLikely = _plan.Node.IsLikely(Key, condition, out var held);
+        if (!_plan.TryCharge(held))
+            Refuse(MemoryLease.Refusal);
+        else if (!isLikely)
             _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(TimeLeft, _span), Self, _shared));
         else
             Prepare();
@@ -145,10 +155,12 @@ internal sealed class BallotCoordinator : UntypedActor
     private void OnRead(ClientReply read)
     {
         var state = See((read as Found)?.Entry.Tag, read.Acks, read.From);
-        if (_plan.Request.Condition!.Holds(state.Tag))
+        if (!_plan.Request.Condition!.Holds(state.Tag))
+            Answer(state);
+        else if (_plan.TryCharge((read as Found)?.Entry))
             Prepare();
         else
-            Answer(state);
+            Refuse(MemoryLease.Refusal);
     }
 
     private ConditionFailed See(Version? tag, int acks, int from) =>
@@ -159,9 +171,9 @@ internal sealed class BallotCoordinator : UntypedActor
         var ring = _shared.Ring;
         var acceptors = Acceptors.Of(ring, Key.Partition, _shared.Settings, _plan.IsClosing);
         // A ballot without a chance would leave promises that nobody can close.
-        if (!acceptors.IsMajority(position => WhyDown(acceptors.Nodes[position]) is null))
+        if (!acceptors.IsMajority(position => _plan.Node.WhyDown(acceptors.Nodes[position]) is null))
         {
-            Fail(string.Join("; ", acceptors.Nodes.Select(WhyDown).OfType<string>()));
+            Fail(string.Join("; ", acceptors.Nodes.Select(_plan.Node.WhyDown).OfType<string>()));
             return;
         }
 
@@ -244,10 +256,6 @@ internal sealed class BallotCoordinator : UntypedActor
         _isVoting = false;
         _alarm.Set(pause, Begin);
     }
-
-    private string? WhyDown(RingMember node) => _shared.Peers[node].Condition is (HealthState.Open, var reason, _)
-        ? $"{node.Address}: {reason ?? "is down"}"
-        : null;
 
     private string WhyLate()
     {

@@ -34,6 +34,10 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
     public GetEntity ToRead(TimeSpan timeout, Activity? span) =>
         new(Request.Key, default, timeout) { Given = Request.Given, Span = span };
 
+    /// <summary>Charges the key's stored value, which each replica sends with its promise.</summary>
+    public bool TryCharge(Entry? stored) =>
+        stored is null || Request.Memory?.TryGrowTo((1L + Request.Quorum.From) * stored.Value.Length) != false;
+
     public Props ToProps() => Props.CreateBy(this);
 
     public ActorBase Produce() => new BallotCoordinator(this);

@@ -1,8 +1,10 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
+using KvNode.Peers.Health;
 using KvNode.Replica;
 using KvNode.Requests;
+using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.Ballots;
@@ -16,6 +18,10 @@ internal sealed record Balloting(
 {
     public KeyTurns Turns { get; } = new();
 
+    public string? WhyDown(RingMember node) => Shared.Peers[node].Condition is (HealthState.Open, var reason, _)
+        ? $"{node.Address}: {reason ?? "is down"}"
+        : null;
+
     /// <summary>Whether the key has an open promise here to another node, whose ballot a new one would stop.</summary>
     public bool IsContended(Key key) =>
         Promises.Of(key) is { } open && open.Ballot.Node != Shared.Peers.Self.Member.Ordinal;
@@ -24,11 +30,13 @@ internal sealed record Balloting(
     /// Whether this node's copy suggests that the condition holds. If not, a quorum read may refuse the write for less
     /// than a ballot costs. It may block.
     /// </summary>
-    public bool IsLikely(Key key, Condition condition)
+    /// <param name="held">This node's copy, if it has one at hand.</param>
+    public bool IsLikely(Key key, Condition condition, out Entry? held)
     {
+        held = null;
         try
         {
-            return State.TryFind(key, Version.None, out var held)
+            return State.TryFind(key, Version.None, out held)
                 && condition.Holds(held?.IsLiveAt(Shared.Clock.Expiry.Now) == true ? held.Tag : null);
         }
         catch (EntryTableException)

@@ -29,11 +29,11 @@ internal sealed class Coordinators : ICoordinators
     {
         var parent = _parent ??= new RequestParent(front);
         if (request is GetEntity get)
-            parent.Spawn(ReadCoordinator.Props(get, replyTo, _shared));
+            parent.Spawn(ReadCoordinator.Props(get, replyTo, _shared), held: request.Memory?.Share());
         else if (request.Condition is null)
-            StartWrite(WriteCoordinator.Props(request, replyTo, _shared));
+            StartWrite(request, WriteCoordinator.Props(request, replyTo, _shared));
         else
-            StartWrite(new BallotPlan(request, replyTo, _ballots).ToProps());
+            StartWrite(request, new BallotPlan(request, replyTo, _ballots).ToProps());
     }
 
     public void StopAll() => _parent?.Stop();
@@ -41,9 +41,10 @@ internal sealed class Coordinators : ICoordinators
     public Props OfRange(RangeEntities range, IActorRef replyTo) =>
         RangeCoordinator.Props(range, replyTo, _shared, _ranges);
 
-    private void Finish(UnfinishedWrite write) =>
-        StartWrite(new BallotPlan(write.Request, write.ReplyTo, _ballots) { Unfinished = write }.ToProps());
+    private void Finish(UnfinishedWrite write) => StartWrite(
+        write.Request, new BallotPlan(write.Request, write.ReplyTo, _ballots) { Unfinished = write }.ToProps());
 
     /// <summary>The clock may have to save its ceiling before it stamps, which blocks.</summary>
-    private void StartWrite(Props coordinator) => _parent!.Spawn(coordinator, mayBlock: true);
+    private void StartWrite(ClientRequest request, Props coordinator) =>
+        _parent!.Spawn(coordinator, mayBlock: true, request.Memory?.Share());
 }

@@ -12,6 +12,7 @@ using KvNode.Remoting.Sockets;
 using KvNode.Requests;
 using KvNode.Settings;
 using KvNode.Storage;
+using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
 
@@ -51,6 +52,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Health = new NodeHealth(node.Status),
             Traffic = traffic,
             Meter = node.Meter,
+            Memory = node.ClientMemory,
             QueueResponse = static response => ReaderThread.Queue(response),
         };
         var server = await KvHttpServer.StartAsync(ServerSettings(), parts, node.Loggers);
@@ -76,19 +78,33 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             ? $"http://{settings.Host}:{server.Port}"
             : server.Urls[0];
 
-    private (int Regular, int Spare) ConnectionsWithin(DescriptorBudget budget)
+    private (int Regular, int Spare) ConnectionsWithin(DescriptorBudget budget, ListenerSettings http)
     {
-        var spare = Math.Min(settings.Http.SpareConnections, budget.Http / 4);
-        var regular = Math.Min(settings.Http.MaxConnections, budget.Http - spare);
-        if (regular < settings.Http.MaxConnections)
-            node.System.Log.Warning(StorageEvents.FewDescriptors, budget.Limit, regular, settings.Http.MaxConnections);
+        var spare = Math.Min(http.SpareConnections, budget.Http / 4);
+        var regular = Math.Min(http.MaxConnections, budget.Http - spare);
+        if (regular < http.MaxConnections)
+            node.System.Log.Warning(StorageEvents.FewDescriptors, budget.Limit, regular, http.MaxConnections);
         return (regular, spare);
+    }
+
+    private ListenerSettings WithinMemory(ListenerSettings http, MemorySettings memory)
+    {
+        var log = node.Loggers.CreateLogger<HttpStartup>();
+        if (http.MaxValueSize > memory.MaxValueSize)
+            NodeLog.ValuesDoNotFit(log, http.MaxValueSize, memory.InFlight, memory.MaxValueSize);
+        if (http.MaxConnections > memory.MaxConnections)
+            NodeLog.ConnectionsDoNotFit(log, memory.MaxConnections, http.MaxConnections);
+        return http with
+        {
+            MaxValueSize = Math.Min(http.MaxValueSize, memory.MaxValueSize),
+            MaxConnections = Math.Min(http.MaxConnections, memory.MaxConnections),
+        };
     }
 
     private HttpSettings ServerSettings()
     {
-        var http = settings.Http;
-        var connections = ConnectionsWithin(DescriptorBudget.OfProcess);
+        var http = WithinMemory(settings.Http, settings.Memory);
+        var connections = ConnectionsWithin(DescriptorBudget.OfProcess, http);
         return new HttpSettings
         {
             NodesInRing = () => replication.Ring.Members.Length,
@@ -115,6 +131,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             IdleStopTimeout = settings.IdleStopTimeout,
             MinDataRate = http.MinDataRate,
             MinDataRateGrace = http.MinDataRateGrace,
+            DiscardRate = settings.Memory.DiscardRate,
+            SlowTransfer = settings.Memory.SlowTransfer,
             ServerTiming = http.ServerTiming,
         };
     }

@@ -32,4 +32,13 @@ internal static partial class NodeLog
     [LoggerMessage(
         9, LogLevel.Warning, "These keys are not known, and do nothing but where others refer to them:\n{Keys}")]
     public static partial void Unused(ILogger log, string keys);
+
+    [LoggerMessage(1021, LogLevel.Warning,
+        "kv.http.max-value-size is {Configured} bytes, but kv.memory.in-flight ({Budget} bytes) fits values of only "
+        + "{Allowed} bytes. Longer ones get 413. Give the node more memory, or lower kv.http.max-value-size")]
+    public static partial void ValuesDoNotFit(ILogger log, int configured, long budget, int allowed);
+
+    [LoggerMessage(1022, LogLevel.Information,
+        "Memory limits this node to {Allowed} connections; kv.http.max-connections is {Configured}")]
+    public static partial void ConnectionsDoNotFit(ILogger log, int allowed, int configured);
 }

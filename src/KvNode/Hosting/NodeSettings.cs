@@ -75,6 +75,8 @@ public sealed record NodeSettings
 
     internal BindSettings Bind { get; init; } = new();
 
+    internal MemorySettings Memory { get; init; } = MemorySettings.Default;
+
     internal BallotSettings Ballots { get; init; } = new();
 
     /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
@@ -137,8 +139,15 @@ public sealed record NodeSettings
             reader.Fault(DataKey, $"{DataKey} is empty");
         reader.ThrowIfFaulty();
         RingAddresses.Check(settings, reader);
+        return settings.WithMemory(reader);
+    }
+
+    private NodeSettings WithMemory(SettingsReader reader)
+    {
+        var memory = MemorySettings.Read(reader, Http, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
         reader.ThrowIfFaulty();
-        return settings;
+        // The journal must queue what the budgets admit, or admitted writes would fail with an unknown outcome.
+        return this with { Memory = memory, Storage = Storage with { AdmittedBytes = memory.InFlight } };
     }
 
     private static string TextOf(TimeSpan? duration) => duration is { } some ? Quantity.Text(some) : "off";

@@ -83,7 +83,11 @@ internal static class NodeStartup
         ActorSystem system, NodeSettings settings, TrafficRecorder traffic, ILoggerFactory loggers, TimeProvider time)
     {
         var (remoting, status) = (new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic));
-        return new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers);
+        return new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers)
+        {
+            ClientMemory = new(settings.Memory.InFlight),
+            PeerMemory = new(settings.Memory.InFlight),
+        };
     }
 
     private static OwnData Describe(IEntryState state, RingGrace grace, TimeProvider time) => new(

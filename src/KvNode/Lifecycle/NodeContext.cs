@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Akka.Actor;
+using KvMessages.Client;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Lifecycle;
@@ -13,4 +14,10 @@ internal sealed record NodeContext(
 {
     /// <summary>A part registers its shutdown steps here.</summary>
     public NodeStop Stop => NodeStop.Of(System);
+
+    /// <summary>Bounds the values of the requests that this node coordinates.</summary>
+    public MemoryBudget ClientMemory { get; init; } = new(long.MaxValue);
+
+    /// <summary>Bounds the values of peers' requests. Were it shared, a node's clients could fail quorums.</summary>
+    public MemoryBudget PeerMemory { get; init; } = new(long.MaxValue);
 }

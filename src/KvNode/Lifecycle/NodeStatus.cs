@@ -22,6 +22,13 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public DateTimeOffset StartedAt => startedAt;
 
+    /// <summary>While set, large PUTs are refused: they would only wait until their deadline.</summary>
+    public bool IsJournalBehind
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
     public ITraffic Traffic => traffic;
 
     /// <summary><c>starting</c>, <c>ready</c>, <c>not-ready</c> or <c>stopping</c>.</summary>
@@ -77,6 +84,8 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
         if (_putRefusal is { } refusal && request is PutEntity)
             return refusal;
         var obstacles = Obstacles;
+        if (IsJournalBehind && request is PutEntity { Value.Length: > MemoryBudget.SmallValue })
+            return "values arrive faster than this node's journal can write them";
         if (obstacles.Count == 0)
             return null;
         var isWrite = request is PutEntity or DeleteEntity;

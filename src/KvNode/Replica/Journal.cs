@@ -22,7 +22,8 @@ internal sealed class Journal(
     private readonly JournalMetrics _metrics = new(node.Meter);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Backoff _backoff = settings.NewBackoff();
-    private readonly WriteGroups _groups = new(settings.GroupSize, settings.MemtableSize);
+    private readonly WriteGroups _groups =
+        new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes));
     private readonly JournalAdmission _admission = new(state, settings.MemtableSize);
 
     /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
@@ -108,6 +109,8 @@ internal sealed class Journal(
                 Unhandled(message);
                 break;
         }
+
+        node.Status.IsJournalBehind = _groups.WaitingBytes >= settings.MemtableSize;
     }
 
     private void OnNews(JournalMessage news)

@@ -23,6 +23,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     /// <summary>The number of writes in the group just committed; <see cref="Next"/> resets it to 0.</summary>
     private int _former;
 
+    public long WaitingBytes => _bytes;
+
     /// <summary>Why no write can be added; null while there is room.</summary>
     public string? Refusal => _bytes < maxWaiting ? null : $"{_bytes} bytes wait for the journal already";
 

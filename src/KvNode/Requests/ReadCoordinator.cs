@@ -27,6 +27,7 @@ internal sealed class ReadCoordinator : UntypedActor
 
     private RequestTimer? _timer;
     private bool _answered;
+    private bool _peerLacksMemory;
 
     internal ReadCoordinator(ReadPlan plan)
     {
@@ -37,6 +38,8 @@ internal sealed class ReadCoordinator : UntypedActor
         _quorum = new ReadQuorum(plan.Quorum);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.read", ActivityKind.Internal);
     }
+
+    private Unavailable NoMemory => new(MemoryLease.Refusal, _shared.Settings.RetryAfter);
 
     public static Props Props(GetEntity request, IActorRef replyTo, Replication shared) =>
         Akka.Actor.Props.CreateBy(new ReadPlan(request, replyTo, shared, shared.Ring));
@@ -58,6 +61,11 @@ internal sealed class ReadCoordinator : UntypedActor
             case ReplicaAnswer answer when !_answered && answer.IsMoved:
                 Move();
                 break;
+            case ReplicaAnswer { Reply: Held { Entry: { } entry } } when !TryCharge(entry):
+                if (!_answered)
+                    Answer(NoMemory);
+                Context.Stop(Self);
+                return;
             case ReplicaAnswer answer:
                 Count(answer);
                 break;
@@ -87,8 +95,14 @@ internal sealed class ReadCoordinator : UntypedActor
         _span?.Dispose();
     }
 
+    /// <summary>A value's size is known only once a replica has sent it. The response holds a second copy.</summary>
+    private bool TryCharge(Entry entry) =>
+        entry.Value.Length <= MemoryBudget.SmallValue
+        || _plan.Request.Memory?.TryGrowTo(2L * entry.Value.Length) != false;
+
     private void Count(ReplicaAnswer answer)
     {
+        _peerLacksMemory |= answer.Reply is ReplicaFailed { Reason: MemoryLease.Refusal };
         if (answer.Reply is Held { Entry: { } entry })
             _shared.Clock.TryObserve(entry.Version);
         else if (answer.Reply is Journaled)
@@ -143,7 +157,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Answer(ClientReply reply)
     {
         _answered = true;
-        _plan.ReplyTo.Tell(reply, Self);
+        _plan.ReplyTo.Tell(_peerLacksMemory && reply is NotEnoughReplicas ? NoMemory : reply, Self);
         if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
             && _shared.Extra.TryCompare(others, _shared.Peers.Self.ReadMedian))
         {

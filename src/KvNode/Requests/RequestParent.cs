@@ -12,7 +12,7 @@ namespace KvNode.Requests;
 internal sealed class RequestParent(RequestActors actors, IActorRef owner) : MinimalActorRef
 {
     /// <summary>By the number in their path. Also the lock.</summary>
-    private readonly Dictionary<long, IInternalActorRef> _children = [];
+    private readonly Dictionary<long, (IInternalActorRef Actor, IDisposable? Held)> _children = [];
 
     private TaskCompletionSource? _ended;
 
@@ -51,11 +51,12 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Min
     }
 
     /// <param name="mayBlock">Keeps the actor off its senders' threads.</param>
-    public IActorRef Spawn(Props props, bool mayBlock = false)
+    /// <param name="held">Disposed when the actor has ended, however it ends.</param>
+    public IActorRef Spawn(Props props, bool mayBlock = false, IDisposable? held = null)
     {
         var child = actors.Create(this, props, mayBlock);
         lock (_children)
-            _children.Add(child.Path.Uid, child);
+            _children.Add(child.Path.Uid, (child, held));
         child.Start();
         return child;
     }
@@ -65,7 +66,7 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Min
     {
         IInternalActorRef[] children;
         lock (_children)
-            children = [.. _children.Values];
+            children = _children.Count == 0 ? [] : [.. _children.Values.Select(child => child.Actor)];
         foreach (var child in children)
             child.Stop();
     }
@@ -90,7 +91,8 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Min
     {
         lock (_children)
         {
-            _children.Remove(child.Path.Uid);
+            _children.Remove(child.Path.Uid, out var ended);
+            ended.Held?.Dispose();
             if (_children.Count > 0)
                 return;
             _ended?.SetResult();

@@ -85,6 +85,9 @@ public sealed record StorageSettings
     /// <summary>The pauses between attempts to use a disk that has failed.</summary>
     internal Backoff NewBackoff() => new(RestartBackoffMin, RestartBackoffMax);
 
+    /// <summary>Bytes that may wait for the journal, if that is more than <see cref="MemtableSize"/>.</summary>
+    internal long AdmittedBytes { get; init; }
+
     internal static StorageSettings Read(SettingsReader reader)
     {
         var settings = new StorageSettings

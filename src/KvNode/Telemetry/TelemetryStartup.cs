@@ -30,6 +30,7 @@ internal static class TelemetryStartup
         long memoryLimit)
     {
         var shared = repair.Shared;
+        MemoryMetrics.AddTo(node);
         ProcessMetrics.AddTo(node.Meter);
         PeerMetrics.AddTo(node.Meter, shared.Peers);
         RingMetrics.AddTo(node.Meter, shared);

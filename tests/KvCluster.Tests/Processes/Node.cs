@@ -27,6 +27,9 @@ internal sealed class Node(string name, string dataFolder) : IDisposable
     /// <summary>The build that the next launch runs.</summary>
     public string Binary { get; set; } = KvNodeBinary.Path;
 
+    /// <summary>Added to the environment at each launch.</summary>
+    public Dictionary<string, string> Variables { get; } = [];
+
     public Uri Url => new($"http://127.0.0.1:{HttpPort}");
 
     public bool IsRunning => _process is { HasExited: false };
@@ -45,7 +48,7 @@ internal sealed class Node(string name, string dataFolder) : IDisposable
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
             "--data", DataFolder, "--peers", peers, .. more,
-        ]);
+        ], Variables);
     }
 
     /// <summary>Waits until the node says that it is ready; returns how long that took.</summary>

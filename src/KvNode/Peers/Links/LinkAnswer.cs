@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvMessages.Client;
 
 namespace KvNode.Peers.Links;
 
@@ -6,4 +7,6 @@ namespace KvNode.Peers.Links;
 /// <param name="Number">The number of the question.</param>
 /// <param name="AskedBy">The run id of the peer that asked.</param>
 /// <param name="Reply">The answer.</param>
-internal sealed record LinkAnswer(uint Number, uint AskedBy, object Reply) : INoSerializationVerificationNeeded;
+/// <param name="Memory">Pays for a large value while it waits for the link.</param>
+internal sealed record LinkAnswer(uint Number, uint AskedBy, object Reply, MemoryLease? Memory)
+    : INoSerializationVerificationNeeded;

@@ -14,6 +14,9 @@ internal sealed class LinkFlow(long most)
     /// <summary>The total bytes that the peer has sent, according to its latest parcel.</summary>
     public ulong Taken { get; private set; }
 
+    /// <summary>Bytes that may still wait in the buffers of remoting.</summary>
+    public long Unacknowledged => (long)(_sent - _takenThere);
+
     /// <summary>Why no value may be sent now; null when one may.</summary>
     public string? Refusal => _sent - _takenThere <= (ulong)most
         ? null

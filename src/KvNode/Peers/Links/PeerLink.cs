@@ -1,6 +1,7 @@
 using System.Runtime.Serialization;
 using Akka.Actor;
 using Akka.Event;
+using KvMessages.Client;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
@@ -18,7 +19,8 @@ namespace KvNode.Peers.Links;
 /// <param name="maxFrame">The largest message that the peer is known to take now, in bytes.</param>
 /// <param name="replicas">Receives the peer's questions.</param>
 internal sealed class PeerLink(
-    IRemoting remoting, string peer, long maxOnTheWay, Func<int> maxFrame, IActorRef replicas) : UntypedActor
+    IRemoting remoting, string peer, long maxOnTheWay, Func<int> maxFrame, IActorRef replicas, MemoryBudget memory)
+    : UntypedActor
 {
     /// <summary>
     /// A parcel is sent at this many bytes. A longer message travels alone, and does not hold up short ones.
@@ -37,6 +39,7 @@ internal sealed class PeerLink(
     private readonly ParcelWriter _parcel = new(remoting.Run);
     private readonly LinkFlow _flow = new(maxOnTheWay);
     private readonly Dictionary<uint, OpenAsk> _open = [];
+    private readonly LinkMemory _received = new(memory);
     private uint _last;
 
     /// <summary>The peer's run id, from its last parcel; 0 before the first one.</summary>
@@ -44,6 +47,7 @@ internal sealed class PeerLink(
 
     private TimeSpan _lookedAt;
     private bool _isDue;
+    private ICancelable? _expiry;
 
     private int MaxParcel => maxFrame() - Overhead;
 
@@ -59,11 +63,15 @@ internal sealed class PeerLink(
             case ReplicaRequest question:
                 Ask(question, Sender);
                 break;
-            case LinkAnswer answer when answer.AskedBy == _otherRun:
-                Answer(answer.Number, answer.Reply);
+            case LinkAnswer answer:
+                _received.Release(answer.AskedBy, answer.Number);
+                answer.Memory?.Dispose();
+                // Otherwise the peer has restarted since it asked.
+                if (answer.AskedBy == _otherRun)
+                    Answer(answer.Number, answer.Reply);
                 break;
-            case LinkAnswer:
-                // The peer has restarted since it asked.
+            case ExpiryDue:
+                _expiry = _received.ReleaseExpired(_clock.MonotonicClock) ? ScheduleExpiry() : null;
                 break;
             case Parcel parcel:
                 Unpack(parcel);
@@ -82,6 +90,8 @@ internal sealed class PeerLink(
     /// <summary>Fails the open questions. Also runs before a restart, which would forget their askers.</summary>
     protected override void PostStop()
     {
+        _expiry?.Cancel();
+        _received.ReleaseExpired(TimeSpan.MaxValue);
         foreach (var ask in _open.Values)
             ask.Asker.Tell(new ReplicaFailed("the link to its node has stopped"), ActorRefs.NoSender);
     }
@@ -91,6 +101,14 @@ internal sealed class PeerLink(
         // The question expired in the mailbox, and its asker has timed out too.
         if (question.Deadline <= _clock.MonotonicClock)
             return;
+        if (IsBackedUp(question, memory.Limit / 2))
+        {
+            asker.Tell(LinkMemory.Refused, ActorRefs.NoSender);
+            // The parcels may have been lost. Only the answer to a later one can tell.
+            Pack(++_last, new ReadReplica(question.Key) { IsOfVersion = true, Deadline = question.Deadline });
+            return;
+        }
+
         if (Pack(++_last, question) is { } refusal)
             asker.Tell(new ReplicaFailed(refusal), ActorRefs.NoSender);
         else
@@ -100,9 +118,16 @@ internal sealed class PeerLink(
     private void Answer(uint number, object reply)
     {
         var crowd = reply is Held { Entry: not null } or Promised { Entry: not null } ? _flow.Refusal : null;
+        // Answers leave room for writes, which cannot be refused without an unknown outcome.
+        if (IsBackedUp(reply, memory.Limit / 4))
+            crowd = MemoryLease.Refusal;
         if ((crowd ?? Pack(number, reply)) is { } refusal)
             Pack(number, new ReplicaFailed(refusal));
     }
+
+    /// <summary>Remoting buffers without a limit, and even after a request's deadline.</summary>
+    private bool IsBackedUp(object message, long limit) =>
+        _flow.Unacknowledged > limit && LinkMemory.ChargeOf(message) > 0;
 
     /// <returns>Why the message cannot be sent; null when it will be.</returns>
     private string? Pack(uint number, object message)
@@ -187,12 +212,25 @@ internal sealed class PeerLink(
     private void Deliver(uint number, bool isQuestion, object message, bool isOwn)
     {
         if (message is ReplicaRequest question)
-            replicas.Tell(question, new LinkedAsker(Self, _other, number, _otherRun));
+            Serve(number, question);
         else if (isQuestion)
             Answer(number, message);
         else if (isOwn && _open.Remove(number, out var ask))
             ask.Asker.Tell(message, ActorRefs.NoSender);
     }
+
+    private void Serve(uint number, ReplicaRequest question)
+    {
+        if (LinkMemory.ChargeOf(question) > 0)
+            _expiry ??= ScheduleExpiry();
+        if (_received.TryHold(_otherRun, number, question))
+            replicas.Tell(question, new LinkedAsker(Self, _other, number, _otherRun, memory));
+        else
+            Answer(number, LinkMemory.Refused);
+    }
+
+    private ICancelable ScheduleExpiry() =>
+        _clock.ScheduleTellOnceCancelable(LookInterval, Self, new ExpiryDue(), Self);
 
     /// <summary>Forgets expired questions, which replicas drop without an answer.</summary>
     private void ForgetLate()
@@ -209,6 +247,8 @@ internal sealed class PeerLink(
     }
 
     private readonly record struct OpenAsk(IActorRef Asker, TimeSpan Until);
+
+    private sealed class ExpiryDue : INoSerializationVerificationNeeded;
 
     /// <summary>Time to send: every message ahead of this one in the mailbox has been packed.</summary>
     private sealed class Due : INoSerializationVerificationNeeded

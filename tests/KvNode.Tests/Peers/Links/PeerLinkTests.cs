@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
+using KvMessages.Client;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
@@ -24,6 +25,7 @@ public sealed class PeerLinkTests : ActorTest
     private readonly TestProbe _replica;
     private readonly TestProbe _asker;
     private readonly ManualResetEventSlim _mayGoOn = new(initialState: true);
+    private readonly MemoryBudget _memory = new(2_000_000);
     private readonly IActorRef _link;
 
     public PeerLinkTests()
@@ -36,7 +38,8 @@ public sealed class PeerLinkTests : ActorTest
             return _replica;
         });
         var maxFrame = () => MaxParcel + PeerLink.Overhead;
-        _link = Sys.ActorOf(Props.Create(() => new PeerLink(remoting, "b:1", MaxOnTheWay, maxFrame, replicas)));
+        _link = Sys.ActorOf(
+            Props.Create(() => new PeerLink(remoting, "b:1", MaxOnTheWay, maxFrame, replicas, _memory)));
     }
 
     [Fact]
@@ -188,6 +191,30 @@ public sealed class PeerLinkTests : ActorTest
 
         Assert.Equal((OtherRun, (ulong)MaxOnTheWay / 2), (reader.AskedBy, reader.Taken));
         Assert.False(reader.Next());
+    }
+
+    [Fact]
+    public void Large_values_from_the_peer_are_charged_until_answered_and_refused_beyond_the_budget()
+    {
+        _link.Tell(Parcel(OtherRun, askedBy: 0, (1u, WriteOf(1_000_000)), (2u, WriteOf(1_000_000))));
+        Assert.Equal((2u, LinkMemory.Refused), Assert.Single(Next()));
+
+        _replica.Reply(new Journaled(_replica.ExpectMsg<WriteReplica>().Entry.Version));
+
+        Assert.IsType<Journaled>(Assert.Single(Next()).Message);
+        Assert.Equal(0, _memory.Used);
+    }
+
+    [Fact]
+    public void A_peer_that_acknowledges_nothing_gets_a_small_question_instead_of_further_large_values()
+    {
+        for (var i = 0; i < 7; i++)
+        {
+            _link.Tell(WriteOf(190_000), _asker);
+            Assert.Equal(i < 6, Assert.Single(Next()).Message is WriteReplica);
+        }
+
+        _asker.ExpectMsg(LinkMemory.Refused);
     }
 
     /// <summary>What the link answers when a replica has a value of this size, and what it has sent.</summary>
