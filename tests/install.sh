@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what the tests start and the .NET SDK does not bring: a browser, curl, strace, ip, nft, and a PostgreSQL server.
+# Installs what the tests start and the .NET SDK does not bring: a browser, curl, strace, ip, nft, bwrap, and PostgreSQL.
 # Where it cannot, since this is not root on Debian or a package does not come, it says what to install.
 set -euo pipefail
 
@@ -29,6 +29,7 @@ has curl || missing+=(curl)
 has strace || missing+=(strace)
 has ip || missing+=(iproute2)
 has nft || missing+=(nftables)
+has bwrap || missing+=(bubblewrap)
 has_postgres || missing+=(postgresql)
 [ ${#missing[@]} -gt 0 ] || exit 0
 

@@ -1,0 +1,134 @@
+{{- if and (int .Values.replicas) (lt (int .Values.replicas) (int .Values.ring.founders)) }}
+{{- fail (printf "replicas = %v: must be at least ring.founders = %v, or 0 to stop all nodes" .Values.replicas .Values.ring.founders) }}
+{{- end }}
+{{- $noImage := "set image.repository and image.tag to an image built from deploy/Dockerfile" }}
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: {{ include "akka-kv.name" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "akka-kv.labels" . | nindent 4 }}
+spec:
+  replicas: {{ .Values.replicas }}
+  serviceName: {{ include "akka-kv.name" . }}-nodes
+  # Started in order, a pod that needs a refill would wait forever for the pods after it.
+  podManagementPolicy: Parallel
+  updateStrategy:
+    type: RollingUpdate
+  selector:
+    matchLabels:
+      {{- include "akka-kv.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "akka-kv.selector" . | nindent 8 }}
+      annotations:
+        checksum/files: {{ include "akka-kv.files" . | sha256sum | quote }}
+        {{- with .Values.podAnnotations }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+    spec:
+      # A Service named kv-http would set KV_HTTP_PORT=tcp://...
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      terminationGracePeriodSeconds: {{ add .Values.stop.drainSeconds .Values.stop.quorumSeconds 30 }}
+      securityContext: {{ toJson .Values.podSecurityContext }}
+      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "topologySpreadConstraints" "priorityClassName" }}
+      {{- with get $.Values $key }}
+      {{ $key }}: {{ toJson . }}
+      {{- end }}
+      {{- end }}
+      affinity:
+        podAntiAffinity:
+          {{- if .Values.antiAffinity.required }}
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - {{ include "akka-kv.apart" . | indent 14 | trim }}
+          {{- else }}
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                {{- include "akka-kv.apart" . | nindent 16 }}
+          {{- end }}
+      containers:
+        - name: node
+          image: "{{ required $noImage .Values.image.repository }}:{{ required $noImage .Values.image.tag }}"
+          imagePullPolicy: {{ .Values.image.pullPolicy }}
+          command: [sh, /etc/akka-kv/chart/start.sh]
+          envFrom:
+            - configMapRef:
+                name: {{ include "akka-kv.name" . }}-ring
+          env:
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: KV_HOST
+              value: $(POD_NAME).{{ include "akka-kv.domain" . }}
+            - name: KV_DEFAULT_FROM
+              value: {{ .Values.copies | quote }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          ports:
+            - {name: http, containerPort: 8080}
+            - {name: remote, containerPort: 4053}
+            - {name: cluster, containerPort: 4054}
+          # Only readiness depends on peers and refills, and failing it kills nothing.
+          startupProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: {{ div .Values.startupSeconds 5 }}
+          livenessProbe:
+            httpGet: {path: /health/live, port: http}
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet: {path: /health/ready, port: http}
+            periodSeconds: 5
+            timeoutSeconds: 5
+            failureThreshold: 2
+          lifecycle:
+            # A rolling update ignores the disruption budget, and may stop this pod while another one is down.
+            preStop:
+              exec:
+                command:
+                  - sh
+                  - -c
+                  - sleep {{ .Values.stop.drainSeconds }}; exec pbm --timeout {{ .Values.stop.quorumSeconds }} kv can-stop --wait
+          terminationMessagePolicy: FallbackToLogsOnError
+          resources: {{ toJson .Values.resources }}
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/akka-kv}
+            - {name: files, mountPath: /etc/akka-kv/chart, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+      volumes:
+        - name: files
+          configMap:
+            name: {{ include "akka-kv.name" . }}-files
+        - name: tmp
+          emptyDir: {}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources:
+          requests:
+            storage: {{ .Values.persistence.size }}

@@ -1,0 +1,53 @@
+using System.Text.RegularExpressions;
+using CliWrap;
+using CliWrap.Buffered;
+using k8s;
+using k8s.Models;
+
+namespace KvNode.MultiNode.Deploy;
+
+/// <summary>The chart as <c>helm template</c> renders it, for the release "kv" in the namespace "store".</summary>
+internal sealed class Chart(string yaml)
+{
+    public V1StatefulSet Set => field ??= All<V1StatefulSet>("StatefulSet").Single();
+
+    public V1PodSpec Pod => Set.Spec.Template.Spec;
+
+    public V1Container Container => Pod.Containers.Single();
+
+    public static async Task<Chart> Render(params string[] options) =>
+        new(await Helm(["template", "kv"], options));
+
+    public static async Task<string> Helm(string[] command, params string[] options) =>
+        await Cli.Wrap("helm").WithWorkingDirectory(KvNodeBinary.Root).WithArguments(
+        [
+            .. command, "deploy/helm/akka-kv", "--namespace=store", "--kube-version=1.30.0",
+            "--set=image.repository=akka-kv,image.tag=local", .. options,
+        ]).ExecuteBufferedAsync();
+
+    /// <summary>Throws for a field that the model does not have.</summary>
+    public IEnumerable<T> All<T>(string kind) => Regex.Split(yaml, "^---$", RegexOptions.Multiline)
+        .Where(document => document.Contains($"\nkind: {kind}\n", StringComparison.Ordinal))
+        .Select(document => KubernetesYaml.Deserialize<T>(document, strict: true));
+
+    public IDictionary<string, string> ConfigMap(string name) =>
+        All<V1ConfigMap>("ConfigMap").Single(map => map.Name() == name).Data;
+
+    public string NameOf(int pod) => $"{Set.Name()}-{pod}";
+
+    /// <summary>The name that the cluster's DNS gives a pod.</summary>
+    public string HostOf(int pod) => $"{NameOf(pod)}.{Set.Spec.ServiceName}.{Set.Namespace()}.svc.cluster.local";
+
+    public Dictionary<string, string> EnvironmentOf(int pod)
+    {
+        var known = Container.EnvFrom.SelectMany(source => ConfigMap(source.ConfigMapRef.Name)).ToDictionary();
+        foreach (var variable in Container.Env)
+        {
+            known[variable.Name] = variable.ValueFrom?.FieldRef.FieldPath == "metadata.name"
+                ? NameOf(pod)
+                : Regex.Replace(variable.Value, @"\$\((\w+)\)", reference => known[reference.Groups[1].Value]);
+        }
+
+        return known;
+    }
+}

@@ -1,0 +1,118 @@
+using System.Text.Json.Nodes;
+using CliWrap;
+using CliWrap.Buffered;
+using CliWrap.Exceptions;
+using k8s;
+using k8s.Models;
+using KvNode.Settings;
+
+namespace KvNode.MultiNode.Deploy;
+
+/// <summary>Checks the files in <c>deploy/</c> with their own tools. None of these commands needs a server.</summary>
+public sealed class DeployFileSpecs
+{
+    private static readonly string[] Options =
+    [
+        "--set=serviceMonitor.enabled=true,serviceMonitor.labels.team=a,antiAffinity.required=false",
+        "--set=persistence.storageClass=fast,nodeSelector.disk=ssd,tolerations[0].key=store,podAnnotations.team=a",
+        "--set=extraEnv[0].name=KV_LOG_FORMAT,extraEnv[0].value=json,imagePullSecrets[0].name=registry",
+    ];
+
+    [ToolFact("helm")]
+    public async Task The_chart_passes_the_linter_with_and_without_its_options()
+    {
+        Assert.Contains("0 chart(s) failed", await Chart.Helm(["lint", "--strict"]));
+        Assert.Contains("0 chart(s) failed", await Chart.Helm(["lint", "--strict"], Options));
+    }
+
+    [ToolFact("helm")]
+    public async Task Options_reach_the_rendered_objects()
+    {
+        var chart = await Chart.Render(Options);
+
+        Assert.Single(chart.All<object>("ServiceMonitor"));
+        Assert.Single(chart.Pod.Affinity.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution);
+        Assert.Equal("fast", chart.Set.Spec.VolumeClaimTemplates.Single().Spec.StorageClassName);
+        Assert.Equal("ssd", chart.Pod.NodeSelector["disk"]);
+        Assert.Equal("json", chart.EnvironmentOf(0)["KV_LOG_FORMAT"]);
+    }
+
+    [ToolFact("helm")]
+    public async Task The_chart_asks_Kubernetes_for_what_the_sandboxes_assume()
+    {
+        var chart = await Chart.Render();
+        var service = chart.All<V1Service>("Service").Single(one => one.Name() == chart.Set.Spec.ServiceName).Spec;
+        var budget = chart.All<V1PodDisruptionBudget>("PodDisruptionBudget").Single().Spec;
+
+        Assert.True(service is { ClusterIP: "None", PublishNotReadyAddresses: true });
+        Assert.Equal(chart.Set.Spec.Template.Metadata.Labels, service.Selector);
+        Assert.Equal(service.Selector, budget.Selector.MatchLabels);
+        Assert.Equal("Parallel", chart.Set.Spec.PodManagementPolicy);
+        Assert.False(chart.Pod.EnableServiceLinks);
+        Assert.True(chart.Container.SecurityContext.ReadOnlyRootFilesystem);
+    }
+
+    [ToolFact("helm")]
+    public async Task More_replicas_change_neither_founders_nor_running_pods_but_a_new_configuration_restarts_them()
+    {
+        var (three, five) = (await Chart.Render(), await Chart.Render("--is-upgrade", "--set=replicas=5"));
+
+        Assert.Equal(three.EnvironmentOf(0)["RING_FOUNDERS"], five.EnvironmentOf(0)["RING_FOUNDERS"]);
+        Assert.Equal(Template(three), Template(five));
+        Assert.NotEqual(Template(three), Template(await Chart.Render("--set=config=kv.hints.window = 12h")));
+
+        static string Template(Chart chart) => KubernetesYaml.Serialize(chart.Set.Spec.Template);
+    }
+
+    [ToolFact("helm")]
+    public async Task A_wrong_value_is_refused_by_its_name()
+    {
+        foreach (var value in (string[])["replicas=2", "replicaCount=4", "copies=1", "ring.bootstrap=x", "image.tag="])
+        {
+            var refusal = await Assert.ThrowsAsync<CommandExecutionException>(() => Chart.Render($"--set={value}"));
+            Assert.Contains(value.Split('.', '=')[^2], refusal.Message.Split("Error:")[^1]);
+        }
+    }
+
+    [ToolFact("docker-compose")]
+    public async Task Each_compose_service_is_a_founder_with_its_own_name_and_volume()
+    {
+        var services = await ComposeServices();
+
+        Assert.Equal(3, services.Count);
+        foreach (var (name, service) in services)
+        {
+            Assert.Equal(name, $"{service!["environment"]!["KV_HOST"]}");
+            Assert.Equal(
+                services.Select(one => $"{one.Key}:4053"), $"{service["environment"]!["KV_PEERS"]}".Split(','));
+            Assert.Equal(name, $"{service["volumes"]![0]!["source"]}");
+            Assert.True(File.Exists($"{service["build"]!["context"]}/{service["build"]!["dockerfile"]}"));
+        }
+    }
+
+    [Fact]
+    public void The_node_reads_every_variable_that_the_image_sets_for_it() => Assert.All(
+        Image.Environment.Where(variable => variable.StartsWith("KV_", StringComparison.Ordinal)),
+        variable => Assert.Contains(variable.Split('=')[0], Variables.Keys));
+
+    [ToolFact("systemd-analyze")]
+    public async Task Systemd_has_no_objection_to_the_unit()
+    {
+        using var folder = new TestFolder();
+        var unit = Path.Combine(folder.Path, "akka-kv.service");
+        var text = await File.ReadAllTextAsync(Path.Combine(KvNodeBinary.Root, "deploy/akka-kv.service"));
+        // The program has to exist.
+        await File.WriteAllTextAsync(unit, text.Replace("=/opt/akka-kv/akka-kv ", "=/bin/true "));
+
+        var result = await Cli.Wrap("systemd-analyze").WithArguments(["verify", unit]).ExecuteBufferedAsync();
+
+        Assert.DoesNotContain("akka-kv", result.StandardError);
+    }
+
+    internal static async Task<JsonObject> ComposeServices()
+    {
+        var result = await Cli.Wrap("docker-compose").WithWorkingDirectory(KvNodeBinary.Root)
+            .WithArguments("-f deploy/compose.yaml config --format json").ExecuteBufferedAsync();
+        return JsonNode.Parse(result.StandardOutput)!["services"]!.AsObject();
+    }
+}

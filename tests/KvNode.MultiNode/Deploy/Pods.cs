@@ -1,0 +1,90 @@
+using k8s.Models;
+
+namespace KvNode.MultiNode.Deploy;
+
+/// <summary>Starts, probes and deletes the pods of a rendered chart, as a kubelet would.</summary>
+internal sealed class Pods(SandboxHost host, Chart chart)
+{
+    private readonly Dictionary<int, Sandbox> _running = [];
+
+    /// <summary>Applies to the pods that start from now on.</summary>
+    public Chart Chart { get; set; } = chart;
+
+    public IList<string> PreStop => Chart.Container.Lifecycle.PreStop.Exec.Command;
+
+    public Sandbox this[int pod] => _running[pod];
+
+    public async Task Start(params int[] pods)
+    {
+        var user = $"{Chart.Pod.SecurityContext.RunAsUser}:{Chart.Pod.SecurityContext.RunAsGroup}";
+        foreach (var pod in pods)
+        {
+            var mounts = new Dictionary<string, string>();
+            foreach (var mount in Chart.Container.VolumeMounts)
+                mounts[mount.MountPath] = await Provide(mount.Name, pod);
+            _running[pod] = await host.Start(
+                new(Chart.HostOf(pod), user, Chart.Container.Command, Chart.EnvironmentOf(pod), mounts));
+        }
+    }
+
+    /// <summary>Starts the missing replicas, and waits until all are ready. None may fail its liveness probe.</summary>
+    public async Task Reconcile()
+    {
+        await Start([.. Enumerable.Range(0, Chart.Set.Spec.Replicas!.Value).Except(_running.Keys)]);
+        var container = Chart.Container;
+        foreach (var pod in _running.Keys)
+        {
+            await WaitFor(pod, container.StartupProbe);
+            Assert.True(await Passes(pod, container.LivenessProbe));
+            await WaitFor(pod, container.ReadinessProbe);
+        }
+    }
+
+    /// <summary>Without the hook <see cref="PreStop"/>.</summary>
+    public async Task Delete(int[] pods, bool withVolumes = false)
+    {
+        await Task.WhenAll(pods.Select(pod => host.Remove(this[pod])));
+        foreach (var pod in pods)
+        {
+            _running.Remove(pod);
+            if (withVolumes)
+                host.DeleteVolume($"data-{Chart.NameOf(pod)}");
+        }
+    }
+
+    public Task WaitFor(int pod, V1Probe probe) => Eventually.Holds(
+        () => Passes(pod, probe), passes => passes, $"pod {pod} passes {probe.HttpGet.Path}", Sandbox.Limit, 100);
+
+    public async Task<bool> Passes(int pod, V1Probe probe)
+    {
+        Assert.False(this[pod].Process.HasExited, $"pod {pod} has exited");
+        var port = Chart.Container.Ports.Single(port => port.Name == probe.HttpGet.Port.Value).ContainerPort;
+        using var http =
+            new HttpClient(new SocketsHttpHandler { ConnectCallback = host.Hub.Connect, UseProxy = false });
+        try
+        {
+            using var response = await http.GetAsync($"http://{this[pod].Address}:{port}{probe.HttpGet.Path}");
+            return response.IsSuccessStatusCode;
+        }
+        catch (HttpRequestException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<string> Provide(string name, int pod)
+    {
+        var volume = Chart.Pod.Volumes.SingleOrDefault(volume => volume.Name == name);
+        var claim = volume is null
+            ? $"{Chart.Set.Spec.VolumeClaimTemplates.Single(claim => claim.Name() == name).Name()}-{Chart.NameOf(pod)}"
+            : volume.PersistentVolumeClaim?.ClaimName;
+        var folder = await host.Volume(claim ?? Path.GetRandomFileName(), $"{Chart.Pod.SecurityContext.FsGroup}");
+        if (volume?.ConfigMap is { } map)
+        {
+            foreach (var (file, text) in Chart.ConfigMap(map.Name))
+                await File.WriteAllTextAsync(Path.Combine(folder, file), text);
+        }
+
+        return folder;
+    }
+}

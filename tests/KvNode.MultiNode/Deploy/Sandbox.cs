@@ -1,0 +1,72 @@
+using System.Globalization;
+using KvNode.MultiNode.Namespaces;
+
+namespace KvNode.MultiNode.Deploy;
+
+/// <summary>
+/// Stands in for a container of the <see cref="Image"/>: process 1 of its own namespaces, without capabilities, on a
+/// read-only root.
+/// </summary>
+internal sealed class Sandbox : IDisposable
+{
+    public static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
+
+    private readonly string[] _entry;
+
+    public Sandbox(NetworkNamespace space, string address, SandboxSpec spec)
+    {
+        var ids = spec.User.Split(':');
+        _entry =
+        [
+            "netns", "exec", space.Name, "bwrap", "--unshare-pid", "--as-pid-1", "--unshare-uts",
+            "--hostname", spec.Host.Split('.')[0], "--proc", "/proc", "--dev", "/dev", .. Image.Files,
+            .. spec.Mounts.SelectMany(mount =>
+                (string[])["--dir", Path.GetDirectoryName(mount.Key)!, "--bind", mount.Value, mount.Key]),
+            "--remount-ro", "/", "--chdir", "/",
+            "setpriv", "--reuid", ids[0], "--regid", ids[1], "--clear-groups", "--inh-caps=-all",
+            // As for every ChildProcess, only very hot code is recompiled. A name has all its addresses in /etc/hosts.
+            "env", "-i", "DOTNET_TC_CallCountThreshold=4000", "RESOLV_MULTI=on", .. Image.Environment,
+            .. spec.Environment.Select(variable => $"{variable.Key}={variable.Value}"),
+        ];
+        Address = address;
+        Process = Begin(spec.Command);
+    }
+
+    public string Address { get; }
+
+    public ChildProcess Process { get; }
+
+    /// <summary>Starts a further command with the same network, files, user and environment.</summary>
+    public ChildProcess Begin(IEnumerable<string> command) => new([.. _entry, .. command], program: "ip");
+
+    public async Task<(int ExitCode, string Output)> Try(params IEnumerable<string> command)
+    {
+        using var process = Begin(command);
+        await process.WaitForExit(Limit);
+        return (process.ExitCode, process.Output);
+    }
+
+    public async Task<string> Run(params IEnumerable<string> command)
+    {
+        var (exitCode, output) = await Try(command);
+        Assert.True(exitCode == 0, $"{string.Join(' ', command)} ended with {exitCode}: {output}");
+        return output;
+    }
+
+    public async Task Stop()
+    {
+        // bwrap passes no signal on.
+        var child = await File.ReadAllTextAsync($"/proc/{Process.Id}/task/{Process.Id}/children");
+        Signal.Send(int.Parse(child, CultureInfo.InvariantCulture), Signal.Terminate);
+        await Process.WaitForExit(Limit);
+        Assert.Equal(0, Process.ExitCode);
+    }
+
+    public void Dispose() => Process.Dispose();
+}
+
+/// <param name="User">As <c>uid:gid</c>.</param>
+/// <param name="Mounts">For each path inside, the one outside.</param>
+internal sealed record SandboxSpec(
+    string Host, string User, IEnumerable<string> Command, Dictionary<string, string> Environment,
+    Dictionary<string, string> Mounts);
