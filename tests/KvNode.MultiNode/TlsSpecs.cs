@@ -73,7 +73,18 @@ public sealed class TlsSpecs : IAsyncLifetime
         await BothWrite();
     }
 
-    private Task Start(TestNode node, string certificate)
+    [Fact]
+    public async Task A_node_joins_through_a_name_that_the_member_does_not_announce()
+    {
+        await Start(_nodes[0], "shared", join: "");
+
+        await Start(_nodes[1], "shared", join: $"localhost:{_nodes[0].ListenPort}");
+
+        await _nodes.Agree("a ring of two", ring => ring.Nodes.Length == 2);
+    }
+
+    /// <param name="join">Null = both nodes found the ring.</param>
+    private Task Start(TestNode node, string certificate, string? join = null)
     {
         var path = Path.Combine(_folder.Path, certificate);
         lock (_folder)
@@ -83,7 +94,8 @@ public sealed class TlsSpecs : IAsyncLifetime
         }
 
         return node.Start(
-            _nodes.Select(member => member.Address),
+            join is null ? _nodes.Select(member => member.Address) : [],
+            $"kv.ring.join=\"{join}\"",
             "akka.remote.dot-netty.tcp.enable-ssl=on",
             $"akka.remote.dot-netty.tcp.ssl.certificate.path={ConfigLayers.Quote(path)}",
             $"akka.remote.dot-netty.tcp.ssl.certificate.password={TestCertificate.Password}");
