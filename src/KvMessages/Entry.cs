@@ -76,6 +76,10 @@ public sealed record Entry
     /// <summary>The tombstone that replaces this value once it has expired. It has the same version and tag.</summary>
     public Entry Expire() => Tombstone(Key, Version) with { FirstVersion = FirstVersion };
 
+    /// <summary>For listings: the same version, tag and expiry with an empty value. It must never be stored.</summary>
+    public Entry WithoutValue() =>
+        Value.IsEmpty ? this : Put(Key, Version, default, ExpiresAt) with { FirstVersion = FirstVersion };
+
     /// <summary>The same content under a newer stamp: what a coordinator sends after <c>Superseded</c>.</summary>
     public Entry Restamp(Version version) => this with { Version = version };
 

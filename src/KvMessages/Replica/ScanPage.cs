@@ -16,4 +16,7 @@ public sealed record ScanPage(Key Start, bool AfterStart, Key? End, long? LiveAt
     : ReplicaRequest
 {
     public override Key Key => Start;
+
+    /// <summary>Asks for entries <see cref="Entry.WithoutValue"/>. Older nodes send the values anyway.</summary>
+    public bool KeysOnly { get; init; }
 }

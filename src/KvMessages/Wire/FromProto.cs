@@ -55,6 +55,7 @@ internal static class FromProto
         Valid.Key(proto.Start.Span), proto.AfterStart, proto.End.IsEmpty ? null : Valid.Key(proto.End.Span),
         proto.HasLiveAt ? proto.LiveAt : null, Valid.Limit(proto.MaxEntries), Valid.Limit(proto.MaxBytes))
     {
+        KeysOnly = proto.KeysOnly,
         Ring = proto.Ring,
         Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };

@@ -137,6 +137,7 @@ internal static class ToProto
             End = Wrap(scan.End),
             MaxEntries = (uint)scan.MaxEntries,
             MaxBytes = (uint)scan.MaxBytes,
+            KeysOnly = scan.KeysOnly,
             Ring = scan.Ring,
         };
         if (scan.LiveAt is { } liveAt)

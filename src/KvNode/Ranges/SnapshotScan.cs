@@ -9,7 +9,7 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class SnapshotScan : IDisposable
 {
-    /// <summary>A page also ends once it has skipped this many times its size.</summary>
+    /// <summary>A page also ends once it has skipped this many times its size, omitted values included.</summary>
     private const int SkippedPages = 8;
 
     private readonly IEntryCursor _rows;
@@ -41,18 +41,20 @@ internal sealed class SnapshotScan : IDisposable
         var (size, skipped) = (0L, 0L);
         for (var rows = 0; rows < maxRows && skipped < (long)SkippedPages * page.MaxBytes; rows++)
         {
-            if (Peek() is not { } entry)
+            if (Peek() is not { } row)
             {
                 IsUsedUp = true;
                 return new ScannedPage(entries, null);
             }
 
+            var entry = page.KeysOnly ? row.WithoutValue() : row;
             var bytes = ScannedPage.SizeOf(entry);
             var isShown = page.LiveAt is not { } now || entry.IsLiveAt(now);
             if (isShown && entries.Count > 0 && size + bytes > page.MaxBytes)
                 break;
             _hasNext = false;
             last = entry.Key;
+            skipped += row.Value.Length - entry.Value.Length;
             if (!isShown)
             {
                 skipped += bytes;

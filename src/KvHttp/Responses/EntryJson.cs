@@ -1,0 +1,24 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
+using KvMessages;
+
+namespace KvHttp.Responses;
+
+/// <summary>An entry as listings and watches show it.</summary>
+internal static class EntryJson
+{
+    /// <summary>Leaves most letters readable, but escapes every line break: the JSON is always a single line.</summary>
+    public static JsonWriterOptions Options { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    public static void Write(Utf8JsonWriter json, Entry entry, bool withValue)
+    {
+        json.WriteStartObject();
+        json.WriteString("key"u8, entry.Key.Utf8.Span);
+        json.WriteString("version"u8, entry.Tag.ToString());
+        if (entry.ExpiresAt is { } expiresAt)
+            json.WriteNumber("expiresAt"u8, expiresAt);
+        if (withValue)
+            json.WriteBase64String("value"u8, entry.Value.Span);
+        json.WriteEndObject();
+    }
+}
