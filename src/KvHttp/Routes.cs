@@ -20,6 +20,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
     {
         var entity = new EntityRoute(settings, node.Front, node.Memory, node.QueueResponse, log);
         var range = new RangeRoute(settings, node.Front, node.Memory, log);
+        var keys = new KeysRoute(settings, node.Front, node.Memory, log);
         var admin = new AdminRoute(settings, node.Reporter, node.Health, log);
         var health = new HealthRoute(settings, node.Health);
         var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());
@@ -28,6 +29,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         application.UseRouting();
         Map("/v0/entity", RoutePolicies.PlainOrChunked(limited(entity.HandleAsync)));
         Map("/v0/entities", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(range.HandleAsync))));
+        Map("/v0/keys", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(keys.HandleAsync))));
         Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync));
         Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync));
         Map("/health/live", RoutePolicies.GetOrHead(health.LiveAsync));

@@ -54,6 +54,12 @@ public sealed record HttpSettings
     /// <summary>How long a client may take for a chunk of a range; one that takes longer is cut off.</summary>
     public TimeSpan RangeIdleTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
+    /// <summary>Greatest <c>limit</c> of a listing's page.</summary>
+    public int MaxListingLimit { get; init; } = 1000;
+
+    /// <summary>The bytes after which the node ends a listing's page; memory is reserved for them.</summary>
+    public int ListingPageSize { get; init; } = 1 << 20;
+
     /// <summary>How long nodes and replicas may take to report.</summary>
     public TimeSpan ReportTimeout { get; init; } = TimeSpan.FromSeconds(1);
 

@@ -18,10 +18,8 @@ namespace KvHttp.Store;
 /// </summary>
 internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryBudget memory, ILogger log)
 {
-    /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
-
     private readonly RangeCheck _check = new(settings);
+    private readonly ChunkReader _chunks = new(settings, front, log);
 
     public ValueTask HandleAsync(HttpContext context)
     {
@@ -35,10 +33,7 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryB
     {
         using var lease = memory.Lease();
         request = request with { Memory = lease };
-        // The values' sizes are unknown until the first chunk is there.
-        var reply = lease.TryGrowTo(ChargeOf(request, settings.MaxValueSize))
-            ? await AskAsync(front, request, request)
-            : new Unavailable(MemoryLease.Refusal, settings.RetryAfter);
+        var reply = await _chunks.FirstAsync(request, settings.MaxValueSize);
         if (reply is not RangeChunk first)
         {
             await EntityReply.WriteAsync(context, request, reply, settings.TimeProvider);
@@ -101,12 +96,12 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryB
         using var patience = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
         for (var chunk = first; ;)
         {
-            request.Memory!.Resize(ChargeOf(request, chunk.Entries.Sum(entry => (long)entry.Value.Length)));
+            request.Memory!.Resize(ChunkReader.ChargeOf(request, chunk.Entries.Sum(entry => (long)entry.Value.Length)));
             if (!await TrySendAsync(context, chunk, writer, patience))
                 return false;
             if (chunk.IsLast)
                 return true;
-            var reply = await AskAsync(first.Stream, NextChunk.Instance, request);
+            var reply = await _chunks.NextAsync(request, first);
             if (reply is not RangeChunk next)
             {
                 HttpLog.RangeCutOff(log, context.Request.QueryString.Value!, ReasonOf(reply));
@@ -117,9 +112,6 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryB
             chunk = next;
         }
     }
-
-    /// <summary>A range holds its chunk, the chunk's text, and a page from each node that it reads.</summary>
-    private static long ChargeOf(RangeEntities request, long chunkSize) => chunkSize * (2 + request.Quorum.From);
 
     /// <returns>False when the client has gone.</returns>
     private async ValueTask<bool> TrySendAsync(
@@ -147,20 +139,6 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryB
 
         context.Abort();
         return false;
-    }
-
-    private async ValueTask<ClientReply> AskAsync(IActorRef whom, object question, RangeEntities request)
-    {
-        var patience = request.Timeout + Grace;
-        try
-        {
-            return await whom.Ask<ClientReply>(question, patience);
-        }
-        catch (AskTimeoutException)
-        {
-            HttpLog.NotAnswered(log, question.GetType().Name, patience);
-            return new Unavailable("the request was not answered in time", settings.RetryAfter);
-        }
     }
 
     private static string ReasonOf(ClientReply reply) => reply switch

@@ -7,7 +7,7 @@ internal static class Operations
     public static Operation? Of(string? route, string method) => route switch
     {
         "/v0/entity" => OfEntity(method),
-        "/v0/entities" when method is "GET" or "HEAD" => Operation.Range,
+        "/v0/entities" or "/v0/keys" when method is "GET" or "HEAD" => Operation.Range,
         _ => null,
     };
 

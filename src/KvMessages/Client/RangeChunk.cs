@@ -9,4 +9,8 @@ namespace KvMessages.Client;
 /// <param name="Acks">Nodes that were scanned for a cluster's range; 0 for a node's own.</param>
 /// <param name="From">Nodes in the ring; 0 for a node's own range.</param>
 public sealed record RangeChunk(IReadOnlyList<Entry> Entries, bool IsLast, IActorRef Stream, int Acks, int From)
-    : ClientReply(Acks, From);
+    : ClientReply(Acks, From)
+{
+    /// <summary>In a last chunk: the key after which more may follow, perhaps a deleted one; null = none do.</summary>
+    public Key? Next { get; init; }
+}

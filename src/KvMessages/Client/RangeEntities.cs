@@ -12,4 +12,13 @@ namespace KvMessages.Client;
 /// <param name="Quorum">How many replicas of each key must answer, if the range covers the cluster.</param>
 /// <param name="Timeout">How long the first chunk may take.</param>
 public sealed record RangeEntities(Key Start, Key? End, long Limit, bool IsCluster, Quorum Quorum, TimeSpan Timeout)
-    : ClientRequest(Start, Quorum, Timeout);
+    : ClientRequest(Start, Quorum, Timeout)
+{
+    /// <summary>Null = the range runs to its end or its limit.</summary>
+    public ListingPage? Listing { get; init; }
+}
+
+/// <summary>Makes a range one page of a listing, which may end early: see <see cref="RangeChunk.Next"/>.</summary>
+/// <param name="AfterStart">True excludes the start key.</param>
+/// <param name="KeysOnly">True gives each entry <see cref="Entry.WithoutValue"/>.</param>
+public sealed record ListingPage(bool AfterStart, bool KeysOnly);

@@ -121,6 +121,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             RetryAfter = http.RetryAfter,
             RangePageTimeout = settings.Range.PageTimeout,
             RangeIdleTimeout = settings.Range.IdleTimeout,
+            MaxListingLimit = settings.Range.Listing.MaxLimit,
+            ListingPageSize = settings.Range.Listing.PageSize,
             ReportTimeout = settings.Admin.ReportTimeout,
             MaxConnections = connections.Regular,
             SpareConnections = connections.Spare,

@@ -20,6 +20,7 @@ internal sealed class RangeCoordinator : UntypedActor
     private RangePlan _plan;
     private readonly RangeEntities _request;
     private readonly int _chunkSize;
+    private readonly ListingBudget? _budget;
     private RangeMerge _merge;
     private readonly long _now;
 
@@ -31,7 +32,7 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private IActorRef[] _targets = [];
 
-    /// <summary>The last key that was handed out.</summary>
+    /// <summary>The range goes on after this key, which may be a deleted one; null = at its start.</summary>
     private Key? _last;
 
     private int _outstanding;
@@ -48,7 +49,14 @@ internal sealed class RangeCoordinator : UntypedActor
         _request = plan.Request;
         _chunkSize = plan.Own.Settings.ChunkSize;
         _now = plan.Shared.Clock.Expiry.Now;
-        _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now);
+        if (_request.Listing is { } listing)
+        {
+            var limits = plan.Own.Settings;
+            _budget = new ListingBudget(limits.ScanLimit, limits.Listing.PageSize, limits.Listing.MaxScans);
+            _last = listing.AfterStart ? _request.Start : null;
+        }
+
+        _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now, _budget);
         _asker = plan.ReplyTo;
     }
 
@@ -108,7 +116,7 @@ internal sealed class RangeCoordinator : UntypedActor
         foreach (var ask in _asks.OfType<IActorRef>())
             Context.Stop(ask);
         (_plan, _outstanding) = (_plan.Renewed(), 0);
-        _merge = new RangeMerge(_plan.Sources.Length, _merge.Left, _now);
+        _merge = new RangeMerge(_plan.Sources.Length, _merge.Left, _now, _budget);
         Begin();
     }
 
@@ -141,8 +149,9 @@ internal sealed class RangeCoordinator : UntypedActor
         var position = _merge.PositionOf(source) ?? _last;
         var page = new ScanPage(
             position ?? _request.Start, AfterStart: position is not null, _request.End,
-            LiveAt: _request.IsCluster ? null : _now, MaxEntries(), _chunkSize)
+            LiveAt: _request.IsCluster ? null : _now, MaxEntries(source), _chunkSize)
         {
+            KeysOnly = KeysOnly,
             Ring = _plan.Shared.VersionOf(_plan.Ring),
             Deadline = _pagesUntil,
         };
@@ -157,9 +166,19 @@ internal sealed class RangeCoordinator : UntypedActor
     }
 
     /// <summary>In a cluster range a page may exceed the limit, since entries may be tombstones or stale.</summary>
-    private int MaxEntries() => _request.IsCluster
-        ? (int)Math.Clamp(_merge.Left, LeastPage, Math.Max(LeastPage, _chunkSize / ScannedPage.Overhead))
+    private int MaxEntries(int source) => _request.IsCluster
+        ? (int)Math.Clamp(Wanted(source), LeastPage, Math.Max(LeastPage, _chunkSize / ScannedPage.Overhead))
         : (int)Math.Min(_merge.Left, int.MaxValue);
+
+    /// <summary>A listing has few scans, so it doubles them to get past a run of deleted keys.</summary>
+    private double Wanted(int source) =>
+        _budget is null ? _merge.Left : Math.Max(_merge.Left, Math.ScaleB(LeastPage, _merge.PagesOf(source)));
+
+    private bool KeysOnly => _request.Listing is { KeysOnly: true };
+
+    /// <summary>Older nodes ignore <see cref="ScanPage.KeysOnly"/>.</summary>
+    private static ScannedPage WithoutValues(ScannedPage page) =>
+        page with { Entries = [.. page.Entries.Select(static entry => entry.WithoutValue())] };
 
     private void OnAnswer(ReplicaAnswer answer)
     {
@@ -169,7 +188,7 @@ internal sealed class RangeCoordinator : UntypedActor
         _asks[answer.Replica] = null;
         _outstanding--;
         if (answer.Reply is ScannedPage page)
-            _merge.Add(answer.Replica, page);
+            _merge.Add(answer.Replica, KeysOnly ? WithoutValues(page) : page);
         else
             LeaveOut(answer.Replica, answer.Fault!);
         OnPages();
@@ -245,11 +264,12 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void HandOut(List<Entry> entries)
     {
-        _last = entries.Count > 0 ? entries[^1].Key : _last;
+        _last = _merge.Last ?? _last;
         var isLast = _merge.IsDone;
         var nodes = _request.IsCluster ? _plan.Sources.Length : 0;
         var scanned = _request.IsCluster ? _faults.Count(static fault => fault is null) : 0;
-        _asker!.Tell(new RangeChunk(entries, isLast, Self, scanned, nodes), Self);
+        var next = isLast && !_merge.HasEnded ? _last : null;
+        _asker!.Tell(new RangeChunk(entries, isLast, Self, scanned, nodes) { Next = next }, Self);
         _asker = null;
         if (isLast)
             Context.Stop(Self);

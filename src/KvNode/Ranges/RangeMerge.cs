@@ -10,18 +10,30 @@ namespace KvNode.Ranges;
 /// <param name="sources">The number of nodes.</param>
 /// <param name="limit">The most entries to show, 1 or more.</param>
 /// <param name="now">The time at which expiry is judged, in milliseconds since the Unix epoch.</param>
-internal sealed class RangeMerge(int sources, long limit, long now)
+/// <param name="budget">Ends a listing's page early; null for a plain range.</param>
+internal sealed class RangeMerge(int sources, long limit, long now, ListingBudget? budget = null)
 {
     private readonly Source[] _sources = [.. Enumerable.Range(0, sources).Select(_ => new Source())];
 
     /// <summary>How many entries may still be shown.</summary>
     public long Left { get; private set; } = limit;
 
-    /// <summary>True: the range is complete.</summary>
-    public bool IsDone => Left == 0 || Array.TrueForAll(_sources, static source => source.HasEnded);
+    /// <summary>The last key merged, shown or not.</summary>
+    public Key? Last { get; private set; }
+
+    /// <summary>True: no node has a further key in the range.</summary>
+    public bool HasEnded => Array.TrueForAll(_sources, static source => source.HasEnded);
+
+    /// <summary>True: the range, or the listing's page, is complete.</summary>
+    public bool IsDone => Left == 0 || HasEnded || IsOutOfBudget;
+
+    private bool IsOutOfBudget => budget is not null
+        && (budget.IsSpent || Array.Exists(_sources, source => source.IsDry && !budget.AllowsScanAfter(source.Pages)));
 
     /// <summary>True: nothing more can be merged before this node's next page is there.</summary>
-    public bool IsDry(int source) => _sources[source] is { Head: null, HasEnded: false };
+    public bool IsDry(int source) => _sources[source].IsDry;
+
+    public int PagesOf(int source) => _sources[source].Pages;
 
     /// <summary>The node's next page begins after this key; null = its first one is still to come.</summary>
     public Key? PositionOf(int source) => _sources[source].Next;
@@ -40,9 +52,13 @@ internal sealed class RangeMerge(int sources, long limit, long now)
         while (Left > 0 && Lowest() is { } entry)
         {
             var isShown = entry.IsLiveAt(now);
-            size += isShown ? ScannedPage.SizeOf(entry) : 0;
+            var bytes = isShown ? ScannedPage.SizeOf(entry) : 0;
+            size += bytes;
             if (size > maxBytes && shown.Count > 0 && isShown)
                 break;
+            if (budget?.TryAdmit(bytes) == false)
+                break;
+            Last = entry.Key;
             foreach (var source in _sources)
                 source.StepOver(entry.Key);
             if (!isShown)
@@ -87,8 +103,12 @@ internal sealed class RangeMerge(int sources, long limit, long now)
 
         public bool HasEnded => _isLastPage && _at == _page.Count;
 
+        public bool IsDry => Head is null && !HasEnded;
+
+        public int Pages { get; private set; }
+
         public void Add(ScannedPage page) =>
-            (_page, _at, Next, _isLastPage) = (page.Entries, 0, page.Next, page.Next is null);
+            (_page, _at, Next, _isLastPage, Pages) = (page.Entries, 0, page.Next, page.Next is null, Pages + 1);
 
         public void StepOver(Key key)
         {

@@ -1,3 +1,4 @@
+using KvNode.Ranges;
 using KvNode.Remoting;
 
 namespace KvNode.Settings;
@@ -21,6 +22,8 @@ public sealed record RangeSettings(
 {
     private static readonly TimeSpan AMillisecond = TimeSpan.FromMilliseconds(1);
 
+    internal ListingSettings Listing { get; init; } = new();
+
     internal static RangeSettings Read(SettingsReader reader) => new(
         reader.Number("kv.range.max-open", 1, int.MaxValue),
         reader.Size("kv.range.chunk-size", 1, FrameSize.LargestContent),
@@ -28,5 +31,8 @@ public sealed record RangeSettings(
         reader.Duration("kv.range.snapshot-age", TimeSpan.Zero),
         reader.Duration("kv.range.page-timeout", AMillisecond),
         reader.Duration("kv.range.idle-timeout", AMillisecond),
-        reader.Number("kv.range.threads", 1, 1024));
+        reader.Number("kv.range.threads", 1, 1024))
+    {
+        Listing = ListingSettings.Read(reader),
+    };
 }

@@ -34,6 +34,7 @@ public sealed partial class UpgradeTests : IDisposable
             Assert.All(_cluster.Nodes, member => Assert.Equal("", IdentityOf(member)));
         }
 
+        await MixedRingListing.Check(_cluster[0], _cluster[2], _kept);
         await ConditionsAreRefusedFor(_cluster[2]);
         await Restart(load, 2, today);
         var identities = await Eventually.Holds(

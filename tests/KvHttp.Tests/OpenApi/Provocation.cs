@@ -11,7 +11,7 @@ internal static class Provocation
     public static async Task<RawResponse> ProvokeAsync(string method, string path, string status, string problem)
     {
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
-        if (path == "/v0/entities")
+        if (path is "/v0/entities" or "/v0/keys")
             listener.Front.Answer = _ => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3);
         else if (status is "200" or "202" or "304" or "412")
             await listener.SendAsync("PUT", "/v0/entity?id=k", "v");
@@ -19,7 +19,7 @@ internal static class Provocation
             listener.Reporter.Answer = Report;
         Prepare(listener, problem);
 
-        var target = path + (problem == "bad-parameter" ? "" : "?id=k&start=k");
+        var target = path + (problem == "bad-parameter" ? "?limit=0" : "?id=k&start=k");
         var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
             && problem != "transfer-encoding-unsupported" ? "v" : null;
         return await listener.SendAsync(method, target, body, HeadersFor(status, problem));

@@ -213,6 +213,21 @@ public sealed class RangeCoordinatorTests : ActorTest
     }
 
     [Fact]
+    public void A_listing_of_keys_drops_the_values_that_an_older_node_sends()
+    {
+        Start(limit: 2, listing: new ListingPage(AfterStart: true, KeysOnly: true));
+        Answer("a:1", [], next: null);
+        Answer("b:1", [], next: null);
+        _servers["c:1"].ExpectMsg<ScanPage>(page => page is { KeysOnly: true, AfterStart: true });
+        _servers["c:1"].Reply(new ScannedPage(Values("k1", "k2", "k3"), Next: null));
+
+        var chunk = _client.ExpectMsg<RangeChunk>();
+
+        Assert.Equal([0, 0], chunk.Entries.Select(entry => entry.Value.Length));
+        Assert.Equal(Key.Of("k2"), chunk.Next);
+    }
+
+    [Fact]
     public void A_nodes_own_range_that_cannot_be_read_says_why()
     {
         var table = new MemoryTable { Damaged = Key.Of("a") };
@@ -240,12 +255,13 @@ public sealed class RangeCoordinatorTests : ActorTest
     };
 
     private IActorRef Start(
-        long limit = long.MaxValue, Key? end = null, TimeSpan? timeout = null, TimeSpan? idle = null)
+        long limit = long.MaxValue, Key? end = null, TimeSpan? timeout = null, TimeSpan? idle = null,
+        ListingPage? listing = null)
     {
         var request = new RangeEntities(
             RangeSamples.First, end, limit, IsCluster: true, Quorum.Majority(3), timeout ?? Long);
         var range = Sys.ActorOf(RangeCoordinator.Props(
-            request, _client.Ref, _stage.Shared, StoreOf(idle ?? Long, new MemoryTable())));
+            request with { Listing = listing }, _client.Ref, _stage.Shared, StoreOf(idle ?? Long, new MemoryTable())));
         return Watch(range);
     }
 

@@ -1,0 +1,43 @@
+using KvMessages;
+
+namespace KvHttp.Queries;
+
+/// <summary>The parameters of <c>/v0/keys</c>, by the rules of <see cref="EntityQuery"/>.</summary>
+internal struct KeysQuery(int maxLimit) : IQueryParameters
+{
+    private const int DefaultLimit = 100;
+
+    private readonly HashSet<string> _given = [];
+    private Key? _prefix;
+    private Key? _after;
+    private long _limit = Math.Min(DefaultLimit, maxLimit);
+    private long _values;
+
+    public readonly KeyPrefix Prefix => KeyPrefix.Of(_prefix);
+
+    /// <summary>Null = the first page.</summary>
+    public readonly Key? After => _after;
+
+    public readonly long Limit => _limit;
+
+    public readonly bool WantsValues => _values == 1;
+
+    /// <returns>Null, or what is wrong.</returns>
+    public static ParameterError? Parse(ReadOnlySpan<char> query, int maxLimit, out KeysQuery parsed)
+    {
+        parsed = new KeysQuery(maxLimit);
+        return QueryText.ReadAll(query, ref parsed);
+    }
+
+    public ParameterError? Take(ReadOnlySpan<char> name, ReadOnlySpan<char> value, Span<byte> buffer) => name switch
+    {
+        "prefix" => Once("prefix") ?? (value.IsEmpty ? null : QueryText.ReadKey("prefix", value, buffer, out _prefix)),
+        "after" => Once("after") ?? (value.IsEmpty ? null : QueryText.ReadKey("after", value, buffer, out _after)),
+        "limit" => Once("limit") ?? QueryText.ReadNumber("limit", value, buffer, least: 1, maxLimit, out _limit),
+        "values" => Once("values") ?? QueryText.ReadNumber("values", value, buffer, least: 0, most: 1, out _values),
+        _ => QueryText.ReadEscaped(name, value, buffer, ref this),
+    };
+
+    private readonly ParameterError? Once(string name) =>
+        _given.Add(name) ? null : new ParameterError(name, $"{name} is given twice");
+}

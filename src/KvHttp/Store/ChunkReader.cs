@@ -1,0 +1,40 @@
+using Akka.Actor;
+using KvHttp.Logging;
+using KvHttp.Settings;
+using KvMessages.Client;
+using Microsoft.Extensions.Logging;
+
+namespace KvHttp.Store;
+
+/// <summary>Fetches a range's chunks. Each reply is a <see cref="RangeChunk"/>, or says why there is none.</summary>
+internal sealed class ChunkReader(HttpSettings settings, IActorRef front, ILogger log)
+{
+    /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+
+    /// <summary>A range holds its chunk, the chunk's text, and a page from each node that it reads.</summary>
+    public static long ChargeOf(RangeEntities request, long chunkSize) => chunkSize * (2 + request.Quorum.From);
+
+    /// <param name="expectedSize">Charged to the request's lease, since the real size is not known yet.</param>
+    public async ValueTask<ClientReply> FirstAsync(RangeEntities request, long expectedSize) =>
+        request.Memory!.TryGrowTo(ChargeOf(request, expectedSize))
+            ? await AskAsync(front, request, request)
+            : new Unavailable(MemoryLease.Refusal, settings.RetryAfter);
+
+    public ValueTask<ClientReply> NextAsync(RangeEntities request, RangeChunk previous) =>
+        AskAsync(previous.Stream, NextChunk.Instance, request);
+
+    private async ValueTask<ClientReply> AskAsync(IActorRef whom, object question, RangeEntities request)
+    {
+        var patience = request.Timeout + Grace;
+        try
+        {
+            return await whom.Ask<ClientReply>(question, patience);
+        }
+        catch (AskTimeoutException)
+        {
+            HttpLog.NotAnswered(log, question.GetType().Name, patience);
+            return new Unavailable("the request was not answered in time", settings.RetryAfter);
+        }
+    }
+}

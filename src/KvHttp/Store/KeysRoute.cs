@@ -1,0 +1,106 @@
+using System.Buffers;
+using System.Text.Json;
+using Akka.Actor;
+using KvHttp.Load;
+using KvHttp.Queries;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvMessages;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace KvHttp.Store;
+
+/// <summary>
+/// <c>/v0/keys</c>: one page of a prefix, read as a range over the cluster. The page is complete before its first byte
+/// is sent, so every failure has a status, and a slow client keeps no range open.
+/// </summary>
+internal sealed class KeysRoute(HttpSettings settings, IActorRef front, MemoryBudget memory, ILogger log)
+{
+    private readonly ChunkReader _chunks = new(settings, front, log);
+
+    public ValueTask HandleAsync(HttpContext context)
+    {
+        if (KeysQuery.Parse(context.Request.QueryString.Value, settings.MaxListingLimit, out var query) is { } error)
+            return context.RefuseAsync(Problems.BadParameter(error));
+        var nodes = settings.NodesInRing();
+        if (nodes < 1)
+            return context.RefuseAsync(Problems.NotReady("the node does not know its ring yet", settings.RetryAfter));
+        var status = ReadConditions.Evaluate(context.Request.Headers, tag: null, modified: null);
+        return status == 200 ? AnswerAsync(context, RequestOf(query, nodes)) : EntityReply.WriteUnmet(context, status);
+    }
+
+    private RangeEntities RequestOf(KeysQuery query, int nodes)
+    {
+        var prefix = query.Prefix;
+        var (start, afterStart) = query.After switch
+        {
+            { } inside when prefix.Matches(inside) => (inside, true),
+            { } beyond when prefix.End is { } end && beyond.CompareTo(end) >= 0 => (end, false),
+            _ => (prefix.Start, false),
+        };
+        var quorum = Quorum.Majority(Math.Min(settings.CurrentDefaultFrom ?? nodes, nodes));
+        return new RangeEntities(start, prefix.End, query.Limit, IsCluster: true, quorum, settings.RangePageTimeout)
+        {
+            Given = new Quorum(0, 0),
+            Listing = new ListingPage(afterStart, KeysOnly: !query.WantsValues),
+        };
+    }
+
+    private async ValueTask AnswerAsync(HttpContext context, RangeEntities request)
+    {
+        using var lease = memory.Lease();
+        var body = new ArrayBufferWriter<byte>();
+        if (await ReadPageAsync(context, request with { Memory = lease }, body) is { } failure)
+        {
+            await EntityReply.WriteAsync(context, request, failure, settings.TimeProvider);
+            return;
+        }
+
+        // Kestrel keeps a copy until the client has read it.
+        lease.Resize((long)body.Capacity + body.WrittenCount);
+        using var transfer = new SlowTransfer(memory, settings, body.WrittenCount);
+        await using var cutOff = transfer.CutOff.Register(context.Abort);
+        await context.SendAsync(200, "application/json", body.WrittenMemory);
+    }
+
+    /// <returns>Null when the body holds the page; otherwise why there is none.</returns>
+    private async ValueTask<ClientReply?> ReadPageAsync(
+        HttpContext context, RangeEntities request, ArrayBufferWriter<byte> body)
+    {
+        await using var json = new Utf8JsonWriter(body, EntryJson.Options);
+        json.WriteStartObject();
+        json.WriteStartArray("entries"u8);
+        var reply = await _chunks.FirstAsync(request, ExpectedSizeOf(request));
+        while (reply is RangeChunk chunk)
+        {
+            foreach (var entry in chunk.Entries)
+                EntryJson.Write(json, entry, withValue: !request.Listing!.KeysOnly);
+            if (chunk.IsLast)
+            {
+                context.Response.Headers["Kv-Acks"] = AcksText.Of(chunk.Acks, chunk.From);
+                WriteEnd(json, chunk.Next);
+                return null;
+            }
+
+            reply = await _chunks.NextAsync(request, chunk);
+            if (reply is Unavailable)
+                chunk.Stream.Tell(EndRange.Instance, ActorRefs.NoSender);
+        }
+
+        return reply;
+    }
+
+    private long ExpectedSizeOf(RangeEntities request) => request.Listing!.KeysOnly
+        ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
+        : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
+
+    private static void WriteEnd(Utf8JsonWriter json, Key? next)
+    {
+        json.WriteEndArray();
+        if (next is not null)
+            json.WriteString("next"u8, next.Utf8.Span);
+        json.WriteEndObject();
+    }
+}
