@@ -1,3 +1,5 @@
+using KvHttp.Batches;
+using KvHttp.Load;
 using KvHttp.Metrics;
 using KvHttp.Reports;
 using KvHttp.Requests;
@@ -18,7 +20,9 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 
     public void Map(NodeParts node)
     {
-        var entity = new EntityRoute(settings, node.Front, node.Memory, node.QueueResponse, log);
+        var (gate, discards) = (new EntityGate(settings, node.Front, log), new DiscardPace(settings));
+        var entity = new EntityRoute(settings, gate, node.Memory, discards, node.QueueResponse);
+        var batch = new BatchRoute(settings, gate, node.Memory, discards, node.Meter, log);
         var range = new RangeRoute(settings, node.Front, node.Memory, log);
         var keys = new KeysRoute(settings, node.Front, node.Memory, log);
         var admin = new AdminRoute(settings, node.Reporter, node.Health, log);
@@ -28,6 +32,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 
         application.UseRouting();
         Map("/v0/entity", RoutePolicies.PlainOrChunked(limited(entity.HandleAsync)));
+        Map("/v0/batch", RoutePolicies.PlainOrChunked(limited(batch.HandleAsync)));
         Map("/v0/entities", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(range.HandleAsync))));
         Map("/v0/keys", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(keys.HandleAsync))));
         Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync));

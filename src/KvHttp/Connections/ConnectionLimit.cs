@@ -76,7 +76,7 @@ internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogge
         context.CloseAfterwards();
         return isProbe ? route(context) : context.RefuseAsync(Problems.Unavailable(
             $"{settings.MaxConnections} connections are in use on this node, which is its limit", settings.RetryAfter,
-            isWrite: context.Request.Method is "PUT" or "DELETE"));
+            isWrite: context.Request.Method is "PUT" or "DELETE" or "POST"));
     }
 
     private bool TryPromote(ConnectionSlot slot)

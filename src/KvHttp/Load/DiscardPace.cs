@@ -1,4 +1,7 @@
+using KvHttp.Responses;
 using KvHttp.Settings;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Load;
 
@@ -11,8 +14,15 @@ internal sealed class DiscardPace(HttpSettings settings)
     private readonly Lock _turns = new();
     private TimeSpan _freeAt;
 
+    public async ValueTask RefuseAsync(HttpContext context, ProblemDocument problem)
+    {
+        await context.RefuseAsync(problem);
+        if (context.Request is { ContentLength: > MemoryBudget.SmallValue and var unread, Headers.Expect.Count: 0 })
+            await WaitAsync(unread);
+    }
+
     /// <summary>Waits no longer than a request may take: some clients read the response only after sending.</summary>
-    public async Task WaitAsync(long bytes)
+    private async Task WaitAsync(long bytes)
     {
         var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var timer = settings.TimeProvider.CreateTimer(

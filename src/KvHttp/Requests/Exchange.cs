@@ -24,6 +24,11 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
 
     public ConnectionSlot Slot { get; private set; } = null!;
 
+    public RequestMeter Meter => meter;
+
+    /// <summary>The listener drains, and will soon abort the requests that are left.</summary>
+    public bool IsDraining => connections.AreEnding;
+
     /// <summary>A timestamp of the time provider.</summary>
     public long BeganAt { get; private set; }
 

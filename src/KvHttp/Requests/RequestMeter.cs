@@ -56,10 +56,29 @@ internal sealed class RequestMeter
         var now = _time.GetTimestamp();
         var took = _time.GetElapsedTime(exchange.BeganAt, now);
         RecordHttp(exchange, took.TotalSeconds);
+        RequestSpan.End(exchange);
         if (exchange.Operation is not { } operation)
             return;
-        RequestSpan.End(exchange);
         var outcome = exchange.HasFailed ? Outcome.Failed : Outcomes.Of(exchange.Context.Response.StatusCode);
+        RecordStore(operation, outcome, took, now);
+    }
+
+    /// <summary>An operation of a batch counts as a request to the store.</summary>
+    /// <returns>The timestamp for <see cref="EndOperation"/>.</returns>
+    public long BeginOperation()
+    {
+        _traffic.Begin();
+        return _time.GetTimestamp();
+    }
+
+    public void EndOperation(Operation operation, int status, long beganAt)
+    {
+        var now = _time.GetTimestamp();
+        RecordStore(operation, Outcomes.Of(status), _time.GetElapsedTime(beganAt, now), now);
+    }
+
+    private void RecordStore(Operation operation, Outcome? outcome, TimeSpan took, long now)
+    {
         _traffic.End(operation, outcome, took, now);
         if (outcome is not (null or Outcome.Refused))
             _ofStore.Record(

@@ -25,6 +25,12 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The query parameter at fault.</summary>
     public string? Parameter { get; init; }
 
+    /// <summary>The index of the batch's operation at fault, from 0.</summary>
+    public int? Operation { get; init; }
+
+    /// <summary>The JSON member at fault.</summary>
+    public string? Member { get; init; }
+
     /// <summary>For a write: <c>unknown</c> (it may still become visible) or <c>not-applied</c>.</summary>
     public string? Outcome { get; init; }
 
@@ -51,4 +57,7 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The <c>Accept-Encoding</c> header of a 415.</summary>
     [JsonIgnore]
     public string? AcceptEncoding { get; init; }
+
+    /// <summary>A copy without the cached body, which <c>with</c> alone would keep.</summary>
+    public ProblemDocument WithDetail(string detail) => this with { Detail = detail, _json = null };
 }

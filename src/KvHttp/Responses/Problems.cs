@@ -111,13 +111,25 @@ internal static class Problems
             MaxValueSize = maxValueSize,
         };
 
+    public static ProblemDocument BadBatch(string detail) => new(Kind + "bad-batch", "Bad Batch", 400, detail);
+
+    public static ProblemDocument BatchTooLarge(string detail) =>
+        new(Kind + "batch-too-large", "Batch Too Large", 413, detail);
+
+    public static ProblemDocument ResultsTooLarge(int maxSize) => new(
+        Kind + "results-too-large", "Results Too Large", 413,
+        $"the values read have reached {maxSize} bytes (kv.batch.max-result-size): ask for this key again");
+
+    public static ProblemDocument MediaTypeUnsupported(string detail) =>
+        new(Kind + "media-type-unsupported", "Media Type Unsupported", 415, detail);
+
     public static ProblemDocument TooManyRequests(string method, HttpSettings settings) =>
         new(
             Kind + "too-many-requests", "Too Many Requests", 429,
             $"a client may have {settings.MaxInFlightPerClient} requests at work on this node at the same time")
         {
             RetryAfter = settings.RetryAfter,
-            Outcome = method is "PUT" or "DELETE" ? "not-applied" : null,
+            Outcome = method is "PUT" or "DELETE" or "POST" ? "not-applied" : null,
         };
 
     public static readonly ProblemDocument Internal = new(

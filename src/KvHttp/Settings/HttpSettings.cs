@@ -15,6 +15,8 @@ public sealed record HttpSettings
     /// <summary>Longest value, in bytes.</summary>
     public int MaxValueSize { get; init; } = 1 << 20;
 
+    public BatchSettings Batch { get; init; } = new();
+
     /// <summary>Greatest <c>timeout</c> that a request may ask for.</summary>
     public TimeSpan MaxTimeout { get; init; } = TimeSpan.FromSeconds(30);
 

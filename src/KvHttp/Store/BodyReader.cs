@@ -11,9 +11,9 @@ using Microsoft.AspNetCore.Http;
 namespace KvHttp.Store;
 
 /// <summary>Reads a body of bounded length into an array of its exact size, which the store keeps.</summary>
-internal sealed class BodyReader(HttpSettings settings, MemoryBudget budget)
+internal sealed class BodyReader(HttpSettings settings, MemoryBudget budget, int maxSize, ProblemDocument tooLarge)
 {
-    private readonly Body _tooLarge = new([], Problems.TooLarge(settings.MaxValueSize));
+    private readonly Body _tooLarge = new([], tooLarge);
     private readonly Body _noMemory = Unavailable(MemoryLease.Refusal, settings);
     private readonly Body _tooSlow = Unavailable("the body came too slowly while memory was short", settings);
 
@@ -38,7 +38,7 @@ internal sealed class BodyReader(HttpSettings settings, MemoryBudget budget)
 
     private async ValueTask<Body> ReadLargeAsync(HttpRequest request, MemoryLease lease, int copies)
     {
-        using var transfer = new SlowTransfer(budget, settings, request.ContentLength ?? settings.MaxValueSize);
+        using var transfer = new SlowTransfer(budget, settings, request.ContentLength ?? maxSize);
         using var cutOff = transfer.CutOff.Register(request.BodyReader.CancelPendingRead);
         var body = await ReadAllAsync(request.BodyReader, lease, copies, transfer.CutOff);
         if (transfer.CutOff.IsCancellationRequested)
@@ -55,7 +55,7 @@ internal sealed class BodyReader(HttpSettings settings, MemoryBudget budget)
             var result = await NextAsync(reader);
             var buffer = result.Buffer;
             var isCharged = result.IsCompleted || buffer.Length > MemoryBudget.SmallValue;
-            var refused = buffer.Length > settings.MaxValueSize ? _tooLarge
+            var refused = buffer.Length > maxSize ? _tooLarge
                 : cutOff.IsCancellationRequested ? _tooSlow
                 : isCharged && !lease.TryGrowTo(buffer.Length * copies) ? _noMemory
                 : default;

@@ -3,6 +3,7 @@ using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Traffic;
 using KvMessages;
+using KvMessages.Client;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
@@ -30,8 +31,15 @@ internal sealed class EntityCheck(HttpSettings settings)
     private ProblemDocument? CheckParameters(Operation operation, QueryString parameters, out EntityOptions options)
     {
         options = default;
-        if (EntityQuery.Parse(parameters.Value, out var query) is { } malformed)
-            return Problems.BadParameter(malformed);
+        return EntityQuery.Parse(parameters.Value, out var query) is { } malformed
+            ? Problems.BadParameter(malformed)
+            : Resolve(operation, query, out options);
+    }
+
+    /// <summary>Fills in the defaults, and checks the parameters against the ring and the limits.</summary>
+    public ProblemDocument? Resolve(Operation operation, in EntityQuery query, out EntityOptions options)
+    {
+        options = default;
         if (query.Timeout > _maxTimeout)
             return Problems.BadParameter(new ParameterError("timeout", $"timeout must be at most {_maxTimeout} ms"));
 
@@ -43,27 +51,31 @@ internal sealed class EntityCheck(HttpSettings settings)
             return Problems.BadParameter(unfit);
 
         var timeout = query.Timeout == 0 ? settings.DefaultTimeout : TimeSpan.FromMilliseconds(query.Timeout);
-        options = new EntityOptions(
-            operation, query.Key, quorum, timeout, ExpiryOf(operation, query.Ttl), new Quorum(query.Ack, query.From))
-        {
-            TimeToLive = query.Ttl == 0 ? null : query.Ttl,
-        };
+        options = WithTimeToLive(
+            new EntityOptions(operation, query.Key, quorum, timeout, null, new Quorum(query.Ack, query.From)),
+            query.Ttl);
         return null;
     }
+
+    /// <param name="ttl">In milliseconds; 0 = for ever.</param>
+    public EntityOptions WithTimeToLive(in EntityOptions options, long ttl) =>
+        ttl == 0 ? options : options with { ExpiresAt = ExpiryOf(options.Operation, ttl), TimeToLive = ttl };
 
     /// <summary>Only a PUT has a time to live. If the expiry time overflows, the value never expires.</summary>
     private long? ExpiryOf(Operation operation, long ttl)
     {
-        if (operation != Operation.Put || ttl == 0)
+        if (operation != Operation.Put)
             return null;
         var now = settings.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds();
         return ttl > long.MaxValue - now ? null : now + ttl;
     }
 
-    private ProblemDocument? CheckCondition(IHeaderDictionary headers, ref EntityOptions options)
+    private ProblemDocument? CheckCondition(IHeaderDictionary headers, ref EntityOptions options) =>
+        WriteConditions.Parse(headers, out var condition) ?? AddCondition(condition, ref options);
+
+    /// <returns>Null, or why the write's quorum allows no condition.</returns>
+    public ProblemDocument? AddCondition(Condition? condition, ref EntityOptions options)
     {
-        if (WriteConditions.Parse(headers, out var condition) is { } problem)
-            return problem;
         if (condition is null)
             return null;
         if (QuorumRule.RequireDefault(options.Given, settings.CurrentDefaultFrom, settings.NodesInRing()) is { } unfit)
@@ -74,12 +86,12 @@ internal sealed class EntityCheck(HttpSettings settings)
 
     private ProblemDocument? CheckContent(IHeaderDictionary headers) =>
         headers.ContentRange.Count > 0 ? Problems.PartUnsupported
-        : headers.ContentEncoding.Count > 0 && !IsPlain(headers.ContentEncoding) ? Problems.ContentEncodingUnsupported
+        : !IsPlain(headers.ContentEncoding) ? Problems.ContentEncodingUnsupported
         : CheckLength(headers);
 
     /// <summary>Some clients send an empty encoding or <c>identity</c>; both mean none.</summary>
-    private static bool IsPlain(StringValues encoding) =>
-        encoding is [null or ""] || string.Equals(encoding, "identity", StringComparison.OrdinalIgnoreCase);
+    public static bool IsPlain(StringValues encoding) =>
+        encoding is [] or [null or ""] || string.Equals(encoding, "identity", StringComparison.OrdinalIgnoreCase);
 
     private ProblemDocument? CheckLength(IHeaderDictionary headers) => headers.ContentLength switch
     {

@@ -14,6 +14,9 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="ClientRequest.Condition"/>
     public Condition? Condition { get; init; }
 
+    /// <summary>Besides a PUT's value, each replica's message or journal event holds a copy.</summary>
+    public int Copies => 1 + Quorum.From;
+
     public ClientRequest ToRequest(ReadOnlyMemory<byte> value, MemoryLease memory) => Operation switch
     {
         Operation.Put => new PutEntity(Key, Quorum, Timeout, value, ExpiresAt)

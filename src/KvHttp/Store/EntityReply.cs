@@ -31,20 +31,22 @@ internal static class EntityReply
                     context.Response.Headers.ETag = EntityTag.Of(written.Version);
                 context.Send(status, contentLength: 0);
                 return default;
-            case ConditionFailed failed:
-                if (failed.Tag is { } current)
-                    context.Response.Headers.ETag = EntityTag.Of(current);
-                return context.RefuseAsync(Problems.WriteConditionFailed(failed));
-            case Unsupported unsupported:
-                return context.RefuseAsync(Problems.Unsupported(request, unsupported));
-            case NotEnoughReplicas few:
-                return context.RefuseAsync(Problems.NotEnoughReplicas(request, few));
-            case Unavailable unavailable:
-                return context.RefuseAsync(Problems.Unavailable(request, unavailable));
             default:
-                return context.RefuseAsync(Problems.NotFound);
+                if (reply is ConditionFailed { Tag: { } current })
+                    context.Response.Headers.ETag = EntityTag.Of(current);
+                return context.RefuseAsync(ProblemOf(request, reply));
         }
     }
+
+    /// <param name="reply">One with a status of 400 or above.</param>
+    public static ProblemDocument ProblemOf(ClientRequest request, ClientReply reply) => reply switch
+    {
+        ConditionFailed failed => Problems.WriteConditionFailed(failed),
+        Unsupported unsupported => Problems.Unsupported(request, unsupported),
+        NotEnoughReplicas few => Problems.NotEnoughReplicas(request, few),
+        Unavailable unavailable => Problems.Unavailable(request, unavailable),
+        _ => Problems.NotFound,
+    };
 
     private static ValueTask WriteFound(HttpContext context, Entry entry, DateTimeOffset time)
     {

@@ -34,6 +34,14 @@ public sealed class MemoryLease : IDisposable
         _budget.Add(bytes - Interlocked.Exchange(ref _bytes, bytes));
     }
 
+    /// <summary>Moves up to so many bytes to a new lease, which the caller must dispose.</summary>
+    public MemoryLease Split(long bytes)
+    {
+        bytes = Math.Min(bytes, _bytes);
+        Interlocked.Add(ref _bytes, -bytes);
+        return new MemoryLease(_budget) { _bytes = bytes };
+    }
+
     /// <summary>Adds a holder, such as a coordinator that outlives the response.</summary>
     public MemoryLease Share()
     {

@@ -94,8 +94,16 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             NodeLog.ValuesDoNotFit(log, http.MaxValueSize, memory.InFlight, memory.MaxValueSize);
         if (http.MaxConnections > memory.MaxConnections)
             NodeLog.ConnectionsDoNotFit(log, memory.MaxConnections, http.MaxConnections);
+        var batch = http.Batch with
+        {
+            MaxBodySize = Math.Min(http.Batch.MaxBodySize, memory.MaxBatchSize),
+            MaxResultSize = Math.Min(http.Batch.MaxResultSize, memory.MaxBatchSize),
+        };
+        if (batch != http.Batch)
+            NodeLog.BatchesDoNotFit(log, memory.MaxBatchSize);
         return http with
         {
+            Batch = batch,
             MaxValueSize = Math.Min(http.MaxValueSize, memory.MaxValueSize),
             MaxConnections = Math.Min(http.MaxConnections, memory.MaxConnections),
         };
@@ -114,6 +122,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Host = http.Host,
             Port = http.Port,
             MaxValueSize = http.MaxValueSize,
+            Batch = http.Batch,
             MaxTimeout = http.MaxTimeout,
             MaxInFlight = http.MaxInFlight,
             OverloadWait = http.OverloadWait,

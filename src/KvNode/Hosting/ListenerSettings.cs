@@ -1,11 +1,12 @@
 using System.Net;
+using KvHttp.Settings;
 using KvNode.Hosting;
 using KvNode.Remoting;
 using KvNode.Ring;
 
 namespace KvNode.Settings;
 
-/// <summary>The section <c>kv.http</c>.</summary>
+/// <summary>The sections <c>kv.http</c> and <c>kv.batch</c>.</summary>
 public sealed record ListenerSettings
 {
     /// <summary>Room for a fully percent-encoded key (3 times 1,024 bytes) and the rest of the line.</summary>
@@ -52,6 +53,8 @@ public sealed record ListenerSettings
 
     public required bool ServerTiming { get; init; }
 
+    internal BatchSettings Batch { get; init; } = new();
+
     internal static ListenerSettings Read(SettingsReader reader) => new()
     {
         Enabled = reader.Switch("kv.http.enabled"),
@@ -72,6 +75,14 @@ public sealed record ListenerSettings
         MinDataRate = reader.Number("kv.http.min-data-rate", 0, int.MaxValue),
         MinDataRateGrace = reader.Duration("kv.http.min-data-rate-grace", TimeSpan.FromMilliseconds(1001)),
         ServerTiming = reader.Switch("kv.http.server-timing"),
+        Batch = new BatchSettings
+        {
+            MaxOperations = reader.Number("kv.batch.max-operations", 1, 10_000),
+            MaxBodySize = reader.Size("kv.batch.max-body-size", 1, 256 << 20),
+            MaxResultSize = reader.Size("kv.batch.max-result-size", 1, 256 << 20),
+            MaxOpen = reader.Number("kv.batch.max-open", 1, int.MaxValue),
+            Concurrency = reader.Number("kv.batch.concurrency", 1, int.MaxValue),
+        },
     };
 
     private static string HostOf(SettingsReader reader)

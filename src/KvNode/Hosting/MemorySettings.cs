@@ -25,6 +25,9 @@ internal sealed record MemorySettings(long InFlight, TimeSpan SlowTransfer, long
     /// <summary>Remoting, the journal and the state each copy a value several times on its way.</summary>
     public int MaxValueSize => (int)Math.Min(InFlight / 32, int.MaxValue);
 
+    /// <summary>A batch's body is charged five times on three replicas, which is then the largest lease.</summary>
+    public int MaxBatchSize => (int)Math.Min(InFlight / 8, int.MaxValue);
+
     public int MaxConnections => (int)Math.Min(InFlight / ConnectionSize, int.MaxValue);
 
     /// <param name="heapLimit">Three quarters of a container's limit, or else the machine's memory.</param>

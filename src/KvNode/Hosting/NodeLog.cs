@@ -38,6 +38,10 @@ internal static partial class NodeLog
         + "{Allowed} bytes. Longer ones get 413. Give the node more memory, or lower kv.http.max-value-size")]
     public static partial void ValuesDoNotFit(ILogger log, int configured, long budget, int allowed);
 
+    [LoggerMessage(1041, LogLevel.Information,
+        "Memory limits a batch's body and results to {Size} bytes each, which is less than kv.batch allows")]
+    public static partial void BatchesDoNotFit(ILogger log, int size);
+
     [LoggerMessage(1022, LogLevel.Information,
         "Memory limits this node to {Allowed} connections; kv.http.max-connections is {Configured}")]
     public static partial void ConnectionsDoNotFit(ILogger log, int allowed, int configured);

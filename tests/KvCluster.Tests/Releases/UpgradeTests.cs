@@ -36,6 +36,7 @@ public sealed partial class UpgradeTests : IDisposable
 
         await MixedRingListing.Check(_cluster[0], _cluster[2], _kept);
         await ConditionsAreRefusedFor(_cluster[2]);
+        await MixedRingBatches.Check(upgraded: _cluster[0], former: _cluster[2]);
         await Restart(load, 2, today);
         var identities = await Eventually.Holds(
             () => Task.FromResult(_cluster.Nodes.Select(IdentityOf).ToList()), all => !all.Contains(""),

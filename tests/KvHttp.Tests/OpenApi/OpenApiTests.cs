@@ -24,7 +24,9 @@ public sealed class OpenApiTests
         if (problem != "")
             Assert.EndsWith(":" + problem, answer.Problem().GetProperty("type").GetString());
         var described = ApiDescription.Answer(method, path, status);
-        Assert.Equal(NamesIn(described, "headers").Order(), Headers.Where(name => answer[name] is not null).Order());
+        // Only a 415 that is about the content coding may have Accept-Encoding (RFC 9110, 12.5.3).
+        var headers = NamesIn(described, "headers").Where(_ => problem != "media-type-unsupported");
+        Assert.Equal(headers.Order(), Headers.Where(name => answer[name] is not null).Order());
         if (answer["Content-Type"] is { } type)
             Assert.Contains(type.Split(';')[0], NamesIn(described, "content"));
         else

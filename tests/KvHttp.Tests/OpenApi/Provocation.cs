@@ -10,6 +10,8 @@ internal static class Provocation
 {
     public static async Task<RawResponse> ProvokeAsync(string method, string path, string status, string problem)
     {
+        if (path == "/v0/batch")
+            return await BatchProvocation.ProvokeAsync(SettingsFor(problem), problem);
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
         if (path is "/v0/entities" or "/v0/keys")
             listener.Front.Answer = _ => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3);

@@ -1,0 +1,59 @@
+using System.Text;
+using KvHttp.Queries;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using KvHttp.Traffic;
+using KvMessages;
+using Microsoft.AspNetCore.Http;
+
+namespace KvHttp.Batches;
+
+/// <summary>Checks everything about a batch that can be known before its body is read.</summary>
+internal sealed class BatchCheck(HttpSettings settings)
+{
+    /// <summary>Room for a fully escaped key, and an operation's other members.</summary>
+    private const int Envelope = 8 * Key.MaxBytes;
+
+    private readonly EntityCheck _entities = new(settings);
+
+    public int MaxBodySize { get; } =
+        Math.Max(settings.Batch.MaxBodySize, int.CreateSaturating((settings.MaxValueSize + 2L) / 3 * 4 + Envelope));
+
+    public ProblemDocument TooLarge => field ??= Problems.BatchTooLarge(
+        $"the body exceeds {MaxBodySize} bytes (kv.batch.max-body-size): split the batch");
+
+    /// <param name="common">The quorum and timeout of all operations; it has no key.</param>
+    /// <returns>Null, or why the request is refused.</returns>
+    public ProblemDocument? Check(HttpRequest request, out EntityOptions common, out Encoding charset)
+    {
+        (common, charset) = (default, Encoding.UTF8);
+        return request.Method is not "POST"
+            ? Problems.MethodNotAllowed(request.Method, "POST")
+            : JsonBody.CheckType(request.ContentType, out charset)
+                ?? CheckParameters(request.QueryString, out common)
+                ?? CheckHeaders(request.Headers);
+    }
+
+    private ProblemDocument? CheckParameters(QueryString parameters, out EntityOptions common)
+    {
+        common = default;
+        var query = default(EntityQuery);
+        if (QueryText.ReadAll(parameters.Value, ref query) is { } malformed)
+            return Problems.BadParameter(malformed);
+        return query.Ttl != 0
+            ? Problems.BadParameter(new ParameterError("ttl", "a batch has no ttl: give each put its own"))
+            : _entities.Resolve(Operation.Get, query, out common);
+    }
+
+    private ProblemDocument? CheckHeaders(IHeaderDictionary headers)
+    {
+        if (headers.IfMatch.Count + headers.IfNoneMatch.Count + headers.IfUnmodifiedSince.Count > 0)
+            return Problems.BadBatch("a batch takes no conditional headers: use ifMatch or ifNoneMatch in operations");
+        if (!EntityCheck.IsPlain(headers.ContentEncoding))
+            return Problems.ContentEncodingUnsupported.WithDetail("send the batch without a Content-Encoding");
+        if (headers is { ContentLength: null, TransferEncoding.Count: 0 })
+            return Problems.LengthRequired.WithDetail("a batch needs a body, with a Content-Length or in chunks");
+        return headers.ContentLength > MaxBodySize ? TooLarge : null;
+    }
+}

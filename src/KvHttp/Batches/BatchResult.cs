@@ -1,0 +1,54 @@
+using System.Text.Json;
+using KvHttp.Responses;
+using KvHttp.Store;
+using KvMessages;
+using KvMessages.Client;
+
+namespace KvHttp.Batches;
+
+/// <summary>What the single request would have answered.</summary>
+/// <param name="Tag">Its <c>ETag</c>.</param>
+/// <param name="Entry">What a read with the status 200 has found.</param>
+internal readonly record struct BatchResult(
+    Key Key, int Status, Version? Tag = null, Entry? Entry = null, ProblemDocument? Problem = null)
+{
+    private static readonly ProblemDocument NoMatch =
+        Problems.ReadConditionFailed.WithDetail("the condition in ifMatch does not hold");
+
+    public static BatchResult Of(Key key, ProblemDocument problem) => new(key, problem.Status, Problem: problem);
+
+    public static BatchResult Of(BatchOperation operation, ClientRequest request, ClientReply reply)
+    {
+        var (key, status) = (request.Key, StatusOf.Reply(request, reply));
+        return reply switch
+        {
+            Found { Entry.Tag: var tag } when operation.IfMatch?.Holds(tag) == false =>
+                Of(key, NoMatch) with { Tag = tag },
+            Found { Entry.Tag: var tag } when operation.IfNoneMatch?.Holds(tag) == true => new(key, 304, tag),
+            Found found => new(key, status, found.Entry.Tag, found.Entry),
+            Written when request is DeleteEntity { Condition: null } => new(key, status),
+            Written written => new(key, status, written.Version),
+            _ => Of(key, EntityReply.ProblemOf(request, reply)) with { Tag = (reply as ConditionFailed)?.Tag },
+        };
+    }
+
+    public void WriteTo(Utf8JsonWriter json)
+    {
+        json.WriteStartObject();
+        json.WriteString("key"u8, Key.Utf8.Span);
+        json.WriteNumber("status"u8, Status);
+        if (Tag is { } tag)
+            json.WriteString("version"u8, tag.ToString());
+        if (Entry?.ExpiresAt is { } expiresAt)
+            json.WriteNumber("expiresAt"u8, expiresAt);
+        if (Entry is not null)
+            json.WriteBase64String("value"u8, Entry.Value.Span);
+        if (Problem is not null)
+        {
+            json.WritePropertyName("problem"u8);
+            json.WriteRawValue(Problem.Json.Span, skipInputValidation: true);
+        }
+
+        json.WriteEndObject();
+    }
+}

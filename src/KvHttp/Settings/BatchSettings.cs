@@ -1,0 +1,19 @@
+namespace KvHttp.Settings;
+
+/// <summary>The limits of <c>/v0/batch</c>; the defaults match <c>kv.batch</c>.</summary>
+public sealed record BatchSettings
+{
+    public int MaxOperations { get; init; } = 256;
+
+    /// <summary>In bytes. A body with one value of <see cref="HttpSettings.MaxValueSize"/> may exceed it.</summary>
+    public int MaxBodySize { get; init; } = 4 << 20;
+
+    /// <summary>Bytes of values after which a batch's further reads get 413.</summary>
+    public int MaxResultSize { get; init; } = 4 << 20;
+
+    /// <summary>Batches that run at once; further ones get 503.</summary>
+    public int MaxOpen { get; init; } = 32;
+
+    /// <summary>Operations of one batch that run at once.</summary>
+    public int Concurrency { get; init; } = 32;
+}

@@ -1,0 +1,182 @@
+using Akka.Actor;
+using KvHttp.Settings;
+using KvMessages;
+using KvMessages.Client;
+using Microsoft.Extensions.Time.Testing;
+
+namespace KvHttp.Tests.Batches;
+
+public sealed class BatchLimitTests
+{
+    private const int Mebibyte = 1 << 20;
+
+    private static readonly Version Tag = Version.Of(1, 0, 0);
+
+    private readonly MemoryBudget _budget = new(16 * Mebibyte);
+    private readonly FakeTimeProvider _time = new();
+
+    [Fact]
+    public async Task One_largest_value_fits_and_a_longer_body_is_refused_before_its_end()
+    {
+        await using var listener = await StartAsync(new() { MaxBodySize = 1 }, all => all with { MaxValueSize = 9000 });
+        using var chunked = await listener.ConnectAsync();
+        await chunked.SendAsync(Head("Transfer-Encoding: chunked") + "ffff\r\n" + new string(' ', 30_000));
+        using var announced = await listener.ConnectAsync();
+        await announced.SendAsync(Head("Content-Length: 30000"));
+
+        Assert.Equal((413, 413), ((await chunked.ReadAsync()).Status, (await announced.ReadAsync()).Status));
+        Assert.Equal("201", (await listener.PostAsync(Batch.Puts(1, 9000))).Outcomes());
+        Assert.Equal(0, (await listener.PostAsync(Batch.Puts(1, 9001))).Problem().GetProperty("operation").GetInt32());
+    }
+
+    [Fact]
+    public async Task Only_running_batches_count_as_open_and_one_more_is_refused_before_its_body()
+    {
+        await using var listener = await StartAsync(new() { MaxOpen = 1 });
+        using var slow = await listener.ConnectAsync();
+        await slow.SendAsync(Head("Content-Length: 10000"));
+        await Eventually.Holds(() => _budget.Used > 0, "the upload is charged");
+        var release = Hold(listener);
+        var running = listener.PostAsync(Batch.Puts(1));
+        await StartedAsync(listener, 1);
+
+        Assert.Equal(503, (await listener.PostAsync(null, "", Batch.Json + "\r\nContent-Length: 99")).Status);
+        await slow.SendAsync("""{"operations":[]}""".PadRight(10_000));
+        Assert.Equal(503, (await slow.ReadAsync()).Status);
+        release();
+        Assert.Equal("201", (await running).Outcomes());
+        Assert.Equal("201", (await listener.PostAsync(Batch.Puts(1))).Outcomes());
+    }
+
+    [Theory]
+    [InlineData("timeout")]
+    [InlineData("stopping")]
+    public async Task Running_operations_finish_and_no_more_start_after_the_timeout_or_during_a_stop(string reason)
+    {
+        await using var listener = await StartAsync(new() { Concurrency = 2 });
+        var release = Hold(listener);
+        var running = listener.PostAsync(Batch.Puts(4), "?timeout=100");
+        await StartedAsync(listener, 2);
+
+        var stop = reason == "stopping" ? listener.Server.StopAsync(TimeSpan.FromSeconds(10)) : Task.CompletedTask;
+        _time.Advance(TimeSpan.FromMilliseconds(reason == "timeout" ? 100 : 0));
+        release();
+
+        Assert.Equal("201, 201, 503 not-applied, 503 not-applied", (await running).Outcomes());
+        Assert.Contains(reason, (await running).Text);
+        Assert.Equal(2, listener.Front.Requests.Count);
+        await stop;
+    }
+
+    [Fact]
+    public async Task Batches_and_single_requests_share_the_limit_in_flight()
+    {
+        await using var listener = await StartAsync(new(), all => all with { MaxInFlight = 1 });
+        var release = Hold(listener);
+        var single = listener.SendAsync("PUT", "/v0/entity?id=k", "v");
+        await StartedAsync(listener, 1);
+
+        Assert.Equal("503 not-applied", (await listener.PostAsync(Batch.Puts(1))).Outcomes());
+        release();
+        Assert.Equal(201, (await single).Status);
+    }
+
+    [Fact]
+    public async Task A_batch_whose_client_has_left_runs_to_its_end_and_returns_its_memory()
+    {
+        await using var listener = await StartAsync(new() { Concurrency = 1, MaxOpen = 1 });
+        var release = Hold(listener);
+        using var client = await listener.ConnectAsync();
+        await client.SendAsync(Batch.Request(Batch.Puts(3)));
+        await StartedAsync(listener, 1);
+
+        client.Reset();
+        release();
+
+        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned");
+        Assert.Equal("200, 200, 200", (await listener.PostAsync(Batch.Gets(3))).Outcomes());
+    }
+
+    [Fact]
+    public async Task Full_results_take_no_further_value_and_start_no_further_read()
+    {
+        await using var listener = await StartAsync(new() { MaxResultSize = 10, Concurrency = 2 });
+        listener.Front.Answer = request => new Found(Entry.Put(request.Key, Tag, new byte[11]), 2, 3);
+
+        var results = (await listener.PostAsync(Batch.Gets(4))).Results();
+
+        Assert.Equal([200, 413, 413, 413], results.Select(result => (int)result["status"]!).Order());
+        Assert.InRange(listener.Front.Requests.Count, 1, 2);
+    }
+
+    [Fact]
+    public async Task A_put_stays_charged_while_its_coordinator_outlives_the_batch()
+    {
+        await using var listener = await StartAsync(new());
+        listener.Front.Answer = request =>
+        {
+            request.Memory!.Share();
+            return new Written(Tag, 2, 3);
+        };
+
+        await listener.PostAsync(Batch.Puts(2, 1000));
+
+        await Eventually.Holds(() => _budget.Used == 2 * 4 * 1000, "only the values and their copies are charged");
+        foreach (var request in listener.Front.Requests)
+            request.Memory!.Dispose();
+        Assert.Equal(0, _budget.Used);
+    }
+
+    [Fact]
+    public async Task Without_memory_large_bodies_and_results_are_refused_and_small_ones_go_on()
+    {
+        await using var listener = await StartAsync(new() { Concurrency = 1 });
+        await listener.PostAsync(Batch.Puts(5, 8000));
+        using MemoryLease one = _budget.Lease(), other = _budget.Lease();
+        one.Resize(6 * Mebibyte);
+        other.Resize(6 * Mebibyte);
+
+        Assert.Equal(503, (await listener.PostAsync(null, "", Batch.Json + "\r\nContent-Length: 99999")).Status);
+        Assert.Equal("200, 200, 200, 200, 503", (await listener.PostAsync(Batch.Gets(5))).Outcomes());
+    }
+
+    [Fact]
+    public async Task A_slow_reader_loses_its_memory_when_others_are_refused()
+    {
+        await using var listener = await StartAsync(new());
+        listener.Front.Answer = request => new Found(Entry.Put(request.Key, Tag, new byte[16 * Mebibyte]), 2, 3);
+        using var client = await listener.ConnectAsync();
+        await client.SendAsync(Batch.Request(Batch.Gets(2)));
+        await client.ReadAsync();
+
+        using var other = _budget.Lease();
+        Assert.False(other.TryGrowTo(8 * Mebibyte));
+        _time.Advance(TimeSpan.FromMinutes(1));
+
+        await Eventually.Holds(() => _budget.Used == 0, "the reader is cut off");
+    }
+
+    private static string Head(string length) => Batch.Request(null, "", $"{Batch.Json}\r\n{length}");
+
+    private static Task StartedAsync(Listener listener, int count) =>
+        Eventually.Holds(() => listener.Front.Requests.Count == count, $"{count} operations have started");
+
+    /// <summary>Leaves requests unanswered until the returned action is called.</summary>
+    private static Action Hold(Listener listener)
+    {
+        var (front, store) = (listener.Front, listener.Front.Answer);
+        front.Answer = _ => null;
+        return () =>
+        {
+            front.Answer = store;
+            foreach (var (request, asker) in front.Requests.Zip(front.Askers).ToList())
+                asker.Tell(store(request));
+        };
+    }
+
+    private Task<Listener> StartAsync(BatchSettings batch, Func<HttpSettings, HttpSettings>? adapt = null)
+    {
+        var settings = Listener.Settings with { Batch = batch, TimeProvider = _time, MinDataRate = 0 };
+        return Listener.StartAsync(adapt?.Invoke(settings) ?? settings, node => node with { Memory = _budget });
+    }
+}

@@ -1,0 +1,128 @@
+using System.Text;
+using KvHttp.Batches;
+using KvHttp.Responses;
+
+namespace KvHttp.Tests.Batches;
+
+public sealed class BatchParserTests
+{
+    [Theory]
+    [InlineData("null", null, "expected an object")]
+    [InlineData("{'key':'k'}", "op", "missing")]
+    [InlineData("{'op':'get'}", "key", "missing")]
+    [InlineData("{'op':'GET'}", "op", "get, put or delete")]
+    [InlineData("{'op':'get','\\u006fp':'put'}", "op", "twice")]
+    [InlineData("{'ifmatch':'*'}", "ifmatch", "unknown member")]
+    [InlineData("{'\\ud800':1}", null, "surrogate")]
+    [InlineData("{'key':'\\ud800'}", "key", "surrogate")]
+    [InlineData("{'key':'\\udc00x'}", "key", "surrogate")]
+    [InlineData("{'key':'\u00e9'}", "key", "UTF-8")]
+    [InlineData("{'key':''}", "key", "empty")]
+    [InlineData("{'key':7}", "key", "a string")]
+    [InlineData("{'key':k}", "key", "line 1, byte 46")]
+    [InlineData("{'op':'delete','key':'\\u0061'}", "key", "operation 0 has the same key")]
+    [InlineData("{'op':'put','key':'k','value':null}", "value", "needs a value")]
+    [InlineData("{'value':'aGk'}", "value", "Base64")]
+    [InlineData("{'value':'a-_k'}", "value", "Base64")]
+    [InlineData("{'value':'aGk=aGk='}", "value", "Base64")]
+    [InlineData("{'value':'\\ud800'}", "value", "Base64")]
+    [InlineData("{'value':1234}", "value", "Base64")]
+    [InlineData("{'op':'delete','key':'k','value':''}", "value", "only a put")]
+    [InlineData("{'op':'get','key':'k','ttl':1}", "ttl", "only a put")]
+    [InlineData("{'ttl':-1}", "ttl", "whole number")]
+    [InlineData("{'ttl':0.5}", "ttl", "whole number")]
+    [InlineData("{'ttl':'5'}", "ttl", "whole number")]
+    [InlineData("{'ttl':9223372036854775808}", "ttl", "whole number")]
+    [InlineData("{'ttl':1e999}", "ttl", "whole number")]
+    [InlineData("{'ifMatch':null}", "ifMatch", "omit the member")]
+    [InlineData("{'ifMatch':''}", "ifMatch", "version")]
+    [InlineData("{'op':'delete','key':'k','ifNoneMatch':'1a1fc30134807e32'}", "ifNoneMatch", "with *")]
+    [InlineData("{'op':'delete','key':'k','ifNoneMatch':'*','ifMatch':'*'}", "ifNoneMatch", "either")]
+    public void A_fault_names_its_operation_and_member(string operation, string? member, string detail)
+    {
+        var problem = Parse(Batch.Of("{'op':'get','key':'a'}", operation), out var operations)!;
+
+        Assert.Equal((400, 1, member), (problem.Status, problem.Operation, problem.Member));
+        Assert.Contains(detail, problem.Detail);
+        Assert.Empty(operations);
+    }
+
+    [Theory]
+    [InlineData("", "the body is empty")]
+    [InlineData("[]", "expected an object")]
+    [InlineData("{}", "operations: the member is missing")]
+    [InlineData("{'operations':{}}", "operations: expected an array")]
+    [InlineData("{'operations':[],'operations':[]}", "operations: the member is given twice")]
+    [InlineData("{'operations':[],'atomic':true}", "atomic: unknown member")]
+    [InlineData("{'operations':[]}\n{'operations':[]}", "invalid or incomplete JSON at line 2")]
+    [InlineData("\u00ff\u00fe{\0\0\u00d8}\0", "the body does not match its charset")]
+    public void A_malformed_envelope_is_refused(string body, string detail) =>
+        Assert.StartsWith(detail, Parse(body, out _)!.Detail);
+
+    [Theory]
+    [InlineData("[", 1_000_000, "")]
+    [InlineData("k", 1025, "'")]
+    [InlineData("k", 1_000_000, "'")]
+    public void Deep_nesting_and_long_keys_get_a_short_answer(string unit, int count, string quote)
+    {
+        var key = quote + string.Concat(Enumerable.Repeat(unit, count)) + quote;
+
+        var problem = Parse(Batch.Of($"{{'key':{key}}}"), out _)!;
+
+        Assert.Equal((0, "key"), (problem.Operation, problem.Member));
+        Assert.InRange(problem.Json.Length, 1, 300);
+    }
+
+    [Fact]
+    public void A_truncated_batch_is_refused_and_no_changed_byte_makes_the_parser_throw()
+    {
+        var body = Batch.Of("{'op':'put','key':'\\ud83d\\ude00','value':'aGk\\/','ttl':10,'ifMatch':'*'}");
+        for (var at = 0; at < body.Length; at++)
+        {
+            Assert.Equal(400, Parse(body[..at], out _)!.Status);
+            foreach (var other in "\0\u00ff\\'{}[],:0e ")
+                Assert.NotEqual(Parse(body[..at] + other + body[(at + 1)..], out var parsed) is null, parsed is []);
+        }
+    }
+
+    [Theory]
+    [InlineData("'value':'aGk/\\r\\naGk=\\n','ttl':6e4", "hi?hi", 60_000L)]
+    [InlineData("'value':'aGk\\/','ttl':60000.0", "hi?", 60_000L)]
+    [InlineData("'value':'','ttl':null", "", null)]
+    public void Values_and_numbers_are_taken_as_common_tools_write_them(string members, string value, long? ttl)
+    {
+        Assert.Null(Parse(Batch.Of($"{{{members},\r\n\t'key':'k','op':'put'}}"), out var operations));
+
+        Assert.Equal(value, Encoding.UTF8.GetString(operations[0].Value.Span));
+        Assert.Equal(ttl, operations[0].Options.TimeToLive);
+    }
+
+    [Theory]
+    [InlineData("application/json", "utf-8", "\ufeff")]
+    [InlineData("application/json", "utf-16le", "\ufeff")]
+    [InlineData("application/json; charset=utf-8", "utf-16be", "\ufeff")]
+    [InlineData("Application/JSON;charset=\"UTF-8\"", "utf-8", "")]
+    [InlineData("application/json; charset=utf8", "utf-8", "")]
+    [InlineData("application/json; charset=ISO-8859-1", "latin1", "")]
+    public void A_key_survives_byte_order_marks_and_charsets(string type, string encoding, string mark)
+    {
+        var body = Encoding.GetEncoding(encoding).GetBytes(mark + """{"operations":[{"op":"get","key":"café"}]}""");
+
+        Assert.Null(JsonBody.CheckType(type, out var charset));
+        Assert.Null(new BatchParser(Listener.Settings, default).Parse(body, charset, out var operations));
+        Assert.Equal("café", operations[0].Options.Key.ToString());
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("application/x-www-form-urlencoded")]
+    [InlineData("text/plain; application/json")]
+    [InlineData("application/json, text/plain")]
+    [InlineData("application/json; charset=klingon")]
+    [InlineData("application/json; charset=utf-7")]
+    public void Other_types_are_refused(string? type) => Assert.Equal(415, JsonBody.CheckType(type, out _)!.Status);
+
+    private static ProblemDocument? Parse(string body, out IReadOnlyList<BatchOperation> operations) =>
+        new BatchParser(Listener.Settings, default)
+            .Parse(Encoding.Latin1.GetBytes(body.Replace('\'', '"')), Encoding.UTF8, out operations);
+}
