@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using KvBench;
+using KvBench.Batches;
 using KvBench.Conditions;
 using KvBench.Moves;
 using KvBench.OpenLoop;
@@ -8,6 +9,7 @@ using KvBench.Outage;
 using KvBench.Profiling;
 using KvBench.Shapes;
 using KvBench.Storage;
+using KvBench.Watches;
 
 // The nodes are on this machine, whatever http_proxy says.
 HttpClient.DefaultProxy = new WebProxy();
@@ -34,6 +36,8 @@ var outage = OutageCommand.Create([seconds, connections, output], Options, Repos
 var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kestrel in the same run.")
 {
     seconds, connections, rounds, nodes, output, ceiling, profile, storage, outage,
+    BatchCommand.Create(output, RepositoryRoot, Report),
+    WatchCommand.Create(output, RepositoryRoot, Report),
     ShapeCommand.Create(output, RepositoryRoot, Report),
     ConditionCommand.Create(output, RepositoryRoot, Report),
 };

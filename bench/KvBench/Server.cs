@@ -91,6 +91,16 @@ internal sealed class Server : IDisposable
         throw new InvalidOperationException($"{_name} did not answer; its log ends with\n{EndOfLog()}");
     }
 
+    /// <summary>A sample of the node's metrics; 0 if it has none.</summary>
+    /// <param name="series">The name with its labels, as <c>/metrics</c> prints it.</param>
+    public async Task<double> Metric(string series)
+    {
+        using var http = new HttpClient();
+        return (await http.GetStringAsync(new Uri(Url, "/metrics"))).Split('\n')
+            .Where(line => line.StartsWith(series + " ", StringComparison.Ordinal))
+            .Sum(line => double.Parse(line[series.Length..], CultureInfo.InvariantCulture));
+    }
+
     /// <summary>Sends a signal; done when the process has ended.</summary>
     /// <param name="signal">As <c>kill</c> takes it: <c>TERM</c>, <c>KILL</c>.</param>
     public async Task End(string signal)

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 
 namespace KvBench.Conditions;
 
@@ -52,14 +51,8 @@ internal sealed class WriteLoad(
             tally.Count(await write(writer), clock.Elapsed - began);
     }
 
-    private async Task<double> Ballots()
-    {
-        using var http = new HttpClient();
-        var pages = await Task.WhenAll(nodes.Select(node => http.GetStringAsync(new Uri(node.Url, "/metrics"))));
-        return pages.SelectMany(page => page.Split('\n'))
-            .Where(line => line.StartsWith("kv_ballots_total ", StringComparison.Ordinal))
-            .Sum(line => double.Parse(line.Split(' ')[1], CultureInfo.InvariantCulture));
-    }
+    private async Task<double> Ballots() =>
+        (await Task.WhenAll(nodes.Select(node => node.Metric("kv_ballots_total")))).Sum();
 
     private sealed class Tally
     {

@@ -1,0 +1,84 @@
+using System.Diagnostics;
+using ConsoleTables;
+
+namespace KvBench.Watches;
+
+/// <summary>
+/// Writes through the first of three nodes and watches on the second. Each kind of watch gets a new ring, since a
+/// process keeps the memory that it has once needed.
+/// </summary>
+internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, int idle)
+{
+    /// <summary>Lets the JIT compiler finish before processor time is counted.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
+
+    private readonly ConsoleTable _latencies = Markdown.Table("watch", "idle watches", "p50 ms", "p90 ms", "max ms");
+
+    private readonly ConsoleTable _costs = Markdown.Table(
+        "watch", "node", "% of a core without", "with", "added %", "resident MB without", "with", "added MB");
+
+    public async Task<string> Run(IEnumerable<WatchKind> kinds)
+    {
+        foreach (var kind in kinds)
+            await Measure(kind);
+        return $"From sending a PUT to its watcher on another node (target: 100 ms at the median):\n\n"
+            + $"{_latencies.ToMarkDownString()}\n"
+            + $"{idle:N0} idle watches (targets for 1,000: 5 % of a core, 50 MB):\n\n{_costs.ToMarkDownString()}";
+    }
+
+    private async Task Measure(WatchKind kind)
+    {
+        Console.WriteLine($"measuring: {kind}");
+        using var ring = new Cluster(root);
+        await ring.StartNodes(3);
+        using var writing = new HttpClient { BaseAddress = ring.Nodes[0].Url };
+        using var watching = new HttpClient { BaseAddress = ring.Nodes[1].Url, Timeout = Timeout.InfiniteTimeSpan };
+        var without = await UsageOf(ring.Nodes);
+        await TimeWrites(writing, watching, kind, beside: 0);
+
+        var watchers = new List<Watcher>();
+        foreach (var group in Enumerable.Range(0, idle).Chunk(100))
+        {
+            watchers.AddRange(group.Select(i => new Watcher(watching, kind, $"idle/{i}/")));
+            await Task.WhenAll(watchers.TakeLast(group.Length).Select(watcher => watcher.Opened()));
+        }
+
+        foreach (var (node, (before, after)) in without.Zip(await UsageOf(ring.Nodes)).Index().Skip(1))
+        {
+            _costs.AddRow(
+                kind, node == 1 ? "serving" : "other",
+                $"{before.Percent:F1}", $"{after.Percent:F1}", $"{after.Percent - before.Percent:F1}",
+                $"{before.Megabytes:F0}", $"{after.Megabytes:F0}", $"{after.Megabytes - before.Megabytes:F0}");
+        }
+
+        await TimeWrites(writing, watching, kind, beside: idle);
+        await Task.WhenAll(watchers.Select(watcher => watcher.DisposeAsync().AsTask()));
+    }
+
+    private async Task TimeWrites(HttpClient writing, HttpClient watching, WatchKind kind, int beside)
+    {
+        var (key, times) = ($"timed/{Guid.NewGuid()}", new List<double>());
+        await using var watcher = new Watcher(watching, kind, key);
+        await watcher.Opened();
+        while (times.Count < writes)
+        {
+            // A write that followed its predecessor's event at once would always meet the same phase of the polling.
+            await Task.Delay(Random.Shared.Next(50, 100));
+            var clock = Stopwatch.StartNew();
+            using var answer = await writing.PutAsync($"/v0/entity?id={key}", new StringContent("value"));
+            await watcher.Sees(answer.EnsureSuccessStatusCode().Headers.ETag!.Tag.Trim('"'));
+            times.Add(clock.Elapsed.TotalMilliseconds);
+        }
+
+        times.Sort();
+        _latencies.AddRow(kind, beside, $"{times[writes / 2]:F0}", $"{times[writes * 9 / 10]:F0}", $"{times[^1]:F0}");
+    }
+
+    private async Task<(double Percent, double Megabytes)[]> UsageOf(IReadOnlyList<Server> nodes)
+    {
+        await Task.Delay(Settling);
+        var (before, clock) = (nodes.Select(node => node.Processor).ToList(), Stopwatch.StartNew());
+        await Task.Delay(window);
+        return [.. nodes.Zip(before, (node, was) => (100 * (node.Processor - was) / clock.Elapsed, node.Memory / 1e6))];
+    }
+}
