@@ -35,6 +35,12 @@ public sealed class HttpFront : UntypedActor
             case ClientRequest refused when _settings.WhyRefused(refused) is { } reason:
                 Sender.Tell(new Unavailable(reason, _settings.RetryAfter));
                 break;
+            case WatchRequest when _settings.Watches is null:
+                Sender.Tell(new Unsupported("this node serves no watches"));
+                break;
+            case WatchRequest or CancelWatch:
+                _settings.Watches?.Forward(message);
+                break;
             case RangeEntities when Context.GetChildren().Count() >= _settings.MaxRanges:
                 Sender.Tell(_fullOfRanges);
                 break;

@@ -1,3 +1,4 @@
+using Akka.Actor;
 using KvMessages.Client;
 
 namespace KvHttp.Front;
@@ -10,4 +11,7 @@ public sealed record HttpFrontSettings(int MaxInFlight, int MaxRanges, TimeSpan 
 {
     /// <summary>Why the node must not carry out a request now; null = it may.</summary>
     public Func<ClientRequest, string?> WhyRefused { get; init; } = _ => null;
+
+    /// <summary>Admits and runs the watches; null = they are refused.</summary>
+    public IActorRef? Watches { get; init; }
 }

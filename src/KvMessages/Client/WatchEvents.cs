@@ -1,0 +1,24 @@
+using Akka.Actor;
+
+namespace KvMessages.Client;
+
+/// <summary>The next events of a <see cref="WatchPrefix"/>, to be applied in order.</summary>
+/// <param name="Events">May be empty while the stream is catching up. Their values stay charged to the request's
+/// lease, twice over, until <see cref="NextEvents"/>; only the stream resizes that lease.</param>
+/// <param name="Stream">Whom to ask for more.</param>
+public sealed record WatchEvents(IReadOnlyList<WatchEvent> Events, IActorRef Stream) : ClientReply(0, 0);
+
+public abstract record WatchEvent;
+
+/// <summary>The client drops its copy and its token. A <see cref="WatchPut"/> for each key follows.</summary>
+public sealed record WatchReset : WatchEvent;
+
+/// <summary>A quorum read found this value. Clients see its <see cref="Entry.Tag"/> as the version.</summary>
+public sealed record WatchPut(Entry Entry) : WatchEvent;
+
+/// <summary>A quorum read found no value. The client may never have had one.</summary>
+public sealed record WatchDelete(Key Key) : WatchEvent;
+
+/// <summary>The client's copy is complete.</summary>
+/// <param name="Token">Resumes the stream from here on any node. Base64url.</param>
+public sealed record WatchSynced(string Token) : WatchEvent;
