@@ -17,6 +17,7 @@ public sealed class KvHttpServer : IAsyncDisposable
     private readonly OpenConnections _connections;
     private readonly HttpSettings _settings;
     private readonly ILogger _log;
+    private readonly CancellationTokenSource _stopping = new();
     private int _stopped;
 
     private KvHttpServer(
@@ -46,8 +47,8 @@ public sealed class KvHttpServer : IAsyncDisposable
         var sockets = BindSockets(settings, log);
         var connections = new OpenConnections();
         var application = ListenerHost.Build(settings, sockets, connections, node, loggers);
-        new Routes(application, settings, log).Map(node);
         var server = new KvHttpServer(application, sockets, connections, settings, log);
+        new Routes(application, settings, log).Map(node, server._stopping.Token);
         try
         {
             await application.StartAsync();
@@ -65,8 +66,8 @@ public sealed class KvHttpServer : IAsyncDisposable
 
     /// <summary>
     /// Releases the port at once. Answers requests that still arrive on open connections, then closes these and the
-    /// idle connections. Requests in flight get <paramref name="timeout"/> to finish before they are aborted. A second
-    /// call does nothing.
+    /// idle connections. Requests in flight get <paramref name="timeout"/> to finish before they are aborted. Watches
+    /// end at once. A second call does nothing.
     /// </summary>
     public async Task StopAsync(TimeSpan timeout)
     {
@@ -89,7 +90,9 @@ public sealed class KvHttpServer : IAsyncDisposable
     {
         try
         {
-            await _connections.EndAsync().WaitAsync(patience, _settings.TimeProvider);
+            var gone = _connections.EndAsync();
+            await _stopping.CancelAsync();
+            await gone.WaitAsync(patience, _settings.TimeProvider);
         }
         catch (TimeoutException)
         {

@@ -6,6 +6,7 @@ using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
+using KvHttp.Watches;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -18,7 +19,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 {
     private readonly RequestRunner _runner = new(settings, log);
 
-    public void Map(NodeParts node)
+    public void Map(NodeParts node, CancellationToken stopping)
     {
         var (gate, discards) = (new EntityGate(settings, node.Front, log), new DiscardPace(settings));
         var entity = new EntityRoute(settings, gate, node.Memory, discards, node.QueueResponse);
@@ -26,6 +27,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var range = new RangeRoute(settings, node.Front, node.Memory, log);
         var keys = new KeysRoute(settings, node.Front, node.Memory, log);
         var admin = new AdminRoute(settings, node.Reporter, node.Health, log);
+        var watch = new WatchRoute(settings, node.Front, node.Memory, log, stopping);
         var health = new HealthRoute(settings, node.Health);
         var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());
         var limited = LimitOfClients();
@@ -35,6 +37,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         Map("/v0/batch", RoutePolicies.PlainOrChunked(limited(batch.HandleAsync)));
         Map("/v0/entities", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(range.HandleAsync))));
         Map("/v0/keys", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(keys.HandleAsync))));
+        Map(ServerEvents.Route, RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(watch.HandleAsync))));
         Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync));
         Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync));
         Map("/health/live", RoutePolicies.GetOrHead(health.LiveAsync));

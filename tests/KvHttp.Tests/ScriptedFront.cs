@@ -24,11 +24,13 @@ internal sealed class ScriptedFront
     /// <summary>The senders, in the same order, so that a test can reply late.</summary>
     public ConcurrentQueue<IActorRef> Askers { get; } = new();
 
+    public ConcurrentQueue<WatchRequest> Cancelled { get; } = new();
+
     public Props Props => Props.CreateBy(new Producer(this));
 
     private object Keep(ClientRequest request)
     {
-        var (ack, from) = request.Quorum;
+        var (ack, from) = request is WatchKey ? Quorum.Majority(3) : request.Quorum;
         var version = Version.Of(FirstMillisecond + _counter / 1000, _counter++ % 1000, 1);
         var current = _entries.GetValueOrDefault(request.Key)?.Tag;
         if (request.Condition?.Holds(current) == false)
@@ -52,6 +54,12 @@ internal sealed class ScriptedFront
     {
         protected override void OnReceive(object message)
         {
+            if (message is CancelWatch cancel)
+            {
+                front.Cancelled.Enqueue(cancel.Request);
+                return;
+            }
+
             var request = (ClientRequest)message;
             front.Askers.Enqueue(Sender);
             front.Requests.Enqueue(request);

@@ -6,7 +6,7 @@ namespace KvHttp.Tests;
 
 /// <summary>
 /// A fake range: serves its chunks in order and marks the last one. An item that is not a chunk is sent as the reply;
-/// null = no reply.
+/// null = no reply. With arrays of events as its chunks, it is a fake watch.
 /// </summary>
 internal sealed class ScriptedRange(IEnumerable<object?> answers)
 {
@@ -47,6 +47,8 @@ internal sealed class ScriptedRange(IEnumerable<object?> answers)
             Advance();
             if (answer is Entry[] entries)
                 Sender.Tell(new RangeChunk(entries, IsLast: !_hasNext, Self, 0, 0));
+            else if (answer is WatchEvent[] events)
+                Sender.Tell(new WatchEvents(events, Self));
             else if (answer is not null)
                 Sender.Tell(answer);
         }

@@ -12,6 +12,9 @@ internal sealed class ConnectionSlot(ConnectionContext connection, ConnectionLim
 
     public ConnectionContext Connection => connection;
 
+    /// <summary>Cancelled when the client has gone or half-closed. <see cref="HalfClose"/> hides both.</summary>
+    public CancellationToken InputClosed { get; } = connection.ConnectionClosed;
+
     public ConnectionLimit Limit => limit;
 
     /// <summary>Whether the connection is beyond the limit.</summary>

@@ -26,6 +26,9 @@ internal static partial class HttpLog
         + "connections, or raise kv.http.max-connections and the limit on open files")]
     public static partial void AtConnectionLimit(ILogger log, int limit, long count);
 
+    [LoggerMessage(1045, LogLevel.Warning, "Closed a watch of {Client}, which did not read its events for {Timeout}")]
+    public static partial void WatchCutOff(ILogger log, string client, TimeSpan timeout);
+
     [LoggerMessage(1011, LogLevel.Debug, "{Method} {Path} is malformed: {Reason}")]
     public static partial void BadRequest(ILogger log, string method, string path, string reason);
 

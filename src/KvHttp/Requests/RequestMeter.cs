@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using KvHttp.Responses;
 using KvHttp.Traffic;
 using KvMessages.Admin;
 using Microsoft.AspNetCore.Http;
@@ -26,6 +27,7 @@ internal sealed class RequestMeter
     private readonly TrafficRecorder _traffic;
     private readonly Histogram<double> _ofStore;
     private readonly Histogram<double> _ofHttp;
+    private readonly Counter<long> _watches;
 
     /// <param name="time">The same provider that the exchanges and the recorder use.</param>
     public RequestMeter(TimeProvider time, TrafficRecorder traffic, Meter meter)
@@ -35,6 +37,8 @@ internal sealed class RequestMeter
             meter, "kv.request.duration", "Time of requests to the store, from their headers to the answer.");
         _ofHttp = Durations.Histogram(
             meter, "http.server.request.duration", "Time of all HTTP requests, from their headers to the answer.");
+        _watches = meter.CreateCounter<long>(
+            "kv.watch.requests", "{request}", "Finished long polls and streams, by status.");
         meter.CreateObservableCounter(
             "kv.requests", Counts, "{request}", "Requests to the store, by operation and outcome.");
         meter.CreateObservableCounter(
@@ -53,6 +57,12 @@ internal sealed class RequestMeter
 
     public void End(Exchange exchange)
     {
+        if (exchange.Route is ServerEvents.Route)
+        {
+            CountWatch(exchange.Context);
+            return;
+        }
+
         var now = _time.GetTimestamp();
         var took = _time.GetElapsedTime(exchange.BeganAt, now);
         RecordHttp(exchange, took.TotalSeconds);
@@ -83,6 +93,13 @@ internal sealed class RequestMeter
         if (outcome is not (null or Outcome.Refused))
             _ofStore.Record(
                 took.TotalSeconds, new KeyValuePair<string, object?>("operation", OperationNames[(int)operation]));
+    }
+
+    /// <summary>A watch's duration is mostly waiting, so it stays out of the histograms.</summary>
+    private void CountWatch(HttpContext context)
+    {
+        var status = context.Features.Get<ProblemDocument>()?.Status ?? context.Response.StatusCode;
+        _watches.Add(1, new KeyValuePair<string, object?>("status", Statuses[status % Statuses.Length]));
     }
 
     /// <summary>With the attributes that OpenTelemetry asks for.</summary>

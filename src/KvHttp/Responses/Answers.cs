@@ -43,6 +43,8 @@ internal static class Answers
 
     public static ValueTask RefuseAsync(this HttpContext context, ProblemDocument problem)
     {
+        if (ServerEvents.MustCarry(context.Request, problem))
+            return ServerEvents.RefuseAsync(context, problem);
         var headers = context.Response.Headers;
         if (problem.Allow is not null)
             headers.Allow = problem.Allow;

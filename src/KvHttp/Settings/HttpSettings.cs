@@ -103,6 +103,18 @@ public sealed record HttpSettings
     /// <summary>Bytes per second at which the bodies of refused requests are discarded.</summary>
     public long DiscardRate { get; init; } = 32 << 20;
 
+    /// <summary>The <c>wait</c> of a long poll that names none.</summary>
+    public TimeSpan DefaultWatchWait { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>Greatest <c>wait</c> that a long poll may ask for.</summary>
+    public TimeSpan MaxWatchWait { get; init; } = TimeSpan.FromMinutes(5);
+
+    /// <summary>How long a watch goes on without a majority.</summary>
+    public TimeSpan WatchTimeout { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>The longest pause between two events of a stream.</summary>
+    public TimeSpan WatchHeartbeat { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>Adds a <c>Server-Timing</c> header to each answer.</summary>
     public bool ServerTiming { get; init; }
 

@@ -7,9 +7,9 @@ internal static class StatusOf
 {
     public static int Reply(ClientRequest request, ClientReply reply) => (request, reply) switch
     {
-        (GetEntity, Found) => 200,
+        (GetEntity or WatchKey, Found) => 200,
         (RangeEntities, RangeChunk) => 200,
-        (GetEntity, NotFound) => 404,
+        (GetEntity or WatchKey, NotFound) => 404,
         (PutEntity, Written) => 201,
         (DeleteEntity, Written) => 202,
         (PutEntity or DeleteEntity, ConditionFailed) => 412,

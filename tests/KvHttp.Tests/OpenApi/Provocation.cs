@@ -19,9 +19,11 @@ internal static class Provocation
             await listener.SendAsync("PUT", "/v0/entity?id=k", "v");
         if (problem != "no-report")
             listener.Reporter.Answer = Report;
+        if ((path, status) is ("/v0/watch", "304"))
+            listener.Front.Answer = _ => new Unchanged();
         Prepare(listener, problem);
 
-        var target = path + (problem == "bad-parameter" ? "?limit=0" : "?id=k&start=k");
+        var target = path + (problem == "bad-parameter" ? "?limit=0" : "?id=k&start=k&seen=0000000000000001");
         var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
             && problem != "transfer-encoding-unsupported" ? "v" : null;
         return await listener.SendAsync(method, target, body, HeadersFor(status, problem));

@@ -1,0 +1,118 @@
+using System.Net.Sockets;
+using Akka.Actor;
+using KvHttp.Logging;
+using KvHttp.Queries;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
+using Microsoft.Extensions.Logging;
+
+namespace KvHttp.Watches;
+
+/// <summary>
+/// Sends a prefix's events to one client. It asks for more only when the previous ones are sent, so a slow reader
+/// holds one batch in memory while its changes merge in the node.
+/// </summary>
+internal sealed class EventStream(
+    HttpContext context, OpenWatch watch, WatchQuery query, HttpSettings settings, ILogger log,
+    CancellationToken stopping)
+{
+    private readonly EventWriter _writer = new(context.Response.BodyWriter, query);
+
+    public async Task RunAsync()
+    {
+        // Each batch stays inside a call, so an idle stream keeps no values alive.
+        var stream = await BeginAsync();
+        while (stream is not null)
+            stream = await SendAsync(await watch.NextAsync(stream) ?? Interruption());
+    }
+
+    private async Task<IActorRef?> BeginAsync()
+    {
+        var first = await watch.FirstAsync(watch.Request.Timeout) ?? Interruption();
+        if (first is not (null or WatchEvents))
+        {
+            await EntityReply.WriteAsync(context, watch.Request, first, settings.TimeProvider);
+            return null;
+        }
+
+        ApplyIdleTimeout();
+        await ServerEvents.StartAsync(context, settings.RetryAfter);
+        return context.Request.Method is "HEAD" ? null : await SendAsync(first);
+    }
+
+    /// <returns>Whom to ask for more; null when the stream is over.</returns>
+    private async Task<IActorRef?> SendAsync(ClientReply? reply)
+    {
+        if (reply is not WatchEvents batch)
+        {
+            if (reply is not null)
+                await EndAsync(reply);
+            return null;
+        }
+
+        _writer.Write(batch.Events);
+        var bytes = batch.Events.OfType<WatchPut>().Sum(put => (long)put.Entry.Value.Length);
+        using var transfer = watch.BeginTransfer(bytes, context);
+        return await TryFlushAsync() ? batch.Stream : null;
+    }
+
+    private async Task EndAsync(ClientReply reply)
+    {
+        ServerEvents.WriteEnd(context, reply switch
+        {
+            NotEnoughReplicas few => Problems.NotEnoughReplicas(watch.Request, few),
+            Unavailable unavailable => Problems.Unavailable(watch.Request, unavailable),
+            _ => throw new InvalidOperationException($"{reply.GetType().Name} is no answer to a stream"),
+        });
+        await TryFlushAsync();
+    }
+
+    /// <returns>Null if the client has closed the connection, which is how streams normally end.</returns>
+    private Unavailable? Interruption() =>
+        stopping.IsCancellationRequested ? new Unavailable(OpenWatch.Stopping, settings.RetryAfter) : null;
+
+    private async Task<bool> TryFlushAsync()
+    {
+        var flush = context.Response.BodyWriter.FlushAsync().AsTask();
+        try
+        {
+            var flushed = await flush.WaitAsync(settings.RangeIdleTimeout, settings.TimeProvider, stopping);
+            return !flushed.IsCompleted && !context.RequestAborted.IsCancellationRequested;
+        }
+        catch (Exception error) when (error is TimeoutException or OperationCanceledException)
+        {
+            if (error is TimeoutException)
+                HttpLog.WatchCutOff(log, $"{context.Connection.RemoteIpAddress}", settings.RangeIdleTimeout);
+            context.Abort();
+            await flush;
+            return false;
+        }
+    }
+
+    /// <summary>
+    /// Makes the idle timeout the only one. Kestrel's minimum rate would end a short pause. And heartbeats to a client
+    /// that has vanished fit into the socket's buffer, where Linux would retransmit them for a quarter of an hour.
+    /// </summary>
+    private void ApplyIdleTimeout()
+    {
+        const int TcpUserTimeout = 18;
+        context.Features.Get<IHttpMinResponseDataRateFeature>()?.MinDataRate = null;
+        // A little longer, so that a client that merely does not read is logged first.
+        var limit = int.CreateSaturating((settings.RangeIdleTimeout + settings.WatchHeartbeat).TotalMilliseconds);
+        try
+        {
+            if (OperatingSystem.IsLinux() && context.Features.Get<IConnectionSocketFeature>() is { } feature)
+                feature.Socket.SetRawSocketOption((int)ProtocolType.Tcp, TcpUserTimeout, BitConverter.GetBytes(limit));
+        }
+        catch (Exception error) when (
+            error is ObjectDisposedException or SocketException { SocketErrorCode: SocketError.ProtocolOption })
+        {
+            // The client has gone, which the next flush notices; or a sandbox's network stack lacks the option.
+        }
+    }
+}

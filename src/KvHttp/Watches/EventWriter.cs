@@ -1,0 +1,57 @@
+using System.Buffers;
+using System.Text.Json;
+using KvHttp.Queries;
+using KvHttp.Responses;
+using KvMessages.Client;
+
+namespace KvHttp.Watches;
+
+/// <summary>Writes a watch's events. JSON escapes the line breaks in keys, and values are Base64.</summary>
+internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
+{
+    /// <summary>
+    /// After an empty id, <c>EventSource</c> reconnects without <c>Last-Event-ID</c>. The token in its URL would then
+    /// resume a copy that the reset has dropped, so that token is overridden with an unusable one.
+    /// </summary>
+    private readonly string _resetId = query.Resume is null ? "" : "none";
+
+    public void Write(IReadOnlyList<WatchEvent> events)
+    {
+        // A comment keeps proxies from timing out while the stream catches up.
+        if (events.Count == 0)
+            body.Write(":\n\n"u8);
+        using var json = new Utf8JsonWriter(body, EntryJson.Options);
+        foreach (var change in events)
+        {
+            var (type, id) = FieldsOf(change);
+            ServerEvents.BeginEvent(body, type, id);
+            WriteData(json, change);
+            json.Flush();
+            json.Reset();
+            ServerEvents.EndEvent(body);
+        }
+    }
+
+    private (string Type, string? Id) FieldsOf(WatchEvent change) => change switch
+    {
+        WatchReset => ("reset", _resetId),
+        WatchPut => ("put", null),
+        WatchDelete => ("delete", null),
+        WatchSynced synced => ("synced", synced.Token),
+        _ => throw new InvalidOperationException($"{change.GetType().Name} is not a known event"),
+    };
+
+    private void WriteData(Utf8JsonWriter json, WatchEvent change)
+    {
+        if (change is WatchPut put)
+        {
+            EntryJson.Write(json, put.Entry, query.WantsValues);
+            return;
+        }
+
+        json.WriteStartObject();
+        if (change is WatchDelete delete)
+            json.WriteString("key"u8, delete.Key.Utf8.Span);
+        json.WriteEndObject();
+    }
+}

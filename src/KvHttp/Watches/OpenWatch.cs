@@ -1,0 +1,77 @@
+using Akka.Actor;
+using KvHttp.Load;
+using KvHttp.Logging;
+using KvHttp.Settings;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace KvHttp.Watches;
+
+/// <summary>A request's handle on its watch in the node. Disposing it ends the watch and returns its memory.</summary>
+/// <param name="interruptions">Each of them ends the wait for a reply.</param>
+internal sealed class OpenWatch(
+    WatchRequest request, IActorRef front, MemoryBudget memory, HttpSettings settings, ILogger log,
+    params CancellationToken[] interruptions) : IDisposable
+{
+    public const string Stopping = "the node is stopping; reconnect to any node";
+
+    /// <summary>A watch replies by its own deadline; if still silent this much later, it has failed.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+
+    private readonly CancellationTokenSource _interrupt =
+        CancellationTokenSource.CreateLinkedTokenSource(interruptions);
+
+    public WatchRequest Request { get; } = request with { Memory = memory.Lease() };
+
+    /// <returns>Null if interrupted.</returns>
+    public Task<ClientReply?> FirstAsync(TimeSpan within) => AskAsync(front, Request, within);
+
+    /// <returns>Null if interrupted.</returns>
+    public Task<ClientReply?> NextAsync(IActorRef stream) =>
+        AskAsync(stream, NextEvents.Instance, settings.WatchHeartbeat + Request.Timeout);
+
+    /// <summary>Until the result is disposed, a slow reader of large values gives way when memory is short.</summary>
+    public IDisposable? BeginTransfer(long bytes, HttpContext context)
+    {
+        if (bytes <= MemoryBudget.SmallValue)
+            return null;
+        var transfer = new SlowTransfer(memory, settings, bytes);
+        return new Transfer(transfer, transfer.CutOff.Register(context.Abort));
+    }
+
+    public void Dispose()
+    {
+        front.Tell(new CancelWatch(Request), ActorRefs.NoSender);
+        Request.Memory!.Dispose();
+        _interrupt.Dispose();
+    }
+
+    private async Task<ClientReply?> AskAsync(IActorRef target, object message, TimeSpan within)
+    {
+        if (_interrupt.IsCancellationRequested)
+            return null;
+        try
+        {
+            return await target.Ask<ClientReply>(message, within + Grace, _interrupt.Token);
+        }
+        catch (OperationCanceledException) when (_interrupt.IsCancellationRequested)
+        {
+            return null;
+        }
+        catch (AskTimeoutException)
+        {
+            HttpLog.NotAnswered(log, message.GetType().Name, within + Grace);
+            return new Unavailable("the watch was not answered in time", settings.RetryAfter);
+        }
+    }
+
+    private sealed class Transfer(SlowTransfer transfer, CancellationTokenRegistration cutOff) : IDisposable
+    {
+        public void Dispose()
+        {
+            cutOff.Dispose();
+            transfer.Dispose();
+        }
+    }
+}
