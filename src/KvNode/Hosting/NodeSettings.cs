@@ -5,6 +5,7 @@ using KvNode.Hosting;
 using KvNode.Membership;
 using KvNode.Remoting;
 using KvNode.Repair;
+using KvNode.Watches;
 
 namespace KvNode.Settings;
 
@@ -79,6 +80,8 @@ public sealed record NodeSettings
 
     internal BallotSettings Ballots { get; init; } = new();
 
+    internal WatchSettings Watch { get; init; } = new();
+
     /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
     internal int FormerFrame => Config.HasPath(FrameSize.Key)
         ? (int)Config.GetByteSize(FrameSize.Key)!.Value
@@ -117,6 +120,7 @@ public sealed record NodeSettings
             Http = ListenerSettings.Read(reader),
             Replication = ReplicationSettings.Read(reader),
             Ballots = BallotSettings.Read(reader),
+            Watch = WatchSettings.Read(reader),
             Peers = PeerSettings.Read(reader),
             Hints = HintSettings.Read(reader),
             Membership = MembershipSettings.Read(reader),
