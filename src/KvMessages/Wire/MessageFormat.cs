@@ -55,6 +55,8 @@ internal static class MessageFormat
         Leaves => "LE",
         Stamps => "ST",
         MarksRaised => "MR",
+        ReadChanges => "RC",
+        Changes => "CH",
         _ => throw Foreign(message),
     };
 
@@ -118,6 +120,8 @@ internal static class MessageFormat
         "LE" => TreeReplyFormat.Read(Parse<Proto.Leaves>(bytes)),
         "ST" => TreeReplyFormat.Read(Parse<Proto.Stamps>(bytes)),
         "MR" => new MarksRaised(),
+        "RC" => ChangeFormat.Read(Parse<Proto.ReadChanges>(bytes), now),
+        "CH" => ChangeFormat.Read(Parse<Proto.Changes>(bytes)),
         _ => throw new SerializationException($"unknown manifest '{manifest}': was this written by a newer release?"),
     };
 

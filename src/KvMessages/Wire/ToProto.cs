@@ -51,6 +51,8 @@ internal static class ToProto
         Leaves leaves => TreeReplyFormat.Write(leaves),
         Stamps stamps => TreeReplyFormat.Write(stamps),
         MarksRaised => new Proto.MarksRaised(),
+        ReadChanges read => ChangeFormat.Write(read, now),
+        Changes changes => ChangeFormat.Write(changes),
         _ => throw MessageFormat.Foreign(message),
     };
 

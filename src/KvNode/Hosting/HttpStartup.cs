@@ -12,6 +12,7 @@ using KvNode.Remoting.Sockets;
 using KvNode.Requests;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Watches;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
@@ -27,6 +28,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         var limits = new HttpFrontSettings(settings.Http.MaxInFlight, settings.Range.MaxOpen, settings.Http.RetryAfter)
         {
             WhyRefused = node.Status.WhyRefused,
+            Watches = WatchHub.Start(node, replication, new(settings.Watch, settings.Range, settings.Replication)),
         };
         var front = node.System.ActorOf(HttpFront.Props(limits, coordinators), "front");
         node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, () => End().WaitAsync(FrontTimeout, node.Time));

@@ -151,7 +151,8 @@ public sealed record NodeSettings
         var memory = MemorySettings.Read(reader, Http, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
         reader.ThrowIfFaulty();
         // The journal must queue what the budgets admit, or admitted writes would fail with an unknown outcome.
-        return this with { Memory = memory, Storage = Storage with { AdmittedBytes = memory.InFlight } };
+        var storage = Storage with { AdmittedBytes = memory.InFlight, ChangeLog = (Watch.LogSize, Watch.Linger) };
+        return this with { Memory = memory, Storage = storage };
     }
 
     private static string TextOf(TimeSpan? duration) => duration is { } some ? Quantity.Text(some) : "off";

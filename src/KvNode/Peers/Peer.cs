@@ -92,7 +92,8 @@ public sealed class Peer
     {
         lock (_lock)
         {
-            if ((refusal = Obstacle()) is not null || !_health.TryBegin(out refusal, question.Bytes))
+            if ((refusal = Obstacle()) is not null
+                || !(question.IsPoll ? _health.TryPoll(out refusal) : _health.TryBegin(out refusal, question.Bytes)))
                 return false;
             question.StartedAt = _time.GetTimestamp();
             ListOf(question).Add(question);
@@ -110,7 +111,7 @@ public sealed class Peer
         Volatile.Write(ref _heardAt, now);
         lock (_lock)
         {
-            if (!Remove(question))
+            if (!Remove(question) || question.IsPoll)
                 return;
             _health.Answered();
             if (wasRead)
@@ -212,7 +213,7 @@ public sealed class Peer
         {
             if (_time.GetElapsedTime(question.StartedAt) < slowAfter)
                 return;
-            if (question.IsSlow)
+            if (question.IsSlow || question.IsPoll)
                 continue;
             question.IsSlow = true;
             _health.TimedOut($"does not answer within {slowAfter.TotalMilliseconds} ms");

@@ -45,11 +45,12 @@ internal sealed class PeerStartup
     /// <param name="partitions">Finds the actor that answers for a partition.</param>
     /// <param name="pages">Answers for ranges.</param>
     /// <param name="trees">Answers for hash trees.</param>
+    /// <param name="journal">Answers for the change log.</param>
     /// <param name="witness">Knows which peers have been heard.</param>
     /// <param name="refusal">See <see cref="RingGuard.Refusal"/>.</param>
     public void Serve(
-        IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, IWitness witness,
-        Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
+        IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, IActorRef journal,
+        IWitness witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
     {
         var askers = new HeardAskers(Table, witness);
         _links.Serve(new RingGuard(Table, ringKeeper, MustWait, ServerOf) { Refusal = refusal });
@@ -60,6 +61,7 @@ internal sealed class PeerStartup
         {
             ScanPage => pages,
             TreeRequest => trees,
+            ReadChanges => journal,
             _ => partitions(question.Key.Partition),
         };
     }

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages;
+using KvMessages.Replica;
 using KvNode.Lifecycle;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -25,6 +26,7 @@ internal sealed class Journal(
     private readonly WriteGroups _groups =
         new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes));
     private readonly JournalAdmission _admission = new(state, settings.MemtableSize);
+    private readonly ChangeRecorder _changes = new(node, settings);
 
     /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
     private readonly List<JournalRefusal> _unsure = [];
@@ -81,6 +83,9 @@ internal sealed class Journal(
         {
             case JournalWrite write:
                 Take(write);
+                break;
+            case ReadChanges read:
+                Sender.Tell(_changes.Read(read), Self);
                 break;
             case FlushNow:
                 _events.Tell(message, Self);
@@ -141,6 +146,7 @@ internal sealed class Journal(
 
     private void OpenLog()
     {
+        _changes.Suspend();
         var mayLoseItsEnd = !settings.Fsync;
         _events = Context.ActorOf(Props.Create(() => new JournalLog(state, promises, mayLoseItsEnd, progress)));
     }
@@ -204,6 +210,7 @@ internal sealed class Journal(
             return;
         }
 
+        _changes.Record(group.Entries);
         // Reset after a commit, not after recovery: a full disk can be read but not written.
         _backoff.Reset();
         _metrics.Committed.Add(writes.Count);
@@ -226,6 +233,7 @@ internal sealed class Journal(
     {
         recovered.TrySetResult();
         _fault = null;
+        _changes.Resume();
         // By now each of these replacements is either in the state or lost for good.
         _unsure.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
         _unsure.Clear();
@@ -234,6 +242,7 @@ internal sealed class Journal(
 
     private void OnFailed(Exception cause)
     {
+        _changes.Suspend();
         Context.Stop(_events);
         _events = ActorRefs.Nobody;
         // An interrupted trim is repeated after the next flush.

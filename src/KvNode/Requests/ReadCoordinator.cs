@@ -121,7 +121,8 @@ internal sealed class ReadCoordinator : UntypedActor
 
     private void Hedge()
     {
-        if (!_answered && _quorum.Unasked > 0 && _shared.Extra.TryHedge())
+        var insists = _plan.Directed is { Insists: true } && _quorum.IsOutstanding(0);
+        if (!_answered && !insists && _quorum.Unasked > 0 && _shared.Extra.TryHedge())
             TryAskOneMore();
         ScheduleHedge();
     }
@@ -157,7 +158,8 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Answer(ClientReply reply)
     {
         _answered = true;
-        _plan.ReplyTo.Tell(_peerLacksMemory && reply is NotEnoughReplicas ? NoMemory : reply, Self);
+        reply = _peerLacksMemory && reply is NotEnoughReplicas ? NoMemory : reply;
+        _plan.ReplyTo.Tell(_plan.Directed is null ? reply : OutcomeOf(reply), Self);
         if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
             && _shared.Extra.TryCompare(others, _shared.Peers.Self.ReadMedian))
         {
@@ -167,6 +169,10 @@ internal sealed class ReadCoordinator : UntypedActor
             }
         }
     }
+
+    private ReadOutcome OutcomeOf(ClientReply reply) => new(
+        reply, _quorum.Newest is { } newest ? Change.Of(newest) : null,
+        [.. _plan.Replicas.Where((_, replica) => _quorum.HasHeard(replica)).Select(peer => peer.Member.Ordinal)]);
 
     private bool TryAskOneMore()
     {

@@ -18,7 +18,8 @@ internal static class ReadOrder
     /// <summary>A replica must be faster by this factor to overtake another in the list.</summary>
     private const double Margin = 1.5;
 
-    public static Peer[] Of(PreferenceList replicas, PeerTable peers)
+    /// <param name="first">The ordinal of a replica that goes before all others.</param>
+    public static Peer[] Of(PreferenceList replicas, PeerTable peers, int? first = null)
     {
         var order = new Peer[replicas.Count];
         var self = peers.Self;
@@ -27,8 +28,11 @@ internal static class ReadOrder
         if (Array.IndexOf(order, self) >= 0)
             Sort(order, self, IsNearer);
         Sort(order, self, IsBetter);
-        return order;
+        return first is { } ordinal ? StartingWith(ordinal, order) : order;
     }
+
+    private static Peer[] StartingWith(int ordinal, Peer[] order) =>
+        [.. order.OrderBy(peer => peer.Member.Ordinal != ordinal)];
 
     /// <summary>An insertion sort, since it is stable and there are only a few replicas.</summary>
     private static void Sort(Peer[] order, Peer self, Func<Peer, Peer, Peer, bool> overtakes)

@@ -7,7 +7,8 @@ using KvNode.Ring;
 namespace KvNode.Requests;
 
 /// <summary>The arguments of a <see cref="ReadCoordinator"/>.</summary>
-internal sealed class ReadPlan(GetEntity request, IActorRef replyTo, Replication shared, HashRing ring)
+internal sealed class ReadPlan(
+    GetEntity request, IActorRef replyTo, Replication shared, HashRing ring, DirectedRead? directed = null)
     : IActorProducer<ReadCoordinator>
 {
     public GetEntity Request { get; } = request;
@@ -23,10 +24,14 @@ internal sealed class ReadPlan(GetEntity request, IActorRef replyTo, Replication
 
     /// <summary>The nodes to ask, in order; fewer than requested if the ring has shrunk.</summary>
     public Peer[] Replicas { get; } = ReadOrder.Of(
-        ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From), shared.Peers);
+        ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From), shared.Peers,
+        directed?.First);
+
+    /// <summary>Null for a client's read.</summary>
+    public DirectedRead? Directed { get; } = directed;
 
     /// <summary>The same request on the current ring.</summary>
-    public ReadPlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring);
+    public ReadPlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring, Directed);
 
     public ActorBase Produce() => new ReadCoordinator(this);
 }

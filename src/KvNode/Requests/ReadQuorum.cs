@@ -80,6 +80,10 @@ public readonly struct ReadQuorum
     /// <summary>True when a question to this replica is open.</summary>
     public bool IsOutstanding(int replica) => _replicas[replica].IsOutstanding;
 
+    /// <summary>True when this replica has said what it holds, so that <see cref="Newest"/> is no older.</summary>
+    internal bool HasHeard(int replica) =>
+        _replicas[replica].State is ReadSlot.Stage.Holds or ReadSlot.Stage.WritingBack;
+
     /// <summary>Picks one more replica, for a hedge or a background comparison. False when none is left.</summary>
     public bool TryHedge(out ReadQuorum quorum, out int replica)
     {

@@ -23,7 +23,11 @@ internal sealed class ReplicaAsk : UntypedActor
     internal ReplicaAsk(ReplicaQuestion question)
     {
         _question = question;
-        _open = new OpenQuestion(Self, question.IsOfRead) { Bytes = question.Bytes };
+        _open = new OpenQuestion(Self, question.IsOfRead)
+        {
+            Bytes = question.Bytes,
+            IsPoll = question.Request is ReadChanges,
+        };
         _span = question.BeginSpan();
     }
 

@@ -88,6 +88,9 @@ public sealed record StorageSettings
     /// <summary>Bytes that may wait for the journal, if that is more than <see cref="MemtableSize"/>.</summary>
     internal long AdmittedBytes { get; init; }
 
+    /// <summary><c>kv.watch.log-size</c> and <c>kv.watch.linger</c>: the journal keeps that log.</summary>
+    internal (int Size, TimeSpan Linger) ChangeLog { get; init; }
+
     internal static StorageSettings Read(SettingsReader reader)
     {
         var settings = new StorageSettings

@@ -36,7 +36,7 @@ internal sealed record WatchSettings
         MaxWait = reader.Duration("kv.watch.max-wait", TimeSpan.Zero),
         Timeout = reader.Duration("kv.watch.timeout", AMillisecond),
         Heartbeat = reader.Duration("kv.watch.heartbeat", AMillisecond),
-        Interval = reader.Duration("kv.watch.interval", AMillisecond),
+        Interval = reader.Duration("kv.watch.interval", AMillisecond, TimeSpan.FromMilliseconds(500)),
         Linger = reader.Duration("kv.watch.linger", AMillisecond),
         LogSize = reader.Size("kv.watch.log-size", 1, int.MaxValue),
         MaxWaitingKeys = reader.Number("kv.watch.max-waiting-keys", 1, int.MaxValue),

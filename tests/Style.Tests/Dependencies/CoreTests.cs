@@ -19,6 +19,8 @@ public sealed class CoreTests
         "RingMove", "FormerQuorums", "HandoverTally", "KeeperPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause",
+        "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
+        "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
     ];
 
     [Theory]

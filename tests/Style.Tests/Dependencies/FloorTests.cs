@@ -21,6 +21,7 @@ public sealed class FloorTests
         (3, "History", ["Repair", "Requests", "Membership"]),
         (3, "Repair", ["Requests", "Membership"]),
         (3, "Ballots", ["Requests", "Membership"]),
+        (3, "Watches", ["Ranges", "Requests"]),
         (3, "Ranges", ["Requests"]),
         (3, "Hints", ["Requests"]),
         (3, "Requests", []),

@@ -16,6 +16,9 @@ internal sealed class OpenQuestion(IActorRef asker, bool isOfRead = false)
     /// <summary>The size of the value sent to the peer.</summary>
     public int Bytes { get; init; }
 
+    /// <summary>A poll for changes needs no disk, so it counts neither for nor against the peer's health.</summary>
+    public bool IsPoll { get; init; }
+
     /// <summary>In the unit of the time provider's timestamps.</summary>
     public long StartedAt { get; set; }
 

@@ -43,6 +43,15 @@ public sealed class ReplicaHealth(HealthSettings settings)
         return true;
     }
 
+    /// <summary>Like <see cref="TryBegin"/>, but leaves the trial of a half-open breaker to a real request.</summary>
+    internal bool TryPoll(out string? refusal)
+    {
+        refusal = State == HealthState.Open ? Reason : null;
+        if (refusal is null)
+            InFlight++;
+        return refusal is null;
+    }
+
     /// <summary>A question was answered, or given up.</summary>
     public void End(int bytes = 0)
     {

@@ -36,7 +36,7 @@ internal sealed class RepairMarks(IMarkStore? store, ulong ringId, RingMember se
     {
         ReadReplica or WriteReplica or ReplaceReplica or PrepareReplica when !IsWhole(ring, request.Key.Partition) =>
             Refilling,
-        ScanPage when Lost(ring).Length > 0 => Refilling,
+        ScanPage or ReadChanges when Lost(ring).Length > 0 => Refilling,
         _ => null,
     };
 

@@ -1,0 +1,12 @@
+namespace KvMessages.Replica;
+
+/// <summary>A key, and the place of one of its entries in their order.</summary>
+public readonly record struct Change(Key Key, Version Version, bool IsTombstone)
+{
+    public static Change Of(Entry entry) => new(entry.Key, entry.Version, entry.IsTombstone);
+
+    /// <summary>The tombstone of an expired value has that value's version.</summary>
+    public bool Supersedes(Change? other) =>
+        other is not { } known || Version > known.Version
+        || (Version == known.Version && IsTombstone && !known.IsTombstone);
+}

@@ -1,0 +1,51 @@
+using KvMessages.Replica;
+using KvNode.Ring;
+
+namespace KvNode.Watches;
+
+/// <summary>How far this node has read one member's change log. One poll is open at a time.</summary>
+internal sealed class ChangeFeed(RingMember member)
+{
+    public RingMember Member => member;
+
+    public ChangeCursor Cursor { get; private set; }
+
+    /// <summary>While this number stays the same, no change has been missed.</summary>
+    public int Gaps { get; private set; }
+
+    /// <summary>Why the last poll failed; null = it did not. The cursor outlasts a failure.</summary>
+    public string? Fault { get; private set; }
+
+    public bool IsPolling { get; private set; }
+
+    /// <summary>The number of the last poll.</summary>
+    public long Polled { get; private set; }
+
+    /// <summary>The number of the last poll that reached the log's end.</summary>
+    public long CaughtUp { get; private set; }
+
+    public void Begin(long poll) => (Polled, IsPolling) = (poll, true);
+
+    /// <returns>Whether this concerns every watch: there is a gap, or the member is back.</returns>
+    public bool Take(Changes page)
+    {
+        var isNews = page.IsGap || Fault is not null;
+        (Cursor, Fault, IsPolling) = (page.Next, null, false);
+        if (page.IsGap)
+            Gaps++;
+        if (!page.HasMore)
+            CaughtUp = Polled;
+        return isNews;
+    }
+
+    /// <returns>Whether the member was up until now.</returns>
+    public bool Fail(string reason)
+    {
+        var isNews = Fault is null;
+        IsPolling = false;
+        Fault = reason.StartsWith("unknown manifest", StringComparison.Ordinal)
+            ? "runs an earlier release, which cannot report changes; upgrade it"
+            : reason;
+        return isNews;
+    }
+}

@@ -1,0 +1,43 @@
+using KvMessages;
+using KvNode.Ring;
+
+namespace KvNode.Watches;
+
+/// <summary>The feeds of all members, which a node's watches share while the keys keep their owners.</summary>
+internal sealed class ChangeFeeds(HashRing ring, Quorum quorum)
+{
+    private long _hurriedAt;
+
+    public HashRing Ring => ring;
+
+    public Quorum Quorum => quorum;
+
+    public IReadOnlyList<ChangeFeed> All { get; } = [.. ring.Members.Select(member => new ChangeFeed(member))];
+
+    /// <summary>The polls so far. One with a higher number begins after now.</summary>
+    public long Polls { get; private set; }
+
+    /// <summary>Has each member polled once more without waiting for the interval.</summary>
+    public void Hurry() => _hurriedAt = Polls;
+
+    /// <summary>Begins a poll of the feed, if one is due.</summary>
+    public bool TryPoll(ChangeFeed feed, bool hasIntervalPassed)
+    {
+        var isBehind = feed.Fault is null && feed.CaughtUp < feed.Polled;
+        if (feed.IsPolling || !(hasIntervalPassed || isBehind || feed.Polled <= _hurriedAt))
+            return false;
+        feed.Begin(++Polls);
+        return true;
+    }
+
+    public bool Owns(int node, Key key)
+    {
+        foreach (var owner in ring.Owners(key.Partition, quorum.From).AsSpan())
+        {
+            if (owner.Ordinal == node)
+                return true;
+        }
+
+        return false;
+    }
+}

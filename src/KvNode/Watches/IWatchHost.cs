@@ -1,0 +1,43 @@
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Watches;
+
+/// <summary>
+/// One <see cref="Watch"/>'s way to the clock, the ring and its client. Callbacks come later, on the watch's thread,
+/// and each is followed by <see cref="Watch.Advance"/>.
+/// </summary>
+internal interface IWatchHost
+{
+    /// <summary>Monotonic.</summary>
+    TimeSpan Now { get; }
+
+    /// <summary>The time by which values expire, in milliseconds since the Unix epoch.</summary>
+    long RingTime { get; }
+
+    HashRing Ring { get; }
+
+    /// <summary>Is replaced when the keys' owners change, or one has lost its data.</summary>
+    ChangeFeeds Feeds { get; }
+
+    void Read(DirectedRead read, Action<ReadOutcome> then);
+
+    /// <summary>Asks several nodes at once. One that gives no answer has a <see cref="ReplicaFailed"/>.</summary>
+    void Fetch(Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then);
+
+    /// <summary>Sets the bytes that the watch holds. False if the memory budget has no room for them.</summary>
+    bool TryCharge(long bytes);
+
+    void Send(IReadOnlyList<WatchEvent> events);
+
+    /// <param name="last">Null = the client is not listening.</param>
+    void Close(ClientReply? last);
+}
+
+internal sealed record WatchLimits(WatchSettings Watch, RangeSettings Range, ReplicationSettings Replication)
+{
+    public Unavailable Refusal(string reason) => new(reason, Replication.RetryAfter);
+}

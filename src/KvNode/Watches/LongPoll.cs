@@ -1,0 +1,81 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Requests;
+
+namespace KvNode.Watches;
+
+/// <summary>Waits until a quorum read of one key finds another tag than the client has seen.</summary>
+internal sealed class LongPoll : Watch
+{
+    private readonly WatchKey _request;
+    private readonly TimeSpan _until;
+    private bool _hasRead;
+    private Change? _newest;
+    private long? _expiresAt;
+
+    public LongPoll(WatchKey request, IWatchHost host, WatchLimits limits)
+        : base(host, limits, request.Key, request.Timeout)
+    {
+        (_request, _until, Prefix) = (request, host.Now + request.Wait, KeyPrefix.Of(request.Key));
+        // A key that differs already needs no cursors.
+        Keys.Add(request.Key);
+    }
+
+    public override KeyPrefix Prefix { get; }
+
+    protected override bool IsNews(Change change) => change.Key.Equals(_request.Key) && change.Supersedes(_newest);
+
+    /// <summary>Any owner may hold a write from before its cursor that has yet to reach a majority.</summary>
+    protected override void Start()
+    {
+        foreach (var feed in Sources.Followed)
+            Keys.Add(_request.Key).Add(feed.Member.Ordinal, DirtyKey.Unknown(_request.Key));
+    }
+
+    protected override void Work()
+    {
+        var isCovered = Cover();
+        WatchExpiry();
+        if (Keys.IsRoundOver)
+            Keys.BeginRound();
+        if (isCovered && Keys.IsRoundOver)
+            MarkRecovered();
+
+        if (_hasRead && HasCome(_until))
+            End(Sources.CanBeCovered || _request.Wait == TimeSpan.Zero ? new Unchanged() : Sources.Explain());
+        else if (HasCome(_until + _request.Timeout))
+            End(Limits.Refusal("the key could not be read in time"));
+        ReadRound(window: 1);
+    }
+
+    protected override void Answer()
+    {
+        if (Last is not null)
+            Host.Close(Last);
+    }
+
+    /// <summary>Compares tags, since a ballot may lift a value to a new version without changing it.</summary>
+    protected override Delivery Deliver(Key key, ReadOutcome outcome)
+    {
+        var value = (outcome.Reply as Found)?.Entry;
+        if (value?.Tag == _request.Seen)
+            (_hasRead, _newest, _expiresAt) = (true, outcome.Newest, value?.ExpiresAt);
+        else if (value is not { Value.Length: > MemoryBudget.SmallValue } || Host.TryCharge(2L * value.Value.Length))
+            End(outcome.Reply);
+        else
+            End(Limits.Refusal(MemoryLease.Refusal));
+        return Delivery.Done;
+    }
+
+    /// <summary>No log reports an expiry before the sweep. The ring's time may jump, so no sleep is long.</summary>
+    private void WatchExpiry()
+    {
+        if (_expiresAt - Host.RingTime is not { } left)
+            return;
+        if (!HasCome(Host.Now + TimeSpan.FromMilliseconds(Math.Min(left, Limits.Watch.Heartbeat.TotalMilliseconds))))
+            return;
+        (_hasRead, _expiresAt) = (false, null);
+        Keys.Add(_request.Key);
+    }
+}

@@ -1,0 +1,36 @@
+using KvMessages;
+using KvMessages.Replica;
+
+namespace KvNode.Watches;
+
+/// <summary>
+/// What a stream has lately told its client. Every replica reports each write, and this keeps the later reports from
+/// becoming reads and events. Forgetting only causes repeats.
+/// </summary>
+internal sealed class RecentReads
+{
+    private const int Overhead = 160;
+    private const int GenerationBytes = 128 * 1024;
+
+    private Dictionary<Key, (Change? Newest, Version? Tag)> _young = [];
+    private Dictionary<Key, (Change? Newest, Version? Tag)> _old = [];
+    private int _youngBytes;
+    private int _oldBytes;
+
+    public int Bytes => _youngBytes + _oldBytes;
+
+    /// <returns>The entry that was read, and its tag if it was live; null = the key is not remembered.</returns>
+    public (Change? Newest, Version? Tag)? Of(Key key) =>
+        _young.TryGetValue(key, out var read) || _old.TryGetValue(key, out read) ? read : null;
+
+    public void Add(Key key, Change? newest, Version? tag)
+    {
+        if (_youngBytes >= GenerationBytes)
+            Age();
+        _youngBytes += _young.ContainsKey(key) ? 0 : key.Utf8.Length + Overhead;
+        _young[key] = (newest, tag);
+    }
+
+    /// <summary>Forgets the keys that were not added since the last call.</summary>
+    public void Age() => (_old, _oldBytes, _young, _youngBytes) = (_young, _youngBytes, [], 0);
+}

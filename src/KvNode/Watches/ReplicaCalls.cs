@@ -1,0 +1,60 @@
+using Akka.Actor;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Watches;
+
+/// <summary>The open requests of the <see cref="WatchHub"/>. Each has an actor, and calls back exactly once.</summary>
+internal sealed class ReplicaCalls(IActorContext hub, Replication shared, MemoryBudget memory)
+{
+    private readonly RequestParent _actors = new(hub);
+    private readonly Dictionary<IActorRef, (TimeSpan Until, Action<object?> Then)> _open = [];
+
+    public int Count => _open.Count;
+
+    private TimeSpan Now => hub.System.Scheduler.MonotonicClock;
+
+    /// <param name="then">Gets a <see cref="ReplicaFailed"/> for every kind of failure.</param>
+    public void Ask(HashRing ring, RingMember node, ReplicaRequest request, TimeSpan timeout, Action<ReplicaReply> then)
+    {
+        request = request with { Ring = shared.VersionOf(ring), Deadline = Now + timeout };
+        var question = new ReplicaQuestion(shared.Peers[node], request, 0, 0) { Ring = ring, Shared = shared };
+        _open[_actors.Spawn(ReplicaAsk.Props(question))] = (request.Deadline, message => then(message switch
+        {
+            ReplicaAnswer { Fault: { } fault } => new ReplicaFailed(fault),
+            ReplicaAnswer answer => answer.Reply,
+            _ => new ReplicaFailed(Deadline.Explain(timeout)),
+        }));
+    }
+
+    public void Read(DirectedRead read, Action<ReadOutcome> then)
+    {
+        var (timeout, lease) = (shared.Settings.Deadline, memory.Lease());
+        var get = new GetEntity(read.Key, default, timeout) { Given = new(Ack: 0, From: 0), Memory = lease };
+        var plan = new ReadPlan(get, hub.Self, shared, shared.Ring, read);
+        // The coordinator answers at its own deadline, unless it has crashed.
+        _open[_actors.Spawn(Props.CreateBy(plan), held: lease)] = (Now + 2 * timeout, message => then(
+            message as ReadOutcome
+            ?? new ReadOutcome(new Unavailable(Deadline.Explain(timeout), shared.Settings.RetryAfter), null, [])));
+    }
+
+    /// <param name="answer">Null = none has come in time.</param>
+    public void Complete(IActorRef actor, object? answer)
+    {
+        if (_open.Remove(actor, out var call))
+            call.Then(answer);
+    }
+
+    public void FailOverdue()
+    {
+        foreach (var (actor, _) in _open.Where(call => call.Value.Until <= Now).ToList())
+        {
+            ((IInternalActorRef)actor).Stop();
+            Complete(actor, answer: null);
+        }
+    }
+
+    public void Stop() => _actors.Stop();
+}

@@ -1,0 +1,150 @@
+using Akka.Actor;
+using Akka.Event;
+using KvMessages.Client;
+using KvNode.Lifecycle;
+using KvNode.Requests;
+
+namespace KvNode.Watches;
+
+/// <summary>
+/// Runs all watches of a node. They share one actor so that no mailbox can fill with changes: the next poll begins only
+/// when every watch has taken the last one. Without watches it has no timer. Read <see cref="Watch"/> next.
+/// </summary>
+internal sealed class WatchHub : UntypedActor, IWithTimers
+{
+    private const string Name = "watches";
+    private const string Stopping = "this node is stopping";
+
+    private readonly NodeStatus _status;
+    private readonly WatchLimits _limits;
+    private readonly ReplicaCalls _calls;
+    private readonly Dictionary<WatchRequest, WatchSession> _sessions = new(ReferenceEqualityComparer.Instance);
+    private bool _isStopping;
+
+    public WatchHub(NodeContext node, Replication shared, WatchLimits limits, WatchMetrics metrics)
+    {
+        (_status, Shared, _limits, Metrics) = (node.Status, shared, limits, metrics);
+        _calls = new ReplicaCalls(Context, shared, node.ClientMemory);
+        Poller = new WatchPoller(shared, _calls, limits, metrics, Context.GetLogger());
+    }
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    public Replication Shared { get; }
+
+    public WatchMetrics Metrics { get; }
+
+    public WatchPoller Poller { get; }
+
+    public RequestParent Ports { get; } = new(Context);
+
+    /// <summary>When the present message was taken.</summary>
+    public TimeSpan Now { get; private set; }
+
+    public static IActorRef Start(NodeContext node, Replication shared, WatchLimits limits)
+    {
+        var metrics = new WatchMetrics(node.Meter);
+        var hub = node.System.ActorOf(Props.Create(() => new WatchHub(node, shared, limits, metrics)), Name);
+        // Otherwise HTTP would wait for the watches until its drain times out.
+        node.Stop.Add(StopPhase.Announce, Name, TimeSpan.Zero, () =>
+        {
+            hub.Tell(new NodeStopping(), ActorRefs.NoSender);
+            return Task.CompletedTask;
+        });
+        return hub;
+    }
+
+    public void Remove(WatchRequest request)
+    {
+        _sessions.Remove(request, out var session);
+        Poller.Watches.Remove(session!.Watch);
+        Metrics.CountOpen(request, -1);
+    }
+
+    protected override void OnReceive(object message)
+    {
+        Now = Context.System.Scheduler.MonotonicClock;
+        Poller.FollowRing();
+        switch (message)
+        {
+            case WatchRequest request:
+                Open(request);
+                break;
+            case StreamPort.Asked asked:
+                _sessions.GetValueOrDefault(asked.Request)?.Ask(Sender);
+                break;
+            case CancelWatch cancel:
+                _sessions.GetValueOrDefault(cancel.Request)?.Close(last: null);
+                break;
+            case ReplicaAnswer or ReadOutcome:
+                _calls.Complete(Sender, message);
+                break;
+            case Tick:
+                _calls.FailOverdue();
+                Poller.Watches.WakeDue(Now);
+                if (_sessions.Count > 0 && _status.WhyRefused(_sessions.Keys.First()) is { } reason)
+                    EndAll(reason);
+                break;
+            case NodeStopping:
+                _isStopping = true;
+                EndAll(Stopping);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+
+        Proceed(hasIntervalPassed: message is Tick);
+    }
+
+    /// <summary>Also runs before a restart, which would forget the clients.</summary>
+    protected override void PostStop()
+    {
+        _calls.Stop();
+        foreach (var session in _sessions.Values.ToList())
+            session.Close(_limits.Refusal("this node's watches have stopped"));
+    }
+
+    private void Open(WatchRequest request)
+    {
+        if (_isStopping || _sessions.Count >= _limits.Watch.MaxOpen)
+        {
+            Sender.Tell(_limits.Refusal(_isStopping
+                ? Stopping
+                : $"{_sessions.Count} watches are open on this node, which is its limit (kv.watch.max-open)"));
+            return;
+        }
+
+        var session = new WatchSession(request, Sender, this, _limits);
+        _sessions.Add(request, session);
+        Poller.Watches.Add(session.Watch);
+        Metrics.CountOpen(request, 1);
+    }
+
+    private void EndAll(string reason)
+    {
+        foreach (var (request, session) in _sessions)
+            session.Watch.End(_isStopping && request is WatchKey ? new Unchanged() : _limits.Refusal(reason));
+        Poller.Watches.WakeAll();
+    }
+
+    private void Proceed(bool hasIntervalPassed)
+    {
+        Poller.Watches.Advance();
+        Poller.Reads.Run();
+        Poller.Pages.Run();
+        if (_sessions.Count > 0)
+            Poller.Poll(hasIntervalPassed);
+        else
+            Poller.Rest();
+
+        if (_sessions.Count + _calls.Count == 0)
+            Timers.Cancel(Name);
+        else if (!Timers.IsTimerActive(Name))
+            Timers.StartPeriodicTimer(Name, new Tick(), _limits.Watch.Interval);
+    }
+
+    private sealed record Tick : INoSerializationVerificationNeeded;
+
+    private sealed record NodeStopping : INoSerializationVerificationNeeded;
+}

@@ -1,0 +1,13 @@
+using KvNode.Logging;
+
+[assembly: LogsEvents(typeof(KvNode.Watches.WatchLogEvents))]
+
+namespace KvNode.Watches;
+
+/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+internal static class WatchLogEvents
+{
+    [LogEvent(2901, "peer", "changes")]
+    public const string LogOverrun =
+        "the change log of {0} overflowed with {1} changes unread, so streams may reset; raise kv.watch.log-size there";
+}

@@ -1,0 +1,89 @@
+using Akka.Event;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Watches;
+
+/// <summary>Talks to the members for all watches of a node: polls their logs, and queues reads and pages.</summary>
+internal sealed class WatchPoller
+{
+    private readonly Replication _shared;
+    private readonly ReplicaCalls _calls;
+    private readonly ILoggingAdapter _log;
+    private readonly HashSet<ulong> _warnedOf = [];
+    private ChangeFeeds? _feeds;
+
+    public WatchPoller(
+        Replication shared, ReplicaCalls calls, WatchLimits limits, WatchMetrics metrics, ILoggingAdapter log)
+    {
+        (_shared, _calls, _log) = (shared, calls, log);
+        Pages = new(limits.Watch.MaxListings, (page, then) => Fetch(page, limits.Range.PageTimeout, then));
+        Reads = new(limits.Watch.MaxReads, (read, then) =>
+        {
+            metrics.CountRead();
+            calls.Read(read, then);
+        });
+    }
+
+    public WatchTable Watches { get; } = new();
+
+    public CallQueue<DirectedRead, ReadOutcome> Reads { get; }
+
+    public CallQueue<PageCall, Dictionary<RingMember, ReplicaReply>> Pages { get; }
+
+    public ChangeFeeds Feeds => _feeds ??= FeedsOf(_shared.Ring);
+
+    /// <summary>Makes all watches start over if the replicas' earlier answers no longer count.</summary>
+    public void FollowRing()
+    {
+        if (_feeds is null || _shared.HasReplicasOf(_shared.Ring, _feeds.Ring))
+            return;
+        _feeds = null;
+        Watches.WakeAll();
+    }
+
+    /// <summary>Forgets the cursors, so that the next watch need not read up from them.</summary>
+    public void Rest() => _feeds = null;
+
+    public void Poll(bool hasIntervalPassed)
+    {
+        var feeds = Feeds;
+        foreach (var feed in feeds.All)
+        {
+            if (!feeds.TryPoll(feed, hasIntervalPassed))
+                continue;
+            var poll = new ReadChanges(Watches.Filter, feed.Cursor);
+            _calls.Ask(feeds.Ring, feed.Member, poll, _shared.Settings.Deadline, reply => Take(feeds, feed, reply));
+        }
+    }
+
+    private ChangeFeeds FeedsOf(HashRing ring) => new(ring, Quorum.Majority(_shared.Settings.ReplicasIn(ring)));
+
+    private void Take(ChangeFeeds feeds, ChangeFeed feed, ReplicaReply reply)
+    {
+        if (feeds != _feeds)
+            return;
+        if (reply is Changes { IsGap: true } gap && gap.Next.Log == feed.Cursor.Log && _warnedOf.Add(gap.Next.Log))
+            _log.Warning(WatchLogEvents.LogOverrun, feed.Member.Address, gap.Next.Position - feed.Cursor.Position);
+        Watches.Take(feeds, feed, reply);
+    }
+
+    private void Fetch(PageCall page, TimeSpan timeout, Action<Dictionary<RingMember, ReplicaReply>> then)
+    {
+        var replies = new Dictionary<RingMember, ReplicaReply>();
+        foreach (var (member, request) in page.Requests)
+        {
+            _calls.Ask(page.Ring, member, request, timeout, reply =>
+            {
+                replies[member] = reply;
+                if (replies.Count == page.Requests.Count)
+                    then(replies);
+            });
+        }
+    }
+
+    /// <param name="Ring">The ring from which the nodes were chosen.</param>
+    internal sealed record PageCall(HashRing Ring, Dictionary<RingMember, ReplicaRequest> Requests);
+}

@@ -1,0 +1,85 @@
+using Akka.Actor;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Watches;
+
+/// <summary>Connects one <see cref="Watches.Watch"/> with its client and the node. It runs inside the hub.</summary>
+internal sealed class WatchSession : IWatchHost
+{
+    private readonly WatchRequest _request;
+    private readonly WatchHub _hub;
+    private readonly MemoryLease? _lease;
+    private IActorRef _client;
+    private IActorRef? _port;
+    private bool _isOpen = true;
+
+    public WatchSession(WatchRequest request, IActorRef client, WatchHub hub, WatchLimits limits)
+    {
+        (_request, _client, _hub, _lease) = (request, client, hub, request.Memory?.Share());
+        Watch = request is WatchKey key
+            ? new LongPoll(key, this, limits)
+            : new PrefixStream((WatchPrefix)request, this, limits);
+    }
+
+    public Watch Watch { get; }
+
+    public TimeSpan Now => _hub.Now;
+
+    public long RingTime => _hub.Shared.Clock.Expiry.Now;
+
+    public HashRing Ring => _hub.Shared.Ring;
+
+    public ChangeFeeds Feeds => _hub.Poller.Feeds;
+
+    public void Ask(IActorRef client)
+    {
+        _client = client;
+        ((PrefixStream)Watch).Ask();
+        _hub.Poller.Watches.Wake(Watch);
+    }
+
+    public void Read(DirectedRead read, Action<ReadOutcome> then) =>
+        _hub.Poller.Reads.Add(read, () => _isOpen, AndWake(then));
+
+    public void Fetch(
+        Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then) =>
+        _hub.Poller.Pages.Add(new(Feeds.Ring, requests), () => _isOpen, AndWake(then));
+
+    public bool TryCharge(long bytes)
+    {
+        // The limit on open watches bounds small amounts.
+        bytes = bytes <= MemoryBudget.SmallValue ? 0 : bytes;
+        if (_lease?.TryGrowTo(bytes) == false)
+            return false;
+        _lease?.Resize(bytes);
+        return true;
+    }
+
+    public void Send(IReadOnlyList<WatchEvent> events)
+    {
+        foreach (var sent in events)
+            _hub.Metrics.Count(sent);
+        _port ??= _hub.Ports.Spawn(StreamPort.Props(_request));
+        _client.Tell(new WatchEvents(events, _port), _port);
+        _client = ActorRefs.Nobody;
+    }
+
+    public void Close(ClientReply? last)
+    {
+        _isOpen = false;
+        _hub.Remove(_request);
+        _lease?.Dispose();
+        _port?.Tell(PoisonPill.Instance);
+        if (last is not null)
+            _client.Tell(last);
+    }
+
+    private Action<T> AndWake<T>(Action<T> then) => result =>
+    {
+        then(result);
+        _hub.Poller.Watches.Wake(Watch);
+    };
+}
