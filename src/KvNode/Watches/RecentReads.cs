@@ -10,7 +10,7 @@ namespace KvNode.Watches;
 internal sealed class RecentReads
 {
     private const int Overhead = 160;
-    private const int GenerationBytes = 128 * 1024;
+    private const int GenerationBytes = 24 * 1024;
 
     private Dictionary<Key, (Change? Newest, Version? Tag)> _young = [];
     private Dictionary<Key, (Change? Newest, Version? Tag)> _old = [];

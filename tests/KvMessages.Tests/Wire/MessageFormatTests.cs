@@ -50,6 +50,8 @@ public sealed class MessageFormatTests
         ["LE"] = Proto.Leaves.Parser,
         ["ST"] = Proto.Stamps.Parser,
         ["MR"] = Proto.MarksRaised.Parser,
+        ["RC"] = Proto.ReadChanges.Parser,
+        ["CH"] = Proto.Changes.Parser,
     };
 
     /// <summary>Fields 19 (number), 16 (text), 17 (8 bytes), 18 (4 bytes), as a later release may add them.</summary>

@@ -115,6 +115,16 @@ internal static class Samples
         ["ReadStamps.first"] = new ReadStamps(0, [3], After: null),
         ["RaiseMarks"] = new RaiseMarks([9, 0, 255], [Mark, Mark, default]) { Ring = Ring, Deadline = Soon },
         ["MarksRaised"] = new MarksRaised(),
+        ["ReadChanges"] = new ReadChanges(ChangeFilter.Of(KeyPrefix.Empty, KeyPrefix.Of("user/")), new(7, 300))
+        {
+            Ring = Ring,
+            Deadline = Soon,
+        },
+        ["Changes"] = new Changes([new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true)], new(7, 302))
+        {
+            HasMore = true,
+        },
+        ["Changes.gap"] = new Changes([], new(9, 0)) { IsGap = true },
         ["Roots"] = new Roots([new(new TreeRoot(Ring, 3, 2, 1), Mark, true), default], 1_024, Version, HasMoved: true),
         ["Roots.clients"] = new Roots([], 3, Version.None, HasMoved: false) { Clients = new RequestTally(300, 0) },
         ["Roots.nothing"] = new Roots([], 3, Version.None, HasMoved: false),
@@ -184,8 +194,14 @@ internal static class Samples
         }
         else if (expected is EntryGroup group)
             Assert.Equal(group.Entries, Assert.IsType<EntryGroup>(actual).Entries);
-        else if (expected is TreeRequest or TreeReply)
+        else if (expected is TreeRequest or TreeReply or Changes)
             Assert.Equal(JsonSerializer.Serialize(expected), JsonSerializer.Serialize(actual));
+        else if (expected is ReadChanges poll && actual is ReadChanges read)
+        {
+            Assert.Equal(poll.Filter.Lengths, read.Filter.Lengths);
+            Assert.Equal(poll.Filter.Hashes, read.Filter.Hashes);
+            Assert.Equal(poll, read with { Filter = poll.Filter });
+        }
         else if (expected is Parcel parcel)
             Assert.Equal(parcel.Bytes.ToArray(), Assert.IsType<Parcel>(actual).Bytes.ToArray());
         else if (expected is NodeReport report)

@@ -47,6 +47,24 @@ public sealed class PeerTests : ActorTest
     }
 
     [Fact]
+    public void A_poll_neither_closes_a_half_open_breaker_nor_uses_up_its_trial()
+    {
+        for (var i = 0; i < 3; i++)
+            Begin(TestActor);
+        _time.Milliseconds += 1_000;
+        _peer.CountSlow(TimeSpan.FromSeconds(1));
+        var poll = new OpenQuestion(TestActor) { IsPoll = true };
+        Assert.False(_peer.TryBegin(poll, out _));
+        _peer.RecordProbe();
+
+        Assert.True(_peer.TryBegin(poll, out _));
+        _peer.Answered(poll, wasRead: false);
+
+        Assert.Equal(HealthState.HalfOpen, _peer.State);
+        Assert.True(_peer.TryBegin(new OpenQuestion(TestActor), out _));
+    }
+
+    [Fact]
     public void Young_questions_are_not_slow()
     {
         for (var i = 0; i < 9; i++)

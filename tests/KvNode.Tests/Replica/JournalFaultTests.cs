@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Configuration;
 using KvMessages;
+using KvMessages.Replica;
 using KvNode.Replica;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -58,6 +59,28 @@ public sealed class JournalFaultTests : ActorTest
         UntilItWrites(journal);
         Assert.NotNull(Held("a"));
         Assert.Null(Held("b"));
+    }
+
+    [Fact]
+    public void A_failure_ends_the_change_log()
+    {
+        var journal = Start();
+        var cursor = Poll(default).Next;
+        Write(journal, "a");
+        Assert.Equal(Key.Of("a"), Assert.Single(Poll(cursor).Entries).Key);
+
+        _faults.WritesFail = true;
+        Write(journal, "b");
+        _faults.WritesFail = false;
+        UntilItWrites(journal);
+
+        Assert.True(Poll(cursor).IsGap);
+
+        Changes Poll(ChangeCursor after)
+        {
+            journal.Tell(new ReadChanges(ChangeFilter.Of(KeyPrefix.Empty), after), TestActor);
+            return ExpectMsg<Changes>(Limit);
+        }
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Akka.TestKit;
 using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
+using KvNode.Requests;
 
 namespace KvNode.Tests.Requests;
 
@@ -25,6 +26,21 @@ public sealed class ReadCoordinatorTests : ActorTest
         Assert.Equal(5, _stage.Client.ExpectMsg<Found>().Entry.Version.Milliseconds);
         ExpectTerminated(coordinator);
         Remote.Single(replica => replica != asked).ExpectNoMsg(TimeSpan.FromMilliseconds(50));
+    }
+
+    [Fact]
+    public void No_hedge_replaces_the_replica_on_which_a_read_insists()
+    {
+        var stage = new Stage(this, hedgeAfter: TimeSpan.FromMilliseconds(1));
+        Sys.ActorOf(Akka.Actor.Props.CreateBy(new ReadPlan(
+            new GetEntity(Stage.Key, TwoOfThree, Stage.Deadline), TestActor, stage.Shared, stage.Shared.Ring,
+            new DirectedRead(Stage.Key, First: 2, Insists: true))));
+        Hold(stage.ProbeOf("a:1"), 5);
+        stage.ProbeOf("b:1").ExpectNoMsg(TimeSpan.FromMilliseconds(100));
+
+        Hold(stage.ProbeOf("c:1"), 5);
+
+        Assert.Equal([2, 0], ExpectMsg<ReadOutcome>().Heard);
     }
 
     [Fact]

@@ -1,0 +1,144 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Watches;
+
+namespace KvNode.Tests.Watches;
+
+/// <summary>Runs one watch against a <see cref="ModelRing"/>, interval by interval, and plays its client.</summary>
+internal sealed class ModelHost : IWatchHost
+{
+    public static readonly NodeSettings Defaults = NodeSettings.Read(ConfigLayers.Reference);
+
+    private static readonly HashRing Three = HashRing.Of("a:1", "b:1", "c:1");
+
+    private readonly ModelRing _ring;
+    private readonly WatchTable _table = new();
+    private readonly Queue<Action> _calls = [];
+    private readonly List<string> _events = [];
+    private readonly Watch _watch;
+    private bool _mustAsk;
+
+    public ModelHost(ModelRing ring, WatchRequest request)
+    {
+        _ring = ring;
+        var limits = new WatchLimits(Defaults.Watch with { MaxWaitingKeys = 10 }, Defaults.Range, Defaults.Replication);
+        _table.Add(_watch = request is WatchKey key
+            ? new LongPoll(key, this, limits)
+            : new PrefixStream((WatchPrefix)request, this, limits));
+    }
+
+    public TimeSpan Now { get; private set; }
+
+    public long RingTime => (long)Now.TotalMilliseconds;
+
+    public HashRing Ring => Three;
+
+    public ChangeFeeds Feeds { get; private set; } = new(Three, Quorum.Majority(3));
+
+    public bool IsReading { get; set; } = true;
+
+    public long Budget { get; set; } = long.MaxValue;
+
+    public long Charged { get; private set; }
+
+    public long MostCharged { get; private set; }
+
+    /// <summary>Runs after each read or page is made, and before its result arrives.</summary>
+    public Action Meanwhile { get; set; } = () => { };
+
+    public List<string> Tokens { get; } = [];
+
+    public bool IsClosed { get; private set; }
+
+    public ClientReply? Last { get; private set; }
+
+    /// <returns>The events of that time, as <c>reset k=1 -k synced</c>.</returns>
+    public string Run(double seconds = 0.5)
+    {
+        _events.Clear();
+        for (var end = Now + TimeSpan.FromSeconds(seconds); Now < end; Now += Defaults.Watch.Interval)
+        {
+            _table.WakeDue(Now);
+            Work();
+            Poll();
+            Work();
+        }
+
+        return string.Join(' ', _events);
+    }
+
+    public void Poll()
+    {
+        foreach (var feed in Feeds.All.Where(feed => Feeds.TryPoll(feed, hasIntervalPassed: true)))
+            _table.Take(Feeds, feed, _ring.Ask(feed.Member.Ordinal, new ReadChanges(_table.Filter, feed.Cursor)));
+    }
+
+    public void SwitchOwners()
+    {
+        Feeds = new ChangeFeeds(Three, Feeds.Quorum);
+        _table.WakeAll();
+        _table.Advance();
+    }
+
+    public void Read(DirectedRead read, Action<ReadOutcome> then) => Call(() => _ring.Read(read, RingTime), then);
+
+    public void Fetch(
+        Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then) =>
+        Call(() => requests.ToDictionary(ask => ask.Key, ask => _ring.Ask(ask.Key.Ordinal, ask.Value)), then);
+
+    public bool TryCharge(long bytes)
+    {
+        if (bytes <= Budget)
+            (Charged, MostCharged) = (bytes, Math.Max(bytes, MostCharged));
+        return bytes <= Budget;
+    }
+
+    public void Send(IReadOnlyList<WatchEvent> events)
+    {
+        Assert.False(_mustAsk, "events came without a demand");
+        _mustAsk = true;
+        Tokens.AddRange(events.OfType<WatchSynced>().Select(synced => synced.Token));
+        _events.AddRange(events.Select(item => item switch
+        {
+            WatchPut put => $"{put.Entry.Key}={put.Entry.Tag.Milliseconds}",
+            WatchDelete delete => $"-{delete.Key}",
+            WatchReset => "reset",
+            _ => "synced",
+        }));
+    }
+
+    public void Close(ClientReply? last)
+    {
+        (IsClosed, Last) = (true, last);
+        _table.Remove(_watch);
+    }
+
+    private void Call<T>(Func<T> make, Action<T> then) => _calls.Enqueue(() =>
+    {
+        var result = make();
+        Meanwhile();
+        then(result);
+    });
+
+    private void Work()
+    {
+        for (_table.Advance(); !IsClosed && (_calls.Count > 0 || (_mustAsk && IsReading)); _table.Advance())
+        {
+            if (_calls.TryDequeue(out var call))
+            {
+                call();
+            }
+            else
+            {
+                _mustAsk = false;
+                ((PrefixStream)_watch).Ask();
+            }
+
+            _table.Wake(_watch);
+        }
+    }
+}

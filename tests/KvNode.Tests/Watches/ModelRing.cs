@@ -1,0 +1,73 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Replica;
+using KvNode.Requests;
+
+namespace KvNode.Tests.Watches;
+
+/// <summary>Three replicas of every key, as dictionaries with change logs. Reads prefer the nodes 0 and 1.</summary>
+internal sealed class ModelRing
+{
+    private static readonly int[] Nodes = [0, 1, 2];
+
+    private readonly SortedDictionary<Key, Entry>[] _rows = [[], [], []];
+    private readonly ChangeLog[] _logs = new ChangeLog[3];
+    private ulong _lastLog;
+
+    public ModelRing() => Array.ForEach(Nodes, Restart);
+
+    public Dictionary<int, string> Down { get; } = [];
+
+    /// <summary>A hedge overtakes this node, unless the read insists.</summary>
+    public int? Slow { get; set; }
+
+    /// <summary>These answer polls, but no reads or scans.</summary>
+    public HashSet<int> Unreadable { get; } = [];
+
+    public int Reads { get; private set; }
+
+    public void Restart(int node) => _logs[node] = new ChangeLog(++_lastLog, 1 << 20);
+
+    /// <param name="nodes">None = all.</param>
+    public void Commit(Entry entry, params int[] nodes)
+    {
+        foreach (var node in nodes.Length > 0 ? nodes : Nodes)
+        {
+            if (!entry.Supersedes(_rows[node].GetValueOrDefault(entry.Key)))
+                continue;
+            _rows[node][entry.Key] = entry;
+            if (entry.IsPurge)
+                _rows[node].Remove(entry.Key);
+            _logs[node].Append([entry]);
+        }
+    }
+
+    public ReplicaReply Ask(int node, ReplicaRequest request) => request switch
+    {
+        _ when Down.TryGetValue(node, out var reason) => new ReplicaFailed(reason),
+        ReadChanges poll => _logs[node].Read(poll.Filter, poll.After),
+        ScanPage scan when !Unreadable.Contains(node) => Scan(node, scan),
+        _ => new ReplicaFailed("has a bad disk"),
+    };
+
+    public ReadOutcome Read(DirectedRead read, long now)
+    {
+        Reads++;
+        var heard = Nodes.Except(Down.Keys).Except(Unreadable)
+            .OrderBy(node => node == Slow && !read.Insists).ThenBy(node => node != read.First).Take(2).ToArray();
+        if (heard.Length < 2)
+            return new(new NotEnoughReplicas(2, heard.Length, 3, false, "no majority"), null, heard);
+        if (heard.Select(node => _rows[node].GetValueOrDefault(read.Key)).Aggregate(Entry.Merge) is not { } newest)
+            return new(new NotFound(2, 3), null, heard);
+        Commit(newest, heard);
+        return new(newest.IsLiveAt(now) ? new Found(newest, 2, 3) : new NotFound(2, 3), Change.Of(newest), heard);
+    }
+
+    private ScannedPage Scan(int node, ScanPage scan)
+    {
+        var page = _rows[node].Values.Where(row => row.Key.CompareTo(scan.Start) >= (scan.AfterStart ? 1 : 0))
+            .Where(row => scan.End is null || row.Key.CompareTo(scan.End) < 0).Take(scan.MaxEntries).ToList();
+        return new ScannedPage(page, page.Count == scan.MaxEntries ? page[^1].Key : null);
+    }
+}

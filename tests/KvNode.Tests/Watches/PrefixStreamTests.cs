@@ -1,0 +1,230 @@
+using KvMessages;
+using KvMessages.Client;
+using static KvNode.Tests.Storage.Samples;
+
+namespace KvNode.Tests.Watches;
+
+public sealed class PrefixStreamTests
+{
+    private readonly ModelRing _ring = new();
+
+    [Fact]
+    public void A_stream_lists_its_prefix_and_then_reads_each_change_once()
+    {
+        _ring.Commit(Put("k1", 1));
+        _ring.Commit(Tombstone("k2", 2));
+        _ring.Commit(Put("other", 3));
+        var host = Open();
+        Assert.Equal("reset k1=1 synced", host.Run());
+        _ring.Commit(Tombstone("k1", 4), 0, 1);
+        _ring.Commit(Put("other", 5));
+        Assert.Equal("-k1 synced", host.Run());
+        _ring.Commit(Tombstone("k1", 4), 2);
+        Assert.Equal("synced synced", host.Run(10));
+        Assert.Equal((2, 0), (_ring.Reads, host.Charged));
+    }
+
+    [Fact]
+    public void A_listing_of_uneven_pages_has_every_key_once()
+    {
+        for (var i = 0; i < 700; i++)
+            _ring.Commit(Put($"k{i:000}", 1), 0, i % 5 == 0 ? 1 : 2);
+        Assert.Equal(["reset", .. Enumerable.Range(0, 700).Select(i => $"k{i:000}=1"), "synced"], Open().Run().Split());
+    }
+
+    [Fact]
+    public void A_tombstone_of_a_minority_is_read_before_it_hides_a_value()
+    {
+        _ring.Commit(Put("k", 1), 1, 2);
+        _ring.Commit(Tombstone("k", 2), 1);
+        _ring.Down[2] = "is down";
+        Assert.Equal("reset -k synced", Open().Run());
+    }
+
+    [Fact]
+    public void A_write_during_the_listing_comes_before_the_first_sync()
+    {
+        var host = Open();
+        host.Meanwhile = () => _ring.Commit(Put("k", 1));
+        Assert.Equal("reset k=1 synced", host.Run());
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(2)]
+    public void A_read_includes_the_only_node_that_has_reported_the_write(int? slow)
+    {
+        var host = Synced();
+        _ring.Slow = slow;
+        _ring.Commit(Put("k", 1), 2);
+        Assert.EndsWith("k=1 synced", host.Run(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_node_whose_report_cannot_be_read_no_longer_counts()
+    {
+        var host = Synced();
+        _ring.Unreadable.Add(2);
+        _ring.Commit(Put("k", 1), 2);
+        host.Run();
+        _ring.Unreadable.Clear();
+        _ring.Commit(Put("k", 1), 0);
+        _ring.Down[0] = "is down";
+        Assert.Equal("reset k=1 synced", host.Run());
+    }
+
+    [Fact]
+    public void A_lift_is_no_event_but_a_sweep_is_even_after_its_purge()
+    {
+        var (host, lifted) = (Synced(), Put("k", 1).Lift(Version.Of(2, 0, 0)));
+        _ring.Commit(Put("k", 1));
+        host.Run();
+        _ring.Commit(lifted);
+        Assert.Equal("", host.Run());
+        _ring.Commit(lifted.Expire());
+        _ring.Commit(Purge("k", 2));
+        Assert.Equal("-k synced", host.Run());
+    }
+
+    [Theory]
+    [InlineData(0, "k=1 synced")]
+    [InlineData(1, "k=1 synced")]
+    [InlineData(2, "reset k=1 synced")]
+    public void Gaps_reset_only_if_they_leave_no_majority(int restarts, string events)
+    {
+        var host = Synced();
+        _ring.Commit(Put("k", 1), 0, 1);
+        for (var node = 0; node < restarts; node++)
+            _ring.Restart(node);
+        Assert.Equal(events, Open(host.Tokens[^1]).Run());
+        Assert.Equal(events, host.Run());
+    }
+
+    [Fact]
+    public void A_token_whose_changes_have_left_the_logs_resets()
+    {
+        var token = Synced().Tokens[^1];
+        _ring.Commit(Put("k", 1));
+        for (var version = 1; version < 1100; version++)
+            _ring.Commit(Put(new string('x', 1000), version));
+        Assert.Equal("reset k=1 synced", Open(token).Run());
+    }
+
+    [Fact]
+    public void A_token_does_not_pass_a_change_that_came_during_its_round()
+    {
+        var host = Synced();
+        _ring.Commit(Put("k1", 1));
+        host.Meanwhile = () =>
+        {
+            _ring.Commit(Put("k2", 2));
+            host.Poll();
+        };
+        Assert.Equal("k1=1 synced k2=2 synced", host.Run());
+        Assert.Equal("k2=2 synced", Open(host.Tokens[^2]).Run());
+        Assert.Equal("synced", Open(host.Tokens[^1]).Run());
+    }
+
+    [Fact]
+    public void A_switch_of_the_owners_resets_and_discards_the_open_reads()
+    {
+        var host = Synced();
+        _ring.Commit(Put("k", 1));
+        host.Meanwhile = () =>
+        {
+            host.Meanwhile = () => { };
+            _ring.Commit(Put("k", 2));
+            host.SwitchOwners();
+        };
+        Assert.Equal("reset k=2 synced", host.Run());
+    }
+
+    [Fact]
+    public void A_stream_outlasts_a_short_loss_of_the_majority_but_not_a_long_one()
+    {
+        var host = Synced();
+        _ring.Commit(Put("k", 1), 1, 2);
+        _ring.Down[1] = _ring.Down[2] = "is down";
+        Assert.Equal("", host.Run(4.8));
+        _ring.Down.Remove(1);
+        Assert.EndsWith("k=1 synced", host.Run(), StringComparison.Ordinal);
+        _ring.Down[1] = "unknown manifest 'RC'";
+        host.Run(5.1);
+        var end = Assert.IsType<NotEnoughReplicas>(host.Last);
+        Assert.Contains("b:1: runs an earlier release", end.Detail, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_stream_that_can_poll_but_not_list_or_read_ends()
+    {
+        var (reading, listing) = (Synced(), Open());
+        _ring.Unreadable.UnionWith([1, 2]);
+        _ring.Commit(Put("k", 1));
+        Assert.Equal(("", "reset"), (reading.Run(5.5), listing.Run(5.5)));
+        Assert.All([reading.Last, listing.Last], last => Assert.IsType<NotEnoughReplicas>(last));
+    }
+
+    [Theory]
+    [InlineData(10, false)]
+    [InlineData(11, true)]
+    public void Changes_merge_for_a_slow_reader_until_too_many_keys_wait(int keys, bool resets)
+    {
+        var host = Synced();
+        host.IsReading = false;
+        host.Run(5);
+        for (var i = 0; i < 3 * keys; i++)
+        {
+            _ring.Commit(Put($"k{i % keys}", i + 1));
+            host.Run(0.05);
+        }
+
+        host.IsReading = true;
+        Assert.Equal(resets, host.Run().StartsWith("reset", StringComparison.Ordinal));
+        Assert.Equal(keys, _ring.Reads);
+    }
+
+    [Fact]
+    public void A_reader_that_stops_is_dropped_after_the_idle_timeout()
+    {
+        var host = Open();
+        host.IsReading = false;
+        host.Run(59);
+        Assert.False(host.IsClosed);
+        host.Run(2);
+        Assert.True(host.IsClosed);
+    }
+
+    [Fact]
+    public void Large_values_after_small_ones_do_not_pile_up()
+    {
+        for (var i = 0; i < 80; i++)
+            _ring.Commit(Put($"k{i:00}", 1, size: i < 50 ? 1 : 300_000));
+        var host = Open();
+        Assert.Equal(82, host.Run().Split().Length);
+        Assert.InRange(host.MostCharged, 600_000, 1_300_000);
+    }
+
+    [Theory]
+    [InlineData(1, "k=1 synced")]
+    [InlineData(6, "")]
+    public void A_value_without_memory_is_retried_until_the_timeout(double seconds, string events)
+    {
+        var host = Synced();
+        host.Budget = 10_000;
+        _ring.Commit(Put("k", 1, size: 10_000));
+        Assert.Equal("", host.Run(seconds));
+        host.Budget = long.MaxValue;
+        Assert.Equal(events, host.Run());
+        Assert.Equal(events == "", host.Last is Unavailable);
+    }
+
+    private ModelHost Open(string? token = null) =>
+        new(_ring, new WatchPrefix(Key.Of("k"), token, TimeSpan.FromSeconds(5)));
+
+    private ModelHost Synced()
+    {
+        var host = Open();
+        Assert.Equal("reset synced", host.Run());
+        return host;
+    }
+}
