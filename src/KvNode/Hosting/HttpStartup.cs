@@ -28,7 +28,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         var limits = new HttpFrontSettings(settings.Http.MaxInFlight, settings.Range.MaxOpen, settings.Http.RetryAfter)
         {
             WhyRefused = node.Status.WhyRefused,
-            Watches = WatchHub.Start(node, replication, new(settings.Watch, settings.Range, settings.Replication)),
+            Watches = WatchStartup.Start(node, replication, new(settings.Watch, settings.Range, settings.Replication)),
         };
         var front = node.System.ActorOf(HttpFront.Props(limits, coordinators), "front");
         node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, () => End().WaitAsync(FrontTimeout, node.Time));

@@ -53,8 +53,7 @@ internal static class NodeStartup
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
-        peers.Serve(
-            ringKeeper, partitions, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
+        peers.Serve(ringKeeper, partitions, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints());
         shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };

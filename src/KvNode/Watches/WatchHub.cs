@@ -12,7 +12,8 @@ namespace KvNode.Watches;
 /// </summary>
 internal sealed class WatchHub : UntypedActor, IWithTimers
 {
-    private const string Name = "watches";
+    public const string Name = "watches";
+
     private const string Stopping = "this node is stopping";
 
     private readonly NodeStatus _status;
@@ -40,19 +41,6 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
 
     /// <summary>When the present message was taken.</summary>
     public TimeSpan Now { get; private set; }
-
-    public static IActorRef Start(NodeContext node, Replication shared, WatchLimits limits)
-    {
-        var metrics = new WatchMetrics(node.Meter);
-        var hub = node.System.ActorOf(Props.Create(() => new WatchHub(node, shared, limits, metrics)), Name);
-        // Otherwise HTTP would wait for the watches until its drain times out.
-        node.Stop.Add(StopPhase.Announce, Name, TimeSpan.Zero, () =>
-        {
-            hub.Tell(new NodeStopping(), ActorRefs.NoSender);
-            return Task.CompletedTask;
-        });
-        return hub;
-    }
 
     public void Remove(WatchRequest request)
     {
@@ -146,5 +134,5 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
 
     private sealed record Tick : INoSerializationVerificationNeeded;
 
-    private sealed record NodeStopping : INoSerializationVerificationNeeded;
+    internal sealed record NodeStopping : INoSerializationVerificationNeeded;
 }

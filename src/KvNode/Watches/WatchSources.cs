@@ -13,7 +13,7 @@ namespace KvNode.Watches;
 internal sealed class WatchSources(ChangeFeeds feeds, Key? only)
 {
     private readonly IReadOnlyList<ChangeFeed> _candidates =
-        only is null ? feeds.All : [.. feeds.All.Where(feed => feeds.Owns(feed.Member.Ordinal, only))];
+        [.. feeds.All.Where(feed => only is null || feeds.Owns(feed.Member.Ordinal, only))];
 
     private readonly Dictionary<int, (ChangeFeed Feed, int Gaps)> _followed = [];
     private readonly Dictionary<int, string> _leftOut = [];

@@ -33,7 +33,7 @@ public sealed class WatchHubTests : ActorTest
         }
 
         _node = TestNode.In(Sys);
-        _hub = WatchHub.Start(
+        _hub = WatchStartup.Start(
             _node, stage.Shared, new(new() { MaxOpen = 1 }, ModelHost.Defaults.Range, stage.Shared.Settings));
     }
 

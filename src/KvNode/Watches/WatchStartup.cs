@@ -1,0 +1,22 @@
+using Akka.Actor;
+using KvNode.Lifecycle;
+using KvNode.Requests;
+
+namespace KvNode.Watches;
+
+/// <summary>Starts the <see cref="WatchHub"/>; read that next.</summary>
+internal static class WatchStartup
+{
+    public static IActorRef Start(NodeContext node, Replication shared, WatchLimits limits)
+    {
+        var metrics = new WatchMetrics(node.Meter);
+        var hub = node.System.ActorOf(Props.Create(() => new WatchHub(node, shared, limits, metrics)), WatchHub.Name);
+        // Otherwise HTTP would wait for the watches until its drain times out.
+        node.Stop.Add(StopPhase.Announce, WatchHub.Name, TimeSpan.Zero, () =>
+        {
+            hub.Tell(new WatchHub.NodeStopping(), ActorRefs.NoSender);
+            return Task.CompletedTask;
+        });
+        return hub;
+    }
+}
