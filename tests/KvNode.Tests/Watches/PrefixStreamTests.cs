@@ -28,7 +28,7 @@ public sealed class PrefixStreamTests
     public void A_listing_of_uneven_pages_has_every_key_once()
     {
         for (var i = 0; i < 700; i++)
-            _ring.Commit(Put($"k{i:000}", 1), 0, i % 5 == 0 ? 1 : 2);
+            _ring.Commit(Put($"k{i:000}", 1), i % 2 == 0 ? [0, 1] : [0, 1, 2]);
         Assert.Equal(["reset", .. Enumerable.Range(0, 700).Select(i => $"k{i:000}=1"), "synced"], Open().Run().Split());
     }
 
