@@ -4,7 +4,8 @@ using static Microsoft.Playwright.Assertions;
 namespace KvWeb.Tests;
 
 /// <summary>The web page of a node, in a browser, with real nodes behind it.</summary>
-public sealed class PageTests(WebCluster cluster) : IClassFixture<WebCluster>
+[Collection(nameof(WebCluster))]
+public sealed class PageTests(WebCluster cluster)
 {
     [Fact]
     public async Task All_nodes_of_the_ring_are_shown_as_ready()

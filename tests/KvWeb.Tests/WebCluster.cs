@@ -2,8 +2,9 @@ using Microsoft.Playwright;
 
 namespace KvWeb.Tests;
 
-/// <summary>Three nodes as processes, and a browser to look at them; for all tests of a class.</summary>
-public sealed class WebCluster : IAsyncLifetime
+/// <summary>Three nodes as processes, and a browser to look at them; shared by all tests.</summary>
+[CollectionDefinition(nameof(WebCluster))]
+public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
 {
     /// <summary>How long a test waits for what it expects, also on a busy machine; in milliseconds.</summary>
     private const float Patience = 20_000;

@@ -29,16 +29,20 @@ internal sealed class KvClient(
     /// <inheritdoc cref="PutIf"/>
     public Task<Answer> DeleteIf(string condition, string key) => Send(HttpMethod.Delete, key, "", null, condition);
 
+    /// <summary>A long poll.</summary>
+    public Task<Answer> Poll(string key, ulong? seen, int wait = 30_000) =>
+        Send(HttpMethod.Get, key, $"seen={(seen is null ? "none" : $"{seen:x16}")}&wait={wait}", null, route: "watch");
+
     public void Dispose() => _http.Dispose();
 
     private async Task<Answer> Send(
-        HttpMethod method, string key, string quorum, string? value, string? condition = null)
+        HttpMethod method, string key, string quorum, string? value, string? condition = null, string route = "entity")
     {
         var clock = Stopwatch.StartNew();
         try
         {
             var uri =
-                new Uri(node, $"/v0/entity?id={Uri.EscapeDataString(key)}{(quorum.Length == 0 ? "" : "&" + quorum)}");
+                new Uri(node, $"/v0/{route}?id={Uri.EscapeDataString(key)}{(quorum.Length == 0 ? "" : "&" + quorum)}");
             using var request = new HttpRequestMessage(method, uri);
             if (value is not null)
                 request.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(value));

@@ -32,6 +32,10 @@ public sealed partial class UpgradeTests : IDisposable
         {
             await Restart(load, node, build);
             Assert.All(_cluster.Nodes, member => Assert.Equal("", IdentityOf(member)));
+            if ((node, build) == (0, former))
+                await MixedRingWatches.SayWhyNotWithOneUpgraded(_cluster[1], _cluster[2]);
+            if (node == 1)
+                await MixedRingWatches.WorkWithTwoUpgraded(_cluster[0], _cluster[2]);
         }
 
         await MixedRingListing.Check(_cluster[0], _cluster[2], _kept);

@@ -26,6 +26,8 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
 
     public NodeHost Host => _host ?? throw new InvalidOperationException($"{Address} does not run");
 
+    public Uri Url => new($"http://127.0.0.1:{Host.HttpPort}");
+
     public KvClient Client => _client ?? throw new InvalidOperationException($"{Address} does not run");
 
     /// <param name="ring">Empty for a ring of this node alone, under any address.</param>
@@ -50,7 +52,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
         ];
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
         _host = await NodeHost.StartAsync(settings, Loggers, new ShiftedTime(ClockOffset));
-        _client = new KvClient(new Uri($"http://127.0.0.1:{_host.HttpPort}"));
+        _client = new KvClient(Url);
     }
 
     public async Task Stop()

@@ -1,0 +1,143 @@
+using System.Net;
+using KvNode.MultiNode.Support;
+using KvNode.Settings;
+using TestPostgres;
+
+namespace KvNode.MultiNode;
+
+/// <summary>The cases that docs/watches.md lists.</summary>
+public sealed class WatchSpecs : IAsyncLifetime
+{
+    private static readonly string[] Settings =
+        [.. Repairs.Quick, "kv.watch.interval=10ms", "kv.watch.heartbeat=100ms", "kv.shutdown.idle-timeout=10ms"];
+
+    private readonly TestCluster _cluster = TestCluster.Empty();
+    private readonly Watcher _watcher = new("w/");
+
+    private TestNode First => _cluster[0];
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        _watcher.Dispose();
+        await _cluster.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_stream_outlives_a_minority_and_resumes_on_another_node_without_a_reset()
+    {
+        await Start(3);
+        using var leaving = new Watcher("w/");
+        await leaving.Connect(_cluster[2].Url);
+        Assert.Equal("w/a=1", await leaving.Synced());
+        await Put("w/b", "2", "ack=3");
+        await Task.WhenAll(leaving.Reaches("w/a=1 w/b=2"), _watcher.Reaches("w/a=1 w/b=2"));
+
+        await _cluster[2].Stop();
+        Assert.Contains("\"status\":503", await leaving.Until("end"));
+        await Put("w/\r\n", "\n\n");
+        await Put("x", "outside");
+        Assert.True((await First.Client.Delete("w/a")).IsSuccess);
+
+        await leaving.Connect(_cluster[1].Url);
+        Assert.Equal("w/\r\n=\n\n w/b=2", await leaving.Synced());
+        await _watcher.Reaches("w/\r\n=\n\n w/b=2");
+        Assert.Equal((1, 1), (leaving.Copy.Resets, _watcher.Copy.Resets));
+    }
+
+    [Fact]
+    public async Task Without_a_majority_watches_end_with_504_and_work_again_when_it_is_back()
+    {
+        await Start(2, "kv.watch.timeout=1500ms");
+        var poll = First.Client.Poll("w/b", seen: null);
+
+        await _cluster[1].Stop();
+
+        Assert.Contains("\"status\":504", await _watcher.Until("end"));
+        Assert.Equal(HttpStatusCode.GatewayTimeout, (await poll).Status);
+        await _cluster.Start(_cluster[1], Settings);
+        await Eventually.Holds(() => First.Client.Put("w/a", "2"), put => put.IsSuccess, "a write", Repairs.Patience);
+        await _watcher.Connect(First.Url);
+        Assert.Equal("w/a=2", await _watcher.Synced());
+    }
+
+    [Fact]
+    public async Task A_move_resets_a_stream_which_then_follows_the_new_owner()
+    {
+        const string OneCopy = "kv.replication.default-from=1";
+        await Start(1, OneCopy);
+
+        await _cluster.Add().Join(First, [.. Settings, OneCopy]);
+        await Repairs.AreTheRing([.. _cluster.Nodes]);
+
+        await _watcher.Until("reset");
+        var keys = Enumerable.Range('a', 26).Select(letter => $"w/{(char)letter}").ToList();
+        await Task.WhenAll(keys.Select(key => Put(key, "2")));
+        await _watcher.Reaches(string.Join(' ', keys.Select(key => $"{key}=2")));
+    }
+
+    [Fact]
+    public async Task A_node_that_has_lost_its_data_resets_the_streams_of_the_others()
+    {
+        await Start(3);
+        await _cluster[2].Stop();
+        _cluster[2].Empty();
+
+        await _cluster[2].Join(First, Settings);
+
+        await _watcher.Until("reset");
+        Assert.Equal("w/a=1", await _watcher.Synced());
+    }
+
+    [Fact]
+    public async Task Expiry_ends_a_long_poll_without_waiting_for_the_sweep()
+    {
+        await Start(1);
+        var put = await Put("w/a", "2", "ttl=200");
+
+        Assert.Equal(HttpStatusCode.NotFound, (await First.Client.Poll("w/a", put.Version)).Status);
+    }
+
+    [Fact]
+    public async Task On_PostgreSQL_watches_see_plain_and_conditional_writes_and_the_sweep()
+    {
+        await Start(
+            1, "kv.storage.provider=postgres", $"kv.storage.postgres.schema=kv_{Guid.NewGuid():n}",
+            $"kv.storage.postgres.connection-string={ConfigLayers.Quote(PostgresServer.Shared.ConnectionString)}",
+            "kv.storage.sweep-interval=100ms", "kv.clock.max-drift=200ms");
+        var old = await First.Client.Poll("w/a", seen: null);
+        var poll = First.Client.Poll("w/a", old.Version);
+        Assert.Equal(HttpStatusCode.NotModified, (await First.Client.Poll("w/a", old.Version, wait: 50)).Status);
+
+        var swapped = await First.Client.PutIf(old.IfMatch, "w/a", "2");
+
+        Assert.Equal(("2", swapped.Version), ((await poll).Body, (await poll).Version));
+        await _watcher.Reaches("w/a=2");
+        await Put("w/a", "3", "ttl=200");
+        await _watcher.Reaches("");
+    }
+
+    /// <summary>Returns when the watcher has its first copy from the first node.</summary>
+    private async Task Start(int nodes, params string[] more)
+    {
+        var ring = Enumerable.Range(0, nodes).Select(_ => _cluster.Add()).ToList();
+        await Task.WhenAll(ring.Select(node => _cluster.Start(node, [.. Settings, .. more])));
+        foreach (var node in ring)
+        {
+            await Eventually.Holds(
+                () => node.Client.Put("w/a", "1", $"ack={nodes}"), put => put.IsSuccess, "all nodes are connected",
+                Repairs.Patience);
+        }
+
+        await _watcher.Connect(First.Url);
+        Assert.Equal("w/a=1", await _watcher.Synced());
+    }
+
+    private async Task<Answer> Put(string key, string value, string parameters = "")
+    {
+        var put = await First.Client.Put(key, value, parameters);
+        Assert.True(put.IsSuccess, put.ToString());
+        return put;
+    }
+}
