@@ -3,6 +3,7 @@ using System.Net;
 using KvBench;
 using KvBench.Batches;
 using KvBench.Conditions;
+using KvBench.Listing;
 using KvBench.Moves;
 using KvBench.OpenLoop;
 using KvBench.Outage;
@@ -39,6 +40,7 @@ var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kest
     BatchCommand.Create(output, RepositoryRoot, Report),
     WatchCommand.Create(output, RepositoryRoot, Report),
     ShapeCommand.Create(output, RepositoryRoot, Report),
+    ListingCommand.Create(output, RepositoryRoot, Report),
     ConditionCommand.Create(output, RepositoryRoot, Report),
 };
 foreach (var command in OpenLoopCommands.Create(output, RepositoryRoot, Report))
