@@ -163,12 +163,25 @@ public sealed class PageTests(WebCluster cluster)
         await using var open = await cluster.Open();
         await Expect(open.Nodes).ToHaveCountAsync(3);
         await Expect(open.Notice).ToBeHiddenAsync();
+        await using var browser = new KeyBrowser(open, cluster.Nodes[1].Url);
+        await browser.Put("outage/before", "stored");
+        await browser.Browse("outage/");
+        await browser.Open("outage/before");
+        await browser.Content.FillAsync("typed");
 
         await cluster.Nodes[0].Kill();
+        await Expect(browser.State).ToContainTextAsync("Connection to the node lost");
+        await browser.Click("Save");
+        await Expect(browser.Status).ToContainTextAsync("Not saved");
+        await browser.Put("outage/during", "");
         await Expect(open.Notice).ToContainTextAsync("lost its node");
         await Expect(open.Notice).ToContainTextAsync(cluster.Nodes[1].Url.Authority);
 
         await cluster.Nodes.Restart(cluster.Nodes[0]);
         await Expect(open.Notice).ToBeHiddenAsync();
+        await Expect(browser.State).ToContainTextAsync("Live:");
+        await Expect(browser.Keys).ToHaveTextAsync(["outage/before", "outage/during"]);
+        await browser.Save();
+        await browser.AssertStored("outage/before", "typed");
     }
 }

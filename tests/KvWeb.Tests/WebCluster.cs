@@ -38,6 +38,8 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
         return watched;
     }
 
+    internal async Task<KeyBrowser> OpenKeyBrowser(int width = 1280) => new(await Open(width), Nodes[1].Url);
+
     public async Task DisposeAsync()
     {
         if (_browser is not null)

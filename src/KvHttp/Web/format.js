@@ -40,4 +40,5 @@ export function span(ms) {
 
 export const time = ms => timeOfDay.format(ms);
 
-export const date = ms => dayAndTime.format(ms);
+/** An expiry may lie beyond the last date that JavaScript has. */
+export const date = ms => dayAndTime.format(Math.min(ms, 8.64e15));

@@ -3,8 +3,9 @@
 import { h, render } from './dom.js';
 import { count, counted, rate, time } from './format.js';
 import { hints, pendingHints } from './hints.js';
+import { startKeyBrowser } from './keys.js';
 import { moves } from './moves.js';
-import { clusterReport, keyReport, NoAnswer } from './node.js';
+import { clusterReport, keyReport, reasonOf } from './node.js';
 import { nodes } from './nodes.js';
 import { replicas } from './replicas.js';
 import { onRequest } from './request.js';
@@ -46,13 +47,6 @@ async function showReplicas(asked) {
     partition = known?.partition ?? null;
     if (report)
         render(byId('ring'), ring(report, partition));
-}
-
-/** Only what the node is to blame for is shown as a reason: a defect of the page goes to the console. */
-function reasonOf(error) {
-    if (error instanceof NoAnswer)
-        return error.message;
-    throw error;
 }
 
 function show() {
@@ -110,6 +104,7 @@ async function run() {
     }
 }
 
+startKeyBrowser();
 onRequest(async sent => {
     key = sent;
     await showReplicas(key);

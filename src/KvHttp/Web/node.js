@@ -1,9 +1,19 @@
-// The node that has served the page: all that the page asks.
+// Requests to the node that has served the page.
 
-const patience = 5000;
-
-/** Why there is no report; its message is for people. */
+/** Why a request has failed; its message is for people. */
 export class NoAnswer extends Error {
+    constructor(message, { status, mayHaveWritten = false } = {}) {
+        super(message);
+        this.status = status;
+        this.mayHaveWritten = mayHaveWritten;
+    }
+}
+
+/** Only what the node is to blame for is shown as a reason: a defect of the page goes to the console. */
+export function reasonOf(error) {
+    if (error instanceof NoAnswer)
+        return error.message;
+    throw error;
 }
 
 export const clusterReport = () => report('v0/cluster');
@@ -11,25 +21,38 @@ export const clusterReport = () => report('v0/cluster');
 /** Which replicas hold a key, and what. */
 export const keyReport = key => report(`v0/replicas?id=${encodeURIComponent(key)}`);
 
-async function report(path) {
+const report = path => ask(path, { patience: 5000 }, response => response.json());
+
+/** Passes a successful or `expected` response to `take`. Throws NoAnswer otherwise, also when `signal` aborts. */
+export async function ask(path, { patience, signal, expected = [], ...request }, take) {
+    const isWrite = request.method !== undefined;
+    const timeout = AbortSignal.timeout(patience);
     let response;
     try {
-        response = await fetch(path, { cache: 'no-store', signal: AbortSignal.timeout(patience) });
-        if (response.ok)
-            return await response.json();
-    } catch (error) {
-        throw new NoAnswer(error.name === 'TimeoutError'
-            ? `it has not answered within ${patience / 1000} s`
-            : 'it cannot be reached');
+        response = await fetch(
+            path, { ...request, cache: 'no-store', signal: signal ? AbortSignal.any([signal, timeout]) : timeout });
+        if (response.ok || expected.includes(response.status)) {
+            const taken = await take(response);
+            signal?.throwIfAborted();
+            return taken;
+        }
+    } catch {
+        const reason = timeout.aborted ? `it has not answered within ${patience / 1000} s` : 'it cannot be reached';
+        throw new NoAnswer(reason, { mayHaveWritten: isWrite });
     }
-    throw new NoAnswer(`it says ${response.status}: ${await detailOf(response)}`);
+    const { status } = response;
+    if (status === 502)
+        throw new NoAnswer('the proxy cannot reach it', { mayHaveWritten: isWrite });
+    const { detail, outcome } = await problemOf(response);
+    const mayHaveWritten = isWrite && status >= 500 && outcome !== 'not-applied';
+    throw new NoAnswer(`it says ${status}: ${detail}`, { status, mayHaveWritten });
 }
 
-async function detailOf(response) {
+async function problemOf(response) {
     try {
-        return (await response.json()).detail;
+        return await response.json();
     } catch {
         // Not from a node: something in between has answered.
-        return response.statusText;
+        return { detail: response.statusText };
     }
 }

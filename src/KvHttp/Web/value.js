@@ -1,4 +1,6 @@
-// Bytes as a person can read them.
+// Keys and values as a person can read them.
+
+import { h } from './dom.js';
 
 const shownText = 4096;
 const shownBytes = 256;
@@ -11,16 +13,25 @@ const binary = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f]/;
  * Text where the bytes are text, else hexadecimal digits; the beginning of what is long.
  */
 export function readable(buffer) {
-    const text = decoded(buffer);
-    if (text !== null && !binary.test(text))
+    const text = textOf(buffer);
+    if (text !== null)
         return { isText: true, content: text.slice(0, shownText), isWhole: text.length <= shownText };
     const all = new Uint8Array(buffer);
     return { isText: false, content: hex(all.subarray(0, shownBytes)), isWhole: all.length <= shownBytes };
 }
 
-function decoded(buffer) {
+/** Spells out characters that are invisible or reorder the text, so that different keys look different. */
+export const keyText = key => key.split(/([\p{Cc}\p{Cf}\p{Zl}\p{Zp}]|^ | $)/u)
+    .map((part, index) => index % 2 === 0 ? part : h('span', { class: 'escape' }, escaped(part)));
+
+const escaped = character => ({ '\n': '\\n', '\r': '\\r', '\t': '\\t' })[character]
+    ?? `U+${character.codePointAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
+
+/** Null unless the bytes are printable UTF-8. */
+export function textOf(buffer) {
     try {
-        return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(buffer);
+        const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(buffer);
+        return binary.test(text) ? null : text;
     } catch {
         // No UTF-8, so no text.
         return null;

@@ -1,0 +1,109 @@
+// Hears of others' changes through /v0/watch, and reconnects by itself.
+
+import { reasonOf } from './node.js';
+import { changed, list, read, url } from './store.js';
+
+export const retryInterval = 2000;
+
+/** A watch costs a quorum read for each key and each change, so a larger or busier prefix is not watched. */
+const maxKeys = 500;
+const maxEventsPerSecond = 2 * maxKeys;
+
+/** A healthy stream sends `synced` every 5 s. */
+const maxSilence = 15_000;
+
+export const pause = ms => new Promise(resume => setTimeout(resume, ms));
+
+/**
+ * Holds one task, which gets an AbortSignal and runs only while the tab is visible: a browser has just six connections
+ * to a node for all its tabs. Returns a function that replaces the task; null ends it.
+ */
+export function whileVisible() {
+    let task = null;
+    let running = null;
+    const run = next => {
+        running?.abort();
+        [task, running] = [next, new AbortController()];
+        if (!document.hidden)
+            task?.(running.signal);
+    };
+    document.addEventListener('visibilitychange', () => run(task));
+    return run;
+}
+
+/** Reports the key's value, and each later one. Where the node refuses long polls, this amounts to polling. */
+export async function followKey(key, signal, { onValue, onLost }) {
+    while (!signal.aborted) {
+        let value = null;
+        try {
+            for (value = await read(key, signal); !signal.aborted; value = await changed(key, value, signal)) {
+                onValue(value);
+                await pause(100);
+            }
+        } catch (error) {
+            const reason = reasonOf(error);
+            if (!signal.aborted && (value === null || error.status === undefined))
+                onLost(reason);
+        }
+        await pause(retryInterval);
+    }
+}
+
+/** Reports changes, and the state of the watch: `connecting`, `live`, `broken` or, for good, `costly`. */
+export async function followPrefix(prefix, signal, { onChange, onState }) {
+    const position = {};
+    while (!signal.aborted) {
+        let state = 'broken';
+        try {
+            const { next } = await list(prefix, '', maxKeys, signal);
+            state = next === undefined ? await stream(prefix, position, signal, onChange, onState) : 'costly';
+        } catch (error) {
+            // The list fails in the same way, and shows the reason.
+            reasonOf(error);
+        }
+        if (signal.aborted)
+            return;
+        onState(state);
+        if (state === 'costly')
+            return;
+        await pause(retryInterval);
+    }
+}
+
+/** One connection; resolves with the state after it. EventSource's own retries would end at the first 502 or 503. */
+const stream = (prefix, position, signal, onChange, onState) => new Promise(resolve => {
+    const source = new EventSource(url('watch', { prefix, values: 0, ...position }));
+    let events = 0;
+    let heardAt = performance.now();
+    const timer = setInterval(() => {
+        events = 0;
+        if (performance.now() - heardAt > maxSilence)
+            broken();
+    }, 1000);
+    const end = state => {
+        source.close();
+        clearInterval(timer);
+        signal.removeEventListener('abort', broken);
+        resolve(state);
+    };
+    const broken = () => end('broken');
+    const change = () => ++events > maxEventsPerSecond ? end('costly') : onChange();
+    const handlers = {
+        put: change,
+        delete: change,
+        reset: () => onState('connecting'),
+        synced: event => {
+            position.resume = event.lastEventId;
+            onState('live');
+        },
+        end: broken,
+        error: broken,
+    };
+    for (const [name, handle] of Object.entries(handlers)) {
+        source.addEventListener(name, event => {
+            heardAt = performance.now();
+            handle(event);
+        });
+    }
+    signal.addEventListener('abort', broken);
+});

@@ -1,0 +1,119 @@
+using System.Text.Json.Nodes;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace KvWeb.Tests;
+
+[Collection(nameof(WebCluster))]
+public sealed class EditorTests(WebCluster cluster)
+{
+    [Fact]
+    public async Task Saving_changes_only_what_was_typed_and_keeps_the_expiry()
+    {
+        (string View, string Value)[] texts =
+        [
+            ("Text", "\ufeffa\u00a07\u00a0\r\nb \r\n"),
+            ("Text", "\ra7\r"),
+            ("JSON", """{"b":7,"1":99999999999999999999,"b":[1.0,{},"\u00e9\", :"]}""" + "\r\n"),
+            ("JSON", """{"a": [7, 1e3]}"""),
+            ("JSON", "{\r\n\t\"a\" : 7\r\n}"),
+        ];
+        await using var browser = await cluster.OpenKeyBrowser();
+        await Task.WhenAll(texts.Select((text, i) => browser.Put($"exact/{i}", text.Value, ttl: 3_600_000)));
+        var expiry = await ExpiryOf(browser, "exact/0");
+        await browser.Browse("exact/");
+
+        foreach (var (i, (view, value)) in texts.Index())
+        {
+            await browser.Open($"exact/{i}");
+            await Expect(View(browser, view)).ToBeCheckedAsync();
+            await Type(browser, "8", inPlaceOf: "7");
+            await browser.Save();
+            await browser.AssertStored($"exact/{i}", value.Replace('7', '8'));
+        }
+
+        Assert.InRange(await ExpiryOf(browser, "exact/0") - expiry, -20_000, 20_000);
+    }
+
+    [Fact]
+    public async Task Binary_values_and_mixed_line_endings_are_edited_only_as_hex()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Put("hex/binary", [0, 13, 254]);
+        await browser.Put("hex/mixed", "a\r\nb\n");
+        await browser.Browse("hex/");
+
+        await browser.Open("hex/binary");
+        await View(browser, "Text").ClickAsync();
+        await Expect(View(browser, "Hex")).ToBeCheckedAsync();
+        await Type(browser, "F", inPlaceOf: "fe");
+        await browser.Press("Control+Enter");
+        await Expect(browser.Status).ToContainTextAsync("Line 1 has a stray “F”");
+        await browser.Press("f");
+        await browser.Save();
+        Assert.Equal([0, 13, 255], await browser.Get("hex/binary"));
+
+        await browser.Open("hex/mixed");
+        await Expect(browser.Content).Not.ToBeEditableAsync();
+        await View(browser, "Hex").ClickAsync();
+        await Type(browser, "63", inPlaceOf: "62");
+        await View(browser, "Text").ClickAsync();
+        await browser.Save();
+        await browser.AssertStored("hex/mixed", "a\r\nc\n");
+    }
+
+    [Fact]
+    public async Task A_conflict_loses_neither_the_typing_nor_the_other_write()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Put("conflict", "first");
+        await browser.Browse("conflict");
+        await browser.Open("conflict");
+        await browser.Content.FillAsync("mine");
+        // The other write comes so late that only If-Match can notice it.
+        await browser.Page.RouteAsync(url => url.Contains("&ttl="), async route =>
+        {
+            await browser.Put("conflict", "<b>theirs</b>");
+            await route.ContinueAsync();
+        }, new() { Times = 1 });
+
+        await browser.Click("Save");
+        await Expect(browser.Status).ToContainTextAsync("Not saved: the key has changed");
+        await Expect(browser.Conflict).ToContainTextAsync("<b>theirs</b>");
+        await browser.Click("Delete");
+        await Expect(browser.Status).ToContainTextAsync("Not deleted");
+        await browser.AssertStored("conflict", "<b>theirs</b>");
+        browser.Confirms = false;
+        await browser.Click("Close");
+        await browser.Click("Save mine anyway");
+        await Expect(browser.Status).ToHaveTextAsync("Saved.");
+        await browser.AssertStored("conflict", "mine");
+
+        await browser.Content.FillAsync("unwanted");
+        await browser.Put("conflict", "last");
+        await browser.Click("Discard mine");
+        await Expect(browser.Content).ToHaveValueAsync("last");
+        browser.Confirms = true;
+        await browser.Click("Delete");
+        await Expect(browser.Keys).ToHaveCountAsync(0);
+        Assert.Null(await browser.Get("conflict"));
+    }
+
+    private static ILocator View(KeyBrowser browser, string name) =>
+        browser.Page.GetByRole(AriaRole.Radio, new() { Name = name });
+
+    private static async Task Type(KeyBrowser browser, string text, string inPlaceOf)
+    {
+        await browser.Content.EvaluateAsync(
+            """
+            (area, old) => {
+                area.focus();
+                area.setSelectionRange(area.value.indexOf(old), area.value.indexOf(old) + old.length);
+            }
+            """, inPlaceOf);
+        await browser.Page.Keyboard.TypeAsync(text);
+    }
+
+    private static async Task<long> ExpiryOf(KeyBrowser browser, string key) => (long)JsonNode.Parse(
+        await browser.Other.GetStringAsync($"/v0/keys?prefix={key}"))!["entries"]![0]!["expiresAt"]!;
+}

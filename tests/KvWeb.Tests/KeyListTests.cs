@@ -1,0 +1,76 @@
+using System.Collections.Concurrent;
+using static Microsoft.Playwright.Assertions;
+
+namespace KvWeb.Tests;
+
+[Collection(nameof(WebCluster))]
+public sealed class KeyListTests(WebCluster cluster)
+{
+    [Fact]
+    public async Task A_prefix_is_paged_and_edited_by_keyboard_in_a_phone_s_width()
+    {
+        await using var browser = await cluster.OpenKeyBrowser(width: 360);
+        string[] keys = [.. Enumerable.Range(10, 17).Select(i => $"a+b &/{i}{new string('k', 99)}")];
+        await Task.WhenAll(keys.Select(key => browser.Put(key, "v")));
+
+        await browser.Browse("a+b &/");
+        await Expect(browser.Keys).ToHaveTextAsync(keys[..15]);
+        await browser.Press("Tab", "Tab", "Tab", "Tab", "Enter");
+        await Expect(browser.Keys).ToHaveTextAsync(keys[15..]);
+        await browser.Press("Shift+Tab", "Enter");
+        await Expect(browser.Keys).ToHaveTextAsync(keys[..15]);
+        await browser.Press("Shift+Tab", "ArrowDown", "Enter");
+        await Expect(browser.Content).ToHaveValueAsync("v");
+        await Expect(browser.Content).ToBeInViewportAsync();
+        await browser.Press("Tab", "Tab", "Tab", "End", "2", "Tab", "Enter");
+
+        await Expect(browser.Status).ToHaveTextAsync("Saved.");
+        await browser.AssertStored(keys[1], "v2");
+        Assert.Equal(360, await browser.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+        await browser.Press("Escape");
+        await Expect(browser.Page.Locator("#keys :focus")).ToContainTextAsync(keys[1]);
+    }
+
+    [Fact]
+    public async Task Changes_by_others_arrive_as_text_also_below_a_path_prefix()
+    {
+        const string Markup = "<img src=x onerror=alert(1)>";
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Page.RouteAsync("**", route => route.Request.Url.Contains("/kv/")
+            ? route.ContinueAsync(new() { Url = route.Request.Url.Replace("/kv/", "/") })
+            : route.AbortAsync());
+        await browser.Page.GotoAsync($"{cluster.Nodes[0].Url}kv/");
+        await browser.Browse("live/");
+        await Expect(browser.State).ToContainTextAsync("Live:");
+
+        await browser.Put($"live/\r\n{Markup}", "first");
+        await Expect(browser.Keys).ToHaveTextAsync($@"live/\r\n{Markup}");
+        await browser.Keys.ClickAsync();
+        await Expect(browser.Content).ToHaveValueAsync("first");
+        await browser.Put($"live/\r\n{Markup}", Markup);
+        await Expect(browser.Content).ToHaveValueAsync(Markup);
+        await Expect(browser.Page.Locator("img")).ToHaveCountAsync(0);
+        await browser.Delete($"live/\r\n{Markup}");
+
+        await Expect(browser.Keys).ToHaveCountAsync(0);
+        await Expect(browser.Status).ToContainTextAsync("was deleted");
+    }
+
+    [Fact]
+    public async Task Nothing_is_listed_unasked_and_a_large_prefix_is_not_watched()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        var asked = new ConcurrentQueue<string>();
+        browser.Page.Request += (_, request) => asked.Enqueue(new Uri(request.Url).AbsolutePath);
+        await browser.Page.ReloadAsync();
+        foreach (var some in Enumerable.Range(0, 501).Chunk(64))
+            await Task.WhenAll(some.Select(i => browser.Put($"large/{i}", "")));
+        Assert.DoesNotContain("/v0/keys", asked);
+
+        await browser.Browse("large/");
+
+        await Expect(browser.State).ToContainTextAsync("too large");
+        await Expect(browser.Keys).ToHaveCountAsync(15);
+        Assert.DoesNotContain("/v0/watch", asked);
+    }
+}
