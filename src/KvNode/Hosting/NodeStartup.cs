@@ -48,16 +48,16 @@ internal static class NodeStartup
         var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);
         await repair.AdmitDamageAsync(store, ringKeeper);
         var history = await past.StartAsync(repair.Context, ringKeeper, settings.Peers.HistoryInterval);
-        var partitions =
+        var replicas =
             ReplicaStartup.Start(node, settings.Storage, store, shared.Clock, shared.Lone, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
-        peers.Serve(ringKeeper, partitions, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
+        peers.Serve(ringKeeper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints());
         shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };
-        var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, ringKeeper, partitions, marks.IsWhole);
+        var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, ringKeeper, replicas, marks.IsWhole);
         var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
         await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
         await history.LookAsync();
