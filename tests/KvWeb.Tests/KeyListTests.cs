@@ -25,6 +25,7 @@ public sealed class KeyListTests(WebCluster cluster)
         await browser.Press("Tab", "Tab", "Tab", "End", "2", "Tab", "Enter");
 
         await Expect(browser.Status).ToHaveTextAsync("Saved.");
+        await Expect(browser.Status).ToBeInViewportAsync(new() { Ratio = 1 });
         await browser.AssertStored(keys[1], "v2");
         Assert.Equal(360, await browser.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
         await browser.Press("Escape");

@@ -117,7 +117,7 @@ async function saveOver(replaced) {
     if (fault)
         return warn(fault);
     if (replaced.tag !== null && !theirs && !isEdited())
-        return say('No changes to save.');
+        return answer('No changes to save.');
     await write({ doing: 'Saving…', done: 'Saved.', failed: 'Not saved' }, async () => {
         const tag = await save(key, replaced.tag, edited);
         return tag && { tag, bytes: edited };
@@ -142,7 +142,7 @@ async function write({ doing, done, failed }, send) {
         const written = await send();
         if (written) {
             [base, theirs] = [written, null];
-            say(done);
+            answer(done);
         } else {
             warn(`${failed}: the key has changed since you read it.`);
         }
@@ -158,7 +158,14 @@ async function write({ doing, done, failed }, send) {
 }
 
 const say = message => render(byId('editor-status'), message);
-const warn = message => say(message && h('span', { class: 'bad' }, message));
+const warn = message => answer(message && h('span', { class: 'bad' }, message));
+
+/** The result of the user's own action must not lie below the edge of a small screen. */
+function answer(message) {
+    say(message);
+    if (message)
+        byId('editor-status').scrollIntoView({ block: 'nearest' });
+}
 
 function show() {
     form.hidden = key === null;
