@@ -118,7 +118,9 @@ public sealed partial class UpgradeTests : IDisposable
     private void Launch(Node node, string build)
     {
         node.Binary = build;
-        _cluster.Launch(node, "--set", "kv.ring.gossip-interval=100ms", "--set", "kv.log.format=json");
+        // This node is asked for the watch that must time out.
+        string[] more = node == _cluster[1] && build == KvNodeBinary.Path ? ["--set", "kv.watch.timeout=1s"] : [];
+        _cluster.Launch(node, ["--set", "kv.ring.gossip-interval=100ms", "--set", "kv.log.format=json", .. more]);
     }
 
     private async Task Restart(LoadDriver load, int index, string build)
