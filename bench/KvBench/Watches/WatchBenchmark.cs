@@ -5,12 +5,13 @@ namespace KvBench.Watches;
 
 /// <summary>
 /// Writes through the first of three nodes and watches on the second. Each kind of watch gets a new ring, since a
-/// process keeps the memory that it has once needed.
+/// process keeps the memory that it has once needed. A young node's own load keeps falling, so costs are compared with
+/// a control ring of the same age, in the same window.
 /// </summary>
 internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, int idle)
 {
-    /// <summary>Lets the JIT compiler finish before processor time is counted.</summary>
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(10);
+    /// <summary>Lets the work of starting subside before processor time is counted.</summary>
+    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(20);
 
     private readonly ConsoleTable _latencies = Markdown.Table("watch", "idle watches", "p50 ms", "p90 ms", "max ms");
 
@@ -30,10 +31,10 @@ internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, i
     {
         Console.WriteLine($"measuring: {kind}");
         using var ring = new Cluster(root);
-        await ring.StartNodes(3);
+        using var control = new Cluster(root);
+        await Task.WhenAll(ring.StartNodes(3), control.StartNodes(3));
         using var writing = new HttpClient { BaseAddress = ring.Nodes[0].Url };
         using var watching = new HttpClient { BaseAddress = ring.Nodes[1].Url, Timeout = Timeout.InfiniteTimeSpan };
-        var without = await UsageOf(ring.Nodes);
         await TimeWrites(writing, watching, kind, beside: 0);
 
         var watchers = new List<Watcher>();
@@ -43,12 +44,13 @@ internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, i
             await Task.WhenAll(watchers.TakeLast(group.Length).Select(watcher => watcher.Opened()));
         }
 
-        foreach (var (node, (before, after)) in without.Zip(await UsageOf(ring.Nodes)).Index().Skip(1))
+        var usage = await Task.WhenAll(UsageOf(control.Nodes), UsageOf(ring.Nodes));
+        foreach (var (node, (bare, watched)) in usage[0].Zip(usage[1]).Index().Skip(1))
         {
             _costs.AddRow(
                 kind, node == 1 ? "serving" : "other",
-                $"{before.Percent:F1}", $"{after.Percent:F1}", $"{after.Percent - before.Percent:F1}",
-                $"{before.Megabytes:F0}", $"{after.Megabytes:F0}", $"{after.Megabytes - before.Megabytes:F0}");
+                $"{bare.Percent:F1}", $"{watched.Percent:F1}", $"{watched.Percent - bare.Percent:F1}",
+                $"{bare.Megabytes:F0}", $"{watched.Megabytes:F0}", $"{watched.Megabytes - bare.Megabytes:F0}");
         }
 
         await TimeWrites(writing, watching, kind, beside: idle);
