@@ -9,8 +9,7 @@ namespace KvHttp;
 /// <summary>The parts of the node that the listener uses.</summary>
 public sealed record NodeParts
 {
-    /// <summary>Answers a <see cref="ClientRequest"/> with a
-    /// <see cref="ClientReply"/>.</summary>
+    /// <summary>Answers a <see cref="ClientRequest"/> with a <see cref="ClientReply"/>.</summary>
     public required IActorRef Front { get; init; }
 
     /// <summary>Answers a <see cref="KvMessages.Admin.AdminRequest"/> with its report.</summary>
