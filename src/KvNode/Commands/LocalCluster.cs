@@ -37,7 +37,7 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
         var first = NodeSettings.Read(ConfigLayers.Load(files, assignments));
         if (first.Http.Port == 0 || first.RemotePort == 0 || first.Pbm.Port == 0)
             throw new SettingsException("a local cluster needs ports to count from, not 0");
-        int[] ports = [first.Http.Port, first.RemotePort, first.Pbm.Port];
+        int[] ports = [first.Http.Port, first.RemotePort, first.Pbm.Port, .. OtherPorts(first).Select(p => p.Port)];
         if (ports.Max() + nodes - 1 > ushort.MaxValue)
             throw new SettingsException(
                 $"{nodes} ports from {string.Join(", ", ports)} on go beyond {ushort.MaxValue}");
@@ -59,10 +59,20 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
             .. assignments.SelectMany(set => new[] { "--set", set }),
             "--http-port", $"{port}", "--remote-port", $"{first.RemotePort + index}",
             "--pbm-port", $"{pbmPort}",
+            .. OtherPorts(first).SelectMany(other => new[] { other.Flag, $"{other.Port + index}" }),
             "--data", folder, "--peers", peers,
             CommandLine.EndWithStdin,
         ]);
     }
+
+    /// <summary>The optional ports that the configuration fixes.</summary>
+    private static (string Flag, int Port)[] OtherPorts(NodeSettings first) => Array.FindAll<(string, int Port)>(
+        [
+            ("--bind-port", first.Bind.Port ?? 0),
+            ("--cluster-port", first.Membership.Port),
+            ("--cluster-bind-port", first.Membership.BindPort ?? 0),
+        ],
+        other => other.Port > 0);
 
     /// <param name="PbmAddress">The address of the node's command server.</param>
     /// <param name="Arguments">The command line of the node's process.</param>
