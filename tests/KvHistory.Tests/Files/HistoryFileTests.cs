@@ -64,8 +64,27 @@ public sealed class HistoryFileTests
             Clocks = clocks,
         };
 
+    private static readonly Gen<HistoryEntry> Notices =
+        from since in Times
+        from at in Times
+        from kind in Gen.Elements(Enum.GetValues<NoticeKind>())
+        from key in Texts
+        from item in Gen.Elements(null, new RangeItem(key, "v", 42), new RangeItem(key, "", 43, 99))
+        select (HistoryEntry)new WatchNotice
+        {
+            Client = 1,
+            Node = 2,
+            Kind = kind,
+            Key = key,
+            Since = since,
+            At = at,
+            Clocks = new ClockReadings(3, 4),
+            Item = item,
+        };
+
     private static readonly Gen<HistoryEntry> Entries = Gen.OneOf(
         Operations,
+        Notices,
         from at in Times from what in Texts select (HistoryEntry)new Fault(at, what),
         from at in Times from what in Texts select (HistoryEntry)new Event(at, what));
 

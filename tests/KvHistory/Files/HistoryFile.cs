@@ -10,6 +10,7 @@ namespace KvHistory.Files;
 /// <code>
 /// op START END cCLIENT nNODE put|delete|get "KEY" "VALUE"|- ACK/FROM acknowledged|refused|unknown VERSION|- STATUS|-
 /// range START END cCLIENT nNODE own|cluster "FIRST" "END"|- LIMIT|- complete|broken|left EARLIEST LATEST COUNT
+/// watch SINCE AT cCLIENT nNODE reset|change|synced|polled|unchanged "KEY" EARLIEST LATEST
 /// fault AT "WHAT"
 /// event AT "WHAT"
 /// </code>
@@ -17,6 +18,7 @@ namespace KvHistory.Files;
 /// <c>if absent|present|VERSION</c>. Where values expire, <c>expires AT</c>,
 /// <c>slack LENGTH</c> and <c>clocks EARLIEST LATEST</c> (<see cref="ClockReadings"/>) follow, in milliseconds.
 /// Behind the COUNT of a range its entries follow, each as <c>"KEY" "VALUE" VERSION EXPIRES|-</c>.
+/// A watch that has read a value goes on with <c>found</c> and such an entry.
 /// </summary>
 public static class HistoryFile
 {

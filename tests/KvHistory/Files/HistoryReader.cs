@@ -58,6 +58,9 @@ internal sealed class HistoryReader
             case "range":
                 _entries.Add(RangeLine.Read(words));
                 break;
+            case "watch":
+                _entries.Add(WatchLine.Read(words));
+                break;
             case var other:
                 throw new FormatException($"\"{other}\" is unknown");
         }

@@ -19,6 +19,7 @@ internal static class HistoryWriter
     {
         Operation operation => Line(operation),
         RangeRead range => RangeLine.Write(range),
+        WatchNotice notice => WatchLine.Write(notice),
         Fault fault => string.Create(CultureInfo.InvariantCulture, $"fault {fault.At} {QuotedText.Quote(fault.What)}"),
         Event other => string.Create(CultureInfo.InvariantCulture, $"event {other.At} {QuotedText.Quote(other.What)}"),
         _ => throw new ArgumentException($"a history file has no {entry.GetType().Name}", nameof(entry)),

@@ -31,12 +31,12 @@ internal static class RangeLine
         Items = [.. Enumerable.Range(0, (int)words.NextNumber()).Select(_ => ReadItem(words))],
     };
 
-    private static string Write(RangeItem item) => string.Create(
+    public static string Write(RangeItem item) => string.Create(
         CultureInfo.InvariantCulture,
         $" {QuotedText.Quote(item.Key)} {QuotedText.Quote(item.Value)} {item.Version:x16} "
         + $"{item.ExpiresAt?.ToString(CultureInfo.InvariantCulture) ?? "-"}");
 
-    private static RangeItem ReadItem(LineWords words) => new(
+    public static RangeItem ReadItem(LineWords words) => new(
         words.NextText(),
         words.NextText(),
         ulong.Parse(words.Next(), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture),

@@ -33,6 +33,7 @@ public static class Timeline
     {
         Operation operation => operation.Key == key,
         RangeRead range => range.IsInRange(key),
+        WatchNotice notice => notice.Concerns(key),
         _ => true,
     };
 
@@ -76,6 +77,7 @@ public static class Timeline
             new(range.Start, range.Client, IsEnd: false, $"┌ {range.Question} n{range.Node}"),
             new(range.End, range.Client, IsEnd: true, $"└ {range.Answer}"),
         ],
+        WatchNotice notice => [new(notice.At, null, IsEnd: false, "── " + notice.Text)],
         Fault fault => [new(fault.At, null, IsEnd: false, "── fault: " + fault.What)],
         Event other => [new(other.At, null, IsEnd: false, "── " + other.What)],
         _ => throw new ArgumentException($"a timeline has no {entry.GetType().Name}", nameof(entry)),
