@@ -27,6 +27,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether the runs have conditional writes.</summary>
     public bool HasConditions { get; init; }
 
+    /// <summary>Whether clients watch. Their reads repair replicas, which hides other bugs.</summary>
+    public bool HasWatches { get; init; }
+
     /// <summary>A checker has to object within so many seeds.</summary>
     public int Limit { get; init; }
 

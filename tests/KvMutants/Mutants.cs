@@ -8,8 +8,8 @@ internal static class Mutants
     public static IReadOnlyList<Mutant> All { get; } =
     [
         .. WriteMutants.All, .. ReadMutants.All, .. ReplicaMutants.All, .. StorageMutants.All, .. ClockMutants.All,
-        .. MoveMutants.All, .. RepairMutants.All, .. ExpiryMutants.All, .. OperatorMutants.All, .. PromiseMutants.All,
-        .. BallotMutants.All,
+        .. MoveMutants.All, .. RepairMutants.All, .. ExpiryMutants.All, .. OperatorMutants.All, .. WatchMutants.All,
+        .. PromiseMutants.All, .. BallotMutants.All,
     ];
 
     public static Mutant Named(string name) => All.Single(mutant => mutant.Name == name);

@@ -16,7 +16,7 @@ public sealed class MemberChangeTests
     [
         "ring grown to 3", "ring grown to 5", "ring shrunk to 3", "ring shrunk to 1", "backup restored", "step: empty",
         "step: remove", "served while copying", "served while catching up", "tombstone dropped under load",
-        "conditional: applied while catching up",
+        "conditional: applied while catching up", "watch: synced during a move", "watch: reset midway",
     ];
 
     [SimulatedFact]
@@ -36,6 +36,7 @@ public sealed class MemberChangeTests
         {
             Faults = FaultKinds.None,
             Conditions = ConditionUse.Mixed,
+            Watches = true,
             Length = pause * (Tour.Length + 3),
             Set = ["kv.repair { move-rate = 32MiB, interval = 900ms }", "akka.simulation.longest-sync = 2ms"],
         });

@@ -26,6 +26,9 @@ public sealed class SeedTests
         "PrepareReplica", "Promised", "lift", "write under a ballot", "attempt traced", "plain write in a ballot",
         "conditional: refused", "conditional: applied", "conditional: not applied", "conditional: unknown",
         "answer: Unsupported", "version asked first", "refused as overwritten",
+        "watch: put", "watch: delete", "watch: poll 200", "watch: poll 404", "watch: poll 304 past the timeout",
+        "watch: synced past the timeout", "watch: slow reader synced", "watch: resumed elsewhere",
+        "watch: reset on resume", "watch: reset midway", "watch ended: no majority", "watch ended: node died",
     ];
 
     [SimulatedFact]

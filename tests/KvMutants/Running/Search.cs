@@ -51,6 +51,7 @@ internal sealed class Search
             "--seeds", seeds.ToString(CultureInfo.InvariantCulture),
             "--change-members", mutant.ChangesMembers.ToString(),
             "--conditions", mutant.HasConditions ? "mixed" : "none",
+            "--watches", mutant.HasWatches.ToString(),
             .. mutant.Options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ];
         var said = await simulation.Run("exec", arguments, Patience);

@@ -33,6 +33,9 @@ internal static class CommandLine
         Description = "conditional writes: none, mixed with plain ones, or refused by the tables [default: drawn]",
     };
 
+    private static readonly Option<bool?> Watches =
+        new("--watches") { Description = "whether clients watch keys and prefixes [default: drawn]" };
+
     private static readonly Option<int?> Clients = new("--clients") { Description = "how many [default: drawn]" };
 
     private static readonly Option<int?> HotKeys =
@@ -79,7 +82,7 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Members, Conditions, Shrink, UntilObjection, Serve,
+            Members, Conditions, Watches, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -118,13 +121,15 @@ internal static class CommandLine
     private static RunOptions OptionsOf(ParseResult parsed, ulong seed)
     {
         var changesMembers = parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed);
-        var drawn = changesMembers ? MemberProfile.Of(seed, parsed.GetValue(Nodes)) : Profile.Of(seed);
+        var watches = parsed.GetValue(Watches);
+        var drawn = changesMembers ? MemberProfile.Of(seed, parsed.GetValue(Nodes), watches == true) : Profile.Of(seed);
         return drawn with
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
             Faults = Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true),
             Nodes = parsed.GetValue(Nodes) ?? drawn.Nodes,
             Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,
+            Watches = watches ?? drawn.Watches,
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,
             Rate = parsed.GetValue(Rate) ?? drawn.Rate,

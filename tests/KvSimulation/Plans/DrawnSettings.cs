@@ -41,4 +41,22 @@ internal static class DrawnSettings
         .. new SimulationRandom(seed, "sweep settings").Chance(0.25) ? QuickSweeps : [],
         .. new SimulationRandom(seed, "range settings").Chance(0.3) ? SmallChunks : [],
     ];
+
+    /// <summary>Small logs and a short linger make gaps. A longer interval keeps a run cheap.</summary>
+    public static IReadOnlyList<string> OfWatches(ulong seed)
+    {
+        var chance = new SimulationRandom(seed, "watch settings");
+        return
+        [
+            "kv.watch.heartbeat = 1s",
+            Draw("interval", "50ms", "150ms", "300ms", "300ms", "300ms"),
+            Draw("linger", "1s", "60s", "60s"),
+            Draw("log-size", "2KiB", "8KiB", "16MiB"),
+            Draw("max-waiting-keys", "8", "10000", "10000"),
+            Draw("max-listings", "1", "2"),
+            Draw("max-reads", "4", "64"),
+        ];
+
+        string Draw(string key, params string[] values) => $"kv.watch.{key} = {values[chance.Next(values.Length)]}";
+    }
 }

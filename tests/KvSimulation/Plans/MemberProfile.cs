@@ -24,10 +24,12 @@ internal static class MemberProfile
     public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "kind of run").Chance(0.5);
 
     /// <param name="nodes">The first members; null = drawn.</param>
-    public static RunOptions Of(ulong seed, int? nodes = null)
+    /// <param name="watches">True = only quorums that watches can join are drawn.</param>
+    public static RunOptions Of(ulong seed, int? nodes = null, bool watches = false)
     {
         var (chance, plain) = (new SimulationRandom(seed, "members"), Profile.Of(seed));
-        var members = Draw(Array.FindAll(Quorums, quorums => nodes is null || quorums.Fewest <= nodes));
+        var members = Draw(Array.FindAll(
+            Quorums, quorums => (nodes is null || quorums.Fewest <= nodes) && (!watches || quorums.DefaultShare > 0)));
         var longestSync = chance.Chance(0.3) ? "60ms" : "2ms";
         return plain with
         {

@@ -25,6 +25,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new BriefPlanner(options).Plan(),
             .. races,
             .. new RangePlanner(options).Plan(),
+            .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
             .. new FaultPlanner(options, "faults", FaultKinds.Sudden, options.FaultInterval, -1).Plan()
                 .Select(aim.Aim),
             .. new FaultPlanner(

@@ -29,6 +29,11 @@ internal sealed record RunOptions
     /// <summary>Runs whose requests all give <c>from</c> have none, since the ring's copies may differ.</summary>
     public bool HasConditions => Conditions != ConditionUse.None && Members is not { DefaultShare: 0 };
 
+    public bool Watches { get; init; }
+
+    /// <inheritdoc cref="HasConditions"/>
+    public bool HasWatches => Watches && Members is not { DefaultShare: 0 };
+
     public FaultKinds Faults { get; init; } = FaultKinds.All;
 
     /// <summary>Keys that many clients use at the same time.</summary>
@@ -65,8 +70,9 @@ internal sealed record RunOptions
         .. Settings,
         .. DrawnSettings.Of(Seed),
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
-        // Conditional writes use the ring's copies, and must meet the requests that give their own number.
-        .. HasConditions && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
+        .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
+        // Conditional writes and watches use the ring's copies, and must meet the requests that give their own number.
+        .. (HasConditions || HasWatches) && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
     ];
 
     /// <summary>By name, for the history's head.</summary>
@@ -87,6 +93,7 @@ internal sealed record RunOptions
         ["set"] = string.Join(" ", Set),
         ["short-timeout"] = Text(ShortTimeout.TotalSeconds),
         ["timeout"] = Text(Timeout.TotalSeconds),
+        ["watches"] = HasWatches ? "true" : "false",
     };
 
     private static string Text(IFormattable number) =>

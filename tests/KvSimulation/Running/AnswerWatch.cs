@@ -21,6 +21,8 @@ internal sealed class AnswerWatch(SimulationWorld world)
     /// <summary>One for each request that was not answered in time; none when all is well.</summary>
     public IReadOnlyList<string> Objections => _objections;
 
+    public void Object(string objection) => _objections.Add(objection);
+
     /// <param name="reply">Completes with the answer of the machine's node.</param>
     public void Watch(Machine machine, ClientRequest request, Task reply) =>
         CheckAfter(LimitOf(request), new Open(machine, machine.Hardware.Process, request, reply, world.Now));

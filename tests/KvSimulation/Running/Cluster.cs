@@ -18,7 +18,6 @@ internal sealed class Cluster : IService
     private readonly SimulationRandom _ways;
     private readonly HashRing _ring;
     private readonly RunOptions _options;
-    private readonly ExpiryWatch _expiry;
 
     public Cluster(SimulationWorld world, RunOptions options, History history, TextWriter? log = null)
     {
@@ -41,7 +40,7 @@ internal sealed class Cluster : IService
         Rings = new StoredRings(Machines);
         Strays = new Strays(world, Rings);
         Clocks = new ClockErrors(world, Machines, Rings);
-        _expiry = new ExpiryWatch(world, Clocks);
+        Expiry = new ExpiryWatch(world, Clocks);
     }
 
     public IReadOnlyList<Machine> Machines { get; }
@@ -61,6 +60,8 @@ internal sealed class Cluster : IService
     public Strays Strays { get; }
 
     public ClockErrors Clocks { get; }
+
+    public ExpiryWatch Expiry { get; }
 
     public Tally Reached { get; } = new();
 
@@ -95,7 +96,7 @@ internal sealed class Cluster : IService
         }
 
         var process = machine.Hardware.Process;
-        var (request, withTimes) = (ClientCalls.RequestOf(call), _expiry.Watch(call, machine));
+        var (request, withTimes) = (ClientCalls.RequestOf(call), Expiry.Watch(call, machine));
         var open = new OpenCall(_world, machine.Number, told => answer(withTimes(told)));
         open.GiveUpAfter(call.Planned.Patience);
         process.Died += () => _world.After(Way(), open.Break);
@@ -111,7 +112,7 @@ internal sealed class Cluster : IService
             return;
         }
 
-        var (start, clocks) = (_world.Ticks, _expiry.WatchRange(machine));
+        var (start, clocks) = (_world.Now, Expiry.WatchReads(machine));
         var open = new OpenRange(_world, machine, range, Way, (outcome, items) => done(new RangeRead
         {
             Client = range.Client,
@@ -121,9 +122,9 @@ internal sealed class Cluster : IService
             EndKey = range.EndKey,
             Limit = range.Limit,
             Outcome = outcome,
-            Start = start,
+            Start = start.Ticks,
             End = _world.Ticks,
-            Clocks = clocks(),
+            Clocks = clocks(start),
             Items = items,
         }));
         var request = RangeCalls.RequestOf(range, _options.Copies);
@@ -180,12 +181,13 @@ internal sealed class Cluster : IService
     }
 
     /// <summary>Every tenth client knows nothing of joins and leaves. HTTP refuses more replicas than nodes.</summary>
-    private Machine? Choose(PlannedRequest request, bool usesDefaults)
+    public Machine? Choose(PlannedRequest request, bool usesDefaults)
     {
         if (_options.Members is null)
             return FirstUp(request.Node);
-        var isCareless = request.Number % 10 == 0 && request.Client < _options.AllClients;
-        var isQuorum = request is PlannedOperation { Quorum.IsMajority: true } or PlannedRange { IsCluster: true };
+        var isCareless = request.Number % 10 == 0 && (request.Client < _options.AllClients || request is PlannedWatch);
+        var isQuorum = request is PlannedOperation { Quorum.IsMajority: true } or PlannedRange { IsCluster: true }
+            or PlannedWatch;
         var fitting = (isCareless ? InRing : Members).Concat(Strays.Accountable(isQuorum))
             .Where(machine => usesDefaults || machine.Node!.Replication.Ring.Members.Length >= _options.Copies)
             .ToList();
@@ -195,5 +197,6 @@ internal sealed class Cluster : IService
     private Machine? FirstUp(int from) => Enumerable.Range(from, Machines.Count)
         .Select(number => Machines[number % Machines.Count]).FirstOrDefault(machine => machine.IsUp);
 
-    private TimeSpan Way() => _ways.Between(ShortestWay, LongestWay);
+    /// <summary>Draws how long a message takes between a client and a node.</summary>
+    public TimeSpan Way() => _ways.Between(ShortestWay, LongestWay);
 }

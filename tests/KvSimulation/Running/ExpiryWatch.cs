@@ -27,11 +27,14 @@ internal sealed class ExpiryWatch(SimulationWorld world, ClockErrors errors)
         return answer => withExpiry(withClocks(answer));
     }
 
-    /// <summary>Begins with a range, whose node may lose and regain its majority between the chunks.</summary>
-    public Func<ClockReadings> WatchRange(Machine machine)
+    /// <summary>
+    /// Begins with a range or a watch, whose node may lose and regain its majority between the replies. The function
+    /// takes the earliest start of a read.
+    /// </summary>
+    public Func<TimeSpan, ClockReadings> WatchReads(Machine machine)
     {
-        var (start, isAlone) = (world.Now, IsAlone(machine));
-        return () => new ClockReadings(errors.Earliest(start, countsFar: true), errors.Latest(countsFar: isAlone));
+        var isAlone = IsAlone(machine);
+        return start => new ClockReadings(errors.Earliest(start, countsFar: true), errors.Latest(countsFar: isAlone));
     }
 
     private Func<Answer, Answer> WatchPut(Machine machine, long timeToLive)

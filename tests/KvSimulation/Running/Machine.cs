@@ -4,6 +4,7 @@ using KvNode;
 using KvNode.Hints;
 using KvNode.Membership;
 using KvNode.Requests;
+using KvNode.Watches;
 using Simulator;
 
 namespace KvSimulation.Running;
@@ -70,6 +71,9 @@ internal sealed class Machine
     /// <summary>Its node refuses versions that are further ahead.</summary>
     public TimeSpan MaxDrift { get; private set; }
 
+    /// <summary>Of its last start.</summary>
+    public WatchSettings Watch { get; private set; } = null!;
+
     /// <summary>The node while it serves.</summary>
     public NodeHost? Node { get; private set; }
 
@@ -96,7 +100,7 @@ internal sealed class Machine
         (_open, StartedWith) = (0, Config);
         // Each start reads its configuration anew: the incarnation is in it.
         var settings = Config.Of(Hardware);
-        MaxDrift = settings.Clock.MaxDrift;
+        (MaxDrift, Watch) = (settings.Clock.MaxDrift, settings.Watch);
         var start =
             process.Begin(() => NodeHost.StartAsync(settings, _loggers, Hardware.TimeProvider));
         Then(start, _ => OnStarted(process, start));

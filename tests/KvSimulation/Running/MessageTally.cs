@@ -65,6 +65,9 @@ internal sealed class MessageTally(Tally reached)
             case ReplicaFailed failed when failed.Reason.Contains("refilled", StringComparison.Ordinal):
                 reached.Add("refused while refilling");
                 break;
+            case Changes { IsGap: true }:
+                reached.Add("watch: gap or first poll");
+                break;
             case ReplaceReplica replace:
                 _replacements.Add(replace.Entry.Version);
                 break;

@@ -1,6 +1,7 @@
 using Simulator;
 using KvHistory;
 using KvHistory.Promises;
+using KvHistory.Watches;
 using KvNode.Hints;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
@@ -30,6 +31,7 @@ internal sealed class SimulationRun
     private readonly Cluster _cluster;
     private readonly DiskInspector _disks;
     private readonly Client[] _clients;
+    private readonly Watchers _watchers;
     private readonly KnownTags _tags = new();
     private readonly Tally _reached;
 
@@ -50,6 +52,7 @@ internal sealed class SimulationRun
         var messages = new MessageTally(_reached);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
+        _watchers = new Watchers(world, _cluster, _history);
         _clients = [.. Enumerable.Range(0, plan.Options.AllClients).Select(_ => NewClient())];
     }
 
@@ -87,6 +90,7 @@ internal sealed class SimulationRun
         Wait(() => _clients.All(client => client.IsIdle), "the clients have not come to an end");
 
         _reached.Add("tombstone dropped under load", _disks.DroppedTombstones());
+        _watchers.CatchUp();
         injector.MendAll();
         _operator?.Playbook.Runner.Clear();
         Wait(() => _cluster.AllUp, "the cluster has not healed");
@@ -95,14 +99,22 @@ internal sealed class SimulationRun
         // Else one could arrive at some of the replicas while they are compared.
         Wait(() => _cluster.Machines.All(machine => machine.HasNoHints), "hints are not delivered");
         _history.Add(new Event(_world.Ticks, "all has healed"));
+        // Before the last reads, whose repairs would report missed changes once more.
+        _watchers.Await();
         var last = new LastRequests(_plan.Options, _cluster.Members.Count());
         Perform(last.Reads(Keys), "the last reads");
         _disks.LookAtAll();
         var replicas = new ReplicaInspector(_world, _cluster).Read(Keys);
+        _watchers.CatchUp();
+        _watchers.Await();
         Perform(last.Writes(Keys.Intersect(ConditionPlanner.Keys)), "the last conditional writes");
         var answers = _cluster.Answers;
         return ResultOf(
-            [.. Judge(replicas), .. answers.Objections, .. answers.AtRest(_cluster.Machines)], replicas);
+            [
+                .. Judge(replicas), .. WatchCopies.Objections(_history.Entries.OfType<WatchNotice>(), replicas),
+                .. answers.Objections, .. answers.AtRest(_cluster.Machines), .. _watchers.AtRest(),
+            ],
+            replicas);
     }
 
     private void PlanRequests()
@@ -110,6 +122,7 @@ internal sealed class SimulationRun
         var timed = _plan.Requests.Where(request => request is not PlannedOperation { AwaitsSwitch: true }).ToList();
         for (var client = 0; client < _clients.Length; client++)
             _clients[client].Plan(timed.Where(request => request.Client == client));
+        _watchers.Plan(_plan.Requests.OfType<PlannedWatch>());
         new SwitchWatch(_world, _cluster, operation => _clients[operation.Client].Take(operation))
             .Plan(_plan.Operations.Where(operation => operation.AwaitsSwitch), _plan.Options.Length);
     }
@@ -165,6 +178,8 @@ internal sealed class SimulationRun
             new VersionBound(_world.Options.Epoch, _cluster.Machines[0].MaxDrift + Drift))
         {
             LastWrites = [.. byClient[LastRequests.WriterOf(_plan.Options)]],
+            Watched = new WatchReads(_history.Operations, _plan.Options.Copies)
+                .Of(_history.Entries.OfType<WatchNotice>()),
             KeepsTags = _plan.Options.Conditions != ConditionUse.Refused,
             RowsGo = _healing is not null,
             LastLoss = _operator?.Fleet.LastLoss ?? 0,

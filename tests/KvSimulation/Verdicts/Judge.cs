@@ -2,6 +2,7 @@ using KvHistory;
 using KvHistory.Conditions;
 using KvHistory.Linearizability;
 using KvHistory.Promises;
+using KvHistory.Watches;
 
 namespace KvSimulation.Verdicts;
 
@@ -41,13 +42,16 @@ internal sealed class Judge(
     /// <summary>After the snapshots: a read and a conditional write of each key that has had those.</summary>
     public IReadOnlyList<Operation> LastWrites { get; init; } = [];
 
+    /// <summary>The <see cref="WatchReads"/>.</summary>
+    public IReadOnlyList<Operation> Watched { get; init; } = [];
+
     /// <summary>Whether the nodes' tables allow conditional writes.</summary>
     public bool KeepsTags { get; init; } = true;
 
     /// <summary>A line or more for each promise that was not kept.</summary>
     public IReadOnlyList<string> Objections()
     {
-        IReadOnlyList<Operation> reads = [.. lastReads, .. ranges.SelectMany(range => range.Reads)];
+        IReadOnlyList<Operation> reads = [.. lastReads, .. Watched, .. ranges.SelectMany(range => range.Reads)];
         var lives = new TimesToLive([.. operations, .. reads], [.. snapshots, .. disks]);
         IReadOnlyList<Operation> load = [.. operations.Select(lives.Resolve)];
         List<string> objections =
@@ -57,21 +61,24 @@ internal sealed class Judge(
             .. KeepsTags ? ConditionAnswers.WithTags(load, LastWrites) : ConditionAnswers.WithoutTags(load, LastWrites),
             .. UniqueVersions.Objections([.. load, .. reads, .. LastWrites], [.. snapshots, .. disks], Emptied),
         ];
-        var since = long.MinValue;
+        var (watched, since) = (Watched, long.MinValue);
         foreach (var setback in Setbacks)
         {
-            objections.AddRange(OfAnswers(setback.Before(load), RangesBetween(since, setback.At), held: []));
-            (load, since) = (setback.After(load), setback.At);
+            objections.AddRange(
+                OfAnswers(setback.Before(load), setback.Before(watched), RangesBetween(since, setback.At), held: []));
+            (load, watched, since) = (setback.After(load), setback.After(watched), setback.At);
         }
 
         objections.AddRange(
-            OfAnswers([.. load, .. lastReads, .. LastWrites], RangesBetween(since, long.MaxValue), snapshots));
+            OfAnswers([.. load, .. lastReads, .. LastWrites], watched, RangesBetween(since, long.MaxValue), snapshots));
         return [.. objections.Concat(OfEnd(load)).Distinct()];
     }
 
     private IEnumerable<string> OfAnswers(
-        IReadOnlyList<Operation> all, IReadOnlyList<RangeRead> read, IReadOnlyList<ReplicaSnapshot> held)
+        IReadOnlyList<Operation> asked, IReadOnlyList<Operation> watched, IReadOnlyList<RangeRead> read,
+        IReadOnlyList<ReplicaSnapshot> held)
     {
+        IReadOnlyList<Operation> all = [.. asked, .. watched];
         IReadOnlyList<Operation> withRanges = [.. all, .. read.SelectMany(range => range.Reads)];
         return
         [
@@ -79,6 +86,7 @@ internal sealed class Judge(
             .. ConditionChecker.Objections(all),
             .. StableTags.Objections(all),
             .. VersionOrder.Objections(all),
+            .. WatchOrder.Objections(watched, asked),
             .. Comebacks.Objections(all, held, bound),
             .. Expiry.Objections(withRanges),
             .. KnownReads.Objections(withRanges),

@@ -1,0 +1,62 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs by which a watcher misses a change.</summary>
+internal static class WatchMutants
+{
+    private const string Folder = "src/KvNode/Watches/";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "read-before-the-cursor",
+            "A long poll relies on a read from before it had its cursors",
+            new Edit(Folder + "LongPoll.cs", "in Sources.Followed)", "in Sources.Followed.Take(0))"))
+        {
+            HasWatches = true,
+            Options = "--nodes 3 --faults none --clients 4 --rate 2",
+            Limit = 30,
+        },
+        new(
+            "listed-before-the-cursor",
+            "A stream follows the logs only from the end of its listing on",
+            new Edit(
+                Folder + "PrefixStream.cs",
+                "IsNews(Change change) =>",
+                "IsNews(Change change) => _backfill is not ListingBackfill { IsDone: false } &&"))
+        {
+            HasWatches = true,
+            Options = "--nodes 3 --faults none --set kv.range.scan-limit=5",
+            Limit = 10,
+        },
+        new(
+            "read-without-the-reporter",
+            "A watch reads a reported key from any majority, which may not have the write yet",
+            new Edit(Folder + "DirtyKey.cs", "sources.Follows(node) && sources.Feeds.Owns(node, key)", "false"))
+        {
+            HasWatches = true,
+            // The read must come between two replicas' commits, and the second replica must have lost its cursor.
+            Options = "--nodes 3 --faults crash,disk --clients 20 --rate 2 --set kv.hints.enabled=off "
+                + "--set akka.simulation.longest-sync=300ms --set kv.watch.interval=30ms "
+                + "--set kv.replication.background-read-repair=off",
+            Limit = 40,
+        },
+        new(
+            "gap-overlooked",
+            "A watch goes on with a node whose log has lost changes",
+            new Edit(Folder + "ChangeFeed.cs", "Gaps++;", "Gaps = 0;"))
+        {
+            HasWatches = true,
+            Options = "--nodes 3 --faults crash,pause,partition --set kv.watch.log-size=1KiB",
+            Limit = 10,
+        },
+        new(
+            "gap-overlooked-on-resume",
+            "A stream resumes although a log no longer has its token's position",
+            new Edit(Folder + "LogBackfill.cs", "Changes { IsGap: false } page", "Changes page"))
+        {
+            HasWatches = true,
+            Options = "--nodes 3 --faults none --set kv.watch.log-size=2KiB",
+            Limit = 10,
+        },
+    ];
+}

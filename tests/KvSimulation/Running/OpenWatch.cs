@@ -1,0 +1,168 @@
+using System.Text;
+using Akka.Actor;
+using Simulator;
+using KvHistory;
+using KvMessages;
+using KvMessages.Client;
+using KvSimulation.Clients;
+
+namespace KvSimulation.Running;
+
+/// <summary>One connection of a <see cref="Watcher"/>: a long poll, or a stream.</summary>
+internal sealed class OpenWatch(
+    SimulationWorld world, Cluster cluster, Machine machine, Watcher watcher, WatchRequest request)
+{
+    /// <summary>So much later than the node's own deadline the client gives up.</summary>
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+
+    private readonly SimulatedProcess _process = machine.Hardware.Process;
+    private readonly IActorRef _front = machine.Node!.Front;
+    private readonly TimeSpan _start = world.Now;
+    private readonly Func<TimeSpan, ClockReadings> _clocks = cluster.Expiry.WatchReads(machine);
+    private WorldEvent? _patience;
+    private TimeSpan _askedAt;
+    private bool _isDelivered;
+    private bool _isClosed;
+
+    /// <summary>When the client asked for the events that held the last <c>synced</c>.</summary>
+    private TimeSpan? _syncedAt;
+
+    public void Begin()
+    {
+        _process.Died += () => world.After(cluster.Way(), () => End("node died"));
+        Ask(_front, request, request.Timeout + ((request as WatchKey)?.Wait ?? TimeSpan.Zero));
+    }
+
+    public void Close()
+    {
+        _isClosed = true;
+        world.Cancel(_patience!);
+        if (_isDelivered)
+            world.After(cluster.Way(), () => _front.Tell(new CancelWatch(request), ActorRefs.NoSender), _process);
+    }
+
+    private void Ask(IActorRef whom, object question, TimeSpan limit)
+    {
+        if (_isClosed)
+            return;
+        _askedAt = world.Now;
+        _patience = world.After(limit + Grace, GiveUp);
+        world.After(cluster.Way(), () => Deliver(whom, question), _process);
+    }
+
+    /// <summary>Not through <see cref="Machine.Ask"/>: a node that stops does not wait for its watches.</summary>
+    private void Deliver(IActorRef whom, object question)
+    {
+        if (_isClosed)
+            return;
+        _isDelivered = true;
+        whom.Ask<ClientReply>(question, Timeout.InfiniteTimeSpan).ContinueWith(
+            reply => Return(reply.Result),
+            CancellationToken.None,
+            TaskContinuationOptions.ExecuteSynchronously | TaskContinuationOptions.OnlyOnRanToCompletion,
+            TaskScheduler.Default);
+    }
+
+    /// <summary>The 304 of a node that stops says nothing of the key.</summary>
+    private void Return(ClientReply reply) => world.After(
+        cluster.Way(), reply is Unchanged && machine.IsEnding ? () => End("node stops") : () => Take(reply));
+
+    private void Take(ClientReply reply)
+    {
+        if (_isClosed)
+            return;
+        world.Cancel(_patience!);
+        switch (reply)
+        {
+            case WatchEvents events:
+                foreach (var next in events.Events.TakeWhile(_ => !_isClosed))
+                    Take(next);
+                world.After(
+                    watcher.Planned.Pause, () => Ask(events.Stream, NextEvents.Instance, machine.Watch.Heartbeat));
+                break;
+            case Found or NotFound:
+                watcher.Reconnect(hasFailed: false);
+                var found = (reply as Found)?.Entry;
+                Note(found is null ? "poll 404" : "poll 200", NoticeKind.Polled, _start, found: found);
+                break;
+            case Unchanged:
+                watcher.Reconnect(hasFailed: false);
+                Note("poll 304", NoticeKind.Unchanged, DueAt(world.Now));
+                break;
+            case NotEnoughReplicas or Unavailable:
+                End(reply is Unavailable ? "unavailable" : "no majority");
+                break;
+            default:
+                throw new InvalidOperationException($"{reply} is no answer to a watch");
+        }
+    }
+
+    private void Take(WatchEvent next)
+    {
+        switch (next)
+        {
+            case WatchReset:
+                var cause = _syncedAt is not null ? "midway" : watcher.Token is null ? "without a token" : "on resume";
+                watcher.Token = null;
+                Note($"reset {cause}", NoticeKind.Reset, _start);
+                break;
+            case WatchPut put:
+                Note("put", NoticeKind.Change, _start, put.Entry.Key, put.Entry);
+                break;
+            case WatchDelete delete:
+                Note("delete", NoticeKind.Change, _start, delete.Key);
+                break;
+            case WatchSynced synced:
+                if (_syncedAt is null && watcher.Token is { } token)
+                    cluster.Reached.Add(token.Node == machine.Number ? "watch: resumed" : "watch: resumed elsewhere");
+                if (machine.Node?.Replication.Ring.IsMoving == true)
+                    cluster.Reached.Add("watch: synced during a move");
+                var since = DueAt(_syncedAt ?? _start);
+                (watcher.Token, _syncedAt) = ((synced.Token, machine.Number), _askedAt);
+                Note(watcher.Planned.Pause > TimeSpan.Zero ? "slow reader synced" : "synced", NoticeKind.Synced, since);
+                break;
+        }
+    }
+
+    /// <summary>
+    /// Up to when a watch that was open at this time has heard of all writes, since it would else have ended for lack
+    /// of a majority. Whole seconds keep the number of reads small for the checkers.
+    /// </summary>
+    private TimeSpan DueAt(TimeSpan time)
+    {
+        var due = TimeSpan.FromSeconds(Math.Floor((time - request.Timeout - Grace).TotalSeconds));
+        return due > _start && due > _process.GoesOnSince ? due : _start;
+    }
+
+    private void Note(string reached, NoticeKind kind, TimeSpan since, Key? key = null, Entry? found = null)
+    {
+        cluster.Reached.Add($"watch: {reached}{(since > _start ? " past the timeout" : "")}");
+        watcher.Take(new WatchNotice
+        {
+            Client = watcher.Planned.Client,
+            Node = machine.Number,
+            Kind = kind,
+            Key = key is { } changed ? Encoding.ASCII.GetString(changed.Utf8.Span) : watcher.Planned.Key,
+            Since = since.Ticks,
+            At = world.Ticks,
+            Clocks = _clocks(since),
+            Item = found is null ? null : RangeCalls.ItemOf(found),
+        });
+    }
+
+    /// <summary>A node that was paused may have taken its client for idle.</summary>
+    private void GiveUp()
+    {
+        if (_process is { IsDead: false, IsStopped: false } && _process.GoesOnSince < _start && !machine.IsEnding)
+            cluster.Answers.Object($"n{machine.Number} has not answered {watcher} from {_askedAt} to {world.Now}");
+        End("silence");
+    }
+
+    private void End(string reason)
+    {
+        if (_isClosed)
+            return;
+        cluster.Reached.Add($"watch ended: {reason}");
+        watcher.Reconnect(hasFailed: true);
+    }
+}

@@ -1,0 +1,95 @@
+using Simulator;
+using KvHistory;
+using KvHistory.Watches;
+using KvMessages;
+using KvMessages.Client;
+using KvSimulation.Plans;
+
+namespace KvSimulation.Running;
+
+/// <summary>A client that keeps a copy of a prefix, or of single keys, over many connections to any nodes.</summary>
+internal sealed class Watcher(SimulationWorld world, Cluster cluster, History history, PlannedWatch first)
+{
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(300);
+
+    private readonly WatchCopy _copy = new();
+    private OpenWatch? _open;
+    private WorldEvent? _retry;
+    private long _leavesWith = long.MaxValue;
+
+    /// <summary>The latest time by which any node may have taken a value of the copy for expired.</summary>
+    private long _latestClock;
+
+    public PlannedWatch Planned { get; private set; } = first;
+
+    /// <summary>Of the last <c>synced</c>, and the node that sent it.</summary>
+    public (string Text, int Node)? Token { get; set; }
+
+    public bool HasLeft => _open is null && _retry is null;
+
+    public void Begin(PlannedWatch watch)
+    {
+        Leave();
+        (Planned, Token) = (watch, watch.Resumes ? Token : null);
+        Connect();
+        if (watch.For is { } length)
+            world.After(length, Leave);
+    }
+
+    /// <summary>Reads on without pauses, and leaves once its copy must reflect all that has happened by now.</summary>
+    public void CatchUp()
+    {
+        _leavesWith = world.Ticks;
+        Planned = Planned with { Pause = TimeSpan.Zero, Wait = Planned.Wait is null ? null : TimeSpan.Zero };
+        if (HasLeft)
+            Connect();
+    }
+
+    public void Take(WatchNotice notice)
+    {
+        _latestClock = Math.Max(_latestClock, notice.Clocks.Latest);
+        _copy.Apply(notice);
+        history.Add(notice with { Clocks = notice.Clocks with { Latest = _latestClock } });
+        if (notice.Kind is not (NoticeKind.Reset or NoticeKind.Change) && notice.Since >= _leavesWith)
+            Leave();
+    }
+
+    /// <summary>The connection has ended. After a failure the client tries another node.</summary>
+    public void Reconnect(bool hasFailed)
+    {
+        Leave();
+        Planned = Planned with { Node = Planned.Node + (hasFailed ? 1 : 0) };
+        _retry = world.After(hasFailed ? RetryAfter : Planned.Pause, Connect);
+    }
+
+    public override string ToString() => $"watcher c{Planned.Client} of \"{Planned.Key}\"";
+
+    private void Connect()
+    {
+        _retry = null;
+        if (cluster.Choose(Planned, usesDefaults: true) is not { } machine)
+        {
+            Reconnect(hasFailed: true);
+            return;
+        }
+
+        _open = new OpenWatch(world, cluster, machine, this, Request());
+        _open.Begin();
+    }
+
+    private WatchRequest Request()
+    {
+        if (Planned.Wait is not { } wait)
+            return new WatchPrefix(Planned.Key.Length == 0 ? null : Key.Of(Planned.Key), Token?.Text, Planned.Timeout);
+        Version? seen = _copy[Planned.Key] is { } item ? new Version(item.Version) : null;
+        return new WatchKey(Key.Of(Planned.Key), seen, wait, Planned.Timeout);
+    }
+
+    private void Leave()
+    {
+        _open?.Close();
+        if (_retry is not null)
+            world.Cancel(_retry);
+        (_open, _retry) = (null, null);
+    }
+}

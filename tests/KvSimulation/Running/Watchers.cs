@@ -1,0 +1,52 @@
+using Simulator;
+using KvHistory;
+using KvMessages.Replica;
+using KvSimulation.Plans;
+
+namespace KvSimulation.Running;
+
+/// <summary>All clients of a run that watch.</summary>
+internal sealed class Watchers(SimulationWorld world, Cluster cluster, History history)
+{
+    /// <summary>In a ring that has healed.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private readonly List<Watcher> _watchers = [];
+
+    /// <summary>Begins each at its time from now on.</summary>
+    public void Plan(IEnumerable<PlannedWatch> watches)
+    {
+        foreach (var own in watches.GroupBy(watch => watch.Client))
+        {
+            var watcher = new Watcher(world, cluster, history, own.First());
+            _watchers.Add(watcher);
+            foreach (var watch in own)
+                world.After(watch.At, () => watcher.Begin(watch));
+        }
+    }
+
+    /// <inheritdoc cref="Watcher.CatchUp"/>
+    public void CatchUp() => _watchers.ForEach(watcher => watcher.CatchUp());
+
+    /// <exception cref="SimulationException">A watcher does not catch up.</exception>
+    public void Await()
+    {
+        if (!world.RunUntil(() => _watchers.TrueForAll(watcher => watcher.HasLeft), Patience))
+        {
+            throw new SimulationException(
+                $"{_watchers.Find(watcher => !watcher.HasLeft)} has not caught up within {Patience}, at {world.Now}");
+        }
+    }
+
+    /// <summary>Once all watchers have left, no node may poll for changes.</summary>
+    public IReadOnlyList<string> AtRest()
+    {
+        if (_watchers.Count == 0)
+            return [];
+        var interval = cluster.Members.First().Watch.Interval;
+        world.RunFor(interval);
+        var polls = cluster.Reached[nameof(ReadChanges)];
+        world.RunFor(2 * interval);
+        return cluster.Reached[nameof(ReadChanges)] == polls ? [] : ["a watch has outlived its client"];
+    }
+}
