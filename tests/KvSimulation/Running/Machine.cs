@@ -89,7 +89,8 @@ internal sealed class Machine
     public bool HasNoHints => Node?.Replication.Hints is not HintBuffer { Counters.Pending.Count: > 0 };
 
     /// <summary>Nobody is served any more, or soon nobody: also when the node has decided so by itself.</summary>
-    public bool IsEnding => Node is null || CoordinatedShutdown.Get(Node.System).ShutdownReason is not null;
+    public bool IsEnding =>
+        Node is null || Node.Status.IsStopping || CoordinatedShutdown.Get(Node.System).ShutdownReason is not null;
 
     /// <summary>Starts the process; it serves some time later.</summary>
     public void Start()
