@@ -35,9 +35,9 @@ internal static class WatchMutants
         {
             HasWatches = true,
             // The read must come between two replicas' commits, and the second replica must have lost its cursor.
-            Options = "--nodes 3 --faults crash,disk --clients 20 --rate 2 --set kv.hints.enabled=off "
-                + "--set akka.simulation.longest-sync=300ms --set kv.watch.interval=30ms "
-                + "--set kv.replication.background-read-repair=off",
+            Options = "--nodes 3 --faults disk --clients 60 --rate 0.5 --set kv.hints.enabled=off "
+                + "--set akka.simulation.longest-sync=500ms --set kv.replication.background-read-repair=off "
+                + "--set kv.watch{interval=100ms,linger=60s,log-size=1MiB,max-waiting-keys=999,max-reads=64}",
             Limit = 40,
         },
         new(
