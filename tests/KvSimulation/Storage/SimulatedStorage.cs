@@ -21,6 +21,9 @@ internal sealed class SimulatedStorage : INodeStorage
     /// <summary>With slow syncs the ring may switch during a commit.</summary>
     public const string LongestSyncKey = "akka.simulation.longest-sync";
 
+    /// <summary>Fails the sync of the journal that begins each flush of the slower table.</summary>
+    public const string FailsJournalSyncKey = "akka.simulation.fails-journal-sync";
+
     /// <summary>The only host that <see cref="LongestSyncKey"/> applies to; all if it is not set.</summary>
     private const string SlowHostKey = "akka.simulation.slow-host";
 
@@ -28,6 +31,7 @@ internal sealed class SimulatedStorage : INodeStorage
     private readonly SimulatedDisk _disk;
     private readonly bool _isBuffered;
     private readonly bool _keepsTags;
+    private readonly bool _failsJournalSync;
 
     public SimulatedStorage(NodeSettings settings)
     {
@@ -35,6 +39,7 @@ internal sealed class SimulatedStorage : INodeStorage
         _disk = _node.Disk;
         _isBuffered = settings.Config.GetBoolean(BufferedKey, false);
         _keepsTags = settings.Config.GetBoolean(KeepsTagsKey, true);
+        _failsJournalSync = settings.Config.GetBoolean(FailsJournalSyncKey, false);
         var (least, most) = _disk.Times.Sync;
         if (settings.Config.GetString(SlowHostKey, settings.Host) == settings.Host)
             _disk.Times = _disk.Times with { Sync = (least, settings.Config.GetTimeSpan(LongestSyncKey, most)) };
@@ -52,6 +57,8 @@ internal sealed class SimulatedStorage : INodeStorage
 
     public void SyncJournal()
     {
+        if (_failsJournalSync)
+            throw new SyncFailedException("the journal cannot be synced (simulated)");
         try
         {
             _disk.PerformNow(DiskOperation.Sync);

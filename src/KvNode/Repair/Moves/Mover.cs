@@ -3,7 +3,9 @@ using Akka.Event;
 using KvMessages;
 using KvNode.Membership;
 using KvNode.Repair.Exchange;
+using KvNode.Replica;
 using KvNode.Ring;
+using KvNode.Storage;
 
 namespace KvNode.Repair.Moves;
 
@@ -62,6 +64,12 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
                     await EndAsync(transfer);
                 _toldAt = repair.Node.Time.GetTimestamp();
             }
+        }
+        catch (TableStoppedException e)
+        {
+            // The next flush would report it too, but that may be minutes of acknowledged writes away.
+            _log.Error(e, ReplicaEvents.StateStopped, e.Message);
+            repair.Node.Stop.Fail(e);
         }
         catch (IOException e)
         {

@@ -35,7 +35,7 @@ internal sealed class BufferedState(
 
     private StampIndex? _index;
 
-    /// <summary>A failed sync in <see cref="Reclaim"/>. The next flush reports it, which stops the node.</summary>
+    /// <summary>A failed sync in <see cref="Reclaim"/>. No later flush may succeed and trim the journal.</summary>
     private TableStoppedException? _stopped;
 
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
