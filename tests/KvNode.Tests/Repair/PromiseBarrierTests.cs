@@ -32,6 +32,8 @@ public sealed class PromiseBarrierTests : ActorTest
     {
         var store = await ReplicaStartup.RecoverAsync(
             TestNode.In(Sys), Samples.Settings, new MemoryTable(), () => { }, Samples.Progress());
+        await Eventually.Holds(
+            () => Record.Exception(() => store.State.Index.Root(0)) is null, "the hash trees are built");
         var trees = Sys.ActorOf(Props.Create<TreeServer>(ContextOf(store.State), store.Promises));
         var closing = Entry.Tombstone(Stage.Key, Version.Of(5, 0, 0));
         store.Promises.Record([Entry.Promise(Stage.Key, closing.Version)], 1);
