@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using KvNode.Access;
 using KvNode.Settings;
 
 namespace KvNode.Commands;
@@ -70,6 +71,21 @@ internal static class CommandLine
         HelpName = "FOLDER",
     };
 
+    private static readonly Option<string> SecureFiles = new("--secure")
+    {
+        Description = "folder with this node's certificates and access.conf; turns on TLS and API keys",
+        HelpName = "FOLDER",
+        Validators =
+        {
+            // An unset shell variable must not start an open node.
+            given =>
+            {
+                if (given.Tokens.Any(folder => TypedText.Meant(folder.Value).Length == 0))
+                    given.AddError("--secure needs a folder, but its value is empty");
+            },
+        },
+    };
+
     private static readonly Option<string> Target = new("--to")
     {
         Description = "folder for the backup; made when it does not exist, else it must be empty",
@@ -97,7 +113,7 @@ internal static class CommandLine
         var command = new Command("run", "Runs one node")
         {
             Config, Set, Host, HttpPort, RemotePort, PbmPort, Data, Peers, Join, Restore, Stdin,
-            BindHost, BindPort, ClusterPort, ClusterBindPort,
+            BindHost, BindPort, ClusterPort, ClusterBindPort, SecureFiles,
         };
         command.SetAction(parsed => RunCommand.RunAsync(
             parsed.GetValue(Config) ?? [],
@@ -152,6 +168,8 @@ internal static class CommandLine
             yield return $"kv.cluster.bind-port={clusterBindPort}";
         if (parsed.CommandResult.Command.Options.Contains(PbmPort) && parsed.GetValue(PbmPort) is { } pbmPort)
             yield return $"petabridge.cmd.port={pbmPort}";
+        if (parsed.GetValue(SecureFiles) is { } secure)
+            yield return $"{AccessSettings.FolderKey}={ConfigLayers.Quote(secure)}";
         if (parsed.GetValue(Data) is { } data)
             yield return $"kv.node.data={ConfigLayers.Quote(data)}";
         if (parsed.CommandResult.Command.Options.Contains(Peers) && parsed.GetValue(Peers) is { } peers)

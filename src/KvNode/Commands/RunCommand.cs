@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using KvNode.Access;
 using KvNode.Hosting;
 using KvNode.Logging;
 using KvNode.Settings;
@@ -24,6 +25,8 @@ internal static class RunCommand
         try
         {
             settings = NodeSettings.Read(ConfigLayers.Load(files, assignments));
+            // The node loads these files itself, but a restore would have filled the data folder by then.
+            _ = NodeAccess.Load(settings.Access, settings.Host, TimeProvider.System);
             if (restore is not null)
                 BackupProvider.Check(settings);
             if (!settings.Database.IsPostgres)
@@ -72,6 +75,7 @@ internal static class RunCommand
         try
         {
             LogConfiguration(settings.Config, log);
+            AccessWarnings.Log(settings, log);
             await host.StartAsync();
             await host.WaitForShutdownAsync();
             return host.Services.GetRequiredService<NodeService>().HasFailed ? ExitCode.Failure : ExitCode.CleanStop;

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvHttp;
+using KvNode.Access;
 using KvNode.Hosting;
 using KvNode.Lifecycle;
 using KvNode.Logging;
@@ -54,10 +55,12 @@ public sealed class NodeHost : IAsyncDisposable
     /// <exception cref="IOException">The data folder, a port or the journal is unusable; the message says
     /// which.</exception>
     /// <exception cref="InvalidDataException">The file of the clock is damaged.</exception>
+    /// <exception cref="SettingsException">A file of the secure folder is unusable.</exception>
     public static async Task<NodeHost> StartAsync(NodeSettings settings, ILoggerFactory loggers, TimeProvider time)
     {
+        var access = NodeAccess.Load(settings.Access, settings.Host, time);
         var storage = NodeStorage.Open(settings);
-        var system = CreateSystem(settings, loggers, storage);
+        var system = CreateSystem(settings, loggers, storage, access);
         try
         {
             return await NodeStop.Of(system).GuardAsync(
@@ -75,7 +78,8 @@ public sealed class NodeHost : IAsyncDisposable
 
     public async ValueTask DisposeAsync() => await StopAsync();
 
-    private static ActorSystem CreateSystem(NodeSettings settings, ILoggerFactory loggers, INodeStorage storage)
+    private static ActorSystem CreateSystem(
+        NodeSettings settings, ILoggerFactory loggers, INodeStorage storage, NodeAccess? access)
     {
         try
         {
@@ -84,7 +88,7 @@ public sealed class NodeHost : IAsyncDisposable
                 JournalFile.Prepare(journal, settings.Storage.Fsync);
             var schema = (storage as FolderStorage)?.SchemaLock;
             var setup = JournalSetup.AddTo(RemotingStartup.SetupOf(config), config, settings.Storage.Fsync, schema);
-            var system = ActorSystem.Create("kv", setup);
+            var system = ActorSystem.Create("kv", access is null ? setup : setup.And(access));
             _ = NodeStop.Of(system);
             system.RegisterOnTermination(storage.Dispose);
             JournalSetup.CloseWith(system);

@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using KvNode.Access;
 using KvNode.Ballots;
 using KvNode.Clock;
 using KvNode.Hosting;
@@ -76,6 +77,8 @@ public sealed record NodeSettings
 
     internal BindSettings Bind { get; init; } = new();
 
+    internal AccessSettings Access { get; init; } = new();
+
     internal MemorySettings Memory { get; init; } = MemorySettings.Default;
 
     internal BallotSettings Ballots { get; init; } = new();
@@ -117,6 +120,7 @@ public sealed record NodeSettings
                 Join = RingAddresses.Members(reader, RingAddresses.JoinKey),
             },
             Repair = RepairSettings.Read(reader),
+            Access = AccessSettings.Read(reader),
             Http = ListenerSettings.Read(reader),
             Replication = ReplicationSettings.Read(reader),
             Ballots = BallotSettings.Read(reader),

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvHttp.Traffic;
+using KvNode.Access;
 using KvNode.Admin;
 using KvNode.Ballots;
 using KvNode.Clock;
@@ -32,6 +33,7 @@ internal static class NodeStartup
     {
         var traffic = new TrafficRecorder(time);
         var node = ContextOf(system, settings, traffic, loggers, time);
+        AccessStartup.Start(node);
         var admin = new AdminStartup(node, settings.Admin);
 
         // The ring, the clock and the peers.
@@ -69,8 +71,7 @@ internal static class NodeStartup
         // Clients and operators.
         TelemetryStartup.Start(
             node, settings.Telemetry, repair.Context, store, hints?.Counters, settings.Storage.MemtableSize);
-        var http = new HttpStartup(node, settings, shared);
-        var coordinators = new Coordinators(ballots, ranges.Source);
+        var (http, coordinators) = (new HttpStartup(node, settings, shared), new Coordinators(ballots, ranges.Source));
         var front = http.StartFront(coordinators);
         var listener = await http.ListenAsync(front, reporter, traffic);
         var backup = new LiveBackup(node, settings, store.Table);

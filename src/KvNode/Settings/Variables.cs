@@ -27,6 +27,8 @@ internal static class Variables
         ["KV_POSTGRES_SCHEMA"] = "kv.storage.postgres.schema",
         ["KV_LOG_LEVEL"] = "kv.log.level",
         ["KV_LOG_FORMAT"] = "kv.log.format",
+        ["KV_SECURE"] = "kv.access.folder",
+        ["KV_ACCESS_FILE"] = "kv.access.keys-file",
         ["KV_PBM_HOST"] = "petabridge.cmd.host",
         ["KV_PBM_PORT"] = "petabridge.cmd.port",
     };

@@ -36,6 +36,7 @@ public sealed class FloorTests
 
         (0, "Ring", ["Files"]),
         (0, "Clock", ["Files"]),
+        (0, "Access", []),
         (0, "Files", []),
 
         (Basement, "Lifecycle", ["Logging"]),

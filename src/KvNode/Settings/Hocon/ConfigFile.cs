@@ -13,7 +13,21 @@ internal static class ConfigFile
     {
         try
         {
-            using var reader = new StreamReader(path, new UTF8Encoding(false, throwOnInvalidBytes: true));
+            return Decode(path, File.ReadAllBytes(path));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new SettingsException($"{path}: {e.Message}");
+        }
+    }
+
+    /// <exception cref="SettingsException">The encoding is unknown.</exception>
+    public static ConfigSource Decode(string path, byte[] content)
+    {
+        try
+        {
+            using var reader =
+                new StreamReader(new MemoryStream(content), new UTF8Encoding(false, throwOnInvalidBytes: true));
             var text = reader.ReadToEnd();
             // UTF-16 without a byte-order mark.
             if (text.Contains('\0'))
@@ -23,17 +37,12 @@ internal static class ConfigFile
         catch (DecoderFallbackException)
         {
             throw new SettingsException(
-                $"{path} is not in UTF-8, as line {FirstForeignLine(path)} shows: save it in that encoding");
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new SettingsException($"{path}: {e.Message}");
+                $"{path} is not in UTF-8, as line {FirstForeignLine(content)} shows: save it in that encoding");
         }
     }
 
-    private static int FirstForeignLine(string path)
+    private static int FirstForeignLine(ReadOnlySpan<byte> content)
     {
-        var content = File.ReadAllBytes(path).AsSpan();
         for (var (line, start) = (1, 0); ; line++)
         {
             var length = content[start..].IndexOf((byte)'\n');

@@ -1,0 +1,53 @@
+using KvNode.Settings;
+
+namespace KvNode.Access;
+
+/// <summary>The section <c>kv.access</c>.</summary>
+internal sealed record AccessSettings
+{
+    public const string FolderKey = "kv.access.folder";
+
+    private const string KeysFileKey = "kv.access.keys-file";
+
+    /// <summary>The full path of the secure folder; null = access control is off.</summary>
+    public string? Folder { get; init; }
+
+    public bool IsOn => Folder is not null;
+
+    /// <summary>The full path of access.conf; null = it is in the folder.</summary>
+    public string? KeysFile { get; init; }
+
+    /// <summary>The plain HTTP port serves every route, not only the health probes.</summary>
+    public bool Plain { get; init; }
+
+    /// <summary>False = requests without a sufficient API key are counted, but served.</summary>
+    public bool Enforce { get; init; } = true;
+
+    public bool PeerTls { get; init; } = true;
+
+    public TimeSpan ReloadInterval { get; init; } = TimeSpan.FromMilliseconds(500);
+
+    public TimeSpan ExpiryWarning { get; init; } = TimeSpan.FromDays(14);
+
+    public int MaxFileSize { get; init; } = 1 << 20;
+
+    public static AccessSettings Read(SettingsReader reader)
+    {
+        var settings = new AccessSettings
+        {
+            Folder = FullPath(reader.Text(FolderKey)),
+            KeysFile = FullPath(reader.Text(KeysFileKey)),
+            Plain = reader.Switch("kv.access.plain"),
+            Enforce = reader.Switch("kv.access.enforce"),
+            PeerTls = reader.Switch("kv.access.peer-tls"),
+            ReloadInterval = reader.Duration("kv.access.reload-interval", TimeSpan.FromMilliseconds(10)),
+            ExpiryWarning = reader.Duration("kv.access.expiry-warning", TimeSpan.Zero, TimeSpan.FromDays(365)),
+            MaxFileSize = reader.Size("kv.access.max-file-size", 1024, 64 << 20),
+        };
+        if (settings is { IsOn: false, KeysFile: not null })
+            reader.Fault(KeysFileKey, $"{KeysFileKey} needs --secure ({FolderKey}); without it no API key is checked");
+        return settings;
+    }
+
+    private static string? FullPath(string path) => path.Length == 0 ? null : Path.GetFullPath(path);
+}

@@ -1,0 +1,55 @@
+using System.Diagnostics.Metrics;
+using KvNode.Lifecycle;
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Access;
+
+/// <summary>Keeps a running node's certificates and API keys current. Read <see cref="NodeAccess"/> next.</summary>
+internal static class AccessStartup
+{
+    /// <summary>Polls, because file notifications miss swapped links and network file systems.</summary>
+    public static void Start(NodeContext node)
+    {
+        var access = NodeAccess.Of(node.System);
+        AddMetrics(node, access);
+        if (access is null)
+            return;
+        var log = node.Loggers.CreateLogger<NodeAccess>();
+        access.LogCertificate(log);
+        access.LogKeys(log);
+        var timer = new PeriodicTimer(access.Settings.ReloadInterval, node.Time);
+        node.System.RegisterOnTermination(timer.Dispose);
+        _ = PollAsync(access, timer, node.Time, log);
+    }
+
+    private static void AddMetrics(NodeContext node, NodeAccess? access)
+    {
+        node.Meter.CreateObservableGauge(
+            "kv.access.certificate.time_left",
+            () => Sample((access?.Credentials.Expires - node.Time.GetUtcNow())?.TotalSeconds), "s",
+            "Time until the node's certificate or one of its issuers expires; negative afterwards.");
+        node.Meter.CreateObservableGauge(
+            "kv.access.files.rejected", () => access is { IsStale: true } ? 1L : 0L, unit: null,
+            "1 while a file of the secure folder is bad and its previous version is in use.");
+
+        static IEnumerable<Measurement<double>> Sample(double? value) => value is { } some ? [new(some)] : [];
+    }
+
+    private static async Task PollAsync(NodeAccess access, PeriodicTimer timer, TimeProvider time, ILogger log)
+    {
+        var reminder = new ExpiryReminder(access.Settings.ExpiryWarning, log);
+        while (await timer.WaitForNextTickAsync())
+        {
+            try
+            {
+                access.Reload(log);
+                reminder.Check(access.Credentials.FirstToExpire, time.GetUtcNow());
+            }
+            catch (Exception e)
+            {
+                // Polling must go on, or no later revocation would take effect.
+                AccessLog.ReloadFailed(log, e, e.Message);
+            }
+        }
+    }
+}

@@ -1,0 +1,44 @@
+using System.Net;
+using KvNode.Access;
+using KvNode.Settings;
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Hosting;
+
+/// <summary>Warns at the start about settings that leave a node open to strangers.</summary>
+internal static class AccessWarnings
+{
+    public static void Log(NodeSettings settings, ILogger log)
+    {
+        var access = settings.Access;
+        if (!access.IsOn)
+        {
+            if (OpenListeners(settings).ToList() is { Count: > 0 } open)
+                AccessLog.Open(log, string.Join(", ", open));
+            return;
+        }
+
+        if (!access.Enforce)
+            AccessLog.Weakened(log, "kv.access.enforce = off", "requests and commands are served without an API key");
+        if (access.Plain)
+            AccessLog.Weakened(log, "kv.access.plain = on", "API keys and values cross the HTTP port unencrypted");
+        if (!access.PeerTls && !UsesTlsConf(settings))
+            AccessLog.Weakened(log, "kv.access.peer-tls = off", "the ports between nodes bypass every API key");
+    }
+
+    private static IEnumerable<string> OpenListeners(NodeSettings settings)
+    {
+        if (settings.Http.Enabled && !IsLoopback(settings.Http.Host))
+            yield return $"HTTP on {settings.Http.Host}";
+        if ((settings.Bind.Host ?? settings.Host) is var remoting && !IsLoopback(remoting) && !UsesTlsConf(settings))
+            yield return $"remoting on {remoting}";
+        if (settings.Pbm.Enabled && !IsLoopback(settings.Pbm.Host))
+            yield return $"pbm on {settings.Pbm.Host}";
+    }
+
+    private static bool UsesTlsConf(NodeSettings settings) =>
+        settings.Config.GetBoolean("akka.remote.dot-netty.tcp.enable-ssl");
+
+    private static bool IsLoopback(string host) => host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+}
