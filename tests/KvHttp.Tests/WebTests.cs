@@ -40,7 +40,9 @@ public sealed partial class WebTests : IAsyncLifetime
     {
         var page = await _listener.SendAsync("GET", "/");
 
-        Assert.StartsWith("default-src 'self';", page["Content-Security-Policy"]);
+        Assert.StartsWith("default-src 'none';", page["Content-Security-Policy"]);
+        Assert.DoesNotContain("unsafe", page["Content-Security-Policy"]);
+        Assert.Equal(("DENY", "no-referrer"), (page["X-Frame-Options"], page["Referrer-Policy"]));
         Assert.Contains("frame-ancestors 'none'", page["Content-Security-Policy"]);
         Assert.Equal("nosniff", page["X-Content-Type-Options"]);
     }

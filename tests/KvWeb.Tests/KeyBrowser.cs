@@ -11,8 +11,13 @@ internal sealed class KeyBrowser : IAsyncDisposable
     private readonly WatchedPage _open;
 
     public KeyBrowser(WatchedPage open, Uri otherNode)
+        : this(open, new HttpClient { BaseAddress = otherNode })
     {
-        (_open, Other) = (open, new HttpClient { BaseAddress = otherNode });
+    }
+
+    public KeyBrowser(WatchedPage open, HttpClient other)
+    {
+        (_open, Other) = (open, other);
         Page.Dialog += async (_, dialog) => await (Confirms ? dialog.AcceptAsync() : dialog.DismissAsync());
     }
 

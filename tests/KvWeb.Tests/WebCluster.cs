@@ -10,7 +10,8 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
     private const float Patience = 20_000;
 
     private IPlaywright _playwright = null!;
-    private IBrowser _browser = null!;
+
+    internal IBrowser Browser { get; private set; } = null!;
 
     internal Cluster Nodes { get; private set; } = null!;
 
@@ -18,23 +19,33 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
     {
         Assertions.SetDefaultExpectTimeout(Patience);
         // The first request meets cold nodes that are forming their cluster, beside a browser that is starting.
-        Nodes = await Cluster.Start(3, "--set", "kv.peers.silent-after=10s", "--set", "kv.replication.deadline=10s");
+        string[] patient = ["--set", "kv.peers.silent-after=10s", "--set", "kv.replication.deadline=10s"];
+        Nodes = Cluster.Of(3);
+        // In a variable, the origin outlasts restarts. It is not spelled as a browser would send it.
+        Nodes[0].Variables["KV_ALLOWED_ORIGINS"] = $"HTTP://Allowed.test:{Nodes[0].HttpPort}/";
+        foreach (var node in Nodes.Nodes)
+            Nodes.Launch(node, patient);
+        await Task.WhenAll(Nodes.Nodes.Select(node => node.WaitUntilReady()));
         _playwright = await Playwright.CreateAsync();
-        _browser = await _playwright.Chromium.LaunchAsync(new()
+        Browser = await _playwright.Chromium.LaunchAsync(new()
         {
             ExecutablePath = Chromium.Find(),
             // Chromium refuses to run as root with its sandbox, and build machines often are root.
             ChromiumSandbox = false,
+            Args = ["--host-resolver-rules=MAP *.test 127.0.0.1", "--no-proxy-server"],
         });
     }
 
     /// <summary>Opens the page of the first node.</summary>
     /// <param name="width">Of the window, in pixels.</param>
-    internal async Task<WatchedPage> Open(int width = 1280)
+    internal Task<WatchedPage> Open(int width = 1280) => Open(Nodes[0].Url, width);
+
+    internal async Task<WatchedPage> Open(Uri node, int width = 1280)
     {
-        var page = await _browser.NewPageAsync(new() { ViewportSize = new() { Width = width, Height = 800 } });
-        var watched = new WatchedPage(page, Nodes[0].Url);
-        await page.GotoAsync(Nodes[0].Url.ToString());
+        var page = await Browser.NewPageAsync(
+            new() { ViewportSize = new() { Width = width, Height = 800 }, IgnoreHTTPSErrors = true });
+        var watched = new WatchedPage(page, node);
+        await page.GotoAsync(node.ToString());
         return watched;
     }
 
@@ -42,8 +53,8 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
 
     public async Task DisposeAsync()
     {
-        if (_browser is not null)
-            await _browser.CloseAsync();
+        if (Browser is not null)
+            await Browser.CloseAsync();
         _playwright?.Dispose();
         Nodes?.Dispose();
     }

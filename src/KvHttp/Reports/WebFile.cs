@@ -10,8 +10,10 @@ namespace KvHttp.Reports;
 /// </summary>
 internal sealed class WebFile(string contentType, byte[] content)
 {
-    /// <summary>Loads only from this node, and forbids framing, since the page can write to the store.</summary>
-    private const string Policy = "default-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
+    /// <summary>The page can write, and holds an API key: no foreign files, no text as markup, no framing.</summary>
+    private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; "
+        + "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+        + "require-trusted-types-for 'script'; trusted-types 'none'";
 
     private readonly string _tag = $"\"{Convert.ToHexStringLower(SHA256.HashData(content).AsSpan(0, 8))}\"";
 
@@ -22,7 +24,7 @@ internal sealed class WebFile(string contentType, byte[] content)
         // Browsers must revalidate, so that all files of the page come from the running release.
         headers.CacheControl = "no-cache";
         headers.ContentSecurityPolicy = Policy;
-        headers.XContentTypeOptions = "nosniff";
+        headers.XFrameOptions = "DENY";
         headers["Referrer-Policy"] = "no-referrer";
         if (!EntityTag.Matches(context.Request.Headers.IfNoneMatch, _tag))
             return context.SendAsync(200, contentType, content);

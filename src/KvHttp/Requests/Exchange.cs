@@ -70,6 +70,8 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
         HasFailed = false;
         var response = context.Response;
         response.Headers.CacheControl = Answers.NoStore;
+        // Otherwise a browser would run a stored value that a script element names.
+        response.Headers.XContentTypeOptions = "nosniff";
         response.OnStarting(Starting, this);
         response.OnCompleted(Completed, this);
         meter.Begin(this);

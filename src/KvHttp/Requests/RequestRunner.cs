@@ -13,6 +13,8 @@ namespace KvHttp.Requests;
 /// </summary>
 internal sealed class RequestRunner(HttpSettings settings, ILogger log)
 {
+    private readonly OriginGuard _origins = new(settings);
+
     /// <param name="path">The route's path; null when no route matched.</param>
     public async Task RunAsync(HttpContext context, string? path, Func<HttpContext, ValueTask> route)
     {
@@ -22,6 +24,8 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
         try
         {
             var slot = exchange.Slot;
+            if (_origins.Check(request) is { } problem)
+                route = Refusing(problem);
             await (slot.IsSpare ? slot.Limit.ServeSpareAsync(slot, context, route) : route(context));
         }
         catch (BadHttpRequestException error) when (!response.HasStarted)
@@ -41,4 +45,7 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
             await context.RefuseAsync(Problems.Internal);
         }
     }
+
+    private static Func<HttpContext, ValueTask> Refusing(ProblemDocument problem) =>
+        context => context.RefuseAsync(problem);
 }

@@ -111,6 +111,15 @@ internal static class Problems
             MaxValueSize = maxValueSize,
         };
 
+    public static ProblemDocument OriginNotAllowed(string origin, string host) =>
+        new(
+            Kind + "origin-not-allowed", "Origin Not Allowed", 403,
+            $"a web page with the origin {origin} may not write to this node under the name {host}. "
+            + "If the page is yours, add its origin to kv.http.allowed-origins")
+        {
+            Outcome = "not-applied",
+        };
+
     public static ProblemDocument BadBatch(string detail) => new(Kind + "bad-batch", "Bad Batch", 400, detail);
 
     public static ProblemDocument BatchTooLarge(string detail) =>

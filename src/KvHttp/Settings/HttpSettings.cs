@@ -115,6 +115,15 @@ public sealed record HttpSettings
     /// <summary>The longest pause between two events of a stream.</summary>
     public TimeSpan WatchHeartbeat { get; init; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>Names of this node, besides localhost, that no stranger's DNS server can answer for.</summary>
+    public IReadOnlyList<string> OwnNames { get; init; } = [];
+
+    /// <summary>Origins, as browsers send them, whose pages may write under any other name too.</summary>
+    public IReadOnlyList<string> AllowedOrigins { get; init; } = [];
+
+    /// <summary>Also checks the origin of writes that did not come straight to a loopback address.</summary>
+    public bool CheckOriginEverywhere { get; init; }
+
     /// <summary>Adds a <c>Server-Timing</c> header to each answer.</summary>
     public bool ServerTiming { get; init; }
 

@@ -1,5 +1,6 @@
 // The open key. Each write names the version that the user has seen, and only the user discards edits.
 
+import { onNewApiKey } from './access.js';
 import { h, render } from './dom.js';
 import * as draft from './draft.js';
 import { followKey, whileVisible } from './follow.js';
@@ -44,6 +45,7 @@ export function startEditor(callbacks) {
     byId('discard').addEventListener('click', discard);
     byId('delete').addEventListener('click', deleteKey);
     byId('close').addEventListener('click', close);
+    onNewApiKey(() => key !== null && !isWriting && follow(watch));
     window.addEventListener('beforeunload', event => isEdited() && event.preventDefault());
 }
 
@@ -77,7 +79,8 @@ function tryChangeTo(wanted) {
 
 const watch = signal => followKey(key, signal, {
     onValue,
-    onLost: reason => render(byId('value-lost'), `Cannot read this key from the node: ${reason}. Retrying.`),
+    onLost: (reason, isFinal) =>
+        render(byId('value-lost'), `Cannot read this key from the node: ${reason}.`, !isFinal && ' Retrying.'),
 });
 
 function onValue(value) {

@@ -1,5 +1,6 @@
 // Hears of others' changes through /v0/watch, and reconnects by itself.
 
+import { serverEvents } from './events.js';
 import { reasonOf } from './node.js';
 import { changed, list, read, url } from './store.js';
 
@@ -42,8 +43,10 @@ export async function followKey(key, signal, { onValue, onLost }) {
             }
         } catch (error) {
             const reason = reasonOf(error);
+            if (!signal.aborted && error.status === 403)
+                return onLost(reason, true);
             if (!signal.aborted && (value === null || error.status === undefined))
-                onLost(reason);
+                onLost(reason, false);
         }
         await pause(retryInterval);
     }
@@ -70,40 +73,36 @@ export async function followPrefix(prefix, signal, { onChange, onState }) {
     }
 }
 
-/** One connection; resolves with the state after it. EventSource's own retries would end at the first 502 or 503. */
-const stream = (prefix, position, signal, onChange, onState) => new Promise(resolve => {
-    const source = new EventSource(url('watch', { prefix, values: 0, ...position }));
-    let events = 0;
+/** One connection; resolves with the state after it. */
+async function stream(prefix, position, signal, onChange, onState) {
+    const connection = new AbortController();
+    const ended = AbortSignal.any([signal, connection.signal]);
+    let changes = 0;
     let heardAt = performance.now();
     const timer = setInterval(() => {
-        events = 0;
+        changes = 0;
         if (performance.now() - heardAt > maxSilence)
-            broken();
+            connection.abort();
     }, 1000);
-    const end = state => {
-        source.close();
-        clearInterval(timer);
-        signal.removeEventListener('abort', broken);
-        resolve(state);
-    };
-    const broken = () => end('broken');
-    const change = () => ++events > maxEventsPerSecond ? end('costly') : onChange();
-    const handlers = {
-        put: change,
-        delete: change,
-        reset: () => onState('connecting'),
-        synced: event => {
-            position.resume = event.lastEventId;
-            onState('live');
-        },
-        end: broken,
-        error: broken,
-    };
-    for (const [name, handle] of Object.entries(handlers)) {
-        source.addEventListener(name, event => {
+    try {
+        for await (const { event, id } of serverEvents(url('watch', { prefix, values: 0, ...position }), ended)) {
             heardAt = performance.now();
-            handle(event);
-        });
+            if (event === 'end' || ended.aborted)
+                break;
+            if (event === 'reset') {
+                onState('connecting');
+            } else if (event === 'synced') {
+                position.resume = id;
+                onState('live');
+            } else if (event === 'put' || event === 'delete') {
+                if (++changes > maxEventsPerSecond)
+                    return 'costly';
+                onChange();
+            }
+        }
+        return 'broken';
+    } finally {
+        clearInterval(timer);
+        connection.abort();
     }
-    signal.addEventListener('abort', broken);
-});
+}

@@ -1,5 +1,6 @@
 // The key browser's list: one page of a prefix, read again whenever the watch reports a change.
 
+import { onNewApiKey } from './access.js';
 import { h, render } from './dom.js';
 import { open, openKey, startEditor } from './editor.js';
 import { followPrefix, pause, retryInterval, whileVisible } from './follow.js';
@@ -48,6 +49,7 @@ export function startKeyBrowser() {
             showPage();
         }
     });
+    onNewApiKey(() => trail.length > 0 && browse(prefix));
     startEditor({
         onWritten: () => isOutdated = true,
         onClosed: key => {
@@ -108,8 +110,10 @@ async function load(signal) {
         if (signal.aborted)
             return;
         const reason = reasonOf(error);
-        if (error.status === 400 || error.status === 414) {
+        if ([400, 403, 414].includes(error.status)) {
             failure = `The node cannot list this prefix: ${reason}.`;
+            page = null;
+            showPage();
             followPage(null);
             followChanges(null);
         } else {

@@ -1,5 +1,6 @@
 // Keeps the page up to date, and says when it cannot.
 
+import { needsApiKey, onNewApiKey, startAccess } from './access.js';
 import { h, render } from './dom.js';
 import { count, counted, rate, time } from './format.js';
 import { hints, pendingHints } from './hints.js';
@@ -19,17 +20,42 @@ let key = null;
 let partition = null;
 let lostAt = null;
 
+/** Refused reports are not polled, since the node counts each refusal. */
+const forbidden = new Set();
+
 async function refresh() {
+    if (!forbidden.has('cluster'))
+        await showCluster();
+    if (key !== null && lostAt === null && !forbidden.has('replicas'))
+        await showReplicas(key);
+}
+
+function refreshAll() {
+    forbidden.clear();
+    return refresh();
+}
+
+async function showCluster() {
     try {
         report = await clusterReport();
     } catch (error) {
-        lost(reasonOf(error));
+        if (error.status === 403)
+            hideCluster(reasonOf(error));
+        else if (!needsApiKey())
+            lost(reasonOf(error));
         return;
     }
     found();
     show();
-    if (key !== null)
-        await showReplicas(key);
+}
+
+function hideCluster(reason) {
+    report = null;
+    forbidden.add('cluster');
+    found();
+    document.body.classList.add('unmonitored');
+    render(byId('place'));
+    render(byId('summary'), `The node does not show the cluster: ${reason}.`);
 }
 
 async function showReplicas(asked) {
@@ -39,6 +65,8 @@ async function showReplicas(asked) {
         known = await keyReport(asked);
         shown = replicas(known);
     } catch (error) {
+        if (error.status === 403 && asked === key)
+            forbidden.add('replicas');
         shown = h('p', null, `The replicas cannot be shown: ${reasonOf(error)}.`);
     }
     if (asked !== key)
@@ -50,6 +78,8 @@ async function showReplicas(asked) {
 }
 
 function show() {
+    forbidden.delete('cluster');
+    document.body.classList.remove('unmonitored');
     render(byId('place'), `Seen from ${report.node} at ${time(report.time)}`);
     render(byId('summary'), summary(report.members), moves(report));
     render(byId('figures'), figures(report.members));
@@ -104,10 +134,13 @@ async function run() {
     }
 }
 
+startAccess();
+onNewApiKey(refreshAll);
 startKeyBrowser();
 onRequest(async sent => {
     key = sent;
+    forbidden.delete('replicas');
     await showReplicas(key);
 });
-document.addEventListener('visibilitychange', () => document.hidden || refresh());
+document.addEventListener('visibilitychange', () => document.hidden || refreshAll());
 await run();

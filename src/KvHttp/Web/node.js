@@ -1,5 +1,7 @@
 // Requests to the node that has served the page.
 
+import { fetchWithKey, needsApiKey } from './access.js';
+
 /** Why a request has failed; its message is for people. */
 export class NoAnswer extends Error {
     constructor(message, { status, mayHaveWritten = false } = {}) {
@@ -25,12 +27,14 @@ const report = path => ask(path, { patience: 5000 }, response => response.json()
 
 /** Passes a successful or `expected` response to `take`. Throws NoAnswer otherwise, also when `signal` aborts. */
 export async function ask(path, { patience, signal, expected = [], ...request }, take) {
+    if (needsApiKey())
+        throw new NoAnswer('it needs an API key', { status: 401 });
     const isWrite = request.method !== undefined;
     const timeout = AbortSignal.timeout(patience);
     let response;
     try {
-        response = await fetch(
-            path, { ...request, cache: 'no-store', signal: signal ? AbortSignal.any([signal, timeout]) : timeout });
+        response = await fetchWithKey(
+            path, { ...request, signal: signal ? AbortSignal.any([signal, timeout]) : timeout });
         if (response.ok || expected.includes(response.status)) {
             const taken = await take(response);
             signal?.throwIfAborted();

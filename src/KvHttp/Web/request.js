@@ -1,5 +1,6 @@
 // The form that tries a request, and its answer.
 
+import { fetchWithKey, hasApiKey } from './access.js';
 import { h, render } from './dom.js';
 import { bytes, milliseconds } from './format.js';
 import { readable } from './value.js';
@@ -56,7 +57,7 @@ async function send(request) {
     const began = performance.now();
     try {
         const { url, method, headers } = request;
-        const response = await fetch(url, { method, headers, body: request.body, cache: 'no-store' });
+        const response = await fetchWithKey(url, { method, headers, body: request.body });
         const body = await response.arrayBuffer();
         show(request, response, body, performance.now() - began);
         rememberTag(request, response);
@@ -103,11 +104,12 @@ function problem({ detail, outcome }) {
 /** The line that does the same in a shell. */
 function curl({ method, url, headers, body }) {
     const lines = Object.entries(headers).map(([name, value]) => ` -H ${quoted(`${name}: ${value}`)}`).join('');
+    const access = hasApiKey() ? ' -H "Authorization: Bearer $KV_API_KEY"' : '';
     const data = body === undefined ? '' : ` --data-raw ${quoted(body)}`;
     return [
         h('p', { class: 'label', id: 'curl-label' }, 'The same with curl'),
         h('pre', { class: 'curl', tabindex: 0, 'aria-labelledby': 'curl-label' },
-            `curl -i${method === 'GET' ? '' : ` -X ${method}`}${lines}${data} ${quoted(url)}`),
+            `curl -i${method === 'GET' ? '' : ` -X ${method}`}${access}${lines}${data} ${quoted(url)}`),
     ];
 }
 

@@ -150,6 +150,9 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             WatchHeartbeat = settings.Watch.Heartbeat,
             DiscardRate = settings.Memory.DiscardRate,
             SlowTransfer = settings.Memory.SlowTransfer,
+            OwnNames = [settings.Host, http.Host, Environment.MachineName],
+            AllowedOrigins = http.AllowedOrigins,
+            CheckOriginEverywhere = http.CheckOriginEverywhere,
             ServerTiming = http.ServerTiming,
         };
     }

@@ -12,6 +12,8 @@ public sealed record ListenerSettings
     /// <summary>Room for a fully percent-encoded key (3 times 1,024 bytes) and the rest of the line.</summary>
     private const int LeastRequestLine = 4096;
 
+    private const string OriginsKey = "kv.http.allowed-origins";
+
     private static readonly TimeSpan AMillisecond = TimeSpan.FromMilliseconds(1);
 
     /// <summary>Without a listener a node is a replica only.</summary>
@@ -53,6 +55,10 @@ public sealed record ListenerSettings
 
     public required bool ServerTiming { get; init; }
 
+    internal IReadOnlyList<string> AllowedOrigins { get; init; } = [];
+
+    internal bool CheckOriginEverywhere { get; init; }
+
     internal BatchSettings Batch { get; init; } = new();
 
     internal static ListenerSettings Read(SettingsReader reader) => new()
@@ -75,6 +81,8 @@ public sealed record ListenerSettings
         MinDataRate = reader.Number("kv.http.min-data-rate", 0, int.MaxValue),
         MinDataRateGrace = reader.Duration("kv.http.min-data-rate-grace", TimeSpan.FromMilliseconds(1001)),
         ServerTiming = reader.Switch("kv.http.server-timing"),
+        AllowedOrigins = reader.List(OriginsKey).Select(origin => OriginOf(origin, reader)).ToArray(),
+        CheckOriginEverywhere = reader.Switch("kv.http.check-origin-everywhere"),
         Batch = new BatchSettings
         {
             MaxOperations = reader.Number("kv.batch.max-operations", 1, 10_000),
@@ -84,6 +92,16 @@ public sealed record ListenerSettings
             Concurrency = reader.Number("kv.batch.concurrency", 1, int.MaxValue),
         },
     };
+
+    /// <summary>Spells an origin as browsers do: in Punycode, without a default port or a final slash.</summary>
+    private static string OriginOf(string text, SettingsReader reader)
+    {
+        if (Uri.TryCreate(text, UriKind.Absolute, out var url)
+            && url is { Host: not "", UserInfo: "", PathAndQuery: "/", Fragment: "" })
+            return new UriBuilder(url) { Host = url.IdnHost }.Uri.GetLeftPart(UriPartial.Authority);
+        reader.Fault(OriginsKey, $"{OriginsKey} has '{text}', which is not an origin such as \"http://kv.test:8080\"");
+        return text;
+    }
 
     private static string HostOf(SettingsReader reader)
     {

@@ -22,6 +22,7 @@ internal static class Variables
         ["KV_HTTP_HOST"] = "kv.http.host",
         ["KV_HTTP_PORT"] = "kv.http.port",
         ["KV_DEFAULT_FROM"] = "kv.replication.default-from",
+        ["KV_ALLOWED_ORIGINS"] = "kv.http.allowed-origins",
         ["KV_DURABILITY"] = "kv.storage.durability",
         ["KV_POSTGRES"] = "kv.storage.postgres.connection-string",
         ["KV_POSTGRES_SCHEMA"] = "kv.storage.postgres.schema",

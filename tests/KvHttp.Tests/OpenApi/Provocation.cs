@@ -42,6 +42,8 @@ internal static class Provocation
             "method-not-allowed" => Listener.Request("POST", "/v0/entity?id=k", ""),
             "transfer-encoding-unsupported" =>
                 Listener.Request("PUT", "/v0/entity?id=k", null, "Transfer-Encoding: gzip, chunked") + "0\r\n\r\n",
+            "origin-not-allowed" =>
+                $"DELETE /v0/entity?id=k HTTP/1.1\r\nHost: rebound.test:{listener.Port}\r\nOrigin: null\r\n\r\n",
             "request-line-too-long" => Listener.Request("GET", "/v0/entity?id=" + new string('k', 9_000)),
             "headers-too-large" => Listener.Request("GET", "/", null, "X-Long: " + new string('x', 40_000)),
             _ => Listener.Request("GET", "/v0/entity?id=k"),

@@ -132,6 +132,8 @@ public sealed class LayersTests : IDisposable
     [InlineData("kv.tombstones.gc-grace = null", "'null' is not a duration")]
     [InlineData("kv.hints.enabled = null", "'null' is not on or off")]
     [InlineData("kv.http.port = null", "'null' is not a whole number")]
+    [InlineData("kv.http.allowed-origins = [\"kv.test:8080\"]", "'kv.test:8080', which is not an origin")]
+    [InlineData("kv.http.allowed-origins = [\"http://kv.test/app\"]", "which is not an origin")]
     [InlineData("kv.http.max-value-size = null", "'null' is not a size")]
     [InlineData("kv.replication.hedge-budget = \"0,1\"", "'0,1' is not a number")]
     [InlineData("kv.replication.deadline = \"1,5\"", "'1,5' is not a duration")]
