@@ -16,6 +16,7 @@ internal sealed class Cluster : IDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-bench-").FullName;
     private readonly List<Server> _nodes = [];
     private readonly List<Server> _others = [];
+    private readonly List<int> _httpsPorts = [];
 
     /// <param name="root">The repository.</param>
     public Cluster(string root) => _root = root;
@@ -24,6 +25,16 @@ internal sealed class Cluster : IDisposable
 
     /// <summary>The <c>KvNode.dll</c> of another build; null = this repository's.</summary>
     public string? Build { get; init; }
+
+    /// <summary>Null unless the ring is secured.</summary>
+    public Credentials? Credentials { get; private set; }
+
+    /// <summary>Where the first node serves clients.</summary>
+    public Uri Url => Credentials is null ? _nodes[0].Url : new Uri($"https://127.0.0.1:{_httpsPorts[0]}");
+
+    /// <summary>Makes the nodes start with <c>--secure</c>.</summary>
+    public async Task Secure() =>
+        Credentials = await Credentials.Create(Build ?? OwnBuild(_root), TemporaryFile("secure"));
 
     /// <summary>Starts the nodes; when it is done, all are ready.</summary>
     /// <param name="environment">Extra environment variables for each node.</param>
@@ -35,6 +46,12 @@ internal sealed class Cluster : IDisposable
             var http = FreePort();
             var arguments = NodeArguments(_root, http, remotePorts, i, Path.Combine(_folder, $"node{i + 1}"));
             arguments[0] = Build ?? arguments[0];
+            if (Credentials is not null)
+            {
+                _httpsPorts.Add(FreePort());
+                arguments = [.. arguments, "--secure", Credentials.Folder, "--https-port", Text(_httpsPorts[i])];
+            }
+
             _nodes.Add(Server.Start($"node {i + 1}", http, LogOf($"node{i + 1}"), arguments, environment));
         }
 
@@ -87,7 +104,7 @@ internal sealed class Cluster : IDisposable
     public static string[] NodeArguments(
         string root, int http, IReadOnlyList<int> remotePorts, int index, string data) =>
     [
-        Path.Combine(root, "artifacts", "KvNode", "KvNode.dll"), "run",
+        OwnBuild(root), "run",
         "--http-port", Text(http), "--remote-port", Text(remotePorts[index]), "--data", data,
         // Also known to nodes that take no commands yet.
         "--set", "petabridge.cmd.port=0",
@@ -104,6 +121,8 @@ internal sealed class Cluster : IDisposable
             server.Dispose();
         Directory.Delete(_folder, recursive: true);
     }
+
+    private static string OwnBuild(string root) => Path.Combine(root, "artifacts", "KvNode", "KvNode.dll");
 
     private string LogOf(string name) => TemporaryFile(name + ".log");
 

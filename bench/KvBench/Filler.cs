@@ -9,13 +9,13 @@ internal static class Filler
     private const int Keys = 100_000;
 
     /// <summary>Writes the keys through a node of this store.</summary>
-    public static Task Fill(Uri node, int connections, int keys = Keys) => Fill(
+    public static Task Fill(Uri node, int connections, int keys = Keys, Credentials? credentials = null) => Fill(
         node, connections,
         (key, value) => new HttpRequestMessage(HttpMethod.Put, $"/v0/entity?id={key}")
         {
             Content = new StringContent(value),
         },
-        keys);
+        keys, credentials);
 
     /// <param name="node">The server that gets the writes.</param>
     /// <param name="connections">The most connections to open.</param>
@@ -23,10 +23,12 @@ internal static class Filler
     /// <param name="keys">How many to write.</param>
     /// <exception cref="HttpRequestException">A write was not acknowledged.</exception>
     public static async Task Fill(
-        Uri node, int connections, Func<string, string, HttpRequestMessage> put, int keys = Keys)
+        Uri node, int connections, Func<string, string, HttpRequestMessage> put, int keys = Keys,
+        Credentials? credentials = null)
     {
         using var handler = new SocketsHttpHandler { MaxConnectionsPerServer = connections };
         using var http = new HttpClient(handler) { BaseAddress = node };
+        credentials?.ApplyTo(handler, http);
         var options = new ParallelOptions { MaxDegreeOfParallelism = connections };
         await Parallel.ForEachAsync(Enumerable.Range(1, keys), options, async (number, cancellation) =>
         {

@@ -8,6 +8,7 @@ using KvBench.Moves;
 using KvBench.OpenLoop;
 using KvBench.Outage;
 using KvBench.Profiling;
+using KvBench.Secure;
 using KvBench.Shapes;
 using KvBench.Storage;
 using KvBench.Watches;
@@ -40,6 +41,7 @@ var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kest
     BatchCommand.Create(output, RepositoryRoot, Report),
     WatchCommand.Create(output, RepositoryRoot, Report),
     ShapeCommand.Create(output, RepositoryRoot, Report),
+    SecureCommand.Create(output, RepositoryRoot, Report),
     ListingCommand.Create(output, RepositoryRoot, Report),
     ConditionCommand.Create(output, RepositoryRoot, Report),
 };

@@ -4,6 +4,12 @@ KEYS = tonumber(os.getenv("KV_KEYS") or "100000")
 local query = os.getenv("KV_QUERY") or ""
 local threads = 0
 
+-- KV_API_KEY is for a secured ring.
+local api_key = os.getenv("KV_API_KEY") or ""
+if api_key ~= "" then
+  wrk.headers["Authorization"] = "Bearer " .. api_key
+end
+
 function setup(thread)
   thread:set("id", threads)
   threads = threads + 1

@@ -19,27 +19,45 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
     /// <param name="only">One of <see cref="Topics"/>; null = all.</param>
     public async Task<string> Run(string? baseline, string? only)
     {
-        using var ring = new Cluster(root);
-        await ring.StartNodes(3);
-        await EnableConditions(ring.Nodes[0].Url);
-        var plain = baseline is not null && only is null or "plain"
-            ? await new BaselineComparison(root, window * rounds).Run(ring, baseline)
-            : "";
-        if (only is null or "own")
-            await OnSeparateKeys(ring.Nodes);
-        if (only is null or "hot")
-            await OnOneKey(ring.Nodes);
+        var plain = baseline is not null && only is null or "plain" ? await Against(baseline) : "";
+        if (only is not "plain")
+            await Conditional(only);
         var conditional = _table.Rows.Count == 0 ? "" : _table.ToMarkDownString() + "\n";
         var handOver = CacheLine.HandOversPerSecond() / 1e6;
         return $"{conditional}{plain}\nCache-line hand-over: {handOver:F1} M/s.\n";
     }
 
+    /// <summary>Both rings have the same age and, if the baseline knows conditional writes, the same level.</summary>
+    private async Task<string> Against(string build)
+    {
+        using var ring = new Cluster(root);
+        using var baseline = new Cluster(root) { Build = build };
+        await Task.WhenAll(ring.StartNodes(3), baseline.StartNodes(3));
+        await Task.WhenAll(EnableConditions(ring.Url), EnableConditions(baseline.Url, mayLackThem: true));
+        var turn = TimeSpan.FromSeconds(1);
+        return await new RingComparison(root, turn, RingComparison.Compiling, (int)(window * rounds / turn))
+            .Run(("this build", ring), ("baseline", baseline));
+    }
+
+    private async Task Conditional(string? only)
+    {
+        using var ring = new Cluster(root);
+        await ring.StartNodes(3);
+        await EnableConditions(ring.Url);
+        if (only is null or "own")
+            await OnSeparateKeys(ring.Nodes);
+        if (only is null or "hot")
+            await OnOneKey(ring.Nodes);
+    }
+
     /// <summary>The first conditional write raises the ring's level. Plain requests are measured after that.</summary>
-    private static async Task EnableConditions(Uri node)
+    private static async Task EnableConditions(Uri node, bool mayLackThem = false)
     {
         using var writer = new Writer(node, "first");
         for (var tries = 1; await writer.PutIfUnchanged() is not (201 or 412) and var status; tries++)
         {
+            if (mayLackThem && status == 400)
+                return;
             if (tries == 30)
                 throw new InvalidOperationException($"the ring still answers a conditional write with {status}");
             await Task.Delay(TimeSpan.FromSeconds(1));
