@@ -93,12 +93,12 @@ public sealed record ListenerSettings
         },
     };
 
-    /// <summary>Spells an origin as browsers do: in Punycode, without a default port or a final slash.</summary>
+    /// <summary>Spells an origin as browsers do: in lower case, without a default port or a final slash.</summary>
     private static string OriginOf(string text, SettingsReader reader)
     {
-        if (Uri.TryCreate(text, UriKind.Absolute, out var url)
+        if (text.All(char.IsAscii) && Uri.TryCreate(text, UriKind.Absolute, out var url)
             && url is { Host: not "", UserInfo: "", PathAndQuery: "/", Fragment: "" })
-            return new UriBuilder(url) { Host = url.IdnHost }.Uri.GetLeftPart(UriPartial.Authority);
+            return url.GetLeftPart(UriPartial.Authority);
         reader.Fault(OriginsKey, $"{OriginsKey} has '{text}', which is not an origin such as \"http://kv.test:8080\"");
         return text;
     }
