@@ -143,3 +143,30 @@ groups:
         annotations:
           summary: "A move or a refill makes no progress"
           description: "'pbm kv moves' says which node it waits for. Bring that back, or remove it."
+
+      # Lower the threshold for certificates that are renewed with less than 14 days left.
+      - alert: KvCertificateExpiring
+        expr: kv_access_certificate_time_left_seconds > 0 and kv_access_certificate_time_left_seconds < 14 * 86400
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Clients and peers will then refuse the node, and so will this scraper. Renew it; no restart is needed. See docs/security.md."
+
+      - alert: KvCertificateExpired
+        expr: kv_access_certificate_time_left_seconds <= 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} has expired"
+          description: "New connections fail until it is renewed. See docs/security.md."
+
+      - alert: KvAccessFileRejected
+        expr: kv_access_files_rejected > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has rejected a changed certificate or access.conf"
+          description: "Revoked API keys may still work, and the next start will fail. Log events 3003 and 3004 name the fault."

@@ -10,7 +10,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
 {
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false })
+    private readonly HttpClient _http = new(HandlerFor(options))
     {
         BaseAddress = options.Node,
         Timeout = Timeout.InfiniteTimeSpan,
@@ -65,6 +65,9 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
 
     public void Dispose() => _http.Dispose();
 
+    private static SocketsHttpHandler HandlerFor(PbmOptions options) =>
+        new() { UseProxy = false, AllowAutoRedirect = false, SslOptions = NodeTrust.OptionsFor(options) };
+
     /// <summary>Completes when the response headers arrive. After that, only <c>--timeout</c> applies.</summary>
     private async Task<HttpResponseMessage> AskAsync(string path, string[] words, CancellationTokenSource deadline)
     {
@@ -73,6 +76,8 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
             JsonSerializer.Serialize(words, WireTypes.Default.StringArray),
             new MediaTypeHeaderValue(WireTypes.ContentType));
         using var request = new HttpRequestMessage(HttpMethod.Post, path) { Content = content };
+        if (options.KeyToSend is { } key)
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", key);
         try
         {
             deadline.CancelAfter(timeout);
@@ -90,17 +95,29 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
         }
         catch (HttpRequestException failure)
         {
-            var isThere = failure.HttpRequestError
-                is not (HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError);
-            throw new NoAnswerException(isThere ? OtherRelease : $"No connection to {Address}: {failure.Message}");
+            throw failure.GetBaseException() as NoAnswerException ?? new NoAnswerException(Explain(failure));
         }
     }
+
+    private string Explain(HttpRequestException failure) => failure.HttpRequestError switch
+    {
+        HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError =>
+            $"No connection to {Address}: {failure.Message}",
+        HttpRequestError.SecureConnectionError =>
+            $"The TLS handshake with {Address} failed. If the node runs without --secure, leave out --ca, KV_CA and "
+            + $"https://. Cause: {failure.GetBaseException().Message}",
+        _ => OtherRelease,
+    };
 
     private async Task<NoAnswerException> RefusalAsync(HttpResponseMessage answer, CancellationToken end)
     {
         if (answer.Content.Headers.ContentType?.MediaType != WireTypes.RefusalType)
             return new NoAnswerException(OtherRelease);
         var reason = $"{Address} refuses: {await answer.Content.ReadAsStringAsync(end)}";
+        if (options.WithholdsKey && answer.StatusCode == HttpStatusCode.Unauthorized)
+            reason = $"{Address} requires an API key, but pbm sends none unencrypted beyond loopback: add --ca";
+        if (answer.Headers.WwwAuthenticate.Count > 0)
+            return new NoAnswerException(reason, CommandReply.Denied);
         return answer.StatusCode == HttpStatusCode.RequestEntityTooLarge
             ? new NoAnswerException(reason, Program.BadUsage)
             : new NoAnswerException(reason);

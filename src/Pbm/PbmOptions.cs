@@ -4,6 +4,8 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 
 namespace Pbm;
 
@@ -14,12 +16,19 @@ namespace Pbm;
 internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 {
     private const int DefaultPort = 9110;
+    private const string Https = "https://";
 
     private static readonly Option<TimeSpan?> TimeoutOption = new("--timeout")
     {
         Description = "for the connection and the whole command [default: 10 for the connection]",
         HelpName = "SECONDS",
         CustomParser = SecondsIn,
+    };
+
+    private static readonly Option<string> CaOption = new("--ca")
+    {
+        Description = "connects by HTTPS, trusting only the authorities in this PEM file [default: $KV_CA]",
+        HelpName = "FILE",
     };
 
     private static readonly VersionOption VersionOption = new();
@@ -33,10 +42,13 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
           pbm 127.0.0.1:9110 cluster show
           pbm 127.0.0.1:9110 cluster show -o json
 
-        Exit codes: 0 done, 1 the command failed, 2 bad usage or no such command, 3 no connection.
+        A node that runs with --secure needs --ca, and an API key in the variable KV_API_KEY.
+
+        Exit codes: 0 done, 1 the command failed, 2 bad usage or no such command, 3 no connection, 4 access denied.
         """)
     {
         TimeoutOption,
+        CaOption,
         new HelpOption("--help", "-h"),
         VersionOption,
         new Argument<string>("host[:port]")
@@ -52,28 +64,69 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 
     public string Address => $"{Node.Host}:{Node.Port}";
 
+    /// <summary>Null = those of this machine.</summary>
+    public X509Certificate2Collection? Authorities { get; init; }
+
+    public bool UsesTls => Node.Scheme == Uri.UriSchemeHttps;
+
+    /// <summary>There is an API key, but it would cross a network unencrypted.</summary>
+    public bool WithholdsKey => ApiKey is not null && !UsesTls && !Node.IsLoopback;
+
+    /// <summary>Not public, so that the record's text leaves it out.</summary>
+    internal string? KeyToSend => WithholdsKey ? null : ApiKey;
+
+    private string? ApiKey { get; init; }
+
     /// <summary>Reads the options, then the host. The remaining words are the command, left unparsed.</summary>
     /// <returns>Null after printing help, the version or an error; the exit code is then final.</returns>
-    public static PbmOptions? Read(string[] words, TextWriter output, TextWriter errors, out int exitCode)
+    public static PbmOptions? Read(
+        string[] words, Func<string, string?> variable, TextWriter output, TextWriter errors, out int exitCode)
     {
         var own = 0;
         while (own < words.Length && words[own].StartsWith('-'))
-            own += words[own] == TimeoutOption.Name ? 2 : 1;
+            own += words[own] == TimeoutOption.Name || words[own] == CaOption.Name ? 2 : 1;
         own = Math.Min(own, words.Length);
         var given = Own.Parse(words[..own]);
         var (host, command) = own < words.Length && IsHost(words[own])
             ? (words[own], words[(own + 1)..])
             : ($"127.0.0.1:{DefaultPort}", words[own..]);
+        var (caFile, key) = (given.Errors.Count == 0 ? given.GetValue(CaOption) : null, Meant(variable("KV_API_KEY")));
+        caFile ??= Meant(variable("KV_CA"));
+        var saysHttps = host.StartsWith(Https, StringComparison.OrdinalIgnoreCase);
         exitCode = Program.Done;
         if (given.Action is HelpAction || (given.Errors.Count == 0 && given.GetResult(VersionOption) is not null))
             given.Invoke(new InvocationConfiguration { Output = output });
         else if (given.Errors.Count > 0)
             exitCode = Refuse(string.Join('\n', given.Errors.Select(error => error.Message)), errors);
-        else if (NodeAt(host) is not { } node)
+        else if (NodeAt(saysHttps ? host[Https.Length..] : host, saysHttps || caFile is not null) is not { } node)
             exitCode = Refuse($"'{host}' is no host:port", errors);
+        else if (key.AsSpan().ContainsAnyExceptInRange('!', '~'))
+            exitCode = Refuse("KV_API_KEY must be the key alone: printable ASCII, without spaces", errors);
+        else if (ReadAuthorities(caFile, out var authorities) is { } fault)
+            exitCode = Refuse($"Cannot use '{caFile}' (--ca or KV_CA): {fault}", errors);
         else
-            return new PbmOptions(node, given.GetValue(TimeoutOption), command);
+            return new(node, given.GetValue(TimeoutOption), command) { Authorities = authorities, ApiKey = key };
         return null;
+    }
+
+    /// <summary>Strips the line ending and quotes that an env file leaves. An empty variable counts as unset.</summary>
+    private static string? Meant(string? value) =>
+        value?.Trim().Trim('\uFEFF', '"', '\'') is { Length: > 0 } text ? text : null;
+
+    /// <returns>What is wrong with the file, or null.</returns>
+    private static string? ReadAuthorities(string? file, out X509Certificate2Collection? authorities)
+    {
+        authorities = file is null ? null : [];
+        try
+        {
+            authorities?.ImportFromPemFile(file!);
+            return authorities is { Count: 0 } ? "it holds no PEM certificate" : null;
+        }
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or ArgumentException or CryptographicException)
+        {
+            return e.Message;
+        }
     }
 
     private static int Refuse(string fault, TextWriter errors)
@@ -88,10 +141,10 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
         || word.Contains('.');
 
     /// <summary>Parses with a scheme that has no default port. IPv6 needs brackets only with a port.</summary>
-    private static Uri? NodeAt(string host) =>
+    private static Uri? NodeAt(string host, bool usesTls) =>
         Uri.TryCreate($"pbm://{(IsBareIpv6(host) ? $"[{host}]" : host)}", UriKind.Absolute, out var uri)
         && uri is { Host.Length: > 0, UserInfo: "", PathAndQuery: "" or "/", Fragment: "" }
-            ? new UriBuilder("http", uri.Host, uri.Port < 0 ? DefaultPort : uri.Port).Uri
+            ? new UriBuilder(usesTls ? "https" : "http", uri.Host, uri.Port < 0 ? DefaultPort : uri.Port).Uri
             : null;
 
     private static bool IsBareIpv6(string host) =>

@@ -12,7 +12,9 @@ internal static class Program
 
     private static async Task<int> Main(string[] args)
     {
-        if (PbmOptions.Read(args, Console.Out, Console.Error, out var exitCode) is not { } options)
+        var options =
+            PbmOptions.Read(args, Environment.GetEnvironmentVariable, Console.Out, Console.Error, out var exitCode);
+        if (options is null)
             return exitCode;
         using var node = new NodeClient(options, Console.Out, Console.Error);
         return options.Command.Length > 0 ? await node.RunAsync(options.Command) : await new Prompt(node).RunAsync();

@@ -1,3 +1,5 @@
+using System.Net.Security;
+
 namespace Pbm.Tests;
 
 public sealed class PbmOptionsTests
@@ -16,13 +18,16 @@ public sealed class PbmOptionsTests
     public void The_host_comes_first_then_the_command(string line, string host, string command)
     {
         var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var options = PbmOptions.Read(words, TextWriter.Null, TextWriter.Null, out _)!;
+        var options = PbmOptions.Read(words, _ => null, TextWriter.Null, TextWriter.Null, out _)!;
         Assert.Equal((host, command), (options.Address, string.Join(' ', options.Command)));
     }
 
     [Theory]
     [InlineData("--timeout", "Required argument missing for option: '--timeout'.")]
     [InlineData("--timeout soon", "--timeout needs seconds")]
+    [InlineData("--ca", "Required argument missing for option: '--ca'.")]
+    [InlineData("--ca missing.pem help", "Cannot use 'missing.pem' (--ca or KV_CA): Could not find")]
+    [InlineData("--ca Pbm.dll help", "Cannot use 'Pbm.dll' (--ca or KV_CA): it holds no PEM certificate")]
     [InlineData("--verbose", "pbm has no option --verbose")]
     [InlineData("db1:port", "'db1:port' is no host:port")]
     [InlineData("db1:70000", "'db1:70000' is no host:port")]
@@ -30,9 +35,34 @@ public sealed class PbmOptionsTests
     public void What_is_wrong_is_named(string line, string fault)
     {
         using var errors = new StringWriter();
-        Assert.Null(PbmOptions.Read(line.Split(' '), TextWriter.Null, errors, out var exitCode));
+        Assert.Null(PbmOptions.Read(line.Split(' '), _ => null, TextWriter.Null, errors, out var exitCode));
         Assert.Equal(2, exitCode);
         Assert.StartsWith(fault, errors.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1", "secret")]
+    [InlineData("localhost", "secret")]
+    [InlineData("::1", "secret")]
+    [InlineData("https://db1", "secret")]
+    [InlineData("10.0.0.1", null)]
+    [InlineData("localhost.example.com", null)]
+    public void The_API_key_travels_only_over_TLS_or_loopback(string host, string? sent)
+    {
+        var options = PbmOptions.Read(
+            [host], name => name == "KV_API_KEY" ? "\"secret\"\r\n" : "", TextWriter.Null, TextWriter.Null, out _)!;
+        Assert.Equal(sent, options.KeyToSend);
+        Assert.DoesNotContain("secret", options.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1", true, true)]
+    [InlineData("127.0.0.1", false, false)]
+    [InlineData("db1", true, false)]
+    public void Another_name_is_accepted_only_on_loopback_from_a_given_authority(string host, bool ca, bool accepted)
+    {
+        var options = new PbmOptions(new Uri($"https://{host}"), null, []) { Authorities = ca ? [] : null };
+        Assert.Equal(accepted, NodeTrust.IsAcceptable(options, SslPolicyErrors.RemoteCertificateNameMismatch));
     }
 
     [Theory]
@@ -41,7 +71,7 @@ public sealed class PbmOptionsTests
     public void What_tells_of_the_program_is_no_fault(string option, string told)
     {
         using var output = new StringWriter();
-        Assert.Null(PbmOptions.Read([option], output, TextWriter.Null, out var exitCode));
+        Assert.Null(PbmOptions.Read([option], _ => null, output, TextWriter.Null, out var exitCode));
         Assert.Equal(0, exitCode);
         Assert.Contains(told, output.ToString(), StringComparison.Ordinal);
     }

@@ -48,6 +48,9 @@ public sealed record NodeReport
     /// <summary>The node's part in a move or a refill, begun or not; null = it has none.</summary>
     public TransferReport? Transfer { get; init; }
 
+    /// <summary>Null without <c>--secure</c>.</summary>
+    public AccessReport? Access { get; init; }
+
     /// <summary>The other nodes of the ring, as this one sees them.</summary>
     public required IReadOnlyList<PeerReport> Peers { get; init; }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Akka.Actor;
+using KvNode.Access;
 using KvNode.Admin.Commands;
 using KvNode.Admin.Commands.Palettes;
 using KvNode.Hints;
@@ -7,6 +8,7 @@ using KvNode.Lifecycle;
 using KvNode.Repair;
 using KvNode.Replica;
 using KvNode.Settings;
+using Microsoft.Extensions.Logging;
 
 namespace KvNode.Admin;
 
@@ -34,6 +36,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         PbmSettings pbm, RepairStartup repair, IActorRef ringKeeper, IActorRef journal, IActorRef? cluster,
         Func<string, Answer> backUp)
     {
+        var refusals = CommandAccess.CreateCounter(node.Meter);
         if (!pbm.Enabled)
             return;
         var store = new KvPalette(new KvSources
@@ -57,7 +60,10 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         List<Command> palettes = [store, new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
         if (cluster is not null)
             palettes.Add(new ClusterPalette(cluster, repair.Context.Shared.Peers).Create());
-        var server = await CommandServer.StartAsync(pbm, palettes, node.Loggers, node.Time);
+        var access = NodeAccess.Of(node.System) is { } secured
+            ? new CommandAccess(secured, refusals, node.Loggers.CreateLogger<CommandServer>())
+            : null;
+        var server = await CommandServer.StartAsync(pbm, palettes, access, node.Loggers, node.Time);
         if (server is not null)
             node.Stop.Add(StopPhase.Drain, "pbm", CommandServer.StopTimeout, server.StopAsync);
     }

@@ -1,4 +1,5 @@
 using KvMessages.Admin;
+using KvNode.Access;
 using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Peers;
@@ -33,6 +34,9 @@ internal sealed class NodeDescription(RepairContext repair, LocalReplica store, 
             Repairs = Repairs(),
             AntiEntropy = RepairReadings.AntiEntropy(repair),
             Transfer = RepairReadings.Transfer(repair),
+            Access = NodeAccess.Of(repair.Node.System) is { } access
+                ? new(access.KeysHash, access.Credentials.Expires.ToUnixTimeMilliseconds(), access.IsStale)
+                : null,
             Peers = [.. peers.Others.Select(PeerOf)],
         };
     }

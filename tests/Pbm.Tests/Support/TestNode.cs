@@ -44,7 +44,7 @@ internal sealed class TestNode : IAsyncDisposable
 
     public static Task<CommandServer?> StartAsync(
         PbmSettings settings, IReadOnlyCollection<Command> palettes, ILoggerFactory loggers) =>
-        CommandServer.StartAsync(settings, palettes, loggers, TimeProvider.System);
+        CommandServer.StartAsync(settings, palettes, access: null, loggers, TimeProvider.System);
 
     /// <summary>What <c>pbm</c> prints for a command, standard error last, and its exit code.</summary>
     public async Task<(int ExitCode, string Output)> RunAsync(

@@ -13,7 +13,7 @@ internal static class ClusterTables
     public static string Status(ClusterReport cluster) => TextTable.Of(
         [
             "NODE", "STATE", "REACHABLE", "PARTITIONS", "ENTRIES", "SIZE", "HINTS", "CLOCK", "RING", "PLACE",
-            "REPAIRED", "TRANSFER", "REASON",
+            "REPAIRED", "TRANSFER", .. AccessColumns.Titles(cluster), "REASON",
         ],
         cluster.Members.Select((member, index) => (string[])
         [
@@ -25,8 +25,9 @@ internal static class ClusterTables
                 ? skew.ToString("+0.0 ms;-0.0 ms;0 ms", CultureInfo.InvariantCulture)
                 : Unknown,
             member.Report?.RingVersion ?? Unknown, member.Place ?? Unknown, RepairAge(member.Report),
-            MoveTables.Brief(member.Report?.Transfer), member.Reason ?? member.Report?.Reason ?? "",
-        ])) + RepairTotals(cluster) + RingNotes.Of(cluster) + MoveTables.Losses(cluster);
+            MoveTables.Brief(member.Report?.Transfer), .. AccessColumns.Cells(cluster, member.Report),
+            member.Reason ?? member.Report?.Reason ?? "",
+        ])) + RepairTotals(cluster) + RingNotes.Of(cluster) + AccessColumns.Notes(cluster) + MoveTables.Losses(cluster);
 
     /// <summary>How many partitions each node is the first replica of, and how many it holds.</summary>
     public static string Ring(ClusterReport cluster)

@@ -8,9 +8,11 @@ using Microsoft.Extensions.Logging;
 namespace KvNode.Admin.Commands;
 
 /// <summary>What Kestrel calls for each request of <c>pbm</c>.</summary>
+/// <param name="access">Null without <c>--secure</c>.</param>
 /// <param name="stopping">Cancels the running commands.</param>
 internal sealed class CommandApplication(
-    CommandTree commands, RequestGuard guard, ILogger log, CancellationToken stopping) : IHttpApplication<HttpContext>
+    CommandTree commands, RequestGuard guard, CommandAccess? access, ILogger log, CancellationToken stopping)
+    : IHttpApplication<HttpContext>
 {
     public HttpContext CreateContext(IFeatureCollection contextFeatures) => new DefaultHttpContext(contextFeatures);
 
@@ -27,6 +29,8 @@ internal sealed class CommandApplication(
                 $"the node has {most} clients already (petabridge.cmd.max-clients)");
         else if (guard.Refusal(context) is var (status, reason))
             await RefuseAsync(context, status, reason);
+        else if (access?.Authenticate(context) is { } denial)
+            await RefuseAsync(context, denial);
         else
             await ServeAsync(context);
     }
@@ -64,15 +68,31 @@ internal sealed class CommandApplication(
 
     private async Task CarryOutAsync(string[] words, HttpContext context)
     {
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
-        // Send the headers now, so that the client does not time out during a long command.
-        await context.Response.StartAsync(end.Token);
-        await context.Response.Body.FlushAsync(end.Token);
+        // Not disposed, since a reload may still cancel it. It has no timer.
+        var revoked = new CancellationTokenSource();
+        using var end =
+            CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping, revoked.Token);
         Task Reply(CommandReply reply) =>
             WriteAsync(context, JsonSerializer.Serialize(reply, WireTypes.Default.CommandReply));
         try
         {
-            await commands.RunAsync(words, Reply, end.Token);
+            var given = commands.Parse(words);
+            var needs = CommandTree.CommandIn(given)?.Requires(given);
+            if (needs is not null && access?.Authorize(context, needs, words) is { } denial)
+            {
+                await RefuseAsync(context, denial);
+                return;
+            }
+
+            // Send the headers now, so that the client does not time out during a long command.
+            await context.Response.StartAsync(end.Token);
+            await context.Response.Body.FlushAsync(end.Token);
+            using var watch = access?.Watch(context.Request.Headers.Authorization, needs, revoked);
+            await CommandTree.RunAsync(given, Reply, end.Token);
+        }
+        catch (OperationCanceledException) when (revoked.IsCancellationRequested)
+        {
+            await Reply(new CommandReply("the API key was revoked, or has lost the role", CommandReply.Denied));
         }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
         {
@@ -87,6 +107,12 @@ internal sealed class CommandApplication(
             CommandLog.Failed(log, failure, string.Join(' ', words.Take(2)), failure.Message);
             await Reply(new CommandReply(failure.Message, CommandReply.Failed));
         }
+    }
+
+    private Task RefuseAsync(HttpContext context, Denial denial)
+    {
+        context.Response.Headers.WWWAuthenticate = denial.Challenge;
+        return RefuseAsync(context, denial.Status, denial.Message);
     }
 
     private async Task RefuseAsync(HttpContext context, int status, string reason)

@@ -21,4 +21,10 @@ internal static partial class CommandLog
 
     [LoggerMessage(34, LogLevel.Error, "The command {Command} has failed: {Reason}")]
     public static partial void Failed(ILogger log, Exception cause, string command, string reason);
+
+    [LoggerMessage(3011, LogLevel.Information, "{Client} runs {Command} with the API key {KeyName}")]
+    public static partial void Admin(ILogger log, string client, string command, string keyName);
+
+    [LoggerMessage(3012, LogLevel.Warning, "{Client} is served only because kv.access.enforce is off: {Reason}")]
+    public static partial void NotEnforced(ILogger log, string client, string reason);
 }

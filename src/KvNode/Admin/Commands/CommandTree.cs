@@ -55,27 +55,29 @@ internal sealed class CommandTree
         ];
     }
 
+    public ParseResult Parse(string[] words) =>
+        _root.Parse(words is [Help, .. var topic] ? [.. topic, "--help"] : words, Verbatim);
+
+    /// <returns>The command that would run; null for help and for bad usage.</returns>
+    public static NodeCommand? CommandIn(ParseResult given) =>
+        IsHelp(given) || given.Errors.Count > 0 ? null : given.CommandResult.Command as NodeCommand;
+
     /// <param name="reply">Receives each part of the output as it is produced.</param>
     /// <param name="end">Cancels the command.</param>
     /// <exception cref="CommandFailedException">The command failed.</exception>
-    public async Task RunAsync(string[] words, Func<CommandReply, Task> reply, CancellationToken end)
+    public static async Task RunAsync(ParseResult given, Func<CommandReply, Task> reply, CancellationToken end)
     {
-        var given = _root.Parse(words is [Help, .. var topic] ? [.. topic, "--help"] : words, Verbatim);
-        if (given.Action is HelpAction && given.UnmatchedTokens.Count == 0)
+        if (CommandIn(given) is not { } command)
         {
-            await reply(new CommandReply(Explain(given), 0));
-            return;
-        }
-
-        if (given.Errors.Count > 0 || given.CommandResult.Command is not NodeCommand command)
-        {
-            await reply(new CommandReply(FaultOf(given), CommandReply.BadUsage));
+            await reply(IsHelp(given) ? new(Explain(given), 0) : new(FaultOf(given), CommandReply.BadUsage));
             return;
         }
 
         await foreach (var answer in command.Run(given, end))
             await reply(new CommandReply(TextOf(answer, given), 0));
     }
+
+    private static bool IsHelp(ParseResult given) => given.Action is HelpAction && given.UnmatchedTokens.Count == 0;
 
     private static string Explain(ParseResult given)
     {

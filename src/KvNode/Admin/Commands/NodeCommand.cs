@@ -1,12 +1,17 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
+using KvMessages;
+using KvMessages.Access;
 
 namespace KvNode.Admin.Commands;
 
-/// <summary>A command that a node carries out for <c>pbm</c>.</summary>
+/// <summary>A command that a node carries out for <c>pbm</c>. It needs the role admin, unless stated.</summary>
 internal sealed class NodeCommand : Command
 {
     private static readonly Option<string> Form = MakeForm();
+
+    private Role _role = Role.Admin;
+    private Operand? _readKey;
 
     /// <param name="run">Streams answers until it completes or is cancelled.</param>
     public NodeCommand(
@@ -29,6 +34,23 @@ internal sealed class NodeCommand : Command
         given.GetValue(Form) == "json" ? given.GetResult(Form) : null;
 
     public void Add(Operand operand) => operand.AddTo(this);
+
+    /// <summary>For a command that changes nothing, and shows no entries.</summary>
+    public NodeCommand ForMonitors()
+    {
+        _role = Role.Monitor;
+        return this;
+    }
+
+    /// <param name="key">The only key that the command reports on. The command must refuse an invalid one.</param>
+    public NodeCommand ForReadersOf(Operand key)
+    {
+        (_role, _readKey) = (Role.Read, key);
+        return this;
+    }
+
+    public Requirement Requires(ParseResult given) => new(
+        $"{Parents.First().Name} {Name}", _role, Key.TryFrom(_readKey?.In(given), out var key, out _) ? key : null);
 
     private static Option<string> MakeForm()
     {

@@ -15,7 +15,7 @@ internal sealed class ActorPalette(ActorSystem system)
     {
         new NodeCommand("hierarchy", "Shows the actors below one, as a tree", (given, _) =>
             Task.FromResult(new Answer(Draw(_start.In(given) ?? "/user", given.GetValue(_depth) ?? uint.MaxValue))))
-            { _start, _depth },
+            { _start, _depth }.ForMonitors(),
     };
 
     private string Draw(string start, uint generations)

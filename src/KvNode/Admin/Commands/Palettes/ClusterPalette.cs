@@ -23,20 +23,22 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
     public Command Create() => new("cluster", "The cluster that the nodes form beside the store")
     {
         new NodeCommand("show", "Shows the members, a line each", (_, end) => TellAsync(
-            cluster => ClusterText.Show(cluster.State), missing => RingText.Show(peers, missing), end)),
+            cluster => ClusterText.Show(cluster.State), missing => RingText.Show(peers, missing), end)).ForMonitors(),
         new NodeCommand("status", "Shows this node's place in the cluster", (_, end) => TellAsync(
             cluster => ClusterText.Status(cluster.SelfMember, cluster.State),
-            missing => RingText.Status(peers, missing), end)),
+            missing => RingText.Status(peers, missing), end)).ForMonitors(),
         new NodeCommand("leader", "Shows the address of the leader", (_, end) => TellAsync(
-            cluster => ClusterText.Leader(cluster.State), missing => $"none: {missing}", end)),
-        new NodeCommand("keepers", "Shows how many partition keepers run where", (_, end) => CountAsync(end)),
+            cluster => ClusterText.Leader(cluster.State), missing => $"none: {missing}", end)).ForMonitors(),
+        new NodeCommand("keepers", "Shows how many partition keepers run where", (_, end) => CountAsync(end))
+            .ForMonitors(),
         new NodeCommand("join", "Makes this node join the cluster of a member", JoinAsync) { _member },
         new NodeCommand("leave", "Makes a member leave gracefully", LeaveAsync) { _memberOrSelf },
         new NodeCommand("down", "Declares a member dead", async (given, end) =>
             Down(await FindClusterAsync(end), cluster => [Find(cluster, _member.In(given)!)])) { _member },
         new NodeCommand("down-unreachable", "Declares all unreachable members dead", async (_, end) =>
             Down(await FindClusterAsync(end), cluster => cluster.State.Unreachable.Select(lost => lost.Address))),
-        new NodeCommand("tail", "Shows what changes, until it is interrupted", (_, end) => FollowAsync(end)),
+        new NodeCommand("tail", "Shows what changes, until it is interrupted", (_, end) => FollowAsync(end))
+            .ForMonitors(),
     };
 
     private static Operand AddressOf(string whose, bool isRequired) =>

@@ -24,18 +24,20 @@ internal sealed class KvPalette(KvSources sources)
 
     public Command Create() => new("kv", "The store's own commands")
     {
-        new NodeCommand("status", "Shows all nodes, a line each", (_, _) => TellOfClusterAsync(ClusterTables.Status)),
+        new NodeCommand("status", "Shows all nodes, a line each", (_, _) => TellOfClusterAsync(ClusterTables.Status))
+            .ForMonitors(),
         new NodeCommand("ring", "Shows how the partitions are shared out, and the ring's version",
-            (_, _) => TellOfClusterAsync(ClusterTables.Ring)),
+            (_, _) => TellOfClusterAsync(ClusterTables.Ring)).ForMonitors(),
         new NodeCommand("owners", "Shows which nodes are a key's replicas, the first one first",
-            (given, _) => TellOfKeyAsync(given, KeyTables.Owners)) { _key },
+            (given, _) => TellOfKeyAsync(given, KeyTables.Owners)) { _key }.ForReadersOf(_key),
         new NodeCommand("get", "Shows version, time and size of the newest entry that is held of a key",
             (given, _) => TellOfKeyAsync(given, given.GetValue(_allReplicas) ? KeyTables.Replicas : KeyTables.Newest))
-            { _key, _allReplicas },
+            { _key, _allReplicas }.ForReadersOf(_key),
         new NodeCommand("hints", "Shows what the nodes keep for others that have missed it",
-            (_, _) => TellOfClusterAsync(ClusterTables.Hints)),
+            (_, _) => TellOfClusterAsync(ClusterTables.Hints)).ForMonitors(),
         new NodeCommand("health", "Shows how the nodes see each other",
-            (given, _) => TellOfClusterAsync(cluster => ClusterTables.Health(cluster, _peer.In(given)))) { _peer },
+            (given, _) => TellOfClusterAsync(cluster => ClusterTables.Health(cluster, _peer.In(given)))) { _peer }
+            .ForMonitors(),
         new NodeCommand("flush", "Brings what this node has in memory to its disk", (_, end) => FlushAsync(end)),
         new NodeCommand("backup", "Copies this node's data while it serves",
             (given, _) => BackUp(_folder.In(given)!)) { _folder },

@@ -25,8 +25,9 @@ internal sealed class MoveCommands(MoveSources sources)
     public Command[] Create() =>
     [
         new NodeCommand("plan", "Shows what a change would move, or the one under way; changes nothing", PlanAsync)
-            { _join, _leave, _copies },
-        new NodeCommand("moves", "Shows each node's progress in a move or a refill", WatchAsync) { _wait },
+            { _join, _leave, _copies }.ForMonitors(),
+        new NodeCommand("moves", "Shows each node's progress in a move or a refill", WatchAsync) { _wait }
+            .ForMonitors(),
         new NodeCommand("repair", "Compares all replicas now, and copies what they lack", (_, end) => RepairAsync(end)),
     ];
 

@@ -12,6 +12,6 @@ internal static class RemotePalette
     public static Command Create(IActorRef connections) => new("remote", "The node's connections with the others")
     {
         new NodeCommand("show", "Shows them, a line each", async (_, end) => new Answer(
-            await connections.Ask<string>(RemoteConnections.Show.Instance, Patience, end))),
+            await connections.Ask<string>(RemoteConnections.Show.Instance, Patience, end))).ForMonitors(),
     };
 }

@@ -28,7 +28,7 @@ internal sealed class SafetyCommands(MoveSources sources)
     public Command[] Create() =>
     [
         new NodeCommand("can-stop", "Succeeds if every partition keeps an intact majority without a node", CanStopAsync)
-            { _node, _wait },
+            { _node, _wait }.ForMonitors(),
         new NodeCommand("accept-loss", "Ends the refills of partitions that have lost most copies", AcceptLossAsync)
             { _force },
     ];

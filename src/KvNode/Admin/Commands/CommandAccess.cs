@@ -1,0 +1,116 @@
+using System.Diagnostics.Metrics;
+using KvMessages;
+using KvMessages.Access;
+using KvNode.Access;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace KvNode.Admin.Commands;
+
+/// <summary>Checks the API keys of a secured node's commands. Help and completion take any valid key.</summary>
+internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, ILogger log)
+{
+    private static readonly Denial NeedsTls = new(
+        "https-required", StatusCodes.Status403Forbidden, Challenge: null,
+        "this node takes commands only over HTTPS: use pbm --ca ca.pem (or KV_CA), with an API key in KV_API_KEY");
+
+    private static readonly Denial NoKey = new(
+        "unauthorized", StatusCodes.Status401Unauthorized, "Bearer", "an API key is required: set KV_API_KEY");
+
+    private static readonly Denial UnknownKey =
+        NoKey with { Message = "the API key is unknown or revoked: check KV_API_KEY and this node's access.conf" };
+
+    public IServerAccess Server => access;
+
+    public static Counter<long> CreateCounter(Meter meter) => meter.CreateCounter<long>(
+        "kv.access.command_refusals", "{command}", "Commands of pbm that failed an access check, by reason.");
+
+    /// <summary>The check before the body is read.</summary>
+    /// <returns>Null = go on.</returns>
+    public Denial? Authenticate(HttpContext context) => !context.Request.IsHttps && !access.Settings.Plain
+        ? Count(NeedsTls)
+        : Enforce(context, Judge(context.Request.Headers.Authorization, needs: null));
+
+    /// <summary>Also logs who runs an admin command.</summary>
+    /// <returns>Null = go on.</returns>
+    public Denial? Authorize(HttpContext context, Requirement needs, string[] words)
+    {
+        var header = context.Request.Headers.Authorization;
+        var key = access.Keys.FindBearer(header);
+        var wasCounted = key is null && !access.Settings.Enforce;
+        if (!wasCounted && Enforce(context, Judge(header, needs)) is { } denial)
+            return denial;
+        if (needs.Role == Role.Admin)
+            CommandLog.Admin(log, ClientOf(context), AccessFile.Quote(string.Join(' ', words)), key?.Name ?? "(none)");
+        return null;
+    }
+
+    /// <summary>Cancels <paramref name="revoked"/> if the key loses the role before the result is disposed.</summary>
+    public IDisposable Watch(string? authorization, Requirement? needs, CancellationTokenSource revoked) =>
+        new Subscription(access, () =>
+        {
+            if (access.Settings.Enforce && Judge(authorization, needs) is not null)
+                _ = revoked.CancelAsync();
+        });
+
+    private static string ClientOf(HttpContext context) => $"{context.Connection.RemoteIpAddress}";
+
+    private static Denial Forbidden(string message) =>
+        new("forbidden", StatusCodes.Status403Forbidden, "Bearer error=\"insufficient_scope\"", message);
+
+    private Denial? Judge(string? authorization, Requirement? needs)
+    {
+        if (access.Keys.FindBearer(authorization) is not { } key)
+            return string.IsNullOrEmpty(authorization) ? NoKey : UnknownKey;
+        if (needs is null)
+            return null;
+        var role = needs.Role.ToString().ToLowerInvariant();
+        if (!key.Has(needs.Role))
+            return Forbidden($"'{needs.Command}' needs the role {role}, which the API key '{key.Name}' lacks");
+        if (needs.Key is null || key.MayRead(needs.Key))
+            return null;
+        var granted = key.Read.Union(key.Write).Select(prefix => AccessFile.Quote(prefix.ToString()));
+        return Forbidden($"the API key '{key.Name}' may read only keys that begin with {string.Join(", ", granted)}");
+    }
+
+    private Denial? Enforce(HttpContext context, Denial? denial)
+    {
+        if (denial is null)
+            return null;
+        Count(denial);
+        if (access.Settings.Enforce)
+            return denial;
+        CommandLog.NotEnforced(log, ClientOf(context), denial.Message);
+        return null;
+    }
+
+    private Denial Count(Denial denial)
+    {
+        refusals.Add(1, new KeyValuePair<string, object?>("reason", denial.Reason));
+        return denial;
+    }
+
+    private sealed class Subscription : IDisposable
+    {
+        private readonly IServerAccess _access;
+        private readonly Action _check;
+
+        public Subscription(IServerAccess access, Action check)
+        {
+            (_access, _check) = (access, check);
+            access.Changed += check;
+            // The keys may have changed since the command was authorized.
+            check();
+        }
+
+        public void Dispose() => _access.Changed -= _check;
+    }
+}
+
+/// <summary>What a parsed command requires of an API key.</summary>
+/// <param name="Key">The key that it reads, if any.</param>
+internal sealed record Requirement(string Command, Role Role, Key? Key);
+
+/// <param name="Reason">The metric's label.</param>
+/// <param name="Challenge">The value of <c>WWW-Authenticate</c> (RFC 6750), if another API key would help.</param>
+internal sealed record Denial(string Reason, int Status, string? Challenge, string Message);
