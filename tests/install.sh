@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs what the tests start and the .NET SDK does not bring: a browser, curl, strace, ip, nft, bwrap, and PostgreSQL.
+# Installs what the tests start and the .NET SDK does not bring: a browser, curl, openssl, strace, ip, nft, bwrap, and PostgreSQL.
 # Where it cannot, since this is not root on Debian or a package does not come, it says what to install.
 set -euo pipefail
 
@@ -26,6 +26,7 @@ install() {
 missing=()
 has_browser || missing+=(chromium)
 has curl || missing+=(curl)
+has openssl || missing+=(openssl)
 has strace || missing+=(strace)
 has ip || missing+=(iproute2)
 has nft || missing+=(nftables)

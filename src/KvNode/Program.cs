@@ -8,7 +8,7 @@ internal static class Program
     private static async Task<int> Main(string[] args)
     {
         NativeHeap.Limit();
-        var command = CommandLine.Create().Parse(args);
+        var command = CommandLine.Parse(args);
         if (command.Errors.Count > 0)
         {
             foreach (var error in command.Errors)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using KvNode.Access;
+using KvNode.Commands.Secure;
 using KvNode.Settings;
 
 namespace KvNode.Commands;
@@ -105,8 +106,12 @@ internal static class CommandLine
 
     public static Command Create() => new(Name, "A leaderless, replicated key-value store over HTTP")
     {
-        new HelpOption(), new VersionOption(), Run(), Local(), Backup(),
+        new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
     };
+
+    /// <summary>A key prefix may begin with '@', which otherwise names a file of arguments.</summary>
+    public static ParseResult Parse(string[] arguments) => Create().Parse(
+        arguments, arguments is [SecureCommand.Name, ..] ? new() { ResponseFileTokenReplacer = null } : null);
 
     private static Command Run()
     {

@@ -1,0 +1,58 @@
+using System.Security.Cryptography.X509Certificates;
+using KvNode.Access;
+using KvNode.Settings;
+
+namespace KvNode.Commands.Secure;
+
+/// <summary><c>secure ca</c>: the first and the last step of replacing the authority.</summary>
+internal sealed class AuthorityCommands(AuthorityFolder folder, DateTimeOffset now, TextWriter notes)
+{
+    /// <summary>Needs no signing key, so it also replaces an authority whose key is lost.</summary>
+    public async Task RotateAsync()
+    {
+        folder.Require(folder.Authorities);
+        if (AuthorityFolder.IsHostFolder(folder.Root))
+            throw new SettingsException($"{folder.Root} is a node's folder, and must not get an authority's key");
+        using var change = await FolderChange.BeginAsync(folder.Root);
+        if (File.Exists(folder.OldSigningKey))
+        {
+            throw new SettingsException(
+                "a rotation is under way; finish it with 'secure host --all' and 'secure ca retire'");
+        }
+
+        var next = CertificateAuthority.Create(now);
+        var trusted = AuthorityFolder.ReadCertificates(folder.Authorities).ExportCertificatePems();
+        Trust(change, $"{next.Pem.Certificate}{trusted}\n");
+        if (File.Exists(folder.SigningKey))
+            change.Write(folder.OldSigningKey, File.ReadAllText(folder.SigningKey));
+        change.Write(folder.SigningKey, next.Pem.Key);
+        change.Commit();
+        notes.WriteLine($"Added a new authority to {folder.Authorities}. "
+            + "Copy that file to every node and client, then run 'secure host --all'.");
+    }
+
+    public async Task RetireAsync()
+    {
+        folder.Require(folder.Authorities, folder.SigningKey);
+        using var change = await FolderChange.BeginAsync(folder.Root);
+        var current = folder.ReadAuthority().Pem.Certificate;
+        using var authority = X509Certificate2.CreateFromPem(current);
+        foreach (var file in folder.HostFolders().Select(path => Path.Combine(path, SecureFolder.Certificate)))
+        {
+            if (AuthorityFolder.ReadCertificates(file)[0].Issuer != authority.Subject)
+                throw new SettingsException($"{file} still needs an old authority; run 'secure host --all' first");
+        }
+
+        Trust(change, current);
+        change.Commit();
+        File.Delete(folder.OldSigningKey);
+        notes.WriteLine($"{folder.Authorities} now holds only the newest authority. "
+            + "Once all nodes have their new certificates, copy it to every node and client.");
+    }
+
+    private void Trust(FolderChange change, string authorities)
+    {
+        foreach (var path in folder.HostFolders().Append(folder.Root))
+            change.Write(Path.Combine(path, SecureFolder.Authorities), authorities, isPublic: true);
+    }
+}

@@ -1,0 +1,137 @@
+using KvNode.Commands;
+using KvNode.Commands.Secure;
+
+namespace KvNode.Tests.Commands.Secure;
+
+public sealed class HostCommandsTests : SecureCommandTest
+{
+    [Fact]
+    public async Task Init_makes_folders_that_nodes_accept_and_prints_an_admin_key_that_it_stores_nowhere()
+    {
+        var (key, notes) = await Run("init --hosts 192.0.2.1,Kv2.example,[2001:db8::3]");
+
+        Assert.Matches("^[0-9a-f]{64}$", key);
+        Assert.DoesNotContain(key, notes + string.Concat(Snapshot()));
+        foreach (var host in (string[])["192.0.2.1", "Kv2.example", "2001:db8::3"])
+        {
+            Assert.True(Load(host).Keys.Find(key)!.Admin);
+            Assert.Equal("access.conf\nca.pem\nnode.key\nnode.pem", await Tool("ls", $"-A {host}"));
+            Assert.Equal("600\n600\n600\n700", await Tool("stat", $"-c %a ca.key {host}/node.key access.conf {host}"));
+        }
+    }
+
+    [Theory]
+    [InlineData("-purpose sslserver -verify_hostname kv-0.ring.example")]
+    [InlineData("-purpose sslclient -verify_hostname kv1")]
+    [InlineData("-verify_ip 127.0.0.1 -verify_hostname localhost")]
+    public async Task Strict_OpenSSL_accepts_a_certificate_even_with_a_slow_clock(string checks)
+    {
+        await Run("init --hosts kv1 --name *.ring.example");
+        var past = DateTimeOffset.UtcNow.AddMinutes(-30).ToUnixTimeSeconds();
+
+        Assert.EndsWith(
+            "OK", await Tool("openssl", $"verify -x509_strict -attime {past} {checks} -trusted ca.pem kv1/node.pem"));
+    }
+
+    [Theory]
+    [InlineData("a,../b", "neither")]
+    [InlineData("a,..", "neither")]
+    [InlineData("a,,b", "neither")]
+    [InlineData("bücher", "ASCII")]
+    [InlineData("a:4053", "has a port")]
+    [InlineData("[::1]:4053", "has a port")]
+    [InlineData("fe80::1%1", "zone")]
+    [InlineData("192.0.2", "IPv4")]
+    [InlineData("192.0.2.256", "IPv4")]
+    [InlineData("a,A", "twice")]
+    [InlineData("::1,0::1", "twice")]
+    [InlineData("ca.key", "reserved")]
+    [InlineData("*.a.example", "--name")]
+    [InlineData("a --name *.example", "two labels")]
+    [InlineData("a --days 0", "--days")]
+    public Task Bad_input_creates_nothing(string hosts, string reason) =>
+        AssertRefused(reason, $"init --hosts {hosts}");
+
+    [Fact]
+    public async Task Only_one_of_several_inits_succeeds()
+    {
+        var runs = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => Task.Run(() => Try("init --hosts a"))));
+
+        Assert.NotNull(Load("a").Keys.Find(Assert.Single(runs, run => run.ExitCode == 0).Output.Trim()));
+        await AssertRefused("overwrites nothing", "init --hosts b");
+    }
+
+    [Fact]
+    public async Task A_renewal_keeps_the_names_and_a_new_host_gets_the_keys()
+    {
+        var (key, _) = await Run("init --hosts a --name old.example,192.0.2.9 --days 1");
+        var old = Load("a").Credentials.Certificate;
+
+        await Run("host A b --name new.example");
+
+        var renewed = Load("a").Credentials.Certificate;
+        Assert.All(["old.example", "192.0.2.9", "new.example"], name => Assert.True(renewed.MatchesHostname(name)));
+        Assert.NotEqual(old.GetPublicKey(), renewed.GetPublicKey());
+        Assert.InRange((renewed.NotAfter - DateTime.Now).TotalDays, 729, 731);
+        Assert.NotNull(Load("b").Keys.Find(key));
+    }
+
+    [Fact]
+    public async Task A_host_that_cannot_be_written_leaves_the_others_unchanged()
+    {
+        await Run("init --hosts a");
+        await File.WriteAllTextAsync(At("c"), "");
+
+        await AssertRefused(At("c"), "host a b c", ExitCode.Failure);
+    }
+
+    [Fact]
+    public async Task A_certificate_ends_with_its_authority()
+    {
+        await InitYearsAgo(9);
+
+        Assert.Contains("the authority expires", (await Run("host a")).Notes);
+        Assert.Equal(Load("a").Credentials.Authorities[0].NotAfter, Load("a").Credentials.Certificate.NotAfter);
+    }
+
+    [Fact]
+    public async Task An_expired_or_lost_authority_signs_nothing_but_can_be_replaced()
+    {
+        var key = await InitYearsAgo(11);
+        await AssertRefused("valid only from", "host a");
+        File.Delete(At("ca.key"));
+        await AssertRefused("ca.key does not exist", "host a");
+
+        await Run("ca rotate");
+        await Run("host --all");
+
+        Assert.NotNull(Load("a").Keys.Find(key));
+    }
+
+    [Fact]
+    public async Task In_a_rotation_each_step_trusts_the_one_before_and_none_can_be_skipped()
+    {
+        await Run("init --hosts a,b");
+        var old = Load("a").Credentials.Authorities[0];
+
+        await Step("ca rotate");
+        await AssertRefused("under way", "ca rotate");
+        await AssertRefused("host --all", "ca retire");
+        await Step("host --all");
+        await Step("ca retire");
+
+        Assert.NotEqual(old, Assert.Single(Load("b").Credentials.Authorities));
+        Assert.False(File.Exists(At("ca-old.key")));
+
+        async Task Step(string command)
+        {
+            await Tool("cp", "a/ca.pem a/node.pem ..");
+            await Run(command);
+            await Tool("openssl", "verify -x509_strict -trusted ../ca.pem b/node.pem");
+            await Tool("openssl", "verify -x509_strict -trusted b/ca.pem ../node.pem");
+        }
+    }
+
+    private Task<string> InitYearsAgo(int years) =>
+        new HostCommands(new(Root), DateTimeOffset.UtcNow.AddYears(-years), TextWriter.Null).InitAsync(["a"]);
+}

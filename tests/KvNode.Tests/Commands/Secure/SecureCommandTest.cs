@@ -1,0 +1,69 @@
+using System.CommandLine;
+using System.Diagnostics;
+using KvNode.Access;
+using KvNode.Commands;
+
+namespace KvNode.Tests.Commands.Secure;
+
+/// <summary>Runs <c>akka-kv secure</c> in this process, on a folder that does not exist yet.</summary>
+public abstract class SecureCommandTest : IDisposable
+{
+    private readonly string _parent = Directory.CreateTempSubdirectory("kv-secure-").FullName;
+
+    protected string Root => Path.Combine(_parent, "secure");
+
+    public void Dispose() => Directory.Delete(_parent, recursive: true);
+
+    protected string At(string path) => Path.Combine(Root, path);
+
+    /// <summary>Loads a host's folder with all the checks of a starting node.</summary>
+    private protected NodeAccess Load(string host) =>
+        NodeAccess.Load(new AccessSettings { Folder = At(host) }, host, TimeProvider.System)!;
+
+    /// <param name="words">Split at spaces, unlike <paramref name="more"/>.</param>
+    protected async Task<(string Output, string Notes)> Run(string words, params string[] more)
+    {
+        var (code, output, notes) = await Try(words, more);
+        Assert.True(code == 0, notes);
+        return (output.TrimEnd('\n'), notes);
+    }
+
+    protected async Task AssertRefused(string reason, string words, int exitCode = ExitCode.BadUsage)
+    {
+        var before = Snapshot();
+        var (code, output, notes) = await Try(words);
+        Assert.Contains(reason, notes);
+        Assert.Equal((exitCode, ""), (code, output));
+        Assert.Equal(before, Snapshot());
+    }
+
+    protected async Task<(int ExitCode, string Output, string Notes)> Try(string words, params string[] more)
+    {
+        var streams = new InvocationConfiguration
+        {
+            Output = new StringWriter(),
+            Error = new StringWriter(),
+            ProcessTerminationTimeout = null,
+        };
+        var option = words.StartsWith("init", StringComparison.Ordinal) ? "--out" : "--dir";
+        var code = await CommandLine.Parse(["secure", .. words.Split(' '), .. more, option, Root]).InvokeAsync(streams);
+        return (code, $"{streams.Output}", $"{streams.Error}");
+    }
+
+    protected async Task<string> Tool(string program, string arguments)
+    {
+        using var process = Process.Start(
+            new ProcessStartInfo(program, arguments) { WorkingDirectory = Root, RedirectStandardOutput = true })!;
+        var output = await process.StandardOutput.ReadToEndAsync();
+        await process.WaitForExitAsync();
+        Assert.True(process.ExitCode == 0, $"{program} {arguments}: {output}");
+        return output.Trim();
+    }
+
+    /// <summary>Each path, with the content of a file.</summary>
+    protected string[] Snapshot() =>
+    [
+        .. Directory.GetFileSystemEntries(_parent, "*", SearchOption.AllDirectories).Order()
+            .Select(path => File.Exists(path) ? $"{path}\n{File.ReadAllText(path)}" : path),
+    ];
+}
