@@ -31,7 +31,7 @@ ENV MALLOC_ARENA_MAX=2
 # The base image's user "app", by number: Kubernetes cannot check runAsNonRoot against a name.
 USER 1654:1654
 VOLUME /var/lib/akka-kv
-EXPOSE 8080 4053 4054
+EXPOSE 8080 8443 4053 4054
 # Liveness, since some engines replace an unhealthy container, and a node is not ready during a refill.
 HEALTHCHECK --interval=10s --timeout=5s --retries=6 --start-period=24h \
     CMD curl -fsS --noproxy '*' "http://127.0.0.1:${KV_HTTP_PORT:-8080}/health/live" || exit 1

@@ -1,10 +1,13 @@
 # Three nodes on one machine: docker compose -f deploy/compose.yaml up --build --wait
+# KV_SECURE_DIR, the full path of a folder from `akka-kv secure init`, turns on TLS and API keys: docs/containers.md.
 name: akka-kv
 
 x-ring: &ring
   # The founders. A later node gets KV_JOIN instead.
   KV_PEERS: kv1:4053,kv2:4053,kv3:4053
   KV_DEFAULT_FROM: "3"
+  KV_SECURE: ${KV_SECURE_DIR:+/etc/akka-kv/secure}
+  KV_CA: ${KV_SECURE_DIR:+/etc/akka-kv/secure/ca.pem}
 
 x-node: &node
   build:
@@ -25,29 +28,36 @@ x-node: &node
     interval: 5s
     start_period: 5m
 
-# There is no authentication, so the ports are published on loopback only.
+# Each node mounts only its own secure folder, without the authority's key. Without KV_SECURE_DIR that mount is an
+# empty volume, HTTPS takes no fixed port, and anyone who connects has full access: hence loopback only.
 services:
   kv1:
     <<: *node
     environment:
       <<: *ring
       KV_HOST: kv1
-    ports: ["127.0.0.1:8080:8080"]
-    volumes: ["kv1:/var/lib/akka-kv"]
+    ports: ["127.0.0.1:8080:8080", "127.0.0.1:${KV_SECURE_DIR:+8443}:8443"]
+    volumes:
+      - kv1:/var/lib/akka-kv
+      - ${KV_SECURE_DIR:+$KV_SECURE_DIR/kv1:}/etc/akka-kv/secure${KV_SECURE_DIR:+:ro}
   kv2:
     <<: *node
     environment:
       <<: *ring
       KV_HOST: kv2
-    ports: ["127.0.0.1:8081:8080"]
-    volumes: ["kv2:/var/lib/akka-kv"]
+    ports: ["127.0.0.1:8081:8080", "127.0.0.1:${KV_SECURE_DIR:+8444}:8443"]
+    volumes:
+      - kv2:/var/lib/akka-kv
+      - ${KV_SECURE_DIR:+$KV_SECURE_DIR/kv2:}/etc/akka-kv/secure${KV_SECURE_DIR:+:ro}
   kv3:
     <<: *node
     environment:
       <<: *ring
       KV_HOST: kv3
-    ports: ["127.0.0.1:8082:8080"]
-    volumes: ["kv3:/var/lib/akka-kv"]
+    ports: ["127.0.0.1:8082:8080", "127.0.0.1:${KV_SECURE_DIR:+8445}:8443"]
+    volumes:
+      - kv3:/var/lib/akka-kv
+      - ${KV_SECURE_DIR:+$KV_SECURE_DIR/kv3:}/etc/akka-kv/secure${KV_SECURE_DIR:+:ro}
 
 volumes:
   kv1:

@@ -20,10 +20,23 @@ ring:
   # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
   restoreFrom: ""
 
+# Names of Secrets: docs/containers.md. Nodes reload them without a restart.
+secure:
+  # Turns on HTTPS, API keys and TLS between nodes. Holds ca.pem, node.pem, node.key, access.conf and monitor.key.
+  secret: ""
+  # Optional: ca.crt, tls.crt and tls.key, as cert-manager writes them, in place of the first three.
+  tlsSecret: ""
+  # Optional: a ca.crt with the authorities to trust, in place of those above.
+  caSecret: ""
+
+# Admits only this release's pods to the ports between nodes.
+networkPolicy:
+  enabled: false
+
 # HOCON for every node, as "kv.hints.window = 12h". Variables override it, those of the image and the chart too.
 config: ""
 
-# In the form of a pod's specification: for secrets, certificates and backups.
+# In the form of a pod's specification: for passwords and backups.
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
@@ -45,6 +58,8 @@ resources:
 service:
   type: ClusterIP
   port: 8080
+  # With secure.secret. The port above then serves only /health/.
+  httpsPort: 8443
   annotations: {}
 
 # Part of every node's name in the ring, so it cannot change later.

@@ -32,6 +32,45 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{ ternary .Release.IsInstall .Values.ring.bootstrap (eq (toString .Values.ring.bootstrap) "auto") }}
 {{- end -}}
 
+{{/* Empty without access control. After --reuse-values from an older chart, newer values are missing. */}}
+{{- define "akka-kv.secret" -}}
+{{- with .Values.secure -}}
+{{- if and (or .tlsSecret .caSecret) (not .secret) -}}
+{{- fail "secure.tlsSecret and secure.caSecret need secure.secret, which holds the API keys" -}}
+{{- end -}}
+{{- .secret | default "" -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "akka-kv.httpsPort" -}}
+{{ .Values.service.httpsPort | default 8443 }}
+{{- end -}}
+
+{{/* The Secret and its key that hold the trusted authorities. */}}
+{{- define "akka-kv.authorities" -}}
+{{- $other := or .Values.secure.caSecret .Values.secure.tlsSecret -}}
+{{ dict "name" (or $other .Values.secure.secret) "key" (ternary "ca.pem" "ca.crt" (empty $other)) | toJson }}
+{{- end -}}
+
+{{/* Lists each file, so that an authority's key that got into a Secret still reaches no pod. */}}
+{{- define "akka-kv.secureSources" -}}
+{{- $authorities := include "akka-kv.authorities" . | fromJson -}}
+- secret:
+    name: {{ quote .Values.secure.secret }}
+    items: [{key: access.conf, path: access.conf}, {key: monitor.key, path: monitor.key}]
+- secret:
+    name: {{ quote $authorities.name }}
+    items: [{key: {{ $authorities.key }}, path: ca.pem}]
+- secret:
+    {{- with .Values.secure.tlsSecret }}
+    name: {{ quote . }}
+    items: [{key: tls.crt, path: node.pem}, {key: tls.key, path: node.key}]
+    {{- else }}
+    name: {{ quote .Values.secure.secret }}
+    items: [{key: node.pem, path: node.pem}, {key: node.key, path: node.key}]
+    {{- end }}
+{{- end -}}
+
 {{- define "akka-kv.apart" -}}
 topologyKey: {{ .Values.antiAffinity.topologyKey | quote }}
 labelSelector:

@@ -15,8 +15,20 @@ spec:
       {{- include "akka-kv.selector" . | nindent 6 }}
       app.kubernetes.io/component: nodes
   endpoints:
-    - port: http
-      path: /metrics
+    - path: /metrics
+      {{- with include "akka-kv.secret" . }}
+      port: https
+      scheme: https
+      authorization:
+        credentials: {name: {{ quote . }}, key: monitor.key}
+      tlsConfig:
+        # Prometheus connects to a pod's address, which no certificate names.
+        serverName: {{ include "akka-kv.domain" $ }}
+        ca:
+          secret: {{ include "akka-kv.authorities" $ }}
+      {{- else }}
+      port: http
+      {{- end }}
       interval: {{ .Values.serviceMonitor.interval }}
       relabelings:
         # The job that docs/monitoring/kv-rules.yml expects.

@@ -12,6 +12,9 @@ spec:
     {{- include "akka-kv.selector" . | nindent 4 }}
   ports:
     - {name: http, port: {{ .Values.service.port }}, targetPort: http}
+    {{- if include "akka-kv.secret" . }}
+    - {name: https, port: {{ include "akka-kv.httpsPort" . }}, targetPort: https}
+    {{- end }}
 ---
 apiVersion: v1
 kind: Service
@@ -29,5 +32,8 @@ spec:
     {{- include "akka-kv.selector" . | nindent 4 }}
   ports:
     - {name: http, port: 8080}
+    {{- if include "akka-kv.secret" . }}
+    - {name: https, port: 8443}
+    {{- end }}
     - {name: remote, port: 4053, appProtocol: tcp}
     - {name: cluster, port: 4054, appProtocol: tcp}

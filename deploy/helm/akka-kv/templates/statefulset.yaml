@@ -2,6 +2,7 @@
 {{- fail (printf "replicas = %v: must be at least ring.founders = %v, or 0 to stop all nodes" .Values.replicas .Values.ring.founders) }}
 {{- end }}
 {{- $noImage := "set image.repository and image.tag to an image built from deploy/Dockerfile" }}
+{{- $secret := include "akka-kv.secret" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -67,11 +68,22 @@ spec:
               value: $(POD_NAME).{{ include "akka-kv.domain" . }}
             - name: KV_DEFAULT_FROM
               value: {{ .Values.copies | quote }}
+            {{- if $secret }}
+            - {name: KV_SECURE, value: /etc/akka-kv/secure}
+            # For pbm in the pod.
+            - {name: KV_CA, value: /etc/akka-kv/secure/ca.pem}
+            - name: KV_API_KEY
+              valueFrom:
+                secretKeyRef: {name: {{ quote $secret }}, key: monitor.key}
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
           ports:
             - {name: http, containerPort: 8080}
+            {{- if $secret }}
+            - {name: https, containerPort: 8443}
+            {{- end }}
             - {name: remote, containerPort: 4053}
             - {name: cluster, containerPort: 4054}
           # Only readiness depends on peers and refills, and failing it kills nothing.
@@ -97,7 +109,13 @@ spec:
                 command:
                   - sh
                   - -c
-                  - sleep {{ .Values.stop.drainSeconds }}; exec pbm --timeout {{ .Values.stop.quorumSeconds }} kv can-stop --wait
+                  - >-
+                    sleep {{ .Values.stop.drainSeconds }};
+                    {{- /* Unlike the variable, the file follows a change of the Secret. */}}
+                    {{- if $secret }}
+                    export KV_API_KEY=`cat /etc/akka-kv/secure/monitor.key`;
+                    {{- end }}
+                    exec pbm --timeout {{ .Values.stop.quorumSeconds }} kv can-stop --wait
           terminationMessagePolicy: FallbackToLogsOnError
           resources: {{ toJson .Values.resources }}
           securityContext:
@@ -109,6 +127,10 @@ spec:
             - {name: data, mountPath: /var/lib/akka-kv}
             - {name: files, mountPath: /etc/akka-kv/chart, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+            {{- if $secret }}
+            # No subPath: it would never be updated.
+            - {name: secure, mountPath: /etc/akka-kv/secure, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -118,6 +140,14 @@ spec:
             name: {{ include "akka-kv.name" . }}-files
         - name: tmp
           emptyDir: {}
+        {{- if $secret }}
+        - name: secure
+          projected:
+            # 0440. The files belong to root and to the pod's fsGroup.
+            defaultMode: 288
+            sources:
+              {{- include "akka-kv.secureSources" . | nindent 14 }}
+        {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
