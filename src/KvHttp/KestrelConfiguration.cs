@@ -10,7 +10,7 @@ namespace KvHttp;
 
 /// <summary>Maps <see cref="HttpSettings"/> to Kestrel's options.</summary>
 internal sealed class KestrelConfiguration(
-    HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, ConnectionLimit limit,
+    HttpSettings settings, BoundPorts ports, OpenConnections connections, ConnectionLimit limit,
     Func<Exchange> newExchange)
 {
     /// <summary>Unread or unsent bytes at which a connection pauses. By default it reads 1 MiB ahead.</summary>
@@ -27,8 +27,8 @@ internal sealed class KestrelConfiguration(
     public void Configure(KestrelServerOptions options)
     {
         options.AddServerHeader = false;
-        foreach (var socket in sockets)
-            options.Listen(socket.LocalEndPoint!, Configure);
+        foreach (var socket in ports.All)
+            options.Listen(socket.LocalEndPoint!, endPoint => Configure(endPoint, ports.Https.Contains(socket)));
 
         var limits = options.Limits;
         limits.MaxRequestLineSize = settings.MaxRequestLineSize;
@@ -45,11 +45,14 @@ internal sealed class KestrelConfiguration(
             limits.MaxRequestBufferSize = settings.MaxRequestLineSize;
     }
 
-    private void Configure(ListenOptions endPoint)
+    private void Configure(ListenOptions endPoint, bool isHttps)
     {
         endPoint.Protocols = HttpProtocols.Http1;
         endPoint.Use(limit.Release);
         endPoint.Use(connections.Count);
+        // A connection counts during its handshake too. What follows must see the decrypted bytes.
+        if (isHttps)
+            new Tls(settings, settings.Secure!.Access).AddTo(endPoint);
         endPoint.Use(HalfClose.Allow);
         endPoint.Use(Exchange.Each(newExchange));
     }
@@ -75,7 +78,7 @@ internal sealed class KestrelConfiguration(
     }
 
     private Socket BoundTo(EndPoint endPoint) =>
-        sockets.FirstOrDefault(socket => endPoint.Equals(socket.LocalEndPoint))
+        ports.All.FirstOrDefault(socket => endPoint.Equals(socket.LocalEndPoint))
         ?? throw new InvalidOperationException($"no socket was bound to {endPoint}");
 
     private MinDataRate? MinDataRate() => settings.MinDataRate == 0

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using KvHttp.Connections;
 using KvHttp.Logging;
 using KvHttp.Settings;
@@ -9,11 +8,12 @@ using Microsoft.Extensions.Logging;
 
 namespace KvHttp;
 
-/// <summary>The HTTP listener: ASP.NET Core with our routes, and no middleware.</summary>
+/// <summary>The HTTP listener: ASP.NET Core with our routes, and no middleware but access control.</summary>
 public sealed class KvHttpServer : IAsyncDisposable
 {
     private readonly WebApplication _application;
-    private readonly IReadOnlyList<Socket> _sockets;
+    private readonly BoundPorts _ports;
+    private readonly string _allUrls;
     private readonly OpenConnections _connections;
     private readonly HttpSettings _settings;
     private readonly ILogger _log;
@@ -21,18 +21,23 @@ public sealed class KvHttpServer : IAsyncDisposable
     private int _stopped;
 
     private KvHttpServer(
-        WebApplication application, IReadOnlyList<Socket> sockets, OpenConnections connections, HttpSettings settings,
-        ILogger log)
+        WebApplication application, BoundPorts ports, OpenConnections connections, HttpSettings settings, ILogger log)
     {
-        (_application, _sockets, _connections, _settings, _log) = (application, sockets, connections, settings, log);
-        Urls = [.. sockets.Select(socket => $"http://{socket.LocalEndPoint}")];
-        Port = ((IPEndPoint)sockets[0].LocalEndPoint!).Port;
+        (_application, _ports, _connections, _settings, _log) = (application, ports, connections, settings, log);
+        _allUrls = string.Join(", ", ports.All.Select(ports.UrlOf));
+        Urls = [.. (settings.Secure is { Plain: false } ? ports.Https : ports.All).Select(ports.UrlOf)];
+        Port = ((IPEndPoint)ports.Plain[0].LocalEndPoint!).Port;
+        HttpsPort = ports.Https is [var first, ..] ? ((IPEndPoint)first.LocalEndPoint!).Port : 0;
     }
 
-    /// <summary>One for each address, with the port that is really used.</summary>
+    /// <summary>One for each address that serves the API, with the port that is really used; HTTPS first.</summary>
     public IReadOnlyList<string> Urls { get; }
 
+    /// <summary>The plain port.</summary>
     public int Port { get; }
+
+    /// <summary>0 unless the listener is secured.</summary>
+    public int HttpsPort { get; }
 
     /// <summary>The paths of all routes.</summary>
     internal IEnumerable<string> Paths => ((IEndpointRouteBuilder)_application).DataSources
@@ -40,15 +45,20 @@ public sealed class KvHttpServer : IAsyncDisposable
 
     /// <summary>Binds and serves; when the task is done, connections are accepted.</summary>
     /// <exception cref="IOException">The address cannot be bound; the message names it.</exception>
-    public static async Task<KvHttpServer> StartAsync(
-        HttpSettings settings, NodeParts node, ILoggerFactory loggers)
+    public static Task<KvHttpServer> StartAsync(HttpSettings settings, NodeParts node, ILoggerFactory loggers) =>
+        StartAsync(settings, node, loggers, mapMore: null);
+
+    internal static async Task<KvHttpServer> StartAsync(
+        HttpSettings settings, NodeParts node, ILoggerFactory loggers, Action<Routes>? mapMore)
     {
         var log = loggers.CreateLogger<KvHttpServer>();
-        var sockets = BindSockets(settings, log);
+        var ports = BoundPorts.Bind(settings, log);
         var connections = new OpenConnections();
-        var application = ListenerHost.Build(settings, sockets, connections, node, loggers);
-        var server = new KvHttpServer(application, sockets, connections, settings, log);
-        new Routes(application, settings, log).Map(node, server._stopping.Token);
+        var application = ListenerHost.Build(settings, ports, connections, node, loggers);
+        var server = new KvHttpServer(application, ports, connections, settings, log);
+        var routes = new Routes(application, settings, log);
+        routes.Map(node, server.HttpsPort, server._stopping.Token);
+        mapMore?.Invoke(routes);
         try
         {
             await application.StartAsync();
@@ -56,11 +66,11 @@ public sealed class KvHttpServer : IAsyncDisposable
         catch
         {
             await application.DisposeAsync();
-            sockets.ForEach(socket => socket.Dispose());
+            ports.Dispose();
             throw;
         }
 
-        HttpLog.Listening(log, string.Join(", ", server.Urls));
+        HttpLog.Listening(log, server._allUrls);
         return server;
     }
 
@@ -75,15 +85,14 @@ public sealed class KvHttpServer : IAsyncDisposable
             return;
         using var deadline = new CancellationTokenSource(timeout, _settings.TimeProvider);
         // Stopping Kestrel would release the port too, but would close idle connections at once.
-        foreach (var socket in _sockets)
-            socket.Dispose();
+        _ports.Dispose();
         await EndConnectionsAsync(timeout < _settings.IdleStopTimeout ? timeout : _settings.IdleStopTimeout);
         await _application.StopAsync(deadline.Token);
         await _application.DisposeAsync();
         if (deadline.IsCancellationRequested)
-            HttpLog.StoppedInFlight(_log, string.Join(", ", Urls), timeout);
+            HttpLog.StoppedInFlight(_log, _allUrls, timeout);
         else
-            HttpLog.Stopped(_log, string.Join(", ", Urls));
+            HttpLog.Stopped(_log, _allUrls);
     }
 
     private async Task EndConnectionsAsync(TimeSpan patience)
@@ -101,16 +110,4 @@ public sealed class KvHttpServer : IAsyncDisposable
     }
 
     public async ValueTask DisposeAsync() => await StopAsync(TimeSpan.Zero);
-
-    private static List<Socket> BindSockets(HttpSettings settings, ILogger log)
-    {
-        try
-        {
-            return ListenSockets.Bind(settings.Host, settings.Port, log);
-        }
-        catch (SocketException error)
-        {
-            throw new IOException($"cannot listen for HTTP on {settings.Host}:{settings.Port}: {error.Message}", error);
-        }
-    }
 }

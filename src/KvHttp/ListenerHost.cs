@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
-using System.Net.Sockets;
+using KvHttp.Access;
 using KvHttp.Connections;
 using KvHttp.Logging;
 using KvHttp.Metrics;
@@ -27,13 +27,13 @@ internal static class ListenerHost
     /// own configuration.
     /// </summary>
     public static WebApplication Build(
-        HttpSettings settings, IReadOnlyList<Socket> sockets, OpenConnections connections, NodeParts node,
-        ILoggerFactory loggers)
+        HttpSettings settings, BoundPorts ports, OpenConnections connections, NodeParts node, ILoggerFactory loggers)
     {
         var meter = new RequestMeter(settings.TimeProvider, node.Traffic, node.Meter);
-        var limit = new ConnectionLimit(settings, node.Meter, loggers.CreateLogger<KvHttpServer>());
+        var log = loggers.CreateLogger<KvHttpServer>();
+        var limit = new ConnectionLimit(settings, node.Meter, log);
         var kestrel = new KestrelConfiguration(
-            settings, sockets, connections, limit, () => new Exchange(settings, meter, connections));
+            settings, ports, connections, limit, () => new Exchange(settings, meter, connections));
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore();
         builder.Services
@@ -48,19 +48,24 @@ internal static class ListenerHost
             // KvHttpServer.StopAsync passes its own deadline.
             .Configure<HostOptions>(options => options.ShutdownTimeout = Timeout.InfiniteTimeSpan)
             .AddSingleton<IHostLifetime, NodeLifetime>()
-            .AddSingleton<ILoggerFactory>(new HostLoggers(loggers))
+            .AddSingleton<ILoggerFactory>(new HostLoggers(loggers, hidesInput: settings.Secure is not null))
             .AddSingleton<DiagnosticSource>(new RefusedByKestrel(settings))
             .AddSingleton(services => ReaderOf(node.Meter, services.GetRequiredService<IMeterFactory>()));
+        // Every node has the same metrics, secured or not.
+        var refusals = new AccessRefusals(settings, node.Meter, log);
+        if (settings.Secure is { } secure)
+            builder.Services.AddRoles(secure, refusals);
         return builder.Build();
     }
 
     /// <summary>
-    /// Selects this node's meters and the runtime's, since a process may run several nodes. Skips the hosting and
-    /// routing meters: <see cref="RequestMeter"/> measures requests instead.
+    /// Selects this node's meters and the runtime's, since a process may run several nodes. Skips those that would
+    /// record each request: <see cref="RequestMeter"/> measures requests instead.
     /// </summary>
     private static MeterReader ReaderOf(Meter node, IMeterFactory host) => new(meter =>
         meter == node
         || meter.Name == "System.Runtime"
         || (meter.Scope == host
-            && meter.Name is not ("Microsoft.AspNetCore.Hosting" or "Microsoft.AspNetCore.Routing")));
+            && meter.Name is not ("Microsoft.AspNetCore.Hosting" or "Microsoft.AspNetCore.Routing"
+                or "Microsoft.AspNetCore.Authentication" or "Microsoft.AspNetCore.Authorization")));
 }

@@ -1,3 +1,4 @@
+using KvHttp.Access;
 using KvHttp.Batches;
 using KvHttp.Load;
 using KvHttp.Metrics;
@@ -7,6 +8,7 @@ using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
 using KvHttp.Watches;
+using KvMessages.Access;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
@@ -19,45 +21,59 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 {
     private readonly RequestRunner _runner = new(settings, log);
 
-    public void Map(NodeParts node, CancellationToken stopping)
+    public void Map(NodeParts node, int httpsPort, CancellationToken stopping)
     {
+        application.UseRouting();
+        var grants = settings.Secure is { } secure ? UseAccessControl(secure, httpsPort) : GrantCheck.AllowAll;
         var (gate, discards) = (new EntityGate(settings, node.Front, log), new DiscardPace(settings));
-        var entity = new EntityRoute(settings, gate, node.Memory, discards, node.QueueResponse);
-        var batch = new BatchRoute(settings, gate, node.Memory, discards, node.Meter, log);
-        var range = new RangeRoute(settings, node.Front, node.Memory, log);
-        var keys = new KeysRoute(settings, node.Front, node.Memory, log);
-        var admin = new AdminRoute(settings, node.Reporter, node.Health, log);
-        var watch = new WatchRoute(settings, node.Front, node.Memory, log, stopping);
+        var entity = new EntityRoute(settings, grants, gate, node.Memory, discards, node.QueueResponse);
+        var batch = new BatchRoute(settings, grants, gate, node.Memory, discards, node.Meter, log);
+        var range = new RangeRoute(settings, grants, node.Front, node.Memory, log);
+        var keys = new KeysRoute(settings, grants, node.Front, node.Memory, log);
+        var admin = new AdminRoute(settings, grants, node.Reporter, node.Health, log);
+        var watch = new WatchRoute(settings, grants, node.Front, node.Memory, log, stopping);
         var health = new HealthRoute(settings, node.Health);
         var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());
         var limited = LimitOfClients();
 
-        application.UseRouting();
-        Map("/v0/entity", RoutePolicies.PlainOrChunked(limited(entity.HandleAsync)));
-        Map("/v0/batch", RoutePolicies.PlainOrChunked(limited(batch.HandleAsync)));
-        Map("/v0/entities", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(range.HandleAsync))));
-        Map("/v0/keys", RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(keys.HandleAsync))));
-        Map(ServerEvents.Route, RoutePolicies.PlainOrChunked(limited(RoutePolicies.GetOrHead(watch.HandleAsync))));
-        Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync));
-        Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync));
-        Map("/health/live", RoutePolicies.GetOrHead(health.LiveAsync));
-        Map("/health/ready", RoutePolicies.GetOrHead(health.ReadyAsync));
-        Map("/metrics", RoutePolicies.GetOrHead(metrics.HandleAsync));
+        MapStore("/v0/entity", entity.HandleAsync).Require(Role.Read);
+        MapStore("/v0/batch", batch.HandleAsync).Require(Role.Read);
+        MapStore("/v0/entities", RoutePolicies.GetOrHead(range.HandleAsync)).Require(Role.Read);
+        MapStore("/v0/keys", RoutePolicies.GetOrHead(keys.HandleAsync)).Require(Role.Read);
+        MapStore(ServerEvents.Route, RoutePolicies.GetOrHead(watch.HandleAsync)).Require(Role.Read);
+        Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync)).Require(Role.Monitor);
+        Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync)).Require(Role.Read);
+        Map("/health/live", RoutePolicies.GetOrHead(health.LiveAsync)).AllowAnonymous();
+        Map("/health/ready", RoutePolicies.GetOrHead(health.ReadyAsync)).AllowAnonymous();
+        Map("/metrics", RoutePolicies.GetOrHead(metrics.HandleAsync)).Require(Role.Monitor);
         foreach (var (path, file) in WebFiles.Load())
-            Map(path, RoutePolicies.GetOrHead(file.HandleAsync));
+            Map(path, RoutePolicies.GetOrHead(file.HandleAsync)).AllowAnonymous();
         // A fallback route would be a candidate for every path, and allocate for each request.
         application.Run(RefuseAsync);
+
+        IEndpointConventionBuilder MapStore(string path, Func<HttpContext, ValueTask> route) =>
+            Map(path, RoutePolicies.PlainOrChunked(limited(route)));
     }
 
     /// <summary>
     /// Maps the exact path only: routing would also match <c>/V0/Entity</c> and <c>/v0/entity/</c>. The short circuit
-    /// skips the rest of the middleware pipeline.
+    /// skips the rest of the middleware pipeline, access control included. A route that states no role needs admin.
     /// </summary>
-    private void Map(string path, Func<HttpContext, ValueTask> route) => application
-        .Map(path, context => context.Request.Path.Value == path
+    public IEndpointConventionBuilder Map(string path, Func<HttpContext, ValueTask> route)
+    {
+        var endpoint = application.Map(path, context => context.Request.Path.Value == path
             ? _runner.RunAsync(context, path, route)
-            : RefuseAsync(context))
-        .ShortCircuit();
+            : RefuseAsync(context));
+        return settings.Secure is null ? endpoint.ShortCircuit() : endpoint;
+    }
+
+    private GrantCheck UseAccessControl(SecureSettings secure, int httpsPort)
+    {
+        application.UseRoles(secure, httpsPort);
+        application.UseEndpoints(_ => { });
+        return new GrantCheck(
+            secure, application.Services.GetRequiredService<AccessRefusals>(), application.Lifetime.ApplicationStopped);
+    }
 
     private Task RefuseAsync(HttpContext context) => _runner.RunAsync(context, path: null, static context =>
     {

@@ -2,14 +2,19 @@ using System.Diagnostics.Metrics;
 using System.Net;
 using Akka.Actor;
 using KvHttp.Settings;
+using KvHttp.Tests.Access;
 using KvHttp.Traffic;
 using KvMessages.Client;
+using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Tests;
 
 /// <summary>A real Kestrel on a free port in front of a scripted actor.</summary>
 internal sealed class Listener : IAsyncDisposable
 {
+    /// <summary>Repeats the tests of plain HTTP over TLS.</summary>
+    private static readonly bool AlwaysTls = Environment.GetEnvironmentVariable("KV_TEST_TLS") == "1";
+
     private readonly ActorSystem _system;
 
     private Listener(
@@ -41,12 +46,15 @@ internal sealed class Listener : IAsyncDisposable
     public static HttpSettings Settings { get; } = new() { NodesInRing = () => 3 };
 
     public static async Task<Listener> StartAsync(
-        HttpSettings? settings = null, Func<NodeParts, NodeParts>? adapt = null)
+        HttpSettings? settings = null, Func<NodeParts, NodeParts>? adapt = null, LogLevel level = LogLevel.Warning,
+        Action<Routes>? mapMore = null)
     {
         var (front, reporter) = (new ScriptedFront(), new ScriptedReporter());
-        var (health, log) = (new FakeHealth(), new RecordingLog());
+        var (health, log) = (new FakeHealth(), new RecordingLog(level));
         var system = ActorSystem.Create("http");
         settings ??= Settings;
+        if (AlwaysTls && settings.Secure is null)
+            settings = settings with { Secure = new(new FakeAccess()) { Plain = true, Enforce = false } };
         var node = new NodeParts
         {
             Front = system.ActorOf(front.Props, "front"),
@@ -56,11 +64,26 @@ internal sealed class Listener : IAsyncDisposable
             Meter = new Meter("node"),
         };
         node = adapt?.Invoke(node) ?? node;
-        var server = await KvHttpServer.StartAsync(settings, node, log);
+        var server = await KvHttpServer.StartAsync(settings, node, log, mapMore);
         return new Listener(system, server, front, reporter, health, log) { Node = node };
     }
 
-    public Task<RawClient> ConnectAsync(IPAddress? address = null) => RawClient.ConnectAsync(Port, address);
+    /// <summary>With TLS, if the listener is secured.</summary>
+    public async Task<RawClient> ConnectAsync(IPAddress? address = null)
+    {
+        if (Server.HttpsPort == 0)
+            return await RawClient.ConnectAsync(Port, address);
+        var client = await RawClient.ConnectAsync(Server.HttpsPort, address);
+        await client.StartTlsAsync(FakeAccess.ClientOptions());
+        return client;
+    }
+
+    public async Task<RawResponse> SendPlainAsync(string method, string target, params string[] headers)
+    {
+        using var client = await RawClient.ConnectAsync(Port);
+        await client.SendAsync(Request(method, target, null, headers));
+        return await client.ReadAsync();
+    }
 
     /// <summary>One request on a connection of its own.</summary>
     /// <param name="headers">Header lines, without line endings.</param>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
 
@@ -11,9 +12,12 @@ internal sealed class RawClient : IDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly Socket _socket;
+    private Stream _stream;
     private byte[] _pending = [];
 
-    private RawClient(Socket socket) => _socket = socket;
+    private RawClient(Socket socket) => (_socket, _stream) = (socket, new NetworkStream(socket));
+
+    public SslStream? Tls => _stream as SslStream;
 
     public static async Task<RawClient> ConnectAsync(int port, IPAddress? address = null)
     {
@@ -31,10 +35,22 @@ internal sealed class RawClient : IDisposable
         }
     }
 
+    public async Task StartTlsAsync(SslClientAuthenticationOptions options)
+    {
+        _stream = new SslStream(_stream);
+        await Tls!.AuthenticateAsClientAsync(options).WaitAsync(Patience);
+    }
+
     public Task SendAsync(string text) => SendAsync(Encoding.Latin1.GetBytes(text));
 
     public async Task SendAsync(ReadOnlyMemory<byte> bytes)
     {
+        if (Tls is { } tls)
+        {
+            await tls.WriteAsync(bytes);
+            return;
+        }
+
         while (!bytes.IsEmpty)
             bytes = bytes[await _socket.SendAsync(bytes)..];
     }
@@ -104,7 +120,11 @@ internal sealed class RawClient : IDisposable
         return Encoding.Latin1.GetString(_pending);
     }
 
-    public void Dispose() => _socket.Dispose();
+    public void Dispose()
+    {
+        _socket.Dispose();
+        _stream.Dispose();
+    }
 
     private async Task<byte[]> TakeThroughAsync(string mark)
     {
@@ -145,12 +165,12 @@ internal sealed class RawClient : IDisposable
         using var deadline = new CancellationTokenSource(Patience);
         try
         {
-            var count = await _socket.ReceiveAsync(buffer, deadline.Token);
+            var count = await _stream.ReadAsync(buffer, deadline.Token);
             _pending = [.. _pending, .. buffer.AsSpan(0, count)];
             return count > 0;
         }
-        catch (SocketException error) when (
-            error.SocketErrorCode is SocketError.ConnectionReset or SocketError.Shutdown)
+        catch (IOException error) when ((error.InnerException as SocketException)?.SocketErrorCode
+            is SocketError.ConnectionReset or SocketError.Shutdown)
         {
             return false;
         }

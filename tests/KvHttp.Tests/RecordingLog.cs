@@ -3,13 +3,13 @@ using Microsoft.Extensions.Logging.Testing;
 
 namespace KvHttp.Tests;
 
-/// <summary>Keeps what is logged at warning or above, by anyone.</summary>
+/// <summary>Keeps what is logged by anyone; by default, warnings and above.</summary>
 internal sealed class RecordingLog : LoggerFactory
 {
     private readonly FakeLogCollector _collector = new();
 
-    public RecordingLog()
-        : base([], new LoggerFilterOptions { MinLevel = LogLevel.Warning }) =>
+    public RecordingLog(LogLevel level = LogLevel.Warning)
+        : base([], new LoggerFilterOptions { MinLevel = level }) =>
         AddProvider(new FakeLoggerProvider(_collector));
 
     public IEnumerable<string> Lines =>

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Text;
 using System.Text.Json;
+using KvHttp.Access;
 using KvHttp.Load;
 using KvHttp.Requests;
 using KvHttp.Responses;
@@ -24,6 +25,7 @@ internal sealed class BatchRoute
     private const int FlushSize = 16 * 1024;
 
     private readonly HttpSettings _settings;
+    private readonly GrantCheck _grants;
     private readonly EntityGate _gate;
     private readonly MemoryBudget _budget;
     private readonly DiscardPace _discards;
@@ -35,9 +37,10 @@ internal sealed class BatchRoute
     private long _operations;
 
     public BatchRoute(
-        HttpSettings settings, EntityGate gate, MemoryBudget budget, DiscardPace discards, Meter meter, ILogger log)
+        HttpSettings settings, GrantCheck grants, EntityGate gate, MemoryBudget budget, DiscardPace discards,
+        Meter meter, ILogger log)
     {
-        (_settings, _gate, _budget, _discards, _log) = (settings, gate, budget, discards, log);
+        (_settings, _grants, _gate, _budget, _discards, _log) = (settings, grants, gate, budget, discards, log);
         _check = new BatchCheck(settings);
         _bodies = new BodyReader(settings, budget, _check.MaxBodySize, _check.TooLarge);
         _open = new Admission(settings.Batch.MaxOpen);
@@ -71,10 +74,23 @@ internal sealed class BatchRoute
         }
         else if (new BatchParser(_settings, common).Parse(body, charset, out var operations) is { } malformed)
             await context.RefuseAsync(malformed);
+        else if (CheckGrants(context, operations) is { } refusal)
+            await context.RefuseAsync(refusal);
         else if (await TryRunAsync(Exchange.Of(context), operations, memory) is { } results)
             await SendAsync(context, results, memory.ResultSize);
         else
             await context.RefuseAsync(_full);
+    }
+
+    private ProblemDocument? CheckGrants(HttpContext context, IReadOnlyList<BatchOperation> operations)
+    {
+        for (var i = 0; i < operations.Count; i++)
+        {
+            if (_grants.Check(context, operations[i].Options.Key, operations[i].Options.IsWrite) is { } refusal)
+                return refusal.WithDetail($"no operation was run: {refusal.Detail}") with { Operation = i };
+        }
+
+        return null;
     }
 
     /// <returns>Null when too many batches are open.</returns>

@@ -29,6 +29,11 @@ internal static partial class HttpLog
     [LoggerMessage(1045, LogLevel.Warning, "Closed a watch of {Client}, which did not read its events for {Timeout}")]
     public static partial void WatchCutOff(ILogger log, string client, TimeSpan timeout);
 
+    [LoggerMessage(1051, LogLevel.Information,
+        "A request for {Route} from {Client} (API key: {KeyName}) failed the access check: {Reason}; {Count} so far")]
+    public static partial void AccessCheckFailed(
+        ILogger log, string route, string client, string keyName, string reason, long count);
+
     [LoggerMessage(1011, LogLevel.Debug, "{Method} {Path} is malformed: {Reason}")]
     public static partial void BadRequest(ILogger log, string method, string path, string reason);
 

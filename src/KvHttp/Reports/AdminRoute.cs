@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Akka.Actor;
+using KvHttp.Access;
 using KvHttp.Logging;
 using KvHttp.Queries;
 using KvHttp.Responses;
@@ -15,7 +16,8 @@ namespace KvHttp.Reports;
 /// <c>/v0/cluster</c> and <c>/v0/replicas</c>: the nodes' status reports, and each replica's entry for a key.
 /// </summary>
 /// <param name="reporter">Answers an <see cref="AdminRequest"/>.</param>
-internal sealed class AdminRoute(HttpSettings settings, IActorRef reporter, INodeHealth health, ILogger log)
+internal sealed class AdminRoute(
+    HttpSettings settings, GrantCheck grants, IActorRef reporter, INodeHealth health, ILogger log)
 {
     /// <summary>The reporter replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
@@ -28,8 +30,10 @@ internal sealed class AdminRoute(HttpSettings settings, IActorRef reporter, INod
     {
         if (!health.Reports)
             return RefuseAsync(context);
-        return EntityQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed
-            ? context.RefuseAsync(Problems.BadParameter(malformed))
+        if (EntityQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed)
+            return context.RefuseAsync(Problems.BadParameter(malformed));
+        return grants.Check(context, query.Key, writes: false) is { } refusal
+            ? context.RefuseAsync(refusal)
             : AnswerAsync(context, new InspectKey(query.Key), AdminJson.Default.KeyReport);
     }
 

@@ -17,9 +17,6 @@ internal sealed class RequestMeter
     /// <summary>Status codes, boxed once so that tagging does not allocate.</summary>
     private static readonly object[] Statuses = [.. Enumerable.Range(0, 600).Select(status => (object)status)];
 
-    /// <summary>The listener serves plain HTTP only.</summary>
-    private static readonly KeyValuePair<string, object?> Scheme = new("url.scheme", "http");
-
     private static readonly string[] OperationNames =
         [.. Enum.GetNames<Operation>().Select(name => name.ToLowerInvariant())];
 
@@ -110,7 +107,7 @@ internal sealed class RequestMeter
         [
             new("http.request.method", MethodOf(context.Request)),
             new("http.response.status_code", Statuses[context.Response.StatusCode % Statuses.Length]),
-            Scheme, default, default,
+            new("url.scheme", context.Request.Scheme), default, default,
         ];
         var count = 3;
         if (exchange.Route is { } route)

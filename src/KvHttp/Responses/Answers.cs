@@ -46,6 +46,8 @@ internal static class Answers
         if (ServerEvents.MustCarry(context.Request, problem))
             return ServerEvents.RefuseAsync(context, problem);
         var headers = context.Response.Headers;
+        if (problem.Status == 401)
+            headers.WWWAuthenticate = "Bearer";
         if (problem.Allow is not null)
             headers.Allow = problem.Allow;
         if (problem.AcceptEncoding is not null)

@@ -15,6 +15,17 @@ internal static class Problems
     public static readonly ProblemDocument NotFound = new(
         Kind + "not-found", "Not Found", 404, "none of the replicas that answered has a value for this key");
 
+    public static readonly ProblemDocument Unauthorized = new(
+        Kind + "unauthorized", "Unauthorized", 401,
+        "the API key is missing or unknown: send it in the header Authorization: Bearer KEY");
+
+    public static ProblemDocument Forbidden(string detail) => new(Kind + "forbidden", "Forbidden", 403, detail);
+
+    /// <summary>No redirect: a client that followed it would go on sending its API key in the clear first.</summary>
+    public static ProblemDocument HttpsRequired(int port) => new(
+        Kind + "https-required", "HTTPS Required", 403,
+        $"this port serves only /health/live and /health/ready: use HTTPS on port {port}");
+
     public static ProblemDocument BadParameter(ParameterError error) =>
         new(Kind + "bad-parameter", "Bad Parameter", 400, error.Detail) { Parameter = error.Parameter };
 

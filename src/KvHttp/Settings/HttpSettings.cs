@@ -12,6 +12,9 @@ public sealed record HttpSettings
     /// <summary>TCP port; 0 = a free one, the same on every address of the host.</summary>
     public int Port { get; init; }
 
+    /// <summary>Null = plain HTTP, open to everyone.</summary>
+    public SecureSettings? Secure { get; init; }
+
     /// <summary>Longest value, in bytes.</summary>
     public int MaxValueSize { get; init; } = 1 << 20;
 

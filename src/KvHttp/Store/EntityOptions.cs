@@ -14,6 +14,8 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="ClientRequest.Condition"/>
     public Condition? Condition { get; init; }
 
+    public bool IsWrite => Operation != Operation.Get;
+
     /// <summary>Besides a PUT's value, each replica's message or journal event holds a copy.</summary>
     public int Copies => 1 + Quorum.From;
 

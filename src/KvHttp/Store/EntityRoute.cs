@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using KvHttp.Access;
 using KvHttp.Load;
 using KvHttp.Requests;
 using KvHttp.Responses;
@@ -16,7 +17,7 @@ namespace KvHttp.Store;
 /// </summary>
 /// <param name="queue">Queues the writing of a response.</param>
 internal sealed class EntityRoute(
-    HttpSettings settings, EntityGate gate, MemoryBudget memory, DiscardPace discards,
+    HttpSettings settings, GrantCheck grants, EntityGate gate, MemoryBudget memory, DiscardPace discards,
     Action<IThreadPoolWorkItem> queue)
 {
     private readonly TimeProvider _time = settings.TimeProvider;
@@ -24,9 +25,10 @@ internal sealed class EntityRoute(
     private readonly BodyReader _bodies =
         new(settings, memory, settings.MaxValueSize, Problems.TooLarge(settings.MaxValueSize));
 
-    public ValueTask HandleAsync(HttpContext context) => _check.Check(context, out var options) is { } problem
-        ? context.RefuseAsync(problem)
-        : AnswerAsync(context, options);
+    public ValueTask HandleAsync(HttpContext context) =>
+        (_check.Check(context, out var options) ?? grants.Check(context, options.Key, options.IsWrite)) is { } problem
+            ? context.RefuseAsync(problem)
+            : AnswerAsync(context, options);
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions options)
@@ -35,6 +37,8 @@ internal sealed class EntityRoute(
         var (value, problem) = options.Operation == Operation.Put
             ? await _bodies.ReadAsync(context.Request, lease, options.Copies)
             : new BodyReader.Body([]);
+        // A slow upload must not outlast its API key.
+        problem ??= grants.Check(context, options.Key, options.IsWrite);
         if (problem is not null)
         {
             lease.Resize(0);

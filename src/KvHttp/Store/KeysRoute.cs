@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Text.Json;
 using Akka.Actor;
+using KvHttp.Access;
 using KvHttp.Load;
 using KvHttp.Queries;
 using KvHttp.Responses;
@@ -16,7 +17,8 @@ namespace KvHttp.Store;
 /// <c>/v0/keys</c>: one page of a prefix, read as a range over the cluster. The page is complete before its first byte
 /// is sent, so every failure has a status, and a slow client keeps no range open.
 /// </summary>
-internal sealed class KeysRoute(HttpSettings settings, IActorRef front, MemoryBudget memory, ILogger log)
+internal sealed class KeysRoute(
+    HttpSettings settings, GrantCheck grants, IActorRef front, MemoryBudget memory, ILogger log)
 {
     private readonly ChunkReader _chunks = new(settings, front, log);
 
@@ -24,6 +26,8 @@ internal sealed class KeysRoute(HttpSettings settings, IActorRef front, MemoryBu
     {
         if (KeysQuery.Parse(context.Request.QueryString.Value, settings.MaxListingLimit, out var query) is { } error)
             return context.RefuseAsync(Problems.BadParameter(error));
+        if (grants.Check(context, caller => caller.MayRead(query.Prefix)) is { } refusal)
+            return context.RefuseAsync(refusal);
         var nodes = settings.NodesInRing();
         if (nodes < 1)
             return context.RefuseAsync(Problems.NotReady("the node does not know its ring yet", settings.RetryAfter));

@@ -1,12 +1,15 @@
 using System.Net.Sockets;
 using Akka.Actor;
+using KvHttp.Access;
 using KvHttp.Logging;
 using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
+using KvMessages.Access;
 using KvMessages.Client;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Store;
@@ -16,7 +19,8 @@ namespace KvHttp.Store;
 /// sent, so a slow client holds one chunk in memory. Any failure after the response has started aborts the connection,
 /// so that a partial range never looks complete.
 /// </summary>
-internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryBudget memory, ILogger log)
+internal sealed class RangeRoute(
+    HttpSettings settings, GrantCheck grants, IActorRef front, MemoryBudget memory, ILogger log)
 {
     private readonly RangeCheck _check = new(settings);
     private readonly ChunkReader _chunks = new(settings, front, log);
@@ -25,12 +29,18 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryB
     {
         if (_check.Check(context, out var request, out var form) is { } problem)
             return context.RefuseAsync(problem);
+        if (grants.Check(context, MayRead(request!)) is { } refusal)
+            return context.RefuseAsync(refusal);
         var status = ReadConditions.Evaluate(context.Request.Headers, tag: null, modified: null);
         return status == 200 ? AnswerAsync(context, request!, form) : EntityReply.WriteUnmet(context, status);
     }
 
+    private static Func<ApiKey, bool> MayRead(RangeEntities range) => caller => caller.MayRead(range.Start, range.End);
+
     private async ValueTask AnswerAsync(HttpContext context, RangeEntities request, RangeForm form)
     {
+        using var permit = grants.Follow(context, MayRead(request));
+        await using var cutOff = permit?.Revoked.Register(context.Abort) ?? default;
         using var lease = memory.Lease();
         request = request with { Memory = lease };
         var reply = await _chunks.FirstAsync(request, settings.MaxValueSize);
@@ -127,7 +137,9 @@ internal sealed class RangeRoute(HttpSettings settings, IActorRef front, MemoryB
         {
             var flushed = await context.Response.BodyWriter.FlushAsync(patience.Token);
             patience.CancelAfter(Timeout.InfiniteTimeSpan);
-            if (!flushed.IsCompleted && !context.RequestAborted.IsCancellationRequested)
+            // Under TLS a flush succeeds even after the socket has failed.
+            var isConnected = context.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket.Connected;
+            if (isConnected && !flushed.IsCompleted && !context.RequestAborted.IsCancellationRequested)
                 return true;
             HttpLog.ClientGone(log, context.Request.Method, context.Request.Path.Value!, "it does not take the range");
         }

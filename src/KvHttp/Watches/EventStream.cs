@@ -48,6 +48,13 @@ internal sealed class EventStream(
     /// <returns>Whom to ask for more; null when the stream is over.</returns>
     private async Task<IActorRef?> SendAsync(ClientReply? reply)
     {
+        if (watch.Refusal is { } refusal)
+        {
+            ServerEvents.WriteEnd(context, refusal);
+            await TryFlushAsync();
+            return null;
+        }
+
         if (reply is not WatchEvents batch)
         {
             if (reply is not null)

@@ -1,6 +1,8 @@
 using Akka.Actor;
+using KvHttp.Access;
 using KvHttp.Load;
 using KvHttp.Logging;
+using KvHttp.Responses;
 using KvHttp.Settings;
 using KvMessages.Client;
 using Microsoft.AspNetCore.Http;
@@ -11,7 +13,7 @@ namespace KvHttp.Watches;
 /// <summary>A request's handle on its watch in the node. Disposing it ends the watch and returns its memory.</summary>
 /// <param name="interruptions">Each of them ends the wait for a reply.</param>
 internal sealed class OpenWatch(
-    WatchRequest request, IActorRef front, MemoryBudget memory, HttpSettings settings, ILogger log,
+    WatchRequest request, IActorRef front, MemoryBudget memory, HttpSettings settings, ILogger log, ReadPermit? permit,
     params CancellationToken[] interruptions) : IDisposable
 {
     public const string Stopping = "the node is stopping; reconnect to any node";
@@ -20,9 +22,12 @@ internal sealed class OpenWatch(
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _interrupt =
-        CancellationTokenSource.CreateLinkedTokenSource(interruptions);
+        CancellationTokenSource.CreateLinkedTokenSource([.. interruptions, permit?.Revoked ?? default]);
 
     public WatchRequest Request { get; } = request with { Memory = memory.Lease() };
+
+    /// <summary>Set when the caller has lost its access, which is an interruption too.</summary>
+    public ProblemDocument? Refusal => permit?.Refusal;
 
     /// <returns>Null if interrupted.</returns>
     public Task<ClientReply?> FirstAsync(TimeSpan within) => AskAsync(front, Request, within);

@@ -1,10 +1,13 @@
 using Akka.Actor;
+using KvHttp.Access;
 using KvHttp.Load;
 using KvHttp.Queries;
 using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
+using KvMessages;
+using KvMessages.Access;
 using KvMessages.Client;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
@@ -16,7 +19,8 @@ namespace KvHttp.Watches;
 /// <see cref="LoadGate"/>, which would mistake their waiting for overload.
 /// </summary>
 internal sealed class WatchRoute(
-    HttpSettings settings, IActorRef front, MemoryBudget memory, ILogger log, CancellationToken stopping)
+    HttpSettings settings, GrantCheck grants, IActorRef front, MemoryBudget memory, ILogger log,
+    CancellationToken stopping)
 {
     private static readonly ParameterError BadSeen =
         new("seen", "seen must be the version that you have (its ETag: 16 hexadecimal digits), or none");
@@ -26,7 +30,9 @@ internal sealed class WatchRoute(
 
     public async ValueTask HandleAsync(HttpContext context)
     {
-        if ((Check(context.Request, out var query, out var seen) ?? Admit()) is { } problem)
+        var problem = Check(context.Request, out var query, out var seen)
+            ?? grants.Check(context, MayRead(query.Key)) ?? Admit();
+        if (problem is not null)
         {
             await context.RefuseAsync(problem);
             return;
@@ -34,13 +40,17 @@ internal sealed class WatchRoute(
 
         try
         {
-            await (query.IsStream ? StreamAsync(context, query) : PollAsync(context, query, seen));
+            using var permit = grants.Follow(context, MayRead(query.Key));
+            await (query.IsStream ? StreamAsync(context, query, permit) : PollAsync(context, query, seen, permit));
         }
         finally
         {
             _connections.Leave();
         }
     }
+
+    /// <summary>A key and a prefix of the same text need the same grant. A resume token selects no keys.</summary>
+    private static Func<ApiKey, bool> MayRead(Key? watched) => caller => caller.MayRead(KeyPrefix.Of(watched));
 
     private ProblemDocument? Check(HttpRequest request, out WatchQuery query, out Version? seen)
     {
@@ -65,18 +75,25 @@ internal sealed class WatchRoute(
             settings.RetryAfter, isWrite: false);
     }
 
-    private async Task PollAsync(HttpContext context, WatchQuery query, Version? seen)
+    private async Task PollAsync(HttpContext context, WatchQuery query, Version? seen, ReadPermit? permit)
     {
         var poll = new WatchKey(query.Key!, seen, query.Wait ?? settings.DefaultWatchWait, settings.WatchTimeout);
         // A client that has closed its side has most likely gone. But it may still read, so it gets a true answer.
-        if (!await TryAnswerAsync(context, poll, Exchange.Of(context).Slot.InputClosed))
-            await TryAnswerAsync(context, poll with { Wait = TimeSpan.Zero }, CancellationToken.None);
+        if (!await TryAnswerAsync(context, poll, permit, Exchange.Of(context).Slot.InputClosed))
+            await TryAnswerAsync(context, poll with { Wait = TimeSpan.Zero }, permit, CancellationToken.None);
     }
 
-    private async Task<bool> TryAnswerAsync(HttpContext context, WatchKey poll, CancellationToken giveUp)
+    private async Task<bool> TryAnswerAsync(
+        HttpContext context, WatchKey poll, ReadPermit? permit, CancellationToken giveUp)
     {
-        using var watch = new OpenWatch(poll, front, memory, settings, log, stopping, giveUp);
+        using var watch = new OpenWatch(poll, front, memory, settings, log, permit, stopping, giveUp);
         var reply = await watch.FirstAsync(poll.Wait + poll.Timeout);
+        if (watch.Refusal is { } refusal)
+        {
+            await context.RefuseAsync(refusal);
+            return true;
+        }
+
         if (reply is null && !stopping.IsCancellationRequested)
             return false;
         if (reply is null or Unchanged)
@@ -92,12 +109,12 @@ internal sealed class WatchRoute(
         return true;
     }
 
-    private async Task StreamAsync(HttpContext context, WatchQuery query)
+    private async Task StreamAsync(HttpContext context, WatchQuery query, ReadPermit? permit)
     {
         // EventSource keeps its URL when it reconnects, so the header has the newer token.
         var resume = ServerEvents.LastId(context.Request) ?? query.Resume;
         using var watch = new OpenWatch(
-            new WatchPrefix(query.Key, resume, settings.WatchTimeout), front, memory, settings, log, stopping,
+            new WatchPrefix(query.Key, resume, settings.WatchTimeout), front, memory, settings, log, permit, stopping,
             Exchange.Of(context).Slot.InputClosed);
         await new EventStream(context, watch, query, settings, log, stopping).RunAsync();
     }

@@ -34,6 +34,9 @@ internal static class CommandLine
     private static readonly Option<string> Data =
         new("--data") { Description = "folder for all that is stored [default: ./data]" };
     private static readonly Option<int?> HttpPort = new("--http-port") { Description = "port of HTTP [default: 8080]" };
+
+    private static readonly Option<int?> HttpsPort =
+        new("--https-port") { Description = "port of HTTPS, with --secure [default: 8443]" };
     private static readonly Option<int?> RemotePort =
         new("--remote-port") { Description = "port of remoting [default: 4053]" };
 
@@ -117,7 +120,7 @@ internal static class CommandLine
     {
         var command = new Command("run", "Runs one node")
         {
-            Config, Set, Host, HttpPort, RemotePort, PbmPort, Data, Peers, Join, Restore, Stdin,
+            Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Restore, Stdin,
             BindHost, BindPort, ClusterPort, ClusterBindPort, SecureFiles,
         };
         command.SetAction(parsed => RunCommand.RunAsync(
@@ -132,7 +135,7 @@ internal static class CommandLine
     {
         var command = new Command("local", "Runs a cluster on this machine, one process a node; ports count upwards")
         {
-            Nodes, Config, Set, Host, HttpPort, RemotePort, PbmPort, Data,
+            Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data,
         };
         command.SetAction(parsed => LocalCommand.RunAsync(
             parsed.GetValue(Nodes),
@@ -161,6 +164,8 @@ internal static class CommandLine
             yield return $"kv.node.host={ConfigLayers.Quote(host)}";
         if (parsed.GetValue(HttpPort) is { } httpPort)
             yield return $"kv.http.port={httpPort}";
+        if (parsed.GetValue(HttpsPort) is { } httpsPort)
+            yield return $"kv.http.https-port={httpsPort}";
         if (parsed.GetValue(RemotePort) is { } remotePort)
             yield return $"kv.node.remote-port={remotePort}";
         if (parsed.GetValue(BindHost) is { } bindHost)

@@ -5,6 +5,7 @@ using KvHttp;
 using KvHttp.Front;
 using KvHttp.Settings;
 using KvHttp.Traffic;
+using KvNode.Access;
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Lifecycle;
@@ -75,9 +76,9 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
 
     /// <summary>The URL to advertise: a wildcard address is replaced by the node's host.</summary>
     private string UrlOf(KvHttpServer server) =>
-        IPAddress.TryParse(new Uri(server.Urls[0]).IdnHost, out var address)
+        new Uri(server.Urls[0]) is var bound && IPAddress.TryParse(bound.IdnHost, out var address)
         && (address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any))
-            ? $"http://{settings.Host}:{server.Port}"
+            ? $"{bound.Scheme}://{settings.Host}:{bound.Port}"
             : server.Urls[0];
 
     private (int Regular, int Spare) ConnectionsWithin(DescriptorBudget budget, ListenerSettings http)
@@ -111,6 +112,14 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         };
     }
 
+    private SecureSettings? Secure() => !settings.Access.IsOn ? null : new SecureSettings(
+        NodeAccess.Of(node.System) ?? throw new InvalidOperationException("the secure folder was not loaded"))
+    {
+        HttpsPort = settings.Http.HttpsPort,
+        Plain = settings.Access.Plain,
+        Enforce = settings.Access.Enforce,
+    };
+
     private HttpSettings ServerSettings()
     {
         var http = WithinMemory(settings.Http, settings.Memory);
@@ -123,6 +132,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             DefaultTimeout = settings.Replication.Deadline,
             Host = http.Host,
             Port = http.Port,
+            Secure = Secure(),
             MaxValueSize = http.MaxValueSize,
             Batch = http.Batch,
             MaxTimeout = http.MaxTimeout,

@@ -23,6 +23,9 @@ public sealed record ListenerSettings
 
     public required int Port { get; init; }
 
+    /// <summary>Used only by a secured node.</summary>
+    internal int HttpsPort { get; init; } = 8443;
+
     public required int MaxValueSize { get; init; }
 
     public required TimeSpan MaxTimeout { get; init; }
@@ -66,6 +69,7 @@ public sealed record ListenerSettings
         Enabled = reader.Switch("kv.http.enabled"),
         Host = HostOf(reader),
         Port = reader.Number("kv.http.port", 0, ushort.MaxValue),
+        HttpsPort = reader.Number("kv.http.https-port", 0, ushort.MaxValue),
         MaxValueSize = reader.Size("kv.http.max-value-size", 1, FrameSize.LargestContent),
         MaxTimeout = reader.Duration("kv.http.max-timeout", AMillisecond),
         MaxInFlight = reader.Number("kv.http.max-in-flight", 1, int.MaxValue),

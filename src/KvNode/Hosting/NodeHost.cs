@@ -33,6 +33,9 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>The listener's port, 0 without one.</summary>
     public int HttpPort => _http?.Port ?? 0;
 
+    /// <summary>0 without a listener, or unless the node is secured.</summary>
+    public int HttpsPort => _http?.HttpsPort ?? 0;
+
     internal ActorSystem System { get; }
 
     internal NodeStatus Status { get; }

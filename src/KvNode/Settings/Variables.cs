@@ -21,6 +21,7 @@ internal static class Variables
         ["KV_JOIN"] = "kv.ring.join",
         ["KV_HTTP_HOST"] = "kv.http.host",
         ["KV_HTTP_PORT"] = "kv.http.port",
+        ["KV_HTTPS_PORT"] = "kv.http.https-port",
         ["KV_DEFAULT_FROM"] = "kv.replication.default-from",
         ["KV_ALLOWED_ORIGINS"] = "kv.http.allowed-origins",
         ["KV_DURABILITY"] = "kv.storage.durability",

@@ -8,7 +8,8 @@ namespace KvHttp.Tests.OpenApi;
 /// <summary>The description of the API is true, and complete.</summary>
 public sealed class OpenApiTests
 {
-    private static readonly string[] Headers = ["ETag", "Last-Modified", "Kv-Acks", "Retry-After", "Accept-Encoding"];
+    private static readonly string[] Headers =
+        ["ETag", "Last-Modified", "Kv-Acks", "Retry-After", "Accept-Encoding", "WWW-Authenticate"];
 
     public static IEnumerable<object[]> Answers => ApiDescription.Answers
         .Where(answer => answer.Status != "default")

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvHttp.Settings;
+using KvHttp.Tests.Access;
 using KvMessages.Admin;
 using KvMessages.Client;
 
@@ -10,6 +11,8 @@ internal static class Provocation
 {
     public static async Task<RawResponse> ProvokeAsync(string method, string path, string status, string problem)
     {
+        if (problem is "unauthorized" or "forbidden" or "https-required")
+            return await ProvokeRefusalAsync(method, path, problem);
         if (path == "/v0/batch")
             return await BatchProvocation.ProvokeAsync(SettingsFor(problem), problem);
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
@@ -51,7 +54,15 @@ internal static class Provocation
         return await client.ReadAsync();
     }
 
-    private static object Report(AdminRequest request) => request is InspectKey inspect
+    private static async Task<RawResponse> ProvokeRefusalAsync(string method, string path, string problem)
+    {
+        await using var listener = await Listener.StartAsync(new FakeAccess().Settings);
+        return problem == "https-required"
+            ? await listener.SendPlainAsync(method, path)
+            : await listener.SendAsync(method, path, null, FakeAccess.As(problem == "forbidden" ? "idle" : "unknown"));
+    }
+
+    public static object Report(AdminRequest request) => request is InspectKey inspect
         ? new KeyReport(inspect.Key.ToString(), inspect.Key.Partition, [])
         : new ClusterReport("a:1", 0, new RingReport("01", "02", []), []);
 

@@ -1,0 +1,88 @@
+using System.Diagnostics.Metrics;
+using KvHttp.Load;
+using KvHttp.Logging;
+using KvHttp.Requests;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Routing;
+using Microsoft.Extensions.Logging;
+
+namespace KvHttp.Access;
+
+/// <summary>Counts and logs the requests that fail an access check, and answers those that reach no route.</summary>
+internal sealed class AccessRefusals
+{
+    private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(1);
+
+    private readonly HttpSettings _settings;
+    private readonly ILogger _log;
+    private readonly DiscardPace _discards;
+    private readonly Lock _lock = new();
+
+    private readonly Dictionary<string, long> _counts =
+        new() { ["unauthorized"] = 0, ["forbidden"] = 0, ["https-required"] = 0 };
+
+    private long? _loggedAt;
+
+    public AccessRefusals(HttpSettings settings, Meter meter, ILogger log)
+    {
+        (_settings, _log, _discards) = (settings, log, new DiscardPace(settings));
+        meter.CreateObservableCounter(
+            "kv.access.refusals", Counts, "{request}", "HTTP requests that failed an access check, by reason.");
+    }
+
+    /// <summary>Counts a request once, although it may fail several checks while they are not enforced.</summary>
+    public void Count(HttpContext context, ProblemDocument problem)
+    {
+        if (!context.Items.TryAdd(this, null))
+            return;
+        var reason = problem.Type[(problem.Type.LastIndexOf(':') + 1)..];
+        long total;
+        lock (_lock)
+        {
+            _counts[reason]++;
+            if (_loggedAt is { } last && _settings.TimeProvider.GetElapsedTime(last) < LogInterval)
+                return;
+            (_loggedAt, total) = (_settings.TimeProvider.GetTimestamp(), _counts.Values.Sum());
+        }
+
+        HttpLog.AccessCheckFailed(
+            _log, RouteOf(context) ?? "an unknown path", $"{context.Connection.RemoteIpAddress}",
+            (context.User as Caller)?.Key.Name ?? "unknown", reason, total);
+    }
+
+    /// <summary>
+    /// Answers without reading the body. Kestrel discards it afterwards, since some clients read only when they have
+    /// sent it all, but no more than a valid request could have. A spare connection displaces no client for this.
+    /// </summary>
+    public async Task TurnAwayAsync(HttpContext context, ProblemDocument problem)
+    {
+        var exchange = Exchange.Of(context);
+        exchange.Begin(context, RouteOf(context));
+        Count(context, problem);
+        var maxBody = Math.Max(_settings.MaxValueSize, _settings.Batch.MaxBodySize);
+        context.Features.GetRequiredFeature<IHttpMaxRequestBodySizeFeature>().MaxRequestBodySize = maxBody;
+        var request = context.Request;
+        var mayBeLonger = request.ContentLength > maxBody || request.Headers.TransferEncoding.Count > 0;
+        if (mayBeLonger || exchange.Slot.IsSpare || !request.Path.HasValue)
+        {
+            context.CloseAfterwards();
+            await context.RefuseAsync(problem);
+        }
+        else
+            await _discards.RefuseAsync(context, problem);
+    }
+
+    private static string? RouteOf(HttpContext context) =>
+        (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText is { } path && path == context.Request.Path.Value
+            ? path
+            : null;
+
+    private Measurement<long>[] Counts()
+    {
+        lock (_lock)
+            return [.. _counts.Select(count => new Measurement<long>(count.Value, [new("reason", count.Key)]))];
+    }
+}

@@ -1,0 +1,106 @@
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvMessages;
+using KvMessages.Access;
+using Microsoft.AspNetCore.Http;
+
+namespace KvHttp.Access;
+
+/// <summary>
+/// Compares the keys of a request with its caller's prefixes. Routes pass what they have parsed and will serve, so no
+/// second reading of the request can differ. Each check returns null, or why the request is refused.
+/// </summary>
+internal sealed class GrantCheck
+{
+    private const string NoRead = "the API key may not read this key";
+    private const string NoWrite = "the API key may not write this key";
+    private const string OutsidePrefix = "the requested keys must all lie within one prefix of the API key";
+    private const int MaxNamedPrefixes = 8;
+
+    private readonly (SecureSettings Settings, AccessRefusals Refusals)? _secured;
+    private readonly Lock _lock = new();
+    private readonly HashSet<ReadPermit> _permits = [];
+
+    public GrantCheck(SecureSettings settings, AccessRefusals refusals, CancellationToken stopped)
+    {
+        _secured = (settings, refusals);
+        settings.Access.Changed += ReviewPermits;
+        stopped.Register(() => settings.Access.Changed -= ReviewPermits);
+    }
+
+    private GrantCheck()
+    {
+    }
+
+    /// <summary>For a listener without access control.</summary>
+    public static GrantCheck AllowAll { get; } = new();
+
+    public ProblemDocument? Check(HttpContext context, Key key, bool writes) => _secured is null ? null
+        : writes ? Check(context, key, static (caller, key) => caller.MayWrite(key), NoWrite)
+        : Check(context, key, static (caller, key) => caller.MayRead(key), NoRead);
+
+    public ProblemDocument? Check(HttpContext context, Func<ApiKey, bool> mayRead) =>
+        Check(context, mayRead, static (caller, mayRead) => mayRead(caller), OutsidePrefix);
+
+    /// <summary>Repeats a passed check whenever the API keys change, until the result is disposed.</summary>
+    /// <returns>Null if access is not enforced.</returns>
+    public ReadPermit? Follow(HttpContext context, Func<ApiKey, bool> mayRead)
+    {
+        if (_secured is not ({ Enforce: true, Access: var access }, _))
+            return null;
+        var header = ApiKeyHandler.HeaderOf(context);
+        var permit = new ReadPermit(CheckAgain, Release);
+        lock (_lock)
+        {
+            _permits.Add(permit);
+            permit.Review();
+        }
+
+        return permit;
+
+        ProblemDocument? CheckAgain() => access.Keys.FindBearer(header) is not { } caller ? Problems.Unauthorized
+            : mayRead(caller) ? null : Forbidden(OutsidePrefix, caller);
+    }
+
+    private ProblemDocument? Check<T>(HttpContext context, T wanted, Func<ApiKey, T, bool> isGranted, string reason)
+    {
+        if (_secured is not var (settings, refusals))
+            return null;
+        var caller = CallerIn(settings.Access.Keys, context);
+        if (caller is not null && isGranted(caller, wanted))
+            return null;
+        var problem = caller is null ? Problems.Unauthorized : Forbidden(reason, caller);
+        refusals.Count(context, problem);
+        return settings.Enforce ? problem : null;
+    }
+
+    /// <summary>Tells the caller its own grants, and nothing about the store.</summary>
+    private static ProblemDocument Forbidden(string reason, ApiKey caller) => Problems.Forbidden(
+        $"{reason}; it may read {Listed([.. caller.Read.Union(caller.Write)])} and write {Listed(caller.Write)}");
+
+    private static string Listed(IReadOnlyList<KeyPrefix> prefixes) => prefixes.Count == 0 ? "nothing"
+        : prefixes.Contains(KeyPrefix.Empty) ? "everything"
+        : string.Join(", ", prefixes.Take(MaxNamedPrefixes).Select(prefix => $"\"{prefix}\""))
+            + (prefixes.Count > MaxNamedPrefixes ? ", ..." : "");
+
+    /// <summary>The table may have changed while the body arrived.</summary>
+    private static ApiKey? CallerIn(ApiKeyTable table, HttpContext context) =>
+        context.User is Caller caller && caller.Table == table
+            ? caller.Key
+            : table.FindBearer(ApiKeyHandler.HeaderOf(context));
+
+    private void ReviewPermits()
+    {
+        lock (_lock)
+        {
+            foreach (var permit in _permits)
+                permit.Review();
+        }
+    }
+
+    private void Release(ReadPermit permit)
+    {
+        lock (_lock)
+            _permits.Remove(permit);
+    }
+}

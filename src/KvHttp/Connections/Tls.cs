@@ -1,0 +1,71 @@
+using System.Net.Security;
+using System.Security.Authentication;
+using KvHttp.Settings;
+using KvMessages.Access;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
+using Microsoft.AspNetCore.Server.Kestrel.Https;
+
+namespace KvHttp.Connections;
+
+/// <summary>Wraps an endpoint's connections in TLS, with the certificate that is current at each handshake.</summary>
+internal sealed class Tls(HttpSettings settings, IServerAccess access)
+{
+    public void AddTo(ListenOptions endPoint)
+    {
+        endPoint.Use(BeforeHandshake);
+        endPoint.UseHttps(new TlsHandshakeCallbackOptions
+        {
+            HandshakeTimeout = settings.HeadersTimeout,
+            OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions
+            {
+                ServerCertificateContext = access.Certificate,
+                EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
+                // Without ALPN, clients use HTTP/1.x. With it, one that offers only http/1.0 would be turned away.
+                ApplicationProtocols = [],
+            }),
+        });
+        endPoint.Use(AfterHandshake);
+    }
+
+    /// <summary>Kestrel's handshake ignores a request to close, so a silent client would delay a stop.</summary>
+    private static ConnectionDelegate BeforeHandshake(ConnectionDelegate next) => async connection =>
+    {
+        var lifetime = connection.Features.GetRequiredFeature<IConnectionLifetimeNotificationFeature>();
+        await using var abort = lifetime.ConnectionClosedRequested.Register(connection.Abort);
+        connection.Features.Set(new Handshake(abort));
+        await next(connection);
+    };
+
+    private ConnectionDelegate AfterHandshake(ConnectionDelegate next) => async connection =>
+    {
+        await connection.Features.GetRequiredFeature<Handshake>().AbortOnClose.DisposeAsync();
+        await next(connection);
+        await NotifyCloseAsync(connection);
+    };
+
+    /// <summary>
+    /// Kestrel sends no close_notify, without which a body that ends with the connection counts as cut off (RFC 9112,
+    /// 9.8). An aborted connection has lost its socket by now, so its client gets none.
+    /// </summary>
+    private async Task NotifyCloseAsync(ConnectionContext connection)
+    {
+        using var patience = new CancellationTokenSource(settings.MinDataRateGrace, settings.TimeProvider);
+        await using var abort = patience.Token.Register(connection.Abort);
+        try
+        {
+            await connection.Transport.Output.CompleteAsync();
+            await connection.Features.GetRequiredFeature<ISslStreamFeature>().SslStream.ShutdownAsync();
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException)
+        {
+            // The client has gone, or has broken the TLS session.
+        }
+    }
+
+    private sealed record Handshake(CancellationTokenRegistration AbortOnClose);
+}

@@ -1,0 +1,16 @@
+using KvMessages.Access;
+
+namespace KvHttp.Settings;
+
+/// <summary>Turns on HTTPS and API keys.</summary>
+public sealed record SecureSettings(IServerAccess Access)
+{
+    /// <summary>0 = a free port.</summary>
+    public int HttpsPort { get; init; }
+
+    /// <summary>The plain port serves every route, not just health. It requires API keys too.</summary>
+    public bool Plain { get; init; }
+
+    /// <summary>False counts the requests that lack a key or a role, but serves them.</summary>
+    public bool Enforce { get; init; } = true;
+}
