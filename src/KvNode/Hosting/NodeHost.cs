@@ -63,7 +63,7 @@ public sealed class NodeHost : IAsyncDisposable
     {
         var access = NodeAccess.Load(settings.Access, settings.Host, time);
         var storage = NodeStorage.Open(settings);
-        var system = CreateSystem(settings, loggers, storage, access);
+        var system = CreateSystem(settings, loggers, storage, access, time);
         try
         {
             return await NodeStop.Of(system).GuardAsync(
@@ -82,7 +82,7 @@ public sealed class NodeHost : IAsyncDisposable
     public async ValueTask DisposeAsync() => await StopAsync();
 
     private static ActorSystem CreateSystem(
-        NodeSettings settings, ILoggerFactory loggers, INodeStorage storage, NodeAccess? access)
+        NodeSettings settings, ILoggerFactory loggers, INodeStorage storage, NodeAccess? access, TimeProvider time)
     {
         try
         {
@@ -90,7 +90,8 @@ public sealed class NodeHost : IAsyncDisposable
             if (AkkaLayer.JournalOfCustomStorage(settings) is { } journal)
                 JournalFile.Prepare(journal, settings.Storage.Fsync);
             var schema = (storage as FolderStorage)?.SchemaLock;
-            var setup = JournalSetup.AddTo(RemotingStartup.SetupOf(config), config, settings.Storage.Fsync, schema);
+            var remoting = RemotingStartup.SetupOf(config, RemotingStartup.TlsOf(config, access, time));
+            var setup = JournalSetup.AddTo(remoting, config, settings.Storage.Fsync, schema);
             var system = ActorSystem.Create("kv", access is null ? setup : setup.And(access));
             _ = NodeStop.Of(system);
             system.RegisterOnTermination(storage.Dispose);

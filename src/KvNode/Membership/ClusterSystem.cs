@@ -5,6 +5,7 @@ using Akka.Remote;
 using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Remoting;
+using KvNode.Remoting.Tls;
 using KvNode.Settings;
 
 namespace KvNode.Membership;
@@ -75,7 +76,8 @@ internal sealed class ClusterSystem
               }
             }
             """);
-        var system = ActorSystem.Create("kv-cluster", RemotingStartup.SetupOf(own.WithFallback(akka)));
+        var setup = RemotingStartup.SetupOf(own.WithFallback(akka), PeerTls.Of(node.System));
+        var system = ActorSystem.Create("kv-cluster", setup);
         LogTarget.Set(system, node.Loggers);
         system.RegisterOnTermination(ended);
         return new ClusterSystem(system, node.Remoting.Address);

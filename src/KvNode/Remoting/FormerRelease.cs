@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using Akka.Event;
 using KvNode.Remoting.Sockets;
+using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting;
 
@@ -34,8 +35,8 @@ internal sealed class FormerRelease(PeerTls? tls, TimeSpan patience, TimeProvide
         try
         {
             var addresses = await _names.ResolveAsync(uri.DnsSafeHost, limit.Token);
-            var dialed = await _dialer.DialAsync(uri.DnsSafeHost, addresses, uri.Port, limit.Token);
-            await using var connection = dialed.Stream;
+            await using var dialed = await _dialer.DialAsync(uri.DnsSafeHost, addresses, uri.Port, limit.Token);
+            var connection = dialed.Stream;
             await connection.WriteAsync(Question, limit.Token);
             var answer = new byte[LengthBytes + 2];
             await connection.ReadExactlyAsync(answer, limit.Token);

@@ -2,6 +2,7 @@ using System.Net;
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Remoting.Sockets;
+using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting;
 
@@ -12,7 +13,7 @@ namespace KvNode.Remoting;
 /// <param name="system">The name of the nodes' actor system.</param>
 internal sealed class NodeFinder(string system, PeerTls? tls, NameResolver names, TimeSpan limit, ILoggingAdapter log)
 {
-    private readonly Dialer _dialer = new(tls?.ForAnyHost(), log);
+    private readonly Dialer _dialer = new(tls, log, isAnyNode: true);
 
     /// <summary>Not this node's name: an earlier release would drop its connection with this node for ours.</summary>
     private readonly Address _caller = new(SocketTransport.SchemeOf(tls), system, "joining.invalid", 1);
@@ -39,8 +40,8 @@ internal sealed class NodeFinder(string system, PeerTls? tls, NameResolver names
         var endpoint = new IPEndPoint(address, contact.Port).ToString();
         try
         {
-            var dialed = await _dialer.DialAsync(contact.DnsSafeHost, [address], contact.Port, cancellation);
-            await using var stream = dialed.Stream;
+            await using var dialed = await _dialer.DialAsync(contact.DnsSafeHost, [address], contact.Port, cancellation);
+            var stream = dialed.Stream;
             // No node is this target, so each answers with its name and closes.
             await Handshake.WriteAsync(stream, Handshake.WithTarget(Handshake.From(_caller), "?"), cancellation);
             return Handshake.Parse(await Handshake.ReadAsync(stream, cancellation)) is { } answer

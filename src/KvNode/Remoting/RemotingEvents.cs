@@ -21,4 +21,17 @@ internal static class RemotingEvents
 
     [LogEvent(2153, "limit", "address")]
     public const string TooManyPending = "more than {0} connections to {1} have sent no handshake; closing the oldest";
+
+    [LogEvent(2161, "host", "reason")]
+    public const string TlsMismatch = "no connection with {0}: {1}";
+
+    [LogEvent(2162, "host", "reason")]
+    public const string TlsHandshakeFailed = "the TLS handshake with {0} failed: {1}";
+
+    [LogEvent(2163, "host")]
+    public const string SessionRenewed = "checked the certificate of {0} again, since an authority was removed";
+
+    [LogEvent(2164, "host", "milliseconds")]
+    public const string AuthorityWithdrawn =
+        "closing a connection with {0}: its authority was removed, and it presented no other certificate in {1} ms";
 }

@@ -2,7 +2,9 @@ using System.Net;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
+using KvNode.Access;
 using KvNode.Remoting.Sockets;
+using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting;
 
@@ -11,26 +13,46 @@ namespace KvNode.Remoting;
 /// </summary>
 internal static class RemotingStartup
 {
-    private const string TransportClass = "akka.remote.dot-netty.tcp.transport-class";
-    private const string EnableSsl = "akka.remote.dot-netty.tcp.enable-ssl";
-
     /// <summary>Long enough for a busy peer to answer, since a takeover cannot be undone.</summary>
     private static readonly TimeSpan TakeoverPatience = TimeSpan.FromSeconds(5);
 
-    /// <param name="akka">The configuration of the new actor system.</param>
-    /// <exception cref="ConfigurationException">The certificate cannot be used.</exception>
-    public static ActorSystemSetup SetupOf(Config akka)
+    /// <param name="access">Null without <c>--secure</c>.</param>
+    /// <returns>
+    /// Null without TLS, or when the certificate is in a store or folder instead of a file. Akka.NET then loads it and
+    /// validates peers by its own settings.
+    /// </returns>
+    /// <exception cref="ConfigurationException">The certificate cannot be used, or keys conflict.</exception>
+    public static PeerTls? TlsOf(Config config, NodeAccess? access, TimeProvider time)
     {
-        var tls = PeerTls.Of(akka);
-        // Keep Akka.NET's transport for certificates that only it can load.
-        if (akka.GetString(TransportClass, "").Length == 0 && (tls is not null || !akka.GetBoolean(EnableSsl, false)))
+        var names = PeerNames.Of(config);
+        if (access is { Settings.PeerTls: true })
+            return new PeerTls(TrustOf(config, access, names));
+        var hasFile = config.GetBoolean(TlsKeys.EnableSsl) && File.Exists(config.GetString(TlsKeys.Path, ""));
+        if (!names.IsEmpty && (!hasFile || config.GetBoolean(TlsKeys.SuppressValidation)))
         {
-            akka = ConfigurationFactory.ParseString($"{TransportClass} = \"{SocketTransport.ClassName}\"")
+            throw new ConfigurationException(
+                $"{PeerNames.Key} would have no effect: it needs --secure with kv.access.peer-tls = on, "
+                + "or tls.conf with a certificate file and without suppress-validation");
+        }
+
+        return hasFile ? new PeerTls(new MachineTrust(config, time.GetUtcNow())) : null;
+    }
+
+    /// <param name="akka">The configuration of the new actor system.</param>
+    public static ActorSystemSetup SetupOf(Config akka, PeerTls? tls)
+    {
+        // Keep Akka.NET's transport for certificates that only it can load.
+        if (akka.GetString(TlsKeys.TransportClass, "").Length == 0
+            && (tls is not null || !akka.GetBoolean(TlsKeys.EnableSsl)))
+        {
+            akka = ConfigurationFactory.ParseString($"{TlsKeys.TransportClass} = \"{SocketTransport.ClassName}\"")
                 .WithFallback(akka);
         }
 
         var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(akka));
-        return tls is null ? setup : setup.And(tls.Setup);
+        if (tls?.Trust is MachineTrust machine)
+            setup = setup.And(machine.Setup);
+        return tls is null ? setup : setup.And(tls);
     }
 
     /// <summary>
@@ -57,7 +79,7 @@ internal static class RemotingStartup
     {
         var config = system.Settings.Config;
         return UsesSockets(config)
-            ? new FormerRelease(PeerTls.Of(config), patience, time).RunsAtAsync
+            ? new FormerRelease(PeerTls.Of(system), patience, time).RunsAtAsync
             : static _ => Task.FromResult(false);
     }
 
@@ -65,13 +87,27 @@ internal static class RemotingStartup
     public static NodeFinder? FinderOf(ActorSystem system, TimeSpan limit)
     {
         var config = system.Settings.Config;
-        var tls = PeerTls.Of(config);
-        if (!UsesSockets(config) || (tls is null && config.GetBoolean(EnableSsl, false)))
+        var tls = PeerTls.Of(system);
+        if (!UsesSockets(config) || (tls is null && config.GetBoolean(TlsKeys.EnableSsl)))
             return null;
         var log = Akka.Event.Logging.GetLogger(system, typeof(NodeFinder));
         return new NodeFinder(system.Name, tls, new NameResolver(Dns.GetHostAddresses, log), limit, log);
     }
 
-    private static bool UsesSockets(Config config) => config.GetString(TransportClass, "") is var transport
+    private static FolderTrust TrustOf(Config config, NodeAccess access, PeerNames names)
+    {
+        if (TlsKeys.ConflictWithSecure(config, SocketTransport.ClassName) is { } key)
+        {
+            throw new ConfigurationException(
+                $"{key} conflicts with --secure, which sets up TLS between the nodes itself. Remove the key, "
+                + "or set kv.access.peer-tls = off to keep your own set-up, such as tls.conf");
+        }
+
+        return names.Allow(access.Credentials.Certificate)
+            ? new FolderTrust(() => access.Credentials, names)
+            : throw new ConfigurationException($"{PeerNames.Key} allows no name of this node's own certificate");
+    }
+
+    private static bool UsesSockets(Config config) => config.GetString(TlsKeys.TransportClass, "") is var transport
         && (transport == SocketTransport.ClassName || transport.StartsWith("Akka.Remote.", StringComparison.Ordinal));
 }

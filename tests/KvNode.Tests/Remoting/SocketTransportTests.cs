@@ -218,7 +218,7 @@ public sealed class SocketTransportTests : ActorTest
         ConfigurationFactory.ParseString(
             $"hostname = 127.0.0.1, port = 0, maximum-frame-size = {MaxFrame}b, connection-timeout = 60s, "
             + "reader-threads = 1, max-pending-handshakes = 4"),
-        host => host == "two.test" ? [OtherLoopback, IPAddress.Loopback] : [IPAddress.Loopback]);
+        host => host == "two.test" ? [OtherLoopback, IPAddress.Loopback] : [IPAddress.Loopback], tls: null);
 
     private async Task<AssociationHandle> Dial(Address address, int? port = null)
     {

@@ -2,13 +2,15 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Akka.Event;
+using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>Opens a connection to one of a name's addresses.</summary>
 /// <param name="tls">Null when the nodes do not encrypt.</param>
 /// <param name="log">Logs a refused certificate.</param>
-internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log)
+/// <param name="isAnyNode">Any node may answer, so its certificate need not name the dialled host.</param>
+internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log, bool isAnyNode = false)
 {
     /// <summary>The head start that an address gets before the next one is tried too.</summary>
     public static readonly TimeSpan AttemptDelay = TimeSpan.FromMilliseconds(250);
@@ -21,6 +23,8 @@ internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log)
     /// <returns>Fails as the last attempt did; see <see cref="IsFailure"/>.</returns>
     public async Task<Dialed> DialAsync(string host, IPAddress[] addresses, int port, CancellationToken cancellation)
     {
+        if (!isAnyNode)
+            tls?.Trust.Expect(host);
         using var race = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var (untried, attempts) = (new Queue<IPAddress>(addresses), new List<Task<Dialed>>());
         while (true)
@@ -45,7 +49,7 @@ internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log)
     {
         await ((Task)loser).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (loser.IsCompletedSuccessfully)
-            await (await loser).Stream.DisposeAsync();
+            await (await loser).DisposeAsync();
     }
 
     private async Task<Dialed> ConnectAsync(string host, IPAddress address, int port, CancellationToken cancellation)
@@ -56,10 +60,10 @@ internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log)
             if (address.AddressFamily == AddressFamily.InterNetworkV6 && !Socket.OSSupportsIPv6)
                 throw new SocketException((int)SocketError.AddressFamilyNotSupported);
             await socket.ConnectAsync(address, port, cancellation);
-            Stream stream = new NetworkStream(socket, ownsSocket: true);
-            if (tls is not null)
-                stream = await tls.AuthenticateAsync(stream, host, log, cancellation);
-            return new Dialed(address, socket, stream);
+            socket.NoDelay = true;
+            var stream = new NetworkStream(socket, ownsSocket: true);
+            var encrypted = tls is null ? null : await tls.ConnectAsync(stream, host, isAnyNode, log, cancellation);
+            return new Dialed(address, stream, encrypted);
         }
         catch
         {
@@ -68,6 +72,11 @@ internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log)
         }
     }
 
-    /// <param name="Stream">Owns the socket.</param>
-    internal sealed record Dialed(IPAddress Address, Socket Socket, Stream Stream);
+    /// <param name="Network">Owns the socket.</param>
+    internal sealed record Dialed(IPAddress Address, NetworkStream Network, TlsConnection? Tls) : IAsyncDisposable
+    {
+        public Stream Stream => Tls?.Stream ?? Network;
+
+        public ValueTask DisposeAsync() => Tls?.DisposeAsync() ?? Network.DisposeAsync();
+    }
 }

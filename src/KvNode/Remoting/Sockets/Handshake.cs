@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using Akka.Actor;
 using Google.Protobuf;
+using KvNode.Remoting.Tls;
 using KvNode.Ring;
 
 namespace KvNode.Remoting.Sockets;
@@ -22,6 +23,8 @@ internal sealed record Handshake(string System, string Node, string Target)
     private const int OriginField = 1;
     private const int SystemField = 1, HostField = 2, PortField = 3, ProtocolField = 4;
     private const int Associate = 1;
+
+    public string Host => Node[..Node.LastIndexOf(':')];
 
     public string Sender => $"{System}@{Node}";
 
@@ -70,7 +73,7 @@ internal sealed record Handshake(string System, string Node, string Target)
         await stream.ReadExactlyAsync(prefix, cancellation);
         var length = BinaryPrimitives.ReadInt32LittleEndian(prefix);
         if (length is < 0 or > FrameSize.Overhead)
-            throw new IOException("the port speaks another protocol");
+            throw TlsMismatchException.Of(length) ?? new IOException("the port speaks another protocol");
         var frame = new byte[length];
         await stream.ReadExactlyAsync(frame, cancellation);
         return ByteString.CopyFrom(frame);

@@ -15,6 +15,9 @@ internal sealed class ReaderStream(Socket socket) : NetworkStream(socket, ownsSo
     {
         if (ReaderThread.Current == Reader)
         {
+            // TLS waits for each record with an empty read first, which would double the system calls.
+            if (buffer.IsEmpty)
+                return ValueTask.FromResult(0);
             Reader.FinishTurn();
             // Disposing the stream shuts the socket down, which ends the wait.
             Socket.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectRead);

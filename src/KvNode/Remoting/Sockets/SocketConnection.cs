@@ -1,10 +1,11 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Pipelines;
-using System.Net.Sockets;
 using Akka.Actor;
+using Akka.Event;
 using Akka.Remote.Transport;
 using Google.Protobuf;
+using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting.Sockets;
 
@@ -20,7 +21,8 @@ internal sealed class SocketConnection : AssociationHandle
     private static readonly TimeSpan Linger = TimeSpan.FromSeconds(1);
 
     private readonly Stream _stream;
-    private readonly int _maxFrame;
+    private readonly SocketSettings _settings;
+    private readonly ILoggingAdapter _log;
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Pipe _unsent = new(new PipeOptions(
@@ -38,8 +40,14 @@ internal sealed class SocketConnection : AssociationHandle
     /// <summary>The first frame is a handshake. Its low limit cuts off servers that speak another protocol.</summary>
     private bool _hasRead;
 
-    public SocketConnection(Stream stream, int maxFrame, Address local, Address remote)
-        : base(local, remote) => (_stream, _maxFrame) = (stream, maxFrame);
+    /// <summary>The peer has ended its TLS session, and the next is due.</summary>
+    private bool _isSessionOver;
+
+    public SocketConnection(Stream stream, SocketSettings settings, Address local, Address remote, ILoggingAdapter log)
+        : base(local, remote) => (_stream, _settings, _log) = (stream, settings, log);
+
+    /// <summary>Wraps the stream; null when the nodes do not encrypt.</summary>
+    public required TlsConnection? Tls { get; init; }
 
     /// <summary>Completes when reading and sending have stopped and the stream is disposed.</summary>
     public Task Ended => _ended.Task;
@@ -52,6 +60,8 @@ internal sealed class SocketConnection : AssociationHandle
 
     /// <summary>Of an outbound connection: whether the answer to its handshake comes from the dialled node.</summary>
     public Func<Handshake?, bool>? Verify { get; init; }
+
+    private Stream Stream => Tls?.Stream ?? _stream;
 
     public void Begin() => _ = RunAsync();
 
@@ -105,7 +115,7 @@ internal sealed class SocketConnection : AssociationHandle
         await _closed.Task;
         patience.CancelAfter(Linger);
         await sending;
-        await _stream.DisposeAsync();
+        await (Tls?.DisposeAsync() ?? _stream.DisposeAsync());
         await reading;
         _ended.SetResult();
     }
@@ -118,8 +128,11 @@ internal sealed class SocketConnection : AssociationHandle
             while (true)
             {
                 var result = await reader.ReadAsync(cancellation);
+                if (Tls is not null)
+                    await Tls.BeginSendAsync(cancellation);
                 foreach (var segment in result.Buffer)
-                    await _stream.WriteAsync(segment, cancellation);
+                    await Stream.WriteAsync(segment, cancellation);
+                Tls?.EndSend();
                 reader.AdvanceTo(result.Buffer.End);
                 if (result.IsCompleted)
                     break;
@@ -146,27 +159,17 @@ internal sealed class SocketConnection : AssociationHandle
             listener.Notify(new InboundPayload(Greeting));
         }
 
-        await (Reader is null ? ReadAsync(listener) : Reader.RunAsync(() => ReadAsync(listener)));
-    }
-
-    private async Task ReadAsync(IHandleEventListener listener)
-    {
-        var reader = PipeReader.Create(_stream, new StreamPipeReaderOptions(bufferSize: SegmentSize, leaveOpen: true));
         try
         {
-            while (true)
-            {
-                var result = await reader.ReadAsync();
-                var rest = result.Buffer;
-                while (TryReadFrame(ref rest, out var payload))
-                    listener.Notify(new InboundPayload(payload));
-                reader.AdvanceTo(rest.Start, rest.End);
-                if (result.IsCompleted)
-                    break;
-            }
+            do
+                await (Reader is null ? ReadAsync(listener) : Reader.RunAsync(() => ReadAsync(listener)));
+            while (await TryRenewAsync());
         }
-        catch (Exception e)
-            when (e is IOException or SocketException or ObjectDisposedException or InvalidDataException)
+        catch (TlsMismatchException e)
+        {
+            _log.Error(RemotingEvents.TlsMismatch, RemoteAddress.Host, e.Message);
+        }
+        catch (Exception e) when (e is InvalidDataException || Dialer.IsFailure(e))
         {
             // The connection is of no use any more, whatever the reason.
         }
@@ -175,14 +178,58 @@ internal sealed class SocketConnection : AssociationHandle
         listener.Notify(new Disassociated(DisassociateInfo.Unknown));
     }
 
-    /// <exception cref="InvalidDataException">Another node, another protocol, or a larger frame limit.</exception>
-    private bool TryReadFrame(ref ReadOnlySequence<byte> rest, out ByteString payload)
+    /// <summary>Reads to the end of the connection, or of its TLS session.</summary>
+    private async Task ReadAsync(IHandleEventListener listener)
     {
-        payload = ByteString.Empty;
+        var reader = PipeReader.Create(Stream, new StreamPipeReaderOptions(bufferSize: SegmentSize, leaveOpen: true));
+        while (!_isSessionOver)
+        {
+            var result = await reader.ReadAsync();
+            var rest = result.Buffer;
+            while (TryReadFrame(ref rest, out var payload))
+            {
+                if (payload is not null)
+                    listener.Notify(new InboundPayload(payload));
+            }
+
+            reader.AdvanceTo(rest.Start, rest.End);
+            if (result.IsCompleted)
+                break;
+        }
+
+        await reader.CompleteAsync();
+    }
+
+    private async Task<bool> TryRenewAsync()
+    {
+        if (!_isSessionOver)
+            return false;
+        _isSessionOver = false;
+        using var patience = new CancellationTokenSource(_settings.ConnectionTimeout);
+        await Tls!.RenewAsync(patience.Token);
+        return true;
+    }
+
+    /// <param name="payload">Null for a <see cref="TlsNotice"/>.</param>
+    /// <exception cref="InvalidDataException">Another node, another protocol, or a larger frame limit.</exception>
+    private bool TryReadFrame(ref ReadOnlySequence<byte> rest, out ByteString? payload)
+    {
+        payload = null;
         var reader = new SequenceReader<byte>(rest);
         if (!reader.TryReadLittleEndian(out int length))
             return false;
-        var limit = _hasRead ? _maxFrame : Math.Min(_maxFrame, FrameSize.Overhead);
+        if (Tls is not null && (TlsNotice)length is TlsNotice.RenewSession or TlsNotice.EndOfSession)
+        {
+            rest = rest.Slice(sizeof(int));
+            _isSessionOver = (TlsNotice)length == TlsNotice.EndOfSession;
+            if (!_isSessionOver)
+                Tls.RequestRenewal();
+            return !_isSessionOver;
+        }
+
+        var limit = _hasRead ? _settings.MaxFrame : Math.Min(_settings.MaxFrame, FrameSize.Overhead);
+        if (length < 0 && TlsMismatchException.Of(length) is { } refusal)
+            throw refusal;
         if (length < 0 || length > limit)
             throw new InvalidDataException($"a frame of {length} bytes, where {limit} are the most");
         if (reader.Remaining < length)

@@ -5,6 +5,7 @@ using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote.Transport;
 using Google.Protobuf;
+using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting.Sockets;
 
@@ -15,9 +16,7 @@ namespace KvNode.Remoting.Sockets;
 /// </summary>
 internal sealed class SocketTransport : Transport, IDisposable
 {
-    /// <summary>Linux's <c>TCP_USER_TIMEOUT</c>, in milliseconds.</summary>
-    private const int UserTimeout = 18;
-
+    private static readonly TimeSpan ReviewInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan PauseAfterError = TimeSpan.FromMilliseconds(200);
 
     private readonly SocketSettings _settings;
@@ -29,6 +28,7 @@ internal sealed class SocketTransport : Transport, IDisposable
     private readonly PendingHandshakes _pending;
     private readonly HashSet<SocketConnection> _open = [];
     private readonly CancellationTokenSource _ending = new();
+    private ICancelable? _reviews;
     private Socket? _listener;
     private Address? _local;
 
@@ -37,16 +37,17 @@ internal sealed class SocketTransport : Transport, IDisposable
 
     /// <param name="config">The section <c>akka.remote.dot-netty.tcp</c>.</param>
     public SocketTransport(ActorSystem system, Config config)
-        : this(system, config, Dns.GetHostAddresses)
+        : this(system, config, Dns.GetHostAddresses, PeerTls.Of(system))
     {
     }
 
-    internal SocketTransport(ActorSystem system, Config config, Func<string, IPAddress[]> lookUp)
+    internal SocketTransport(ActorSystem system, Config config, Func<string, IPAddress[]> lookUp, PeerTls? tls)
     {
-        (System, Config) = (system, config);
+        if (tls is null && config.GetBoolean("enable-ssl"))
+            throw new ConfigurationException($"{TlsKeys.Path} must name a file for this transport");
+        (System, Config, _tls) = (system, config, tls);
         _log = Akka.Event.Logging.GetLogger(system, typeof(SocketTransport));
         _settings = new SocketSettings(config);
-        _tls = PeerTls.Of(system.Settings.Config);
         (_names, _dialer) = (new NameResolver(lookUp, _log), new Dialer(_tls, _log));
         _pending = new PendingHandshakes(_settings.MaxPendingHandshakes);
         SchemeIdentifier = SchemeOf(_tls);
@@ -86,6 +87,9 @@ internal sealed class SocketTransport : Transport, IDisposable
         var incoming = new TaskCompletionSource<IAssociationEventListener>(
             TaskCreationOptions.RunContinuationsAsynchronously);
         _ = AcceptAsync(_listener, incoming.Task);
+        var timers = System.Scheduler.Advanced;
+        if (_tls is not null)
+            _reviews = timers.ScheduleRepeatedlyCancelable(TimeSpan.Zero, ReviewInterval, ReviewTrust);
         return (_local, incoming);
     }
 
@@ -102,10 +106,10 @@ internal sealed class SocketTransport : Transport, IDisposable
         try
         {
             var due = _turns.Next(peer, await _names.ResolveAsync(host, patience.Token));
-            (var address, socket, var stream) = await _dialer.DialAsync(host, due, port, patience.Token);
+            var (address, stream, tls) = await _dialer.DialAsync(host, due, port, patience.Token);
+            socket = stream.Socket;
             _turns.Take(peer, address);
-            return Begin(
-                socket, stream, remoteAddress, reader: null, greeting: null, answer => Verify(peer, address, answer));
+            return Begin(stream, tls, remoteAddress, greeting: null, answer => Verify(peer, address, answer));
         }
         catch (Exception e) when (Dialer.IsFailure(e))
         {
@@ -121,9 +125,7 @@ internal sealed class SocketTransport : Transport, IDisposable
     public override async Task<bool> Shutdown()
     {
         await _ending.CancelAsync();
-        SocketConnection[] open;
-        lock (_open)
-            open = [.. _open];
+        var open = OpenConnections();
         foreach (var connection in open)
             connection.Close();
         await Task.WhenAll(open.Select(connection => connection.Ended));
@@ -134,6 +136,7 @@ internal sealed class SocketTransport : Transport, IDisposable
     public void Dispose()
     {
         _listener?.Dispose();
+        _reviews?.Cancel();
         _ending.Dispose();
     }
 
@@ -182,17 +185,23 @@ internal sealed class SocketTransport : Transport, IDisposable
             _log.Warning(RemotingEvents.TooManyPending, _settings.MaxPendingHandshakes, _settings.Name);
         }
 
+        IPEndPoint? from = null;
         try
         {
-            if (await AdmitAsync(socket) is { } connection)
+            from = (IPEndPoint)socket.RemoteEndPoint!;
+            if (await AdmitAsync(socket, from) is { } connection)
             {
                 events.Notify(new InboundAssociation(connection));
                 return;
             }
         }
+        catch (TlsMismatchException e)
+        {
+            _log.Error(RemotingEvents.TlsMismatch, from?.Address, e.Message);
+        }
         catch (Exception e) when (Dialer.IsFailure(e))
         {
-            // Not logged: the caller may not be a node, and PeerTls has already logged a refused certificate.
+            // Not logged: the caller may not be a node, and PeerTls has already logged a failed handshake.
         }
 
         _pending.Remove(socket);
@@ -200,15 +209,16 @@ internal sealed class SocketTransport : Transport, IDisposable
     }
 
     /// <returns>Null when the caller is not a node, or has dialled another one.</returns>
-    private async Task<SocketConnection?> AdmitAsync(Socket socket)
+    private async Task<SocketConnection?> AdmitAsync(Socket socket, IPEndPoint from)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token);
         patience.CancelAfter(_settings.ConnectionTimeout);
-        var from = (IPEndPoint)socket.RemoteEndPoint!;
+        socket.NoDelay = true;
         var inner = new ReaderStream(socket);
-        var stream = _tls is null ? inner : await _tls.WelcomeAsync(inner, from.ToString(), _log, patience.Token);
+        var tls = _tls is null ? null : await _tls.AcceptAsync(inner, from.Address.ToString(), _log, patience.Token);
+        var stream = tls?.Stream ?? inner;
         var greeting = await Handshake.ReadAsync(stream, patience.Token);
-        if (Handshake.Parse(greeting) is not { } caller || !_pending.Remove(socket))
+        if (Handshake.Parse(greeting) is not { } caller)
             return null;
         if (caller.Target.Length > 0 && caller.Target != Handshake.NameOf(_local!))
         {
@@ -217,23 +227,25 @@ internal sealed class SocketTransport : Transport, IDisposable
             return null;
         }
 
+        if (tls is not null)
+            await tls.IdentifyAsync(caller.Host, patience.Token);
         var remote = new Address(SchemeIdentifier, System.Name, from.Address.ToString(), from.Port);
-        return Begin(socket, stream, remote, inner.Reader, greeting, verify: null);
+        return _pending.Remove(socket) ? Begin(inner, tls, remote, greeting, verify: null) : null;
     }
 
-    /// <param name="reader">Null for an outbound connection: peers send over those that they have opened.</param>
     private SocketConnection Begin(
-        Socket socket, Stream stream, Address remote, ReaderThread? reader, ByteString? greeting,
-        Func<Handshake?, bool>? verify)
+        NetworkStream stream, TlsConnection? tls, Address remote, ByteString? greeting, Func<Handshake?, bool>? verify)
     {
-        socket.NoDelay = true;
-        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
-        LimitRetransmission(socket);
+        stream.Socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+        _settings.LimitRetransmission(stream.Socket);
+        // An outbound connection has no reader: peers send over those that they have opened.
+        var reader = (stream as ReaderStream)?.Reader;
         SocketConnection connection;
         lock (_open)
         {
-            connection = new SocketConnection(stream, _settings.MaxFrame, _local!, remote)
+            connection = new SocketConnection(stream, _settings, _local!, remote, _log)
             {
+                Tls = tls,
                 Reader = _readers < _settings.ReaderThreads ? reader : null,
                 Greeting = greeting,
                 Verify = verify,
@@ -247,23 +259,19 @@ internal sealed class SocketTransport : Transport, IDisposable
         return connection;
     }
 
-    /// <summary>
-    /// TCP doubles its pause with each retransmission, so a connection can stay silent after a cut for as long as the
-    /// cut lasted. This ends it when data stays unacknowledged: a dial notices the healing sooner.
-    /// </summary>
-    private void LimitRetransmission(Socket socket)
+    private void ReviewTrust()
     {
-        if (!OperatingSystem.IsLinux())
-            return;
-        try
+        foreach (var connection in OpenConnections())
         {
-            var limit = (int)_settings.AcknowledgeTimeout.TotalMilliseconds;
-            socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeout, BitConverter.GetBytes(limit));
+            if (!connection.Tls!.Review(System.Scheduler.MonotonicClock, _settings.ConnectionTimeout))
+                connection.Close();
         }
-        catch (SocketException e) when (e.SocketErrorCode == SocketError.ProtocolOption)
-        {
-            // An emulated kernel may lack the option. The peer monitor then redials, a little later.
-        }
+    }
+
+    private SocketConnection[] OpenConnections()
+    {
+        lock (_open)
+            return [.. _open];
     }
 
     private async Task ForgetAsync(SocketConnection connection)

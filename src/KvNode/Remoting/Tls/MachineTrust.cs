@@ -1,0 +1,90 @@
+using System.Collections.Concurrent;
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using Akka.Configuration;
+using Akka.Remote.Transport.DotNetty;
+using KvNode.Access;
+
+namespace KvNode.Remoting.Tls;
+
+/// <summary>
+/// Trust under tls.conf: shared certificates, and those from the machine's authorities. Anyone can get one of the
+/// latter, so it must also share this node's root, or name a host that this node dials, or a listed one.
+/// </summary>
+internal sealed class MachineTrust : IPeerTrust
+{
+    private readonly ConcurrentDictionary<string, bool> _dialled = new(StringComparer.OrdinalIgnoreCase);
+    private readonly PfxFiles _files;
+    private readonly X509Certificate2Collection? _authorities;
+    private readonly PeerNames _names;
+    private readonly bool _trustsAll;
+    private readonly bool _checksHost;
+    private readonly string _root;
+
+    /// <param name="authorities">Stands in for the machine's store.</param>
+    /// <exception cref="ConfigurationException">The certificate cannot be used.</exception>
+    public MachineTrust(Config config, DateTimeOffset now, X509Certificate2Collection? authorities = null)
+    {
+        (_files, _names, _authorities) = (new PfxFiles(config), PeerNames.Of(config), authorities);
+        _trustsAll = config.GetBoolean(TlsKeys.SuppressValidation);
+        _checksHost = config.GetBoolean(TlsKeys.ValidateHost, true);
+        if (!_trustsAll)
+            _files.Check(now);
+        Own = SslStreamCertificateContext.Create(_files.Certificate, _files.Intermediates, offline: true);
+        using var chain = new X509Chain { ChainPolicy = NewPolicy() };
+        // A chain that fails ends at no trusted root, so no valid peer shares its end.
+        _ = chain.Build(_files.Certificate);
+        _root = PeerCertificate.Of(_files.Certificate, chain, SslPolicyErrors.None).Root;
+    }
+
+    public SslStreamCertificateContext Own { get; }
+
+    /// <summary>For Akka.NET's transport, which tells neither whom it dials nor who a caller claims to be.</summary>
+    public DotNettySslSetup Setup => new(
+        _files.Certificate, suppressValidation: false, requireMutualAuthentication: true,
+        (certificate, chain, peer, errors, log) =>
+        {
+            var refusal = certificate is null
+                ? TlsNotice.NoCertificate
+                : Judge(
+                    PeerCertificate.Of(certificate, chain, errors),
+                    namesHost: !errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch), isExpected: false);
+            if (refusal is { } notice)
+                PeerTls.LogRefusal(log, peer, certificate, notice);
+            return refusal is null;
+        });
+
+    public X509ChainPolicy NewPolicy()
+    {
+        var policy = _authorities is null
+            ? new X509ChainPolicy { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true }
+            : CertificateChecks.TrustOnly(_authorities);
+        // An earlier release does not send its intermediates.
+        policy.ExtraStore.AddRange(_files.Intermediates);
+        return policy;
+    }
+
+    public void Expect(string host) => _dialled[host] = true;
+
+    /// <remarks>Without a host, the connection only asks or tells a node's name.</remarks>
+    public TlsNotice? RefusalOf(PeerCertificate peer, string? host)
+    {
+        var namesHost = host is null || PeerNames.Names(peer.Leaf, host);
+        return Judge(peer, namesHost, isExpected: host is null || (namesHost && _dialled.ContainsKey(host)));
+    }
+
+    public bool IsWithdrawn(PeerCertificate peer) => false;
+
+    private TlsNotice? Judge(PeerCertificate peer, bool namesHost, bool isExpected)
+    {
+        if (_trustsAll || _files.IsShared(peer.Leaf))
+            return null;
+        if (peer.Fault is { } fault)
+            return fault;
+        if (_checksHost && !namesHost)
+            return TlsNotice.WrongHost;
+        if (!_names.IsEmpty)
+            return _names.Allow(peer.Leaf) ? null : TlsNotice.NameNotAllowed;
+        return isExpected || peer.Root == _root ? null : TlsNotice.OtherAuthority;
+    }
+}

@@ -1,0 +1,29 @@
+using System.Buffers.Binary;
+
+namespace KvNode.Remoting.Tls;
+
+internal static class TlsNotices
+{
+    /// <returns>Null when the notice is not a refusal.</returns>
+    public static string? Reason(this TlsNotice notice) => notice switch
+    {
+        TlsNotice.TlsRequired => "TLS is required; turn it on for all nodes or for none",
+        TlsNotice.NoCertificate => "no certificate was presented",
+        TlsNotice.UnknownAuthority => "the certificate's authority is not trusted, or an intermediate is missing",
+        TlsNotice.OtherAuthority =>
+            $"the certificate is from another authority and names no known member; list it in {PeerNames.Key}",
+        TlsNotice.Expired => "the certificate or its authority has expired or is not yet valid",
+        TlsNotice.WrongUsage => "the certificate must allow both serverAuth and clientAuth",
+        TlsNotice.WrongHost => "the certificate does not name its node's host",
+        TlsNotice.NameNotAllowed => $"the certificate has no name that {PeerNames.Key} allows",
+        TlsNotice.InvalidChain => "the certificate's chain is invalid; check it with openssl verify",
+        _ => null,
+    };
+
+    public static ValueTask SendAsync(this TlsNotice notice, Stream stream, CancellationToken cancellation)
+    {
+        var bytes = new byte[sizeof(int)];
+        BinaryPrimitives.WriteInt32LittleEndian(bytes, (int)notice);
+        return stream.WriteAsync(bytes, cancellation);
+    }
+}
