@@ -10,6 +10,13 @@ namespace KvNode.Admin;
 /// </summary>
 internal static class Readiness
 {
+    private const string Refilling = "this node has lost its data, and is being refilled";
+    private const string Arriving = "this node has joined the ring";
+
+    /// <summary>Whether an answer of <c>/health/ready</c>, which needs no API key, tells of a transfer.</summary>
+    public static bool IsFetching(string answer) =>
+        answer.Contains(Refilling, StringComparison.Ordinal) || answer.Contains(Arriving, StringComparison.Ordinal);
+
     /// <returns>Null when the node holds its share. Thread-safe.</returns>
     public static string? WhyIncomplete(RepairContext repair)
     {
@@ -30,9 +37,9 @@ internal static class Readiness
     }
 
     private static string OfRefill(int partitions, TransferProgress? progress) =>
-        $"this node has lost its data, and is being refilled: {Left(partitions, progress)}{Wait(progress)}";
+        $"{Refilling}: {Left(partitions, progress)}{Wait(progress)}";
 
-    private static string OfArrival(TransferProgress? progress) => "this node has joined the ring, and the move is "
+    private static string OfArrival(TransferProgress? progress) => $"{Arriving}, and the move is "
         + (progress?.Partitions - progress?.PartitionsDone is > 0 and var left
             ? $"catching up: {Left(left, progress)}"
             : "catching up")

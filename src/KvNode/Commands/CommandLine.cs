@@ -97,6 +97,9 @@ internal static class CommandLine
         Required = true,
     };
 
+    private static readonly Option<bool> SecureLocal =
+        new("--secure") { Description = "turns on TLS and API keys, with files that it keeps in the data folder" };
+
     private static readonly Option<int> Nodes =
         new("--nodes") { Description = "how many", DefaultValueFactory = _ => 3 };
 
@@ -135,12 +138,13 @@ internal static class CommandLine
     {
         var command = new Command("local", "Runs a cluster on this machine, one process a node; ports count upwards")
         {
-            Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data,
+            Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, SecureLocal,
         };
         command.SetAction(parsed => LocalCommand.RunAsync(
             parsed.GetValue(Nodes),
             parsed.GetValue(Config) ?? [],
-            [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)]));
+            [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)],
+            parsed.GetValue(SecureLocal)));
         return command;
     }
 

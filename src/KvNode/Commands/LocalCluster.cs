@@ -1,49 +1,49 @@
+using KvNode.Access;
 using KvNode.Settings;
 
 namespace KvNode.Commands;
 
 /// <summary>The addresses, folders and arguments of the nodes of a local cluster.</summary>
-internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
+/// <param name="Access">Null for an open cluster.</param>
+internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes, LocalAccess? Access)
 {
-    public string Welcome =>
-        $"""
-        {string.Join('\n', Nodes.Select(node => node.Url))}
-
-        Open one of them in a browser, or try it here:
-
-          curl -i -X PUT --data hello '{Nodes[0].Url}/v0/entity?id=greeting'
-          curl -i '{Nodes[^1].Url}/v0/entity?id=greeting'
-
-          {PbmCommand} {Nodes[0].PbmAddress} cluster show
-
-        Data is in {Path.GetDirectoryName(Nodes[0].DataFolder)}. Ctrl+C stops all.
-        """;
-
-    /// <summary>Looks in the working directory (a clone), then beside this program; else relies on PATH.</summary>
-    private static string PbmCommand
-    {
-        get
-        {
-            var beside = Path.Combine(Path.GetDirectoryName(Environment.ProcessPath)!, "pbm");
-            return File.Exists("pbm") ? "./pbm" : File.Exists(beside) ? $"'{beside}'" : "pbm";
-        }
-    }
-
+    /// <param name="secure">Makes a secure folder in the data folder, unless the configuration names one.</param>
     /// <exception cref="SettingsException">The configuration, node count or ports are invalid.</exception>
-    public static LocalCluster Make(int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments)
+    /// <exception cref="IOException">The secure folder cannot be written.</exception>
+    public static async Task<LocalCluster> MakeAsync(
+        int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments, bool secure, DateTimeOffset now)
     {
         if (nodes < 1)
             throw new SettingsException($"--nodes {nodes}: at least 1");
         var first = NodeSettings.Read(ConfigLayers.Load(files, assignments));
-        if (first.Http.Port == 0 || first.RemotePort == 0 || first.Pbm.Port == 0)
-            throw new SettingsException("a local cluster needs ports to count from, not 0");
+        CheckPorts(nodes, first, secure || first.Access.IsOn);
+
+        LocalAccess? access = null;
+        if (first.Access.Folder is { } given)
+        {
+            access = new(given, Path.GetDirectoryName(first.Access.KeysFile) ?? given);
+        }
+        else if (secure)
+        {
+            access = await LocalAccess.PrepareAsync(Path.Combine(first.DataFolder, "secure"), first.Host, now);
+            assignments = [.. assignments, $"{AccessSettings.FolderKey}={ConfigLayers.Quote(access.NodeFolder)}"];
+            first = NodeSettings.Read(ConfigLayers.Load(files, assignments));
+        }
+
+        var peers = string.Join(',', Enumerable.Range(0, nodes).Select(i => $"{first.Host}:{first.RemotePort + i}"));
+        return new([.. Enumerable.Range(0, nodes).Select(i => NodeAt(i, first, peers, files, assignments))], access);
+    }
+
+    private static void CheckPorts(int nodes, NodeSettings first, bool secure)
+    {
         int[] ports = [first.Http.Port, first.RemotePort, first.Pbm.Port, .. OtherPorts(first).Select(p => p.Port)];
+        if (secure)
+            ports = [.. ports.Union([first.Http.HttpsPort])];
+        if (ports.Contains(0))
+            throw new SettingsException("a local cluster needs ports to count from, not 0");
         if (ports.Max() + nodes - 1 > ushort.MaxValue)
             throw new SettingsException(
                 $"{nodes} ports from {string.Join(", ", ports)} on go beyond {ushort.MaxValue}");
-
-        var peers = string.Join(',', Enumerable.Range(0, nodes).Select(i => $"{first.Host}:{first.RemotePort + i}"));
-        return new([.. Enumerable.Range(0, nodes).Select(i => NodeAt(i, first, peers, files, assignments))]);
     }
 
     private static Node NodeAt(
@@ -53,7 +53,9 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
         var port = first.Http.Port + index;
         var folder = Path.Combine(first.DataFolder, name);
         var pbmPort = first.Pbm.Port + index;
-        return new Node(name, $"http://{first.Host}:{port}", $"127.0.0.1:{pbmPort}", folder,
+        var plainUrl = $"http://{first.Host}:{port}";
+        var url = first.Access.IsOn ? $"https://{first.Host}:{first.Http.HttpsPort + index}" : plainUrl;
+        return new Node(name, url, plainUrl, $"127.0.0.1:{pbmPort}", folder,
         [
             "run", .. files.SelectMany(file => new[] { "--config", file }),
             .. assignments.SelectMany(set => new[] { "--set", set }),
@@ -68,14 +70,17 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes)
     /// <summary>The optional ports that the configuration fixes.</summary>
     private static (string Flag, int Port)[] OtherPorts(NodeSettings first) => Array.FindAll<(string, int Port)>(
         [
+            ("--https-port", first.Access.IsOn ? first.Http.HttpsPort : 0),
             ("--bind-port", first.Bind.Port ?? 0),
             ("--cluster-port", first.Membership.Port),
             ("--cluster-bind-port", first.Membership.BindPort ?? 0),
         ],
         other => other.Port > 0);
 
+    /// <param name="PlainUrl">Answers health probes, also on a secured node.</param>
     /// <param name="PbmAddress">The address of the node's command server.</param>
     /// <param name="Arguments">The command line of the node's process.</param>
     internal sealed record Node(
-        string Name, string Url, string PbmAddress, string DataFolder, IReadOnlyList<string> Arguments);
+        string Name, string Url, string PlainUrl, string PbmAddress, string DataFolder,
+        IReadOnlyList<string> Arguments);
 }

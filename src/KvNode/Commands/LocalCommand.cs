@@ -9,17 +9,19 @@ internal static class LocalCommand
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(10);
 
-    public static async Task<int> RunAsync(int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments)
+    public static async Task<int> RunAsync(
+        int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments, bool secure)
     {
+        var now = TimeProvider.System.GetUtcNow();
         LocalCluster cluster;
         try
         {
-            cluster = LocalCluster.Make(nodes, files, assignments);
+            cluster = await LocalCluster.MakeAsync(nodes, files, assignments, secure, now);
         }
-        catch (SettingsException e)
+        catch (Exception e) when (e is SettingsException or IOException or UnauthorizedAccessException)
         {
             await Console.Error.WriteLineAsync(e.Message);
-            return ExitCode.BadUsage;
+            return e is SettingsException ? ExitCode.BadUsage : ExitCode.Failure;
         }
 
         using var signal = new StopSignal();
@@ -28,7 +30,7 @@ internal static class LocalCommand
         {
             if (!await WaitUntilReadyAsync(processes, signal))
                 return signal.WasGiven ? ExitCode.CleanStop : ExitCode.Failure;
-            await Console.Out.WriteLineAsync(cluster.Welcome);
+            await Console.Out.WriteLineAsync(LocalWelcome.Of(cluster, now));
             return await WatchAsync(processes, signal);
         }
         finally

@@ -1,7 +1,5 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Http.Json;
-using KvMessages.Admin;
+using KvNode.Admin;
 
 namespace KvNode.Commands;
 
@@ -25,6 +23,11 @@ internal sealed class NodeProcess : IDisposable
         Ended = EndAsync();
     }
 
+    /// <summary>The words that start this program. The host <c>dotnet</c> wants the assembly first.</summary>
+    public static string[] Program => Path.GetFileNameWithoutExtension(Environment.ProcessPath) == "dotnet"
+        ? [Environment.ProcessPath!, typeof(NodeProcess).Assembly.Location]
+        : [Environment.ProcessPath!];
+
     public string Name => _node.Name;
 
     /// <summary>The exit code.</summary>
@@ -32,16 +35,11 @@ internal sealed class NodeProcess : IDisposable
 
     public static NodeProcess Start(LocalCluster.Node node)
     {
-        var start = new ProcessStartInfo(Environment.ProcessPath!)
+        var start = new ProcessStartInfo(Program[0], [.. Program[1..], .. node.Arguments])
         {
             RedirectStandardInput = true,
             RedirectStandardError = true,
         };
-        // The host `dotnet` wants the assembly first; an executable of our own does not.
-        if (Path.GetFileNameWithoutExtension(Environment.ProcessPath) == "dotnet")
-            start.ArgumentList.Add(typeof(NodeProcess).Assembly.Location);
-        foreach (var argument in node.Arguments)
-            start.ArgumentList.Add(argument);
         // These nodes share the cores, so each needs fewer heaps than the one per core that NativeHeap allows.
         start.Environment.TryAdd("MALLOC_ARENA_MAX", "2");
 
@@ -70,10 +68,10 @@ internal sealed class NodeProcess : IDisposable
                     return false;
                 }
 
-                var status = await StatusAsync(http, deadline.Token);
-                if (status == HttpStatusCode.OK || (status is not null && await IsFetchingAsync(http, deadline.Token)))
+                var serves = await ServesAsync(http, deadline.Token);
+                if (serves == true)
                     return true;
-                if (status is not null && ++refusals == MostRefusals)
+                if (serves == false && ++refusals == MostRefusals)
                 {
                     await Console.Error.WriteLineAsync($"{Name} is not ready: the lines above say why");
                     return false;
@@ -112,33 +110,18 @@ internal sealed class NodeProcess : IDisposable
             Console.Error.WriteLine($"{name} | {line}");
     }
 
+    /// <summary>A node that is being refilled serves, but is not ready for long, or until an operator acts.</summary>
     /// <returns>Null while the node cannot be reached.</returns>
-    private async Task<HttpStatusCode?> StatusAsync(HttpClient http, CancellationToken deadline)
+    private async Task<bool?> ServesAsync(HttpClient http, CancellationToken deadline)
     {
         try
         {
-            using var answer = await http.GetAsync($"{_node.Url}/health/ready", deadline);
-            return answer.StatusCode;
+            using var answer = await http.GetAsync($"{_node.PlainUrl}/health/ready", deadline);
+            return answer.IsSuccessStatusCode || Readiness.IsFetching(await answer.Content.ReadAsStringAsync(deadline));
         }
         catch (HttpRequestException)
         {
             return null;
-        }
-    }
-
-    /// <summary>A node that is being refilled serves, but is not ready for long, or until an operator acts.</summary>
-    private async Task<bool> IsFetchingAsync(HttpClient http, CancellationToken deadline)
-    {
-        try
-        {
-            var cluster = await http.GetFromJsonAsync(
-                $"{_node.Url}/v0/cluster", AdminJson.Default.ClusterReport, deadline);
-            return cluster!.Members.Any(member => member.Address == cluster.Node
-                && member.Report?.Transfer?.Stage is "refilling" or "catching-up");
-        }
-        catch (HttpRequestException)
-        {
-            return false;
         }
     }
 
