@@ -13,6 +13,8 @@ x-node: &node
   build:
     context: ..
     dockerfile: deploy/Dockerfile
+  # A published port is not loopback to the node, which by default guards only that against DNS rebinding.
+  command: [run, --set, kv.http.check-origin-everywhere=on]
   restart: unless-stopped
   stop_grace_period: 30s
   read_only: true

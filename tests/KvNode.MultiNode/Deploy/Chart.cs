@@ -38,14 +38,18 @@ internal sealed class Chart(string yaml)
     /// <summary>The name that the cluster's DNS gives a pod.</summary>
     public string HostOf(int pod) => $"{NameOf(pod)}.{Set.Spec.ServiceName}.{Set.Namespace()}.svc.cluster.local";
 
-    public Dictionary<string, string> EnvironmentOf(int pod)
+    /// <param name="secrets">The folder of each Secret that a variable refers to.</param>
+    public Dictionary<string, string> EnvironmentOf(int pod, Dictionary<string, string>? secrets = null)
     {
         var known = Container.EnvFrom.SelectMany(source => ConfigMap(source.ConfigMapRef.Name)).ToDictionary();
         foreach (var variable in Container.Env)
         {
-            known[variable.Name] = variable.ValueFrom?.FieldRef.FieldPath == "metadata.name"
-                ? NameOf(pod)
-                : Regex.Replace(variable.Value, @"\$\((\w+)\)", reference => known[reference.Groups[1].Value]);
+            known[variable.Name] = variable.ValueFrom switch
+            {
+                { FieldRef.FieldPath: "metadata.name" } => NameOf(pod),
+                { SecretKeyRef: { } secret } => File.ReadAllText(Path.Combine(secrets![secret.Name], secret.Key)),
+                _ => Regex.Replace(variable.Value, @"\$\((\w+)\)", reference => known[reference.Groups[1].Value]),
+            };
         }
 
         return known;

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Xunit.Abstractions;
 
 namespace KvNode.MultiNode.Deploy;
@@ -102,27 +101,12 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
     [ToolFact("docker-compose", runsNodes: true, Long)]
     public async Task The_compose_services_form_a_ring_and_pass_their_health_checks()
     {
-        var nodes = new List<(Sandbox Box, string Check)>();
-        foreach (var (name, service) in await DeployFileSpecs.ComposeServices())
-        {
-            var (volume, group) = (service!["volumes"]![0]!, Image.User.Split(':')[1]);
-            var box = await _host.Start(new(
-                name, Image.User, Image.Command, service["environment"].Deserialize<Dictionary<string, string>>()!,
-                new() { [$"{volume["target"]}"] = await _host.Volume($"{volume["source"]}", group) }));
-            nodes.Add((box, $"{service["healthcheck"]!["test"]![1]}"));
-        }
+        var nodes = await Compose.Up(_host);
 
-        foreach (var (box, check) in nodes)
-        {
-            await Eventually.Holds(
-                () => box.Try("sh", "-c", check), result => result.ExitCode == 0, "healthy", Sandbox.Limit, 200);
-            await box.Run("sh", "-c", Image.HealthCheck);
-        }
-
-        await Fill(nodes[0].Box);
-        await AssertWhole([.. nodes.Select(node => node.Box)]);
-        await nodes[0].Box.Stop();
-        Assert.Equal(1, (await nodes[0].Box.Try("sh", "-c", Image.HealthCheck)).ExitCode);
+        await Fill(nodes[0]);
+        await AssertWhole(nodes);
+        await nodes[0].Stop();
+        Assert.Equal(1, (await nodes[0].Try("sh", "-c", Image.HealthCheck)).ExitCode);
     }
 
     public Task InitializeAsync() => _host.Open();

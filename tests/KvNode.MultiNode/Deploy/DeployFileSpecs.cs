@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using CliWrap;
 using CliWrap.Buffered;
 using CliWrap.Exceptions;
@@ -16,6 +15,7 @@ public sealed class DeployFileSpecs
         "--set=serviceMonitor.enabled=true,serviceMonitor.labels.team=a,antiAffinity.required=false",
         "--set=persistence.storageClass=fast,nodeSelector.disk=ssd,tolerations[0].key=store,podAnnotations.team=a",
         "--set=extraEnv[0].name=KV_LOG_FORMAT,extraEnv[0].value=json,imagePullSecrets[0].name=registry",
+        "--set=secure.secret=keys,secure.tlsSecret=tls,secure.caSecret=roots,networkPolicy.enabled=true",
     ];
 
     [ToolFact("helm")]
@@ -34,7 +34,33 @@ public sealed class DeployFileSpecs
         Assert.Single(chart.Pod.Affinity.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution);
         Assert.Equal("fast", chart.Set.Spec.VolumeClaimTemplates.Single().Spec.StorageClassName);
         Assert.Equal("ssd", chart.Pod.NodeSelector["disk"]);
-        Assert.Equal("json", chart.EnvironmentOf(0)["KV_LOG_FORMAT"]);
+        Assert.Equal("json", chart.Container.Env.Single(variable => variable.Name == "KV_LOG_FORMAT").Value);
+        var peers = chart.All<V1NetworkPolicy>("NetworkPolicy").Single().Spec.Ingress[1].FromProperty.Single();
+        Assert.Equal(chart.Set.Spec.Template.Metadata.Labels, peers.PodSelector.MatchLabels);
+    }
+
+    [ToolFact("helm")]
+    public async Task A_secured_chart_offers_HTTPS_and_mounts_only_named_files_so_that_they_are_updated()
+    {
+        var chart = await Chart.Render(Options);
+
+        Assert.All(chart.All<V1Service>("Service"), one => Assert.Contains(one.Spec.Ports, port => port.Port == 8443));
+        var mount = chart.Container.VolumeMounts.Single(mount => mount.Name == "secure");
+        Assert.Equal(mount.MountPath, chart.Container.Env.Single(variable => variable.Name == "KV_SECURE").Value);
+        Assert.Null(mount.SubPath);
+        Assert.Equal(
+            ["keys/access.conf", "keys/monitor.key", "roots/ca.crt", "tls/tls.crt", "tls/tls.key"],
+            from source in chart.Pod.Volumes.Single(volume => volume.Name == "secure").Projected.Sources
+            from item in source.Secret.Items
+            select $"{source.Secret.Name}/{item.Key}");
+    }
+
+    [ToolFact("helm")]
+    public async Task The_values_of_an_older_release_still_render()
+    {
+        var chart = await Chart.Render("--set=secure=null,networkPolicy=null,service.httpsPort=null");
+
+        Assert.DoesNotContain("KV_SECURE", chart.EnvironmentOf(0).Keys);
     }
 
     [ToolFact("helm")]
@@ -67,7 +93,9 @@ public sealed class DeployFileSpecs
     [ToolFact("helm")]
     public async Task A_wrong_value_is_refused_by_its_name()
     {
-        foreach (var value in (string[])["replicas=2", "replicaCount=4", "copies=1", "ring.bootstrap=x", "image.tag="])
+        string[] values =
+            ["replicas=2", "replicaCount=4", "copies=1", "ring.bootstrap=x", "image.tag=", "secure.tlsSecret=alone"];
+        foreach (var value in values)
         {
             var refusal = await Assert.ThrowsAsync<CommandExecutionException>(() => Chart.Render($"--set={value}"));
             Assert.Contains(value.Split('.', '=')[^2], refusal.Message.Split("Error:")[^1]);
@@ -77,7 +105,7 @@ public sealed class DeployFileSpecs
     [ToolFact("docker-compose")]
     public async Task Each_compose_service_is_a_founder_with_its_own_name_and_volume()
     {
-        var services = await ComposeServices();
+        var services = await Compose.Services();
 
         Assert.Equal(3, services.Count);
         foreach (var (name, service) in services)
@@ -107,12 +135,5 @@ public sealed class DeployFileSpecs
         var result = await Cli.Wrap("systemd-analyze").WithArguments(["verify", unit]).ExecuteBufferedAsync();
 
         Assert.DoesNotContain("akka-kv", result.StandardError);
-    }
-
-    internal static async Task<JsonObject> ComposeServices()
-    {
-        var result = await Cli.Wrap("docker-compose").WithWorkingDirectory(KvNodeBinary.Root)
-            .WithArguments("-f deploy/compose.yaml config --format json").ExecuteBufferedAsync();
-        return JsonNode.Parse(result.StandardOutput)!["services"]!.AsObject();
     }
 }

@@ -12,8 +12,9 @@ internal static class Image
 
     public static string User => All("USER").Single();
 
-    public static string[] Command =>
-        [.. All("ENTRYPOINT").Concat(All("CMD")).SelectMany(words => JsonSerializer.Deserialize<string[]>(words)!)];
+    public static string Group => User.Split(':')[1];
+
+    public static string[] EntryPoint => JsonSerializer.Deserialize<string[]>(All("ENTRYPOINT").Single())!;
 
     public static string HealthCheck => All("HEALTHCHECK").Single().Split(" CMD ")[1];
 

@@ -1,3 +1,4 @@
+using CliWrap;
 using k8s.Models;
 
 namespace KvNode.MultiNode.Deploy;
@@ -6,6 +7,10 @@ namespace KvNode.MultiNode.Deploy;
 internal sealed class Pods(SandboxHost host, Chart chart)
 {
     private readonly Dictionary<int, Sandbox> _running = [];
+    private readonly Dictionary<string, V1ProjectedVolumeSource> _projections = [];
+
+    /// <summary>For each Secret, the folder that holds its files.</summary>
+    public Dictionary<string, string> Secrets { get; } = [];
 
     /// <summary>Applies to the pods that start from now on.</summary>
     public Chart Chart { get; set; } = chart;
@@ -23,7 +28,7 @@ internal sealed class Pods(SandboxHost host, Chart chart)
             foreach (var mount in Chart.Container.VolumeMounts)
                 mounts[mount.MountPath] = await Provide(mount.Name, pod);
             _running[pod] = await host.Start(
-                new(Chart.HostOf(pod), user, Chart.Container.Command, Chart.EnvironmentOf(pod), mounts));
+                new(Chart.HostOf(pod), user, Chart.Container.Command, Chart.EnvironmentOf(pod, Secrets), mounts));
         }
     }
 
@@ -72,6 +77,31 @@ internal sealed class Pods(SandboxHost host, Chart chart)
         }
     }
 
+    public Task UpdateSecrets() => Task.WhenAll(_projections.Select(one => Project(one.Key, one.Value)));
+
+    /// <summary>Each file is a link through <c>..data</c>, which one rename points at the new files.</summary>
+    private async Task Project(string folder, V1ProjectedVolumeSource volume)
+    {
+        var (next, mode) = ($"..{Path.GetRandomFileName()}", Convert.ToString(volume.DefaultMode!.Value, 8));
+        Directory.CreateDirectory(Path.Combine(folder, next));
+        foreach (var secret in volume.Sources.Select(source => source.Secret))
+        {
+            foreach (var item in secret.Items)
+            {
+                await Run("install", "-m", mode, Path.Combine(Secrets[secret.Name], item.Key), $"{next}/{item.Path}");
+                if (!File.Exists(Path.Combine(folder, item.Path)))
+                    await Run("ln", "-s", $"..data/{item.Path}", item.Path);
+            }
+        }
+
+        await Run("ln", "-s", next, "..next");
+        await Run("mv", "-T", "..next", "..data");
+        await Run("rm", "-df", "lost+found");
+
+        Task Run(string program, params string[] arguments) =>
+            Cli.Wrap(program).WithArguments(arguments).WithWorkingDirectory(folder).ExecuteAsync();
+    }
+
     private async Task<string> Provide(string name, int pod)
     {
         var volume = Chart.Pod.Volumes.SingleOrDefault(volume => volume.Name == name);
@@ -85,6 +115,8 @@ internal sealed class Pods(SandboxHost host, Chart chart)
                 await File.WriteAllTextAsync(Path.Combine(folder, file), text);
         }
 
+        if (volume?.Projected is { } projected)
+            await Project(folder, _projections[folder] = projected);
         return folder;
     }
 }

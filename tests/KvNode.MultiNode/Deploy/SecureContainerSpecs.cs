@@ -1,0 +1,120 @@
+using CliWrap;
+using CliWrap.Buffered;
+using Xunit.Abstractions;
+
+namespace KvNode.MultiNode.Deploy;
+
+/// <summary>Runs the secured chart and Compose file, on files made as docs/containers.md says.</summary>
+public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
+{
+    private const string Long = "KV_CONTAINERS";
+    private const string Nodes = "kv-nodes.store.svc.cluster.local";
+
+    private readonly SandboxHost _host = new();
+    private readonly TestFolder _folder = new();
+    private string _adminKey = "";
+
+    [ToolFact("helm", runsNodes: true, Long)]
+    public async Task The_secured_chart_grows_and_follows_its_secret_to_a_new_authority_and_monitor_key()
+    {
+        const string Values = "--set=secure.secret=kv-secure,stop.drainSeconds=0";
+        var pods = await Prepare(Values);
+        await pods.Reconcile();
+        await AssertSecured(pods[0], pods.Chart.HostOf(1));
+        Assert.Equal(4, (await pods[0].Try("pbm", "kv", "leave")).ExitCode);
+
+        foreach (var (done, step) in ((string[])["ca rotate", "host --all", "ca retire"]).Index())
+        {
+            await Shell($"akka-kv secure {step}");
+            await pods.UpdateSecrets();
+            await AllLog(pods, "Using the certificate", times: done + 2);
+            Assert.Equal("201", await Put(pods[0], pods.Chart.HostOf(1), _adminKey));
+        }
+
+        await Shell($"akka-kv secure key add next --monitor > secure/{Nodes}/monitor.key");
+        await Shell("akka-kv secure key remove monitor");
+        await pods.UpdateSecrets();
+        await AllLog(pods, "Using access.conf", times: 2);
+        Assert.Contains("can stop:", await pods[1].Run(pods.PreStop));
+
+        pods.Chart = await Chart.Render(Values, "--is-upgrade", "--set=replicas=4");
+        await pods.Reconcile();
+        await pods[3].Run("pbm", "kv", "moves", "--wait");
+        await AssertSecured(pods[3], Nodes);
+    }
+
+    [ToolFact("helm", runsNodes: true, Long)]
+    public async Task The_chart_runs_on_a_second_secret_with_an_intermediate_as_cert_manager_writes_it()
+    {
+        var pods = await Prepare("--set=secure.secret=kv-secure,secure.tlsSecret=kv-tls,stop.drainSeconds=0");
+        await Shell($$"""
+            issue() { openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=$1 -keyout $1.key -out $1.crt "${@:2}"; }
+            issue ca
+            issue middle -CA ca.crt -CAkey ca.key
+            issue tls -CA middle.crt -CAkey middle.key -addext basicConstraints=CA:false \
+              -addext extendedKeyUsage=serverAuth,clientAuth -addext 'subjectAltName=DNS:{{Nodes}},DNS:*.{{Nodes}}'
+            cat middle.crt >> tls.crt
+            rm secure/{{Nodes}}/{ca,node}.*
+            """);
+        pods.Secrets["kv-tls"] = _folder.Path;
+
+        await pods.Reconcile();
+
+        await AssertSecured(pods[0], pods.Chart.HostOf(1));
+        Assert.Contains("can stop:", await pods[2].Run(pods.PreStop));
+    }
+
+    [ToolFact("docker-compose", runsNodes: true, Long)]
+    public async Task The_secured_compose_services_form_a_ring_and_take_a_key_that_is_added_outside()
+    {
+        var commands = Manual.Commands("containers.md", "Securing Compose");
+        _adminKey = await Shell($"{commands} printf %s $KV_API_KEY");
+
+        var nodes = await Compose.Up(_host, Path.Combine(_folder.Path, "secure"));
+
+        await AssertSecured(nodes[0], "kv2");
+        await nodes[0].Run("env", $"KV_API_KEY={_adminKey}", "pbm", "kv", "status");
+        await Writes(nodes[0], "kv3", (await Shell("akka-kv secure key add app --write k")).Trim());
+    }
+
+    public Task InitializeAsync() => _host.Open();
+
+    public async Task DisposeAsync()
+    {
+        output.WriteLine(_host.Output);
+        await _host.DisposeAsync();
+        _folder.Dispose();
+    }
+
+    private static Task AllLog(Pods pods, string text, int times) => Eventually.Holds(
+        () => Task.FromResult(Enumerable.Range(0, 3).Min(pod => pods[pod].Process.Output.Split(text).Length - 1)),
+        count => count >= times, $"each pod logs '{text}' {times} times", Sandbox.Limit);
+
+    private static async Task<string> Put(Sandbox from, string host, string key) => (await from.Run(
+        "sh", "-c", $"curl -sS -o /dev/null -w '%{{http_code}}' --cacert $KV_CA -H 'Authorization: Bearer {key}' "
+            + $"-X PUT -d v 'https://{host}:8443/v0/entity?id=k&ack=3'")).Trim();
+
+    private static Task Writes(Sandbox from, string host, string key) => Eventually.Holds(
+        () => Put(from, host, key), status => status == "201", "all three replicas answer", Sandbox.Limit, 100);
+
+    private async Task AssertSecured(Sandbox from, string host)
+    {
+        await Writes(from, host, _adminKey);
+        Assert.Equal("401", await Put(from, host, "wrong"));
+        Assert.Contains("https-required", await from.Run("curl", "-s", $"http://{host}:8080/v0/entity?id=k"));
+        Assert.Equal("", await from.Run("find", "/etc/akka-kv/secure", "-name", "ca*.key"));
+    }
+
+    private async Task<Pods> Prepare(string values)
+    {
+        var commands = Manual.Commands("containers.md", "Securing the chart").Replace(".default.", ".store.");
+        _adminKey = await Shell($"{commands} printf %s $ADMIN_KEY");
+        var chart = await Chart.Render(values);
+        return new(_host, chart) { Secrets = { ["kv-secure"] = $"{_folder.Path}/secure/{Nodes}" } };
+    }
+
+    /// <summary>On the operator's machine, outside the sandboxes.</summary>
+    private async Task<string> Shell(string script) => await Cli.Wrap("bash").WithWorkingDirectory(_folder.Path)
+        .WithArguments(["-ec", $"akka-kv() {{ dotnet \"$0\" \"$@\"; }}; {script}", KvNodeBinary.Path])
+        .ExecuteBufferedAsync();
+}
