@@ -14,6 +14,8 @@ internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
 
     public static (string Key, AccessEntry Entry) Generate(string name, KeyRoles roles)
     {
+        if (name.StartsWith('-'))
+            throw new SettingsException($"{name} is not an option, and a key's name may not begin with '-'");
         if (AccessFile.NameFault(name) is { } nameFault)
             throw new SettingsException(nameFault);
         if (roles.Read.Concat(roles.Write).Select(AccessFile.PrefixFault).FirstOrDefault(f => f != null) is { } fault)

@@ -38,6 +38,7 @@ public sealed class KeyCommandsTests : SecureCommandTest
     [Theory]
     [InlineData("key add app", "needs a role")]
     [InlineData("key add a/b --admin", "letters")]
+    [InlineData("key add --admin --wirte", "not an option")]
     [InlineData("key add admin --monitor", "already has")]
     [InlineData("key add app --read --monitor", "--monitor")]
     [InlineData("key remove app", "no key named")]
