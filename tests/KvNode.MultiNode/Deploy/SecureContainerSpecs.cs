@@ -64,6 +64,31 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
         Assert.Contains("can stop:", await pods[2].Run(pods.PreStop));
     }
 
+    [ToolFact("helm", runsNodes: true, Long)]
+    public async Task An_open_release_adopts_keys_pod_by_pod_and_TLS_between_nodes_after_a_full_stop()
+    {
+        const string Values = "--set=secure.secret=kv-secure,stop.drainSeconds=0";
+        var pods = await Prepare("--set=stop.drainSeconds=0");
+        await pods.Reconcile();
+
+        pods.Chart = await Chart.Render(
+            Values, "--is-upgrade", "--set-literal=config=kv.access { peer-tls = off, plain = on, enforce = off }");
+        foreach (var pod in (int[])[2, 1, 0])
+        {
+            await pods[pod].Run(pods.PreStop);
+            await pods.Delete([pod]);
+            await pods.Reconcile();
+            await pods[pod].Run("curl", "-fsS", "-X", "PUT", "-d", "kept", "127.0.0.1:8080/v0/entity?id=old");
+        }
+
+        await pods.Delete([0, 1, 2]);
+        pods.Chart = await Chart.Render(Values, "--is-upgrade");
+        await pods.Reconcile();
+        await AssertSecured(pods[0], pods.Chart.HostOf(1));
+        Assert.Equal("kept\n", await pods[0].Run("sh", "-c",
+            $"curl -sS --cacert $KV_CA --oauth2-bearer {_adminKey} 'https://localhost:8443/v0/entity?id=old'"));
+    }
+
     [ToolFact("docker-compose", runsNodes: true, Long)]
     public async Task The_secured_compose_services_form_a_ring_and_take_a_key_that_is_added_outside()
     {
