@@ -13,6 +13,8 @@ internal static class Provocation
     {
         if (problem is "unauthorized" or "forbidden" or "https-required")
             return await ProvokeRefusalAsync(method, path, problem);
+        if (problem == "origin-not-allowed")
+            return await ProvokeRebindingAsync(method, path);
         if (path == "/v0/batch")
             return await BatchProvocation.ProvokeAsync(SettingsFor(problem), problem);
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
@@ -45,8 +47,6 @@ internal static class Provocation
             "method-not-allowed" => Listener.Request("POST", "/v0/entity?id=k", ""),
             "transfer-encoding-unsupported" =>
                 Listener.Request("PUT", "/v0/entity?id=k", null, "Transfer-Encoding: gzip, chunked") + "0\r\n\r\n",
-            "origin-not-allowed" =>
-                $"DELETE /v0/entity?id=k HTTP/1.1\r\nHost: rebound.test:{listener.Port}\r\nOrigin: null\r\n\r\n",
             "request-line-too-long" => Listener.Request("GET", "/v0/entity?id=" + new string('k', 9_000)),
             "headers-too-large" => Listener.Request("GET", "/", null, "X-Long: " + new string('x', 40_000)),
             _ => Listener.Request("GET", "/v0/entity?id=k"),
@@ -60,6 +60,15 @@ internal static class Provocation
         return problem == "https-required"
             ? await listener.SendPlainAsync(method, path)
             : await listener.SendAsync(method, path, null, FakeAccess.As(problem == "forbidden" ? "idle" : "unknown"));
+    }
+
+    private static async Task<RawResponse> ProvokeRebindingAsync(string method, string path)
+    {
+        await using var listener = await Listener.StartAsync();
+        using var client = await listener.ConnectAsync();
+        var host = $"rebound.test:{listener.Port}";
+        await client.SendAsync($"{method} {path} HTTP/1.1\r\nHost: {host}\r\nOrigin: null\r\n\r\n");
+        return await client.ReadAsync();
     }
 
     public static object Report(AdminRequest request) => request is InspectKey inspect
