@@ -16,7 +16,10 @@ internal sealed record MemorySettings(long InFlight, TimeSpan SlowTransfer, long
     private const long Baseline = 132 << 20;
 
     /// <summary>A connection's objects and buffers, with a small request.</summary>
-    private const int ConnectionSize = 32 << 10;
+    private const int PlainConnectionSize = 32 << 10;
+
+    /// <summary>OpenSSL adds a buffer of one record for each direction.</summary>
+    private const int TlsConnectionSize = 64 << 10;
 
     private static readonly string[] Caches = ["memtable-size", "page-cache", "entry-cache", "version-cache"];
 
@@ -30,19 +33,29 @@ internal sealed record MemorySettings(long InFlight, TimeSpan SlowTransfer, long
 
     public int MaxConnections => (int)Math.Min(InFlight / ConnectionSize, int.MaxValue);
 
+    private int ConnectionSize { get; init; } = PlainConnectionSize;
+
     /// <param name="heapLimit">Three quarters of a container's limit, or else the machine's memory.</param>
-    public static MemorySettings Read(SettingsReader reader, ListenerSettings http, long heapLimit) => new(
-        reader.Text(InFlightKey).Equals("auto", StringComparison.OrdinalIgnoreCase)
-            ? Derive(reader, http, heapLimit)
-            : reader.LargeSize(InFlightKey, MinInFlight, 1L << 50),
-        reader.Duration("kv.memory.slow-transfer", TimeSpan.FromMilliseconds(1), TimeSpan.FromHours(1)),
-        reader.LargeSize("kv.memory.discard-rate", 1, long.MaxValue));
+    public static MemorySettings Read(SettingsReader reader, ListenerSettings http, bool isSecure, long heapLimit)
+    {
+        var connectionSize = isSecure ? TlsConnectionSize : PlainConnectionSize;
+        var inFlight = reader.Text(InFlightKey).Equals("auto", StringComparison.OrdinalIgnoreCase)
+            ? Derive(reader, http, connectionSize, heapLimit)
+            : reader.LargeSize(InFlightKey, MinInFlight, 1L << 50);
+        return new(
+            inFlight,
+            reader.Duration("kv.memory.slow-transfer", TimeSpan.FromMilliseconds(1), TimeSpan.FromHours(1)),
+            reader.LargeSize("kv.memory.discard-rate", 1, long.MaxValue))
+        {
+            ConnectionSize = connectionSize,
+        };
+    }
 
     /// <summary>Clients' requests, peers' requests and connections get a third of the spare memory each.</summary>
-    private static long Derive(SettingsReader reader, ListenerSettings http, long heapLimit)
+    private static long Derive(SettingsReader reader, ListenerSettings http, int connectionSize, long heapLimit)
     {
         var spare = heapLimit - Baseline - Caches.Sum(key => reader.LargeSize($"kv.storage.{key}", 0, long.MaxValue));
-        var wanted = Math.Max(128L * http.MaxValueSize, (long)ConnectionSize * http.MaxConnections);
+        var wanted = Math.Max(128L * http.MaxValueSize, (long)connectionSize * http.MaxConnections);
         return Math.Clamp(spare / 3, MinInFlight, Math.Max(AmpleInFlight, wanted));
     }
 }

@@ -152,7 +152,7 @@ public sealed record NodeSettings
 
     private NodeSettings WithMemory(SettingsReader reader)
     {
-        var memory = MemorySettings.Read(reader, Http, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
+        var memory = MemorySettings.Read(reader, Http, Access.IsOn, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
         reader.ThrowIfFaulty();
         // The journal must queue what the budgets admit, or admitted writes would fail with an unknown outcome.
         var storage = Storage with { AdmittedBytes = memory.InFlight, ChangeLog = (Watch.LogSize, Watch.Linger) };
