@@ -12,9 +12,6 @@ namespace KvHttp.Tests;
 /// <summary>A real Kestrel on a free port in front of a scripted actor.</summary>
 internal sealed class Listener : IAsyncDisposable
 {
-    /// <summary>Repeats the tests of plain HTTP over TLS.</summary>
-    private static readonly bool AlwaysTls = Environment.GetEnvironmentVariable("KV_TEST_TLS") == "1";
-
     private readonly ActorSystem _system;
 
     private Listener(
@@ -53,8 +50,6 @@ internal sealed class Listener : IAsyncDisposable
         var (health, log) = (new FakeHealth(), new RecordingLog(level));
         var system = ActorSystem.Create("http");
         settings ??= Settings;
-        if (AlwaysTls && settings.Secure is null)
-            settings = settings with { Secure = new(new FakeAccess()) { Plain = true, Enforce = false } };
         var node = new NodeParts
         {
             Front = system.ActorOf(front.Props, "front"),

@@ -43,7 +43,10 @@ internal static class RolePolicies
                     : refusals.TurnAwayAsync(context, httpsRequired));
         }
 
-        application.UseAuthentication().UseAuthorization();
+        application.Use(next => LastApproval.Reuse(secure.Access, next)).UseAuthentication().UseAuthorization();
+        // Otherwise a request also gets here without approval, and each one must be counted.
+        if (secure.Enforce)
+            application.Use(LastApproval.Remember);
     }
 
     public static void Require(this IEndpointConventionBuilder route, Role role) => route.WithMetadata(PolicyOf(role));

@@ -37,6 +37,29 @@ public sealed class ApiKeyTests
         }
     }
 
+    [Fact]
+    public async Task An_approval_is_reused_for_no_other_header_route_or_table()
+    {
+        await using var listener = await Listener.StartAsync(_access.Settings);
+        using var client = await listener.ConnectAsync();
+
+        Assert.Equal(200, await HeadAsync("/health/live", As("reader")));
+        Assert.Equal(403, await HeadAsync("/metrics", As("reader")));
+        Assert.Equal(403, await HeadAsync("/metrics", As("reader")));
+        Assert.Equal(200, await HeadAsync("/metrics", As("monitor")));
+        Assert.Equal(401, await HeadAsync("/metrics"));
+        Assert.Equal(403, await HeadAsync("/metrics", As("reader")));
+        Assert.Equal(200, await HeadAsync("/metrics", As("monitor")));
+        _access.Replace();
+        Assert.Equal(401, await HeadAsync("/metrics", As("monitor")));
+
+        async Task<int> HeadAsync(string path, params string[] headers)
+        {
+            await client.SendAsync(Listener.Request("HEAD", path, null, headers));
+            return (await client.ReadAsync(toHead: true)).Status;
+        }
+    }
+
     [Theory]
     [InlineData("unknown", 401)]
     [InlineData("reader", 403)]
