@@ -1,4 +1,3 @@
-using System.Security.Claims;
 using KvHttp.Responses;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Authentication;
@@ -36,14 +35,4 @@ internal sealed class ApiKeyHandler(IServerAccess access, AccessRefusals refusal
 
     public Task ForbidAsync(AuthenticationProperties? properties) =>
         refusals.TurnAwayAsync(_context, Problems.Forbidden(RolePolicies.NeedOf(_context.GetEndpoint())));
-}
-
-/// <summary>A client with a known API key, and the table in which the key was found.</summary>
-internal sealed class Caller(ApiKey key, ApiKeyTable table) : ClaimsPrincipal(Authenticated)
-{
-    private static readonly ClaimsIdentity Authenticated = new(ApiKeyHandler.Scheme);
-
-    public ApiKey Key => key;
-
-    public ApiKeyTable Table => table;
 }
