@@ -51,7 +51,7 @@ internal sealed class WatchedPage : IAsyncDisposable
     {
         await Page.GetByLabel("Key", new() { Exact = true }).FillAsync(key);
         await Page.GetByLabel("Value, for PUT").FillAsync(value);
-        await Page.GetByRole(AriaRole.Button, new() { Name = method }).ClickAsync();
+        await Page.GetByRole(AriaRole.Button, new() { Name = method, Exact = true }).ClickAsync();
     }
 
     public async ValueTask DisposeAsync()

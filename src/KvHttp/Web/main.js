@@ -55,7 +55,7 @@ function hideCluster(reason) {
     found();
     document.body.classList.add('unmonitored');
     render(byId('place'));
-    render(byId('summary'), `The node does not show the cluster: ${reason}.`);
+    render(byId('summary'), `The node refuses its cluster report: ${reason}.`);
 }
 
 async function showReplicas(asked) {

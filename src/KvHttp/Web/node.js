@@ -47,7 +47,9 @@ export async function ask(path, { patience, signal, expected = [], ...request },
     const { status } = response;
     if (status === 502)
         throw new NoAnswer('the proxy cannot reach it', { mayHaveWritten: isWrite });
-    const { detail, outcome } = await problemOf(response);
+    const { type, detail, outcome } = await problemOf(response);
+    if (type === 'urn:akka-kv:problem:forbidden')
+        throw new NoAnswer(detail, { status });
     const mayHaveWritten = isWrite && status >= 500 && outcome !== 'not-applied';
     throw new NoAnswer(`it says ${status}: ${detail}`, { status, mayHaveWritten });
 }
