@@ -8,12 +8,12 @@ internal static class SecureCommand
 {
     private static readonly Option<int> Seconds = new("--seconds")
     {
-        Description = "length of each run, which includes one TLS handshake for each connection",
-        DefaultValueFactory = _ => 3,
+        Description = "length of each run; in a short one, the connections' TLS handshakes inflate the cost",
+        DefaultValueFactory = _ => 8,
     };
 
     private static readonly Option<int> Rounds =
-        new("--rounds") { Description = "how often each load is measured", DefaultValueFactory = _ => 8 };
+        new("--rounds") { Description = "how often each load is measured", DefaultValueFactory = _ => 4 };
 
     private static readonly Option<int> WarmUp = new("--warm-up")
     {
