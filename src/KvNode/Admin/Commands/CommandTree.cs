@@ -77,7 +77,9 @@ internal sealed class CommandTree
             await reply(new CommandReply(TextOf(answer, given), 0));
     }
 
-    private static bool IsHelp(ParseResult given) => given.Action is HelpAction && given.UnmatchedTokens.Count == 0;
+    /// <summary>Help clears the parser's errors, so a command with surplus words would otherwise run.</summary>
+    private static bool IsHelp(ParseResult given) => given.Action is HelpAction
+        && (given.UnmatchedTokens.Count == 0 || given.CommandResult.Command is NodeCommand);
 
     private static string Explain(ParseResult given)
     {
