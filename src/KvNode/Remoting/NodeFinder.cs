@@ -40,7 +40,8 @@ internal sealed class NodeFinder(string system, PeerTls? tls, NameResolver names
         var endpoint = new IPEndPoint(address, contact.Port).ToString();
         try
         {
-            await using var dialed = await _dialer.DialAsync(contact.DnsSafeHost, [address], contact.Port, cancellation);
+            await using var dialed =
+                await _dialer.DialAsync(contact.DnsSafeHost, [address], contact.Port, cancellation);
             var stream = dialed.Stream;
             // No node is this target, so each answers with its name and closes.
             await Handshake.WriteAsync(stream, Handshake.WithTarget(Handshake.From(_caller), "?"), cancellation);
