@@ -28,6 +28,9 @@ public sealed class DatabaseSpecs : IAsyncLifetime
         $"kv.storage.postgres.connection-string={ConfigLayers.Quote(PostgresServer.Shared.ConnectionString)}",
     ];
 
+    private string Restore => ForEachTable(
+        $"DELETE FROM {_schema}.%1$I; INSERT INTO {_schema}.%1$I OVERRIDING SYSTEM VALUE TABLE {_schema}_dump.%1$I");
+
     public async Task InitializeAsync()
     {
         _cluster.Add();
@@ -38,8 +41,10 @@ public sealed class DatabaseSpecs : IAsyncLifetime
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
-    [Fact]
-    public async Task A_database_that_is_rolled_back_under_a_running_node_stops_it_and_is_refilled()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_database_that_is_rolled_back_under_a_running_node_stops_it_and_is_refilled(bool duringSave)
     {
         await Dump();
         var dumped = Node.HistoryOf().Serial;
@@ -49,7 +54,7 @@ public sealed class DatabaseSpecs : IAsyncLifetime
             serial => serial > dumped + 2, "the history is saved", Repairs.Patience);
         await Peer.Stop();
 
-        await LoadDump();
+        await (duringSave ? LoadDumpWhileTheHistoryIsSaved() : LoadDump());
 
         await Node.Host.WhenEnded.WaitAsync(Repairs.Patience);
         await Node.Stop();
@@ -117,8 +122,13 @@ public sealed class DatabaseSpecs : IAsyncLifetime
     {
         await using var connection = new NpgsqlConnection(PostgresServer.Shared.ConnectionString);
         await connection.OpenAsync();
+        await Run(sql, connection);
+    }
+
+    private static async Task<object?> Run(string sql, NpgsqlConnection connection)
+    {
         await using var command = new NpgsqlCommand(sql, connection);
-        await command.ExecuteNonQueryAsync();
+        return await command.ExecuteScalarAsync();
     }
 
     /// <summary>Like <c>pg_dump</c>, it reads all tables in one snapshot.</summary>
@@ -126,8 +136,20 @@ public sealed class DatabaseSpecs : IAsyncLifetime
         $"BEGIN ISOLATION LEVEL REPEATABLE READ; CREATE SCHEMA {_schema}_dump; "
         + ForEachTable($"CREATE TABLE {_schema}_dump.%1$I AS TABLE {_schema}.%1$I") + "; COMMIT");
 
-    private Task LoadDump() => Run(ForEachTable(
-        $"DELETE FROM {_schema}.%1$I; INSERT INTO {_schema}.%1$I OVERRIDING SYSTEM VALUE TABLE {_schema}_dump.%1$I"));
+    private Task LoadDump() => Run(Restore);
+
+    /// <summary>The restore commits after the node has checked the history's copy, and before it saves one.</summary>
+    private async Task LoadDumpWhileTheHistoryIsSaved()
+    {
+        await using var connection = new NpgsqlConnection(PostgresServer.Shared.ConnectionString);
+        await connection.OpenAsync();
+        await Run($"BEGIN; SELECT FROM {_schema}.meta WHERE name = 'history' FOR UPDATE", connection);
+        await Node.Client.Put("key0", "0", "ack=1");
+        await Eventually.Holds(
+            () => Run("SELECT pid FROM pg_locks WHERE pg_backend_pid() = ANY(pg_blocking_pids(pid))", connection),
+            waiter => waiter is not null, "a save of the history waits for the restore", Repairs.Patience);
+        await Run($"{Restore}; COMMIT", connection);
+    }
 
     private string ForEachTable(string statement) =>
         $"""

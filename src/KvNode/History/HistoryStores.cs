@@ -8,10 +8,13 @@ namespace KvNode.History;
 /// </summary>
 /// <param name="folder">Null = the storage keeps no history.</param>
 /// <param name="table">Null = the entries are in the data folder.</param>
-internal sealed class HistoryStores(IHistoryStore? folder, IHistoryStore? table)
+internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
 {
     /// <summary>The last <see cref="FolderHistory.Serial"/> that the database is known to have had.</summary>
     private long _serial;
+
+    /// <summary>The copy that <see cref="IsTableRolledBack"/> has checked last.</summary>
+    private string? _checked;
 
     public bool KeepsHistory => folder is not null;
 
@@ -32,7 +35,8 @@ internal sealed class HistoryStores(IHistoryStore? folder, IHistoryStore? table)
     /// <exception cref="IOException">It cannot be read.</exception>
     public bool IsTableRolledBack()
     {
-        var serial = table is null ? 0 : HistoryText.Read(table.Load()).Serial;
+        _checked = table?.Load();
+        var serial = HistoryText.Read(_checked).Serial;
         // A save that was reported as failed may have been committed.
         _serial = Math.Max(_serial, serial);
         return serial < _serial;
@@ -43,12 +47,15 @@ internal sealed class HistoryStores(IHistoryStore? folder, IHistoryStore? table)
         folder?.Save((history with { Serial = table is null ? 0 : _serial + 1 }).ToString());
 
     /// <summary>Follows a <see cref="Save"/> of the same history.</summary>
+    /// <returns>False if the copy has changed since <see cref="IsTableRolledBack"/>.</returns>
     /// <exception cref="IOException">The database may still have the former copy.</exception>
-    public void SaveCopy(FolderHistory history)
+    public bool TrySaveCopy(FolderHistory history)
     {
         if (table is null)
-            return;
-        table.Save((history.ForTable with { Serial = _serial + 1 }).ToString());
+            return true;
+        if (!table.TryReplace(_checked, (history.ForTable with { Serial = _serial + 1 }).ToString()))
+            return false;
         _serial++;
+        return true;
     }
 }

@@ -41,7 +41,7 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
     }
 
     /// <summary>Saves the history if it has changed.</summary>
-    /// <returns>False if the database was rolled back. Nothing is saved then, so the next start finds that.</returns>
+    /// <returns>False if the database was rolled back. Its copy stays as it is, for the next start to find.</returns>
     /// <exception cref="IOException">It cannot be saved now.</exception>
     public bool TrySave()
     {
@@ -53,7 +53,9 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
         var history = At(now);
         stores.Save(history);
         witness.RunIsSaved();
-        stores.SaveCopy(history);
+        // Besides a rollback, the late commit of a save that was reported as failed can have changed the copy.
+        if (!stores.TrySaveCopy(history))
+            return !stores.IsTableRolledBack();
         _saved = (history.ToString(), now);
         return true;
     }

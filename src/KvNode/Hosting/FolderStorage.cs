@@ -98,7 +98,7 @@ internal sealed class FolderStorage : INodeStorage
 
     IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History);
 
-    IHistoryStore? INodeStorage.OpenTableHistory() =>
+    ITableHistory? INodeStorage.OpenTableHistory() =>
         SchemaLock is null ? null : _tableHistory = new PostgresHistory(SchemaLock);
 
     public void Dispose()

@@ -63,5 +63,5 @@ public interface INodeStorage : IDisposable
     /// <summary>
     /// Called once, before <see cref="OpenTable"/>. Null unless the table is kept apart from the other stores.
     /// </summary>
-    internal IHistoryStore? OpenTableHistory() => null;
+    internal ITableHistory? OpenTableHistory() => null;
 }

@@ -80,7 +80,7 @@ internal sealed class SimulatedStorage : INodeStorage
 
     IHistoryStore INodeStorage.OpenHistory() => new SimulatedHistory(_disk);
 
-    IHistoryStore? INodeStorage.OpenTableHistory() => _isBuffered ? new SimulatedTableHistory(_disk) : null;
+    ITableHistory? INodeStorage.OpenTableHistory() => _isBuffered ? new SimulatedTableHistory(_disk) : null;
 
     public void Dispose()
     {

@@ -59,4 +59,13 @@ internal sealed class SimulatedHistory(SimulatedDisk disk) : SimulatedValue<stri
 
 /// <summary>The copy of the history that a buffered table has, as PostgreSQL does.</summary>
 internal sealed class SimulatedTableHistory(SimulatedDisk disk)
-    : SimulatedValue<string>(disk, "table-history"), IHistoryStore;
+    : SimulatedValue<string>(disk, "table-history"), ITableHistory
+{
+    public bool TryReplace(string? expected, string history)
+    {
+        if (Value != expected)
+            return false;
+        Save(history);
+        return true;
+    }
+}

@@ -3,7 +3,7 @@ using Npgsql;
 namespace KvNode.Storage.Postgres;
 
 /// <summary>The database's copy of a node's history: a row of <c>meta</c>, so that every dump has it.</summary>
-internal sealed class PostgresHistory(PostgresLock schema) : IHistoryStore, IDisposable
+internal sealed class PostgresHistory(PostgresLock schema) : ITableHistory, IDisposable
 {
     /// <summary>Null until the first save. A starting node reads the copy before it may take the schema.</summary>
     private volatile PostgresLink? _link;
@@ -16,13 +16,16 @@ internal sealed class PostgresHistory(PostgresLock schema) : IHistoryStore, IDis
         return PostgresFailure.Wrap(session.Place, () => HasMeta(session) ? Read(session) : null);
     }
 
-    public void Save(string history) =>
+    public bool TryReplace(string? expected, string history) =>
         (_link ??= new PostgresLink(schema.Settings with { Lock = schema })).Run(session =>
         {
-            using var command = session.Command(
-                "INSERT INTO meta VALUES ('history', $1) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-                new NpgsqlParameter { Value = history });
-            return command.ExecuteNonQuery();
+            var value = new NpgsqlParameter { Value = history };
+            using var command = expected is null
+                ? session.Command("INSERT INTO meta VALUES ('history', $1) ON CONFLICT (name) DO NOTHING", value)
+                : session.Command(
+                    "UPDATE meta SET value = $1 WHERE name = 'history' AND value = $2",
+                    value, new NpgsqlParameter { Value = expected });
+            return command.ExecuteNonQuery() == 1;
         });
 
     public void Dispose() => _link?.Dispose();
