@@ -100,6 +100,9 @@ void Pack()
         Publish(program, standalone, isSelfContained: true);
         MoveFile(standalone + File(program), standalone + File(command));
     }
+
+    foreach (var library in new[] { "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination" })
+        Make("pack", library, packages, target == "test" ? ["--no-build"] : []);
 }
 
 // Only to save the tests' time. If it fails, those that need the build try again, and report or skip.

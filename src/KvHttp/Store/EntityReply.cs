@@ -1,3 +1,4 @@
+using System.Globalization;
 using KvHttp.Responses;
 using KvMessages;
 using KvMessages.Client;
@@ -51,6 +52,8 @@ internal static class EntityReply
     private static ValueTask WriteFound(HttpContext context, Entry entry, DateTimeOffset time)
     {
         var (tag, modified) = AddValidators(context, entry.Tag, time);
+        if (entry.ExpiresAt is { } expiresAt)
+            context.Response.Headers["Kv-Expires-At"] = expiresAt.ToString(CultureInfo.InvariantCulture);
         var status = ReadConditions.Evaluate(context.Request.Headers, tag, modified);
         return status == 200 ? context.SendAsync(status, Octets, entry.Value) : WriteUnmet(context, status);
     }

@@ -12,7 +12,7 @@ public sealed class DirectionTests
     [InlineData("KvMessages", "Akka")]
     [InlineData("KvHttp", "KvMessages", "Akka")]
     [InlineData(
-        "KvNode", "KvMessages", "KvHttp",
+        "KvNode", "KvMessages", "KvHttp", "Akka.Kv.Client",
         "Akka", "Akka.Cluster", "Akka.Cluster.Sharding", "Akka.Remote", "Akka.Persistence", "Akka.Persistence.Sql")]
     public void Of_our_projects_and_of_Akka_a_project_uses_only_these(string project, params string[] allowed)
     {

@@ -1,0 +1,83 @@
+using System.Net;
+using Akka.Kv.Client.Transport;
+
+namespace Akka.Kv.Client.Batches;
+
+/// <summary>
+/// Sends operations that fit one request by default, and again those that may be repeated. A node with lower limits
+/// gets them in halves. The deadline starts anew whenever an operation is served.
+/// </summary>
+internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots)
+{
+    private static readonly TimeSpan PauseWhenBusy = TimeSpan.FromSeconds(1);
+
+    private int _limit = slots.Count;
+
+    /// <returns>Null if every slot has its result; else why the others have none.</returns>
+    public async Task<KvException?> RunAsync(CancellationToken cancellationToken)
+    {
+        var (attempts, deadline, count) = (ring.Pool.Begin(), ring.NewDeadline(), 0);
+        Failure? last = null;
+        while (slots.Where(slot => slot.Result is null).Take(_limit).ToList() is [_, ..] sent)
+        {
+            if (await ring.NextNodeAsync(attempts, deadline, cancellationToken).ConfigureAwait(false) is not { } node)
+                return Ring.Unavailable(last, count);
+            count++;
+            var (results, failure) = await ring.AttemptAsync(
+                node, RequestFor(sent), answer => BatchFormat.Read(answer, sent.Count), deadline, cancellationToken)
+                .ConfigureAwait(false);
+            if (failure is { Status: HttpStatusCode.RequestEntityTooLarge } && sent.Count > 1)
+            {
+                _limit = (sent.Count + 1) / 2;
+                continue;
+            }
+
+            if (failure is { Kind: FailureKind.Refused, Status: not HttpStatusCode.RequestEntityTooLarge })
+                return failure.AsRefusal();
+            if (failure is null)
+                failure = Apply(sent, results);
+            else
+                sent.ForEach(slot => slot.Failed(failure));
+            if (sent.Any(slot => slot.Result is { Error: null or KvRefusedException }))
+                deadline = ring.NewDeadline();
+            if (failure is { Kind: not FailureKind.Refused })
+                attempts.Failed(node, last = failure, ring.Clock.Now);
+        }
+
+        return null;
+    }
+
+    private Request RequestFor(List<BatchSlot> sent) => new(HttpMethod.Post, $"/v0/batch?{quorum.TrimStart('&')}")
+    {
+        Body = BatchFormat.Write(sent.Select(slot => slot.Operation)),
+        IsJson = true,
+    };
+
+    /// <returns>A failure for which the node is to get a pause, if there is one.</returns>
+    private Failure? Apply(List<BatchSlot> sent, Attempt<KvResult?>[] results)
+    {
+        var served = results.Count(result => result.Value is not null);
+        Failure? pausing = null;
+        foreach (var (slot, (result, failure)) in sent.Zip(results))
+        {
+            if (failure is null)
+            {
+                slot.Complete(result!);
+            }
+            else if (failure.ProblemType == "results-too-large" && sent.Count > 1)
+            {
+                _limit = Math.Clamp(served, 1, sent.Count - 1);
+            }
+            else
+            {
+                slot.Failed(failure);
+                if (failure.Status == HttpStatusCode.ServiceUnavailable)
+                    pausing = failure with { RetryAfter = PauseWhenBusy };
+                else if (failure.Kind != FailureKind.Refused)
+                    pausing ??= failure;
+            }
+        }
+
+        return pausing;
+    }
+}

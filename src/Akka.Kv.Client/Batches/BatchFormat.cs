@@ -1,0 +1,71 @@
+using System.Buffers;
+using System.Net;
+using System.Text.Json;
+using Akka.Kv.Client.Transport;
+
+namespace Akka.Kv.Client.Batches;
+
+/// <summary>The body of <c>POST /v0/batch</c>, and its answer.</summary>
+internal static class BatchFormat
+{
+    /// <summary>An upper bound of an operation's JSON. A character of the key may be escaped as six.</summary>
+    public static long SizeOf(KvOperation operation) =>
+        128 + (6L * operation.Key.Length) + ((operation.Value.Length + 2L) / 3 * 4);
+
+    public static ReadOnlyMemory<byte> Write(IEnumerable<KvOperation> operations)
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        using (var json = new Utf8JsonWriter(buffer))
+        {
+            json.WriteStartObject();
+            json.WriteStartArray("operations");
+            foreach (var operation in operations)
+                Write(json, operation);
+            json.WriteEndArray();
+            json.WriteEndObject();
+        }
+
+        return buffer.WrittenMemory;
+    }
+
+    /// <returns>For each operation, its result or its failure.</returns>
+    public static Attempt<KvResult?>[] Read(Answer answer, int count)
+    {
+        var results = JsonSerializer.Deserialize(answer.Body, Wire.Default.WireResults)?.Results;
+        return results?.Length == count
+            ? [.. results.Select(result => Read(answer.Node, result))]
+            : throw new InvalidDataException($"{count} operations have {results?.Length ?? 0} results");
+    }
+
+    private static void Write(Utf8JsonWriter json, KvOperation operation)
+    {
+        json.WriteStartObject();
+        json.WriteString(
+            "op", operation.Kind switch { OperationKind.Get => "get", OperationKind.Put => "put", _ => "delete" });
+        json.WriteString("key", operation.Key);
+        if (operation.Kind == OperationKind.Put)
+            json.WriteBase64String("value", operation.Value.Span);
+        if (operation.Ttl is { } ttl)
+            json.WriteNumber("ttl", ttl);
+        if (operation.Condition is { } condition)
+            json.WriteString(condition.NeedsValue ? "ifMatch" : "ifNoneMatch", condition.Expected?.ToString() ?? "*");
+        json.WriteEndObject();
+    }
+
+    private static Attempt<KvResult?> Read(Node node, WireResult result)
+    {
+        KvVersion? version = result.Version is null ? null : Wire.VersionOf(result.Version);
+        return result.Status switch
+        {
+            200 => Done(KvOutcome.Succeeded,
+                new WireEntry(result.Key, result.Version, result.Value, result.ExpiresAt).ToEntry()),
+            201 or 202 => Done(KvOutcome.Succeeded),
+            404 => Done(KvOutcome.NotFound),
+            412 => Done(KvOutcome.ConditionFailed),
+            _ => new(null, Failure.OfAnswer(node, (HttpStatusCode)result.Status, result.Problem)),
+        };
+
+        Attempt<KvResult?> Done(KvOutcome outcome, KvEntry? entry = null) =>
+            new(new(result.Key, outcome) { Version = version, Entry = entry }, null);
+    }
+}

@@ -1,0 +1,37 @@
+using Akka.Kv.Client.Transport;
+
+namespace Akka.Kv.Client.Batches;
+
+/// <summary>One operation, and what its attempts have brought so far.</summary>
+internal sealed class BatchSlot(KvOperation operation)
+{
+    /// <summary>The first attempt that may have written.</summary>
+    private Failure? _open;
+
+    public KvOperation Operation { get; } = operation ?? throw new ArgumentException("An operation is null.");
+
+    /// <summary>Null while it may be sent again.</summary>
+    public KvResult? Result { get; private set; }
+
+    /// <summary>After an attempt without outcome, a failed condition may be that attempt's own doing.</summary>
+    public void Complete(KvResult result) => Result = _open is not null && result.Outcome == KvOutcome.ConditionFailed
+        ? KvResult.Of(Operation, _open.AsUnknownOutcome())
+        : result;
+
+    public void Fail(KvException error) => Result = KvResult.Of(Operation, _open?.AsUnknownOutcome() ?? error);
+
+    /// <summary>Ends the operation, unless it is safe and useful to send it again.</summary>
+    public void Failed(Failure failure)
+    {
+        if (failure.Kind == FailureKind.Refused)
+        {
+            Fail(failure.AsRefusal());
+        }
+        else if (failure.Kind == FailureKind.Unknown && Operation.Kind != OperationKind.Get)
+        {
+            _open ??= failure;
+            if (Operation.Condition?.Expected is null)
+                Fail(failure.AsUnknownOutcome());
+        }
+    }
+}

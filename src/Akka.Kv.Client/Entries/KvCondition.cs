@@ -1,0 +1,34 @@
+namespace Akka.Kv.Client;
+
+/// <summary>What must be true of a key for a write to apply. Check and write are one linearizable step.</summary>
+public sealed record KvCondition
+{
+    private KvCondition(bool needsValue, KvVersion? version) => (NeedsValue, Expected) = (needsValue, version);
+
+    /// <summary>The key has no value: it was never written, was deleted, or has expired.</summary>
+    public static KvCondition Absent { get; } = new(needsValue: false, null);
+
+    /// <summary>The key has any value.</summary>
+    public static KvCondition Present { get; } = new(needsValue: true, null);
+
+    internal bool NeedsValue { get; }
+
+    /// <summary>A write that expects a version applies at most once, however often it is sent.</summary>
+    internal KvVersion? Expected { get; }
+
+    /// <summary>The key's value has this version.</summary>
+    public static KvCondition Version(KvVersion version) => new(needsValue: true, version);
+
+    /// <summary>The key is as a read found it: with that entry's version, or absent if there was none.</summary>
+    public static KvCondition Unchanged(KvEntry? entry) => entry is null ? Absent : Version(entry.Version);
+
+    /// <inheritdoc/>
+    public override string ToString() => Expected is { } version ? $"version {version}"
+        : NeedsValue ? "present"
+        : "absent";
+}
+
+/// <summary>The answer to a conditional write.</summary>
+/// <param name="IsApplied">True if it was applied, exactly once. False if the condition did not hold.</param>
+/// <param name="Version">The version of the write; or, if it was not applied, of the key's value if it has one.</param>
+public readonly record struct KvWriteResult(bool IsApplied, KvVersion? Version);

@@ -1,0 +1,98 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Logging;
+
+namespace Akka.Kv.Client;
+
+/// <summary>How a <see cref="KvClient"/> reaches its ring. The client reads them once, when it is created.</summary>
+public sealed class KvClientOptions
+{
+    /// <summary>The URLs of one or more nodes of a ring, such as <c>http://localhost:8080</c>, or of a proxy.</summary>
+    public IList<Uri> Nodes { get; } = [];
+
+    /// <summary>The API key for a secured ring.</summary>
+    public string? ApiKey { get; set; }
+
+    /// <summary>A PEM file with the only certificate authorities to trust. By default, the machine's are.</summary>
+    public string? CertificateAuthorityFile { get; set; }
+
+    /// <summary>The deadline of a call, with all its retries. The default is 15 seconds.</summary>
+    /// <remarks>A listing has this time for each page, a batch for each request, and a watch to connect.</remarks>
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>The time that one node has to answer. The default is 5 seconds.</summary>
+    /// <remarks>Keep it above twice the nodes' <c>kv.replication.deadline</c>, which a batch may take.</remarks>
+    public TimeSpan AttemptTimeout { get; set; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>The silence after which a watch moves to another node. The default is 15 seconds.</summary>
+    /// <remarks>Keep it at three times the nodes' <c>kv.watch.heartbeat</c>.</remarks>
+    public TimeSpan WatchIdleTimeout { get; set; } = TimeSpan.FromSeconds(15);
+
+    /// <summary>The clock for deadlines, pauses and leases.</summary>
+    public TimeProvider TimeProvider { get; set; } = TimeProvider.System;
+
+    /// <summary>Where failed nodes, interrupted watches and lost leases are logged.</summary>
+    public ILoggerFactory? LoggerFactory { get; set; }
+
+    /// <summary>Adds nodes by their URLs. Each text may hold several, separated by commas.</summary>
+    /// <returns>These options.</returns>
+    /// <exception cref="ArgumentException">A text is not a URL.</exception>
+    public KvClientOptions WithNodes(params IEnumerable<string> urls)
+    {
+        const StringSplitOptions Tidy = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
+        foreach (var url in urls.SelectMany(text => text.Split(',', Tidy)))
+        {
+            if (!Uri.TryCreate(url, UriKind.Absolute, out var node))
+                throw new ArgumentException(NoUrl(url));
+            Nodes.Add(node);
+        }
+
+        return this;
+    }
+
+    /// <summary>Takes the options that a section sets. <c>Nodes</c> is a list, or one text with commas.</summary>
+    /// <returns>These options.</returns>
+    public KvClientOptions Read(IConfiguration section)
+    {
+        var nodes = section.GetSection(nameof(Nodes));
+        ApiKey = section[nameof(ApiKey)] ?? ApiKey;
+        CertificateAuthorityFile = section[nameof(CertificateAuthorityFile)] ?? CertificateAuthorityFile;
+        Timeout = section.GetValue(nameof(Timeout), Timeout);
+        AttemptTimeout = section.GetValue(nameof(AttemptTimeout), AttemptTimeout);
+        WatchIdleTimeout = section.GetValue(nameof(WatchIdleTimeout), WatchIdleTimeout);
+        // A text, as from an environment variable, replaces a file's list.
+        return string.IsNullOrEmpty(nodes.Value)
+            ? WithNodes(nodes.GetChildren().Select(node => node.Value ?? ""))
+            : WithNodes(nodes.Value);
+    }
+
+    /// <summary>What is wrong with these options, a sentence each.</summary>
+    internal IEnumerable<string> Faults()
+    {
+        if (Nodes.Count == 0)
+            yield return "No node is configured. Add at least one URL, such as http://localhost:8080.";
+        foreach (var node in Nodes)
+        {
+            if (node is not { IsAbsoluteUri: true, Scheme: "http" or "https" })
+                yield return NoUrl(node?.OriginalString);
+            else if (node is not { UserInfo: "", Query: "", Fragment: "" })
+                yield return $"The URL of {node.Authority} must have no user name, password, query or fragment.";
+        }
+
+        if (ApiKey.AsSpan().ContainsAnyExceptInRange('!', '~'))
+            yield return "The API key must be printable ASCII, without spaces or line breaks.";
+
+        (string Name, TimeSpan Value)[] timeouts =
+        [
+            (nameof(Timeout), Timeout), (nameof(AttemptTimeout), AttemptTimeout),
+            (nameof(WatchIdleTimeout), WatchIdleTimeout),
+        ];
+        foreach (var (name, value) in timeouts)
+        {
+            if (value <= TimeSpan.Zero || value > TimeSpan.FromDays(1))
+                yield return $"{name} is {value}, but must be positive and at most a day. Five seconds are 00:00:05.";
+        }
+    }
+
+    private static string NoUrl(string? text) =>
+        $"'{text}' is not an HTTP URL. Write it as http://host:port or https://host:port.";
+}

@@ -1,0 +1,123 @@
+using System.Diagnostics;
+using Akka.Kv.Client.Leases;
+using Akka.Kv.Client.Transport;
+
+namespace Akka.Kv.Client;
+
+/// <summary>The exclusive right to a key, which renews itself until it is released or lost.</summary>
+public sealed class KvLease : IAsyncDisposable
+{
+    private const string NotRenewed = "no node renewed it in time.";
+
+    private readonly Ring _ring;
+    private readonly LeaseRecord _record;
+    private readonly KvLeaseOptions _options;
+    private readonly CancellationTokenSource _lost;
+    private readonly Task _renewing;
+    private readonly Lazy<Task> _release;
+    private long _validUntilTicks;
+    private volatile bool _isReleased;
+
+    internal KvLease(Ring ring, LeaseRecord record, KvLeaseOptions options, Grant grant)
+    {
+        (_ring, _record, _options, FencingToken) = (ring, record, options, grant.Version.Value);
+        _lost = new(Timeout.InfiniteTimeSpan, ring.Clock.Provider);
+        _release = new(ReleaseOnceAsync);
+        Lost = _lost.Token;
+        Extend(grant);
+        _renewing = RenewAsync(grant);
+    }
+
+    /// <summary>The key that stands for the lease.</summary>
+    public string Key => _record.Key;
+
+    /// <summary>
+    /// Greater than that of every earlier holder. A process can stall at any moment, so pass it to the resource that
+    /// the lease guards, and let that refuse a token below the highest that it has seen.
+    /// </summary>
+    public ulong FencingToken { get; }
+
+    /// <summary>
+    /// Cancelled when the holder must stop: a safety margin before the lease could expire, when a renewal finds the key
+    /// changed, and when the lease is released or its client disposed of. A lost lease never comes back.
+    /// </summary>
+    public CancellationToken Lost { get; }
+
+    /// <summary>Whether the holder may act. It reads the clock, so it is right even when timers run late.</summary>
+    public bool IsHeld => !Lost.IsCancellationRequested && _ring.Clock.Now < ValidUntil;
+
+    private TimeSpan ValidUntil => new(Volatile.Read(ref _validUntilTicks));
+
+    /// <summary>Cancels <see cref="Lost"/>, and then frees the key for the next holder.</summary>
+    /// <param name="cancellationToken">Ends the wait, not the release.</param>
+    /// <exception cref="KvException">The key was not freed, and is left to expire.</exception>
+    public Task ReleaseAsync(CancellationToken cancellationToken = default) =>
+        _release.Value.WaitAsync(cancellationToken);
+
+    /// <summary>Releases the lease. If the ring cannot be reached, it logs that and lets the lease expire.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        try
+        {
+            await ReleaseAsync().ConfigureAwait(false);
+        }
+        catch (Exception e) when (e is KvException or ObjectDisposedException)
+        {
+            _ring.Log.LeaseNotReleased(Key, e.Message);
+        }
+    }
+
+    private void Extend(Grant grant)
+    {
+        Volatile.Write(ref _validUntilTicks, (grant.StartedAt + _options.Validity).Ticks);
+        _lost.CancelAfter(TimeSpan.FromTicks(Math.Max((ValidUntil - _ring.Clock.Now).Ticks, 0)));
+    }
+
+    private async Task RenewAsync(Grant grant)
+    {
+        // Renewals are no part of the trace that acquired the lease.
+        Activity.Current = null;
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(Lost, _ring.Closed);
+        string reason;
+        try
+        {
+            reason = await RenewUntilLostAsync(grant, ended.Token).ConfigureAwait(false);
+        }
+        catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException)
+        {
+            reason = _ring.Closed.IsCancellationRequested ? "its client was disposed of." : NotRenewed;
+        }
+        catch (KvException e)
+        {
+            reason = e.Message;
+        }
+
+        if (!_isReleased)
+            _ring.Log.LeaseLost(Key, reason);
+        // Not awaited: the holder's callbacks may take long, and the release waits for this method.
+        _ = _lost.CancelAsync();
+    }
+
+    private async Task<string> RenewUntilLostAsync(Grant grant, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await _ring.PauseAsync(grant.StartedAt + _options.Interval - _ring.Clock.Now, cancellationToken)
+                .ConfigureAwait(false);
+            if (await _record.ClaimAsync(isRenewal: true, ValidUntil, cancellationToken).ConfigureAwait(false)
+                is not { } renewed)
+                return "its key was changed, deleted or has expired.";
+            if (!IsHeld)
+                return NotRenewed;
+            Extend(grant = renewed);
+        }
+    }
+
+    private async Task ReleaseOnceAsync()
+    {
+        _isReleased = true;
+        await _lost.CancelAsync().ConfigureAwait(false);
+        await _renewing.ConfigureAwait(false);
+        await _record.RemoveAsync(CancellationToken.None).ConfigureAwait(false);
+    }
+}

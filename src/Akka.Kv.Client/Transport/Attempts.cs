@@ -1,0 +1,39 @@
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>The attempts of one call: which node is next, and when.</summary>
+/// <param name="first">The index of the node that wins a tie. It turns from call to call.</param>
+internal sealed class Attempts(Node[] nodes, int first)
+{
+    private readonly (int Failures, TimeSpan NotBefore)[] _tried = new (int, TimeSpan)[nodes.Length];
+
+    /// <summary>Of the nodes due soonest: one that is not avoided, and that this call has tried least.</summary>
+    /// <returns>A wait of <see cref="TimeSpan.MaxValue"/> if no node is left.</returns>
+    public (Node Node, TimeSpan Wait) Next(TimeSpan now)
+    {
+        var best = first;
+        for (var step = 1; step < nodes.Length; step++)
+        {
+            var other = (first + step) % nodes.Length;
+            if (Rank(other, now).CompareTo(Rank(best, now)) < 0)
+                best = other;
+        }
+
+        return (nodes[best], Rank(best, now).Wait);
+    }
+
+    public void Failed(Node node, Failure failure, TimeSpan now)
+    {
+        ref var tried = ref _tried[Array.IndexOf(nodes, node)];
+        var pause = Backoff.AfterFailures(++tried.Failures);
+        tried.NotBefore = failure.Kind == FailureKind.Untrusted
+            ? TimeSpan.MaxValue
+            : now + pause + (failure.RetryAfter ?? TimeSpan.Zero);
+    }
+
+    private (TimeSpan Wait, bool IsAvoided, int Failures) Rank(int index, TimeSpan now)
+    {
+        var (failures, notBefore) = _tried[index];
+        var wait = notBefore == TimeSpan.MaxValue ? notBefore : notBefore > now ? notBefore - now : TimeSpan.Zero;
+        return (wait, nodes[index].IsAvoided, failures);
+    }
+}

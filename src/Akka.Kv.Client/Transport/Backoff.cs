@@ -1,0 +1,20 @@
+using System.Security.Cryptography;
+
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>Pauses between retries. They double up to a limit, and vary so that clients spread out.</summary>
+internal static class Backoff
+{
+    public static TimeSpan AfterFailures(int count) => Jittered(first: 100, limit: 2000, count);
+
+    public static TimeSpan AfterConflicts(int count) => Jittered(first: 4, limit: 250, count);
+
+    public static Task PauseAsync(TimeSpan pause, TimeProvider time, CancellationToken cancellationToken) =>
+        pause > TimeSpan.Zero ? Task.Delay(pause, time, cancellationToken) : Task.CompletedTask;
+
+    private static TimeSpan Jittered(int first, int limit, int count)
+    {
+        var longest = Math.Min(first << Math.Clamp(count - 1, 0, 16), limit);
+        return TimeSpan.FromMilliseconds(RandomNumberGenerator.GetInt32(longest / 2, longest + 1));
+    }
+}

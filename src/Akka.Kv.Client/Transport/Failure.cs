@@ -1,0 +1,62 @@
+using System.Net;
+
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>Why one attempt, or one operation of a batch, did not succeed.</summary>
+/// <param name="Text">A sentence that names the node.</param>
+internal sealed record Failure(FailureKind Kind, string Text)
+{
+    public HttpStatusCode? Status { get; init; }
+
+    public string? ProblemType { get; init; }
+
+    public TimeSpan? RetryAfter { get; init; }
+
+    public Exception? Cause { get; init; }
+
+    /// <param name="problem">Null if the answer is not a node's. A proxy may have forwarded the request.</param>
+    public static Failure OfAnswer(Node node, HttpStatusCode status, Problem? problem)
+    {
+        var kind = (int)status switch
+        {
+            _ when problem?.Outcome == "unknown" => FailureKind.Unknown,
+            408 or 429 => FailureKind.NotApplied,
+            >= 400 and < 500 or 501 or 505 => FailureKind.Refused,
+            >= 300 and < 400 => FailureKind.Refused,
+            503 when problem is not null => FailureKind.NotApplied,
+            _ => problem?.Outcome == "not-applied" ? FailureKind.NotApplied : FailureKind.Unknown,
+        };
+        var text = problem is null
+            ? $"{node} answered {(int)status}, but not as an Akka.Kv node does. Check the URL and any proxy."
+            : $"{node} answered {(int)status} {problem.Name}: {problem.Detail?.TrimEnd('.')}.";
+        return new(kind, text) { Status = status, ProblemType = problem?.Name };
+    }
+
+    public KvException AsRefusal() =>
+        new KvRefusedException(Text, Cause) { StatusCode = Status, ProblemType = ProblemType };
+
+    public KvException AsUnavailable(string summary) =>
+        new KvUnavailableException($"{summary} {Text}", Cause) { StatusCode = Status, ProblemType = ProblemType };
+
+    public KvException AsUnknownOutcome() =>
+        new KvOutcomeUnknownException($"The write may or may not be applied. {Text}", Cause)
+        {
+            StatusCode = Status,
+            ProblemType = ProblemType,
+        };
+}
+
+internal enum FailureKind
+{
+    /// <summary>Nothing was written, and every node would answer the same.</summary>
+    Refused,
+
+    /// <summary>Nothing was written, and another try may succeed.</summary>
+    NotApplied,
+
+    /// <summary>Nothing was written, and this node is of no use to the call: its certificate is not trusted.</summary>
+    Untrusted,
+
+    /// <summary>A write may have been applied.</summary>
+    Unknown,
+}

@@ -1,0 +1,24 @@
+using Microsoft.Extensions.Logging;
+
+namespace Akka.Kv.Client.Transport;
+
+internal static partial class Log
+{
+    [LoggerMessage(1, LogLevel.Warning, "{Failure} Other nodes are preferred until it is ready again.")]
+    public static partial void NodeAvoided(this ILogger log, string failure);
+
+    [LoggerMessage(2, LogLevel.Information, "{Node} is in use again.")]
+    public static partial void NodeRestored(this ILogger log, Uri node);
+
+    [LoggerMessage(3, LogLevel.Warning, "A watch is cut off from the ring and keeps trying. {Failure}")]
+    public static partial void WatchCutOff(this ILogger log, string failure);
+
+    [LoggerMessage(4, LogLevel.Warning, "The lease {Key} is lost: {Reason}")]
+    public static partial void LeaseLost(this ILogger log, string key, string reason);
+
+    [LoggerMessage(5, LogLevel.Warning, "The lease {Key} could not be released, and is left to expire. {Failure}")]
+    public static partial void LeaseNotReleased(this ILogger log, string key, string failure);
+
+    [LoggerMessage(6, LogLevel.Warning, "The lease {Key} could not be acquired yet. {Failure}")]
+    public static partial void LeaseNotAcquired(this ILogger log, string key, string failure);
+}

@@ -1,0 +1,54 @@
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>A node's address, and whether calls avoid it.</summary>
+internal sealed class Node(Uri url)
+{
+    private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(1);
+
+    private readonly string _root = url.AbsoluteUri.TrimEnd('/');
+    private readonly Lock _gate = new();
+    private volatile bool _isAvoided;
+    private bool _isProbing;
+    private TimeSpan _probeAt;
+
+    public Uri Url { get; } = url;
+
+    /// <summary>It has failed, and not answered since.</summary>
+    public bool IsAvoided => _isAvoided;
+
+    public Uri Resolve(string target) => new(_root + target);
+
+    /// <returns>True if it was in use until now.</returns>
+    public bool Avoid(TimeSpan now, TimeSpan? retryAfter)
+    {
+        lock (_gate)
+        {
+            _probeAt = now + (retryAfter > ProbeInterval ? retryAfter.Value : ProbeInterval);
+            return !Interlocked.Exchange(ref _isAvoided, true);
+        }
+    }
+
+    /// <returns>True if it was avoided until now.</returns>
+    public bool Restore() => _isAvoided && Interlocked.Exchange(ref _isAvoided, false);
+
+    /// <returns>True if the caller is to probe the node, and then to call <see cref="EndProbe"/>.</returns>
+    public bool TryBeginProbe(TimeSpan now)
+    {
+        if (!_isAvoided)
+            return false;
+        lock (_gate)
+        {
+            if (_isProbing || now < _probeAt)
+                return false;
+            return _isProbing = true;
+        }
+    }
+
+    public void EndProbe()
+    {
+        lock (_gate)
+            _isProbing = false;
+    }
+
+    public override string ToString() => _root;
+}

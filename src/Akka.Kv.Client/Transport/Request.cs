@@ -1,0 +1,37 @@
+using System.Net;
+
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>What to send, to whichever node.</summary>
+/// <param name="Target">The path and query.</param>
+internal sealed record Request(HttpMethod Method, string Target)
+{
+    /// <summary>Every write has one, even if it is empty: see <see cref="SingleUseContent"/>.</summary>
+    public ReadOnlyMemory<byte>? Body { get; init; }
+
+    public bool IsJson { get; init; }
+
+    public KvCondition? Condition { get; init; }
+
+    public string? LastEventId { get; init; }
+
+    /// <summary>The body is read as it comes, and the reader disposes of the response.</summary>
+    public bool IsStream { get; init; }
+
+    /// <summary>How long the node may hold the request before it starts to answer.</summary>
+    public TimeSpan Wait { get; init; }
+}
+
+/// <summary>What one attempt has brought.</summary>
+/// <param name="Failure">Null if there is a value.</param>
+internal readonly record struct Attempt<T>(T Value, Failure? Failure);
+
+/// <summary>A response that is no failure: a success, 304, or a node's own 404 or 412.</summary>
+/// <param name="Body">Empty for a stream.</param>
+internal sealed record Answer(Node Node, HttpResponseMessage Response, byte[] Body)
+{
+    public HttpStatusCode Status => Response.StatusCode;
+
+    public string? Header(string name) =>
+        Response.Headers.NonValidated.TryGetValues(name, out var values) ? values.ToString() : null;
+}

@@ -1,0 +1,56 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>The JSON documents that nodes send.</summary>
+[JsonSourceGenerationOptions(
+    JsonSerializerDefaults.Web, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+[JsonSerializable(typeof(Problem))]
+[JsonSerializable(typeof(WireEntry))]
+[JsonSerializable(typeof(WirePage))]
+[JsonSerializable(typeof(WireResults))]
+internal sealed partial class Wire : JsonSerializerContext
+{
+    public static KvVersion VersionOf(string? text) =>
+        KvVersion.TryParse(text, out var version) ? version : throw new InvalidDataException("It has no version");
+}
+
+internal sealed record Problem(string Type, int? Status = null, string? Detail = null, string? Outcome = null)
+{
+    private const string Prefix = "urn:akka-kv:problem:";
+
+    [JsonIgnore]
+    public string Name => Type.StartsWith(Prefix, StringComparison.Ordinal) ? Type[Prefix.Length..] : Type;
+
+    /// <returns>Null for anything but a node's problem document.</returns>
+    public static Problem? Parse(ReadOnlySpan<byte> body)
+    {
+        try
+        {
+            var problem = JsonSerializer.Deserialize(body, Wire.Default.Problem);
+            return problem?.Type.StartsWith(Prefix, StringComparison.Ordinal) == true ? problem : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}
+
+internal sealed record WireEntry(string Key, string? Version = null, byte[]? Value = null, long? ExpiresAt = null)
+{
+    public KvEntry ToEntry() => new(
+        Key, Value ?? throw new InvalidDataException("An entry has no value"), Wire.VersionOf(Version),
+        Expiry.FromUnixMilliseconds(ExpiresAt));
+
+    public KvKeyInfo ToKeyInfo() => new(Key, Wire.VersionOf(Version), Expiry.FromUnixMilliseconds(ExpiresAt));
+}
+
+internal sealed record WirePage(WireEntry[] Entries, string? Next = null);
+
+internal sealed record WireResults(WireResult[] Results);
+
+internal sealed record WireResult(
+    string Key, int Status, string? Version = null, byte[]? Value = null, long? ExpiresAt = null,
+    Problem? Problem = null);

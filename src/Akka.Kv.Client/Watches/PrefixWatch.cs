@@ -1,0 +1,41 @@
+using System.Runtime.CompilerServices;
+using Akka.Kv.Client.Transport;
+
+namespace Akka.Kv.Client.Watches;
+
+/// <summary>Follows a prefix through one stream after another, each resuming where the last one stopped.</summary>
+internal static class PrefixWatch
+{
+    public static async IAsyncEnumerable<KvChange> FollowAsync(
+        Ring ring, string prefix, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, ring.Closed);
+        var reconnection = new Reconnection(ring);
+        var request = new Request(HttpMethod.Get, $"/v0/watch?prefix={Uri.EscapeDataString(prefix)}")
+        {
+            IsStream = true,
+        };
+        var isSynced = false;
+        while (true)
+        {
+            var answer = await reconnection.SendAsync(request, EventStream.Check, ended.Token).ConfigureAwait(false);
+            using var response = answer.Response;
+            var events = await EventStream.OpenAsync(ring, answer, ended.Token).ConfigureAwait(false);
+            await using var closing = events.ConfigureAwait(false);
+            while (await events.NextAsync().ConfigureAwait(false) is var (change, id))
+            {
+                request = id is null ? request : request with { LastEventId = id };
+                var isHeartbeat = isSynced && change is KvChange.Synced;
+                isSynced = change is KvChange.Synced;
+                if (!isHeartbeat)
+                    yield return change;
+                if (isSynced)
+                    reconnection.Succeeded();
+                else if (change is KvChange.Put)
+                    reconnection.Progressed();
+            }
+
+            await reconnection.InterruptedAsync(answer.Node, events.End, ended.Token).ConfigureAwait(false);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+using System.CommandLine;
+using Akka.Kv.Client;
+using KvNode.Settings;
+
+namespace KvNode.Commands.Data;
+
+/// <summary>The options by which a command finds its ring.</summary>
+internal static class RingOptions
+{
+    public static Option<string[]> Url { get; } = new("--url")
+    {
+        Description = "one or more nodes, separated by commas [default: $KV_URL, or http://localhost:8080]",
+        HelpName = "URL,...",
+    };
+
+    public static Option<string> Ca { get; } = new("--ca")
+    {
+        Description = "PEM file with the authority of a secured ring; the key goes in $KV_API_KEY [default: $KV_CA]",
+        HelpName = "FILE",
+    };
+
+    /// <exception cref="ArgumentException">An option or variable is wrong; the message is for the user.</exception>
+    public static KvClient Connect(ParseResult parsed)
+    {
+        var options = new KvClientOptions
+        {
+            ApiKey = Variable("KV_API_KEY"),
+            CertificateAuthorityFile = parsed.GetValue(Ca) ?? Variable("KV_CA"),
+        };
+        return new(options.WithNodes(
+            parsed.GetValue(Url) is [_, ..] given ? given : [Variable("KV_URL") ?? "http://localhost:8080"]));
+    }
+
+    private static string? Variable(string name) =>
+        TypedText.Meant(Environment.GetEnvironmentVariable(name) ?? "") is { Length: > 0 } text ? text : null;
+}
