@@ -1,4 +1,5 @@
 using KvNode.Commands;
+using KvNode.Commands.Data;
 
 namespace KvNode;
 
@@ -12,7 +13,7 @@ internal static class Program
         if (command.Errors.Count > 0)
         {
             foreach (var error in command.Errors)
-                await Console.Error.WriteLineAsync(error.Message);
+                await Console.Error.WriteLineAsync(Escaping.Message(error.Message));
             await Console.Error.WriteLineAsync($"See {CommandLine.Name} --help");
             return ExitCode.BadUsage;
         }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using KvNode.Access;
+using KvNode.Commands.Data;
 using KvNode.Commands.Secure;
 using KvNode.Settings;
 
@@ -113,11 +114,22 @@ internal static class CommandLine
     public static Command Create() => new(Name, "A leaderless, replicated key-value store over HTTP")
     {
         new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
+        GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), ListCommand.Create(), WatchCommand.Create(),
     };
 
-    /// <summary>A key prefix may begin with '@', which otherwise names a file of arguments.</summary>
-    public static ParseResult Parse(string[] arguments) => Create().Parse(
-        arguments, arguments is [SecureCommand.Name, ..] ? new() { ResponseFileTokenReplacer = null } : null);
+    /// <summary>A key, prefix or value may begin with '@', which otherwise names a file of arguments.</summary>
+    public static ParseResult Parse(string[] arguments)
+    {
+        var root = Create();
+        if (arguments is not ["get" or "put" or "delete" or "list" or "watch" or "export" or "import", ..])
+        {
+            return root.Parse(
+                arguments, arguments is [SecureCommand.Name, ..] ? new() { ResponseFileTokenReplacer = null } : null);
+        }
+
+        DataHelp.Adapt(root.Options.OfType<HelpOption>().Single());
+        return root.Parse(arguments, new() { ResponseFileTokenReplacer = null, EnablePosixBundling = false });
+    }
 
     private static Command Run()
     {

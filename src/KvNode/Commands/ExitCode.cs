@@ -10,4 +10,17 @@ internal static class ExitCode
 
     /// <summary>The command line or the configuration is wrong.</summary>
     public const int BadUsage = 2;
+
+    /// <summary>No node served the request in time. Nothing was written.</summary>
+    public const int Unreachable = 3;
+
+    /// <summary>The API key is missing or unknown, or does not grant the request.</summary>
+    public const int AccessDenied = 4;
+
+    public const int NotFound = 5;
+
+    public const int ConditionFailed = 6;
+
+    /// <summary>A write may or may not be applied.</summary>
+    public const int OutcomeUnknown = 7;
 }

@@ -20,15 +20,18 @@ internal static class RingOptions
     };
 
     /// <exception cref="ArgumentException">An option or variable is wrong; the message is for the user.</exception>
-    public static KvClient Connect(ParseResult parsed)
+    public static KvClient Connect(ParseResult parsed) => new(Read(parsed));
+
+    /// <exception cref="ArgumentException">A URL is wrong; the message is for the user.</exception>
+    public static KvClientOptions Read(ParseResult parsed)
     {
         var options = new KvClientOptions
         {
             ApiKey = Variable("KV_API_KEY"),
             CertificateAuthorityFile = parsed.GetValue(Ca) ?? Variable("KV_CA"),
         };
-        return new(options.WithNodes(
-            parsed.GetValue(Url) is [_, ..] given ? given : [Variable("KV_URL") ?? "http://localhost:8080"]));
+        return options.WithNodes(
+            parsed.GetValue(Url) is [_, ..] given ? given : [Variable("KV_URL") ?? "http://localhost:8080"]);
     }
 
     private static string? Variable(string name) =>

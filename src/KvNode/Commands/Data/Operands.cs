@@ -1,0 +1,53 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Globalization;
+using System.Text;
+using System.Text.Unicode;
+
+namespace KvNode.Commands.Data;
+
+/// <summary>Checks that the keys and values on a command line are what the user meant.</summary>
+internal static class Operands
+{
+    private const string RawCommandLine = "/proc/self/cmdline";
+
+    public static Argument<string> Key() =>
+        new("key") { Description = "if it begins with '-', put -- before it, after all options" };
+
+    /// <exception cref="CommandFailure">It cannot be a key.</exception>
+    public static string CheckKey(string key) =>
+        key.Length > 0 ? CheckLength(key, "The key") : throw CommandFailure.Usage("The key is empty.");
+
+    /// <exception cref="CommandFailure">It is longer than any key.</exception>
+    public static string CheckLength(string text, string what) =>
+        Encoding.UTF8.GetByteCount(text) is var size and > KvMessages.Key.MaxBytes
+            ? throw CommandFailure.Usage($"{what} has {size} bytes of UTF-8; the limit is {KvMessages.Key.MaxBytes}.")
+            : text;
+
+    /// <exception cref="CommandFailure">An argument is a mistyped option, or was damaged on its way.</exception>
+    public static void Check(ParseResult parsed)
+    {
+        // The parser takes an unknown option for an argument: `put k --if-absnt` would store that text.
+        var operands = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(result => result.Tokens)
+            .ToHashSet(ReferenceEqualityComparer.Instance);
+        var stray = parsed.Tokens.TakeWhile(token => token.Type != TokenType.DoubleDash)
+            .FirstOrDefault(token => operands.Contains(token) && LooksLikeOption(token.Value));
+        if (stray is not null)
+        {
+            throw CommandFailure.Usage(
+                $"'{stray.Value}' is not an option of {parsed.CommandResult.Command.Name}. "
+                + "If it is a key or a value, put -- before it, after all options.");
+        }
+
+        // The runtime has replaced what is not UTF-8, which would make two keys one, or damage a value.
+        if (parsed.Tokens.Any(token => token.Value.Contains('\uFFFD'))
+            && File.Exists(RawCommandLine) && !Utf8.IsValid(File.ReadAllBytes(RawCommandLine)))
+        {
+            throw CommandFailure.Usage(
+                "An argument is not UTF-8. A key must be; give a binary value with --file or through a pipe.");
+        }
+    }
+
+    private static bool LooksLikeOption(string text) =>
+        text.StartsWith('-') && !decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
+}

@@ -1,0 +1,91 @@
+using System.CommandLine;
+using Akka.Kv.Client;
+
+namespace KvNode.Commands.Data;
+
+/// <summary><c>akka-kv put</c> and <c>akka-kv delete</c>.</summary>
+internal static class WriteCommands
+{
+    private static readonly Argument<string> Key = Operands.Key();
+
+    private static readonly Argument<string?> Value = new("value")
+    {
+        Description = "stored as UTF-8; without it and --file, standard input is stored byte for byte",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private static readonly Option<string> ValueFile =
+        new("--file") { Description = "file with the value; - is standard input", HelpName = "FILE" };
+
+    private static readonly Option<TimeSpan?> Ttl = Duration.Option(
+        "--ttl", "time until the value expires, such as 90s, 12h or 7d [default: never]", TimeSpan.FromDays(36_500));
+
+    private static readonly Option<bool> IfAbsent = DataCommand.Flag("--if-absent", "only if the key has no value");
+
+    private static readonly Option<string> IfVersion =
+        new("--if-version") { Description = "only if the value has this version, from --json", HelpName = "VERSION" };
+
+    public static Command Put() =>
+        new Command("put", "Stores a value") { Key, Value, ValueFile, Ttl, IfVersion, IfAbsent }.Running(PutAsync);
+
+    public static Command Delete() =>
+        new Command("delete", "Deletes a key; it is no error if the key has no value") { Key, IfVersion }
+            .Running(DeleteAsync);
+
+    private static async Task PutAsync(ParseResult parsed, KvClient client)
+    {
+        var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
+        var condition = ConditionOf(parsed);
+        var value = ValueInput.Read(parsed.GetValue(Value), parsed.GetValue(ValueFile));
+        Finish(parsed, key, condition, condition is null
+            ? new(IsApplied: true, await client.PutAsync(key, value, parsed.GetValue(Ttl)))
+            : await client.TryPutAsync(key, value, condition, parsed.GetValue(Ttl)));
+    }
+
+    private static async Task DeleteAsync(ParseResult parsed, KvClient client)
+    {
+        var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
+        var condition = ConditionOf(parsed);
+        var result = new KvWriteResult(IsApplied: true, Version: null);
+        if (condition is null)
+            await client.DeleteAsync(key);
+        else
+            result = await client.TryDeleteAsync(key, condition);
+        Finish(parsed, key, condition, result);
+    }
+
+    private static KvCondition? ConditionOf(ParseResult parsed) =>
+        (parsed.GetValue(IfVersion), parsed.GetValue(IfAbsent)) switch
+        {
+            (null, false) => null,
+            (null, true) => KvCondition.Absent,
+            (_, true) => throw CommandFailure.Usage("Give either --if-version or --if-absent, not both."),
+            (var text, _) when KvVersion.TryParse(text.Trim(), out var version) => KvCondition.Version(version),
+            (var text, _) => throw CommandFailure.Usage(
+                $"--if-version is '{text}', but needs the 16 hexadecimal digits that get --json prints."),
+        };
+
+    private static void Finish(ParseResult parsed, string key, KvCondition? condition, KvWriteResult result)
+    {
+        if (!result.IsApplied)
+        {
+            var found = result.Version is { } version ? $"has version {version}" : "has no value";
+            var expected = condition == KvCondition.Absent ? "no value" : condition?.ToString();
+            throw new CommandFailure(
+                ExitCode.ConditionFailed, $"Nothing was written: the key '{key}' {found}; expected {expected}.");
+        }
+
+        if (!parsed.GetValue(DataCommand.Json))
+            return;
+        try
+        {
+            using var output = new Output();
+            output.WriteLine(new Row(key, result.Version).ToLine(asJson: true));
+        }
+        catch (CommandFailure e)
+        {
+            // An exit code of 1 would promise that nothing was written.
+            DataCommand.Report($"The write is applied. {e.Message}");
+        }
+    }
+}
