@@ -17,7 +17,8 @@ var standalone = artifacts + Directory("standalone");
 string[] onlyCompute =
     ["KvHistory.Tests", "KvMessages.Tests", "KvMutants.Tests", "KvSimulation.Tests", "Simulator.Tests", "Style.Tests"];
 // The last one leaves the least idle time.
-string[] startNodes = ["KvNode.MultiNode", "KvWeb.Tests", "KvCluster.Tests"];
+string[] startNodes =
+    ["KvClient.Tests", "KvCoordination.Tests", "KvExtensions.Tests", "KvNode.MultiNode", "KvWeb.Tests", "KvCluster.Tests"];
 
 int passed = 0, failed = 0, skipped = 0;
 var failures = new List<string>();

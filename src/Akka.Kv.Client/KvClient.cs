@@ -127,15 +127,15 @@ public sealed class KvClient : IDisposable
     /// <param name="cancellationToken">Ends the listing.</param>
     /// <exception cref="KvException">A page was refused, or no node served it in time.</exception>
     public IAsyncEnumerable<KvEntry> ListAsync(
-        string prefix = "", string? after = null, CancellationToken cancellationToken = default) => Listing.ReadAsync(
-        Ring, Utf8.CheckPrefix(prefix), Utf8.CheckPrefix(after ?? ""), withValues: true, entry => entry.ToEntry(),
-        cancellationToken);
+        string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
+        new Listing<KvEntry>(Ring, Utf8.CheckPrefix(prefix), withValues: true, entry => entry.ToEntry())
+            .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), cancellationToken);
 
     /// <summary>As <see cref="ListAsync"/>, without the values.</summary>
     public IAsyncEnumerable<KvKeyInfo> ListKeysAsync(
-        string prefix = "", string? after = null, CancellationToken cancellationToken = default) => Listing.ReadAsync(
-        Ring, Utf8.CheckPrefix(prefix), Utf8.CheckPrefix(after ?? ""), withValues: false, entry => entry.ToKeyInfo(),
-        cancellationToken);
+        string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
+        new Listing<KvKeyInfo>(Ring, Utf8.CheckPrefix(prefix), withValues: false, entry => entry.ToKeyInfo())
+            .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), cancellationToken);
 
     /// <summary>A key's current entry, and then each new one; null while it has no value.</summary>
     /// <remarks>It delivers state, not history: of quick changes, only the last one is certain to come.</remarks>

@@ -5,32 +5,44 @@ using Akka.Kv.Client.Transport;
 namespace Akka.Kv.Client;
 
 /// <summary>Reads a prefix page by page. Any node continues after the last page.</summary>
-internal static class Listing
+internal sealed class Listing<T>(Ring ring, string prefix, bool withValues, Func<WireEntry, T> convert)
 {
-    private const int PageSize = 1000;
+    /// <summary>The most that a node allows by default. One with a lower limit gets its own page size.</summary>
+    private string _limit = "&limit=1000";
 
-    public static async IAsyncEnumerable<T> ReadAsync<T>(
-        Ring ring, string prefix, string? after, bool withValues, Func<WireEntry, T> convert,
-        [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<T> ReadAsync(
+        string? after, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        var start = $"/v0/keys?prefix={Uri.EscapeDataString(prefix)}&limit={PageSize}{(withValues ? "&values=1" : "")}";
         do
         {
-            var request = new Request(
-                HttpMethod.Get, string.IsNullOrEmpty(after) ? start : $"{start}&after={Uri.EscapeDataString(after)}");
-            (var entries, after) = await Tracing
-                .TraceAsync("list", () => ring.SendAsync(request, PageIn, ring.NewDeadline(), cancellationToken))
+            (var entries, after) = await Tracing.TraceAsync("list", () => PageAsync(after, cancellationToken))
                 .ConfigureAwait(false);
             foreach (var entry in entries)
                 yield return entry;
         }
         while (after is not null);
+    }
 
-        (T[] Entries, string? Next) PageIn(Answer answer)
+    private async Task<(T[] Entries, string? Next)> PageAsync(string? after, CancellationToken cancellationToken)
+    {
+        var target = $"/v0/keys?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}"
+            + $"&values={(withValues ? 1 : 0)}{_limit}";
+        try
         {
-            var page = JsonSerializer.Deserialize(answer.Body, Wire.Default.WirePage)
-                ?? throw new InvalidDataException("The page is null");
-            return ([.. page.Entries.Select(convert)], page.Next);
+            return await ring.SendAsync(new(HttpMethod.Get, target), PageIn, ring.NewDeadline(), cancellationToken)
+                .ConfigureAwait(false);
         }
+        catch (KvRefusedException e) when (e.ProblemType == "bad-parameter" && _limit.Length > 0)
+        {
+            _limit = "";
+            return await PageAsync(after, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    private (T[] Entries, string? Next) PageIn(Answer answer)
+    {
+        var page = JsonSerializer.Deserialize(answer.Body, Wire.Default.WirePage)
+            ?? throw new InvalidDataException("The page is null");
+        return ([.. page.Entries.Select(convert)], page.Next);
     }
 }

@@ -9,6 +9,9 @@ public sealed class DirectionTests
 {
     [Theory]
     [InlineData("Pbm")]
+    [InlineData("Akka.Kv.Client")]
+    [InlineData("Akka.Kv.Extensions", "Akka.Kv.Client")]
+    [InlineData("Akka.Kv.Coordination", "Akka.Kv.Client", "Akka", "Akka.Coordination")]
     [InlineData("KvMessages", "Akka")]
     [InlineData("KvHttp", "KvMessages", "Akka")]
     [InlineData(

@@ -64,6 +64,12 @@ public sealed class FloorTests
     }
 
     [Fact]
+    public void Only_commands_know_the_client() =>
+        Types().That().Are(Product.TypesOf("KvNode")).And().AreNot(Product.TypesIn("KvNode", "Commands"))
+            .Should().NotDependOnAny(Product.TypesOf("Akka.Kv.Client"))
+            .Check(Product.Architecture);
+
+    [Fact]
     public void Only_hosting_knows_the_http_front() =>
         Types().That().Are(Product.TypesOf("KvNode")).And().AreNot(Product.TypesIn("KvNode", "Hosting"))
             .Should().NotDependOnAny(Product.TypesOf("KvHttp"))

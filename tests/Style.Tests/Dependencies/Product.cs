@@ -41,8 +41,9 @@ internal static class Product
     private static Architecture Load()
     {
         string[] projects = ["KvMessages", "KvHttp", "KvNode"];
+        string[] others = ["Pbm", "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination"];
         var built = new ArchLoader()
-            .LoadAssemblies([.. projects.Append("Pbm").Select(System.Reflection.Assembly.Load)])
+            .LoadAssemblies([.. projects.Concat(others).Select(System.Reflection.Assembly.Load)])
             .Build();
         var types = built.Types.ToDictionary(type => new TypeName(type.Assembly.Name, type.FullName));
 

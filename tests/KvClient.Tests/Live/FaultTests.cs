@@ -1,0 +1,145 @@
+using Akka.Kv.Client.Tests.Support;
+using KvHistory;
+using Xunit.Abstractions;
+
+namespace Akka.Kv.Client.Tests.Live;
+
+[Collection(nameof(LiveRing))]
+public sealed class FaultTests(LiveRing ring, ITestOutputHelper output)
+{
+    [Fact]
+    public async Task The_history_is_linearizable_while_answers_are_lost_and_nodes_hang_and_die()
+    {
+        var options = ring.Options();
+        options.AttemptTimeout = TimeSpan.FromSeconds(2);
+        using var http = new HttpClient(new LosingAnswers());
+        using var kv = new KvClient(options, http);
+        using var stop = new CancellationTokenSource();
+        var recorder = new Recorder(kv);
+        var callers = Task.WhenAll(Enumerable.Range(0, 6).Select(caller => recorder.Run(caller, stop.Token)));
+        try
+        {
+            await Progress();
+            ring.Cluster[0].Pause();
+            await Progress();
+            ring.Cluster[0].Resume();
+            await Progress();
+            await ring.Cluster[1].Kill();
+            await Progress();
+        }
+        finally
+        {
+            ring.Cluster[0].Resume();
+            await stop.CancelAsync();
+            await callers;
+            if (!ring.Cluster[1].IsRunning)
+                await ring.Restart(ring.Cluster[1]);
+        }
+
+        output.WriteLine(string.Join(", ", recorder.History.CountBy(operation => operation.Outcome)));
+        Assert.Empty(HistoryChecker.Objections(recorder.History));
+        Assert.Contains(recorder.History, operation => operation.Outcome == Outcome.Unknown);
+
+        Task Progress()
+        {
+            var goal = Acknowledged() + 300;
+            return Clients.Until(() => callers.IsFaulted || Acknowledged() >= goal, "300 more operations");
+        }
+
+        int Acknowledged() => recorder.History.Count(operation => operation.IsAcknowledged);
+    }
+
+    [Fact]
+    public async Task Watches_a_listing_and_a_lease_outlive_the_node_that_served_them()
+    {
+        var (doomed, direct) = (ring.Cluster[2], ring.Client);
+        var steering = new Steering { To = doomed.Url };
+        using var http = new HttpClient(steering);
+        using var kv = new KvClient(ring.Options(), http);
+        await direct.BatchAsync(Enumerable.Range(0, 150).Select(i => KvOperation.Put($"outlive/{i:d3}", "old")));
+        await using var changes = kv.WatchPrefixAsync("outlive/").GetAsyncEnumerator();
+        await using var entries = kv.WatchAsync("outlive/000").GetAsyncEnumerator();
+        await using var listing = kv.ListAsync("outlive/").GetAsyncEnumerator();
+        await using var lease = await kv.AcquireLeaseAsync("outlive-lease", LeaseTests.Lasting);
+        var copy = new Dictionary<string, string>();
+        await Follow(changes, copy, () => copy.Count == 150);
+        await entries.Next();
+        await listing.Next();
+        var deletion = entries.Next();
+
+        await doomed.Kill();
+        try
+        {
+            steering.To = null;
+            var renewed = (await direct.GetAsync(lease.Key))!.Version;
+            await direct.BatchAsync([KvOperation.Delete("outlive/000"), KvOperation.Put("outlive/149", "new")]);
+
+            Assert.Null(await deletion);
+            await Follow(changes, copy, () => copy.Count == 149 && copy["outlive/149"] == "new");
+            for (var i = 1; i < 150; i++)
+                Assert.Equal($"outlive/{i:d3}", (await listing.Next()).Key);
+            await Eventually.Holds(
+                () => direct.GetAsync(lease.Key), entry => entry!.Version > renewed, "a renewal", Clients.Patience);
+            Assert.True(lease.IsHeld);
+        }
+        finally
+        {
+            await ring.Restart(doomed);
+        }
+    }
+
+    private static async Task Follow(
+        IAsyncEnumerator<KvChange> changes, Dictionary<string, string> copy, Func<bool> isExpected)
+    {
+        while (true)
+        {
+            switch (await changes.Next())
+            {
+                case KvChange.Reset:
+                    copy.Clear();
+                    break;
+                case KvChange.Put(var entry):
+                    copy[entry.Key] = entry.AsText();
+                    break;
+                case KvChange.Delete(var key):
+                    copy.Remove(key);
+                    break;
+                case KvChange.Synced when isExpected():
+                    return;
+            }
+        }
+    }
+
+    /// <summary>Loses every 25th answer, and only after others, so that a repeated write would undo theirs.</summary>
+    private sealed class LosingAnswers() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        private int _answers;
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var response = await base.SendAsync(request, cancellationToken);
+            var number = Interlocked.Increment(ref _answers);
+            if (number % 25 != 0)
+                return response;
+            response.Dispose();
+            await Clients.Until(
+                () => Volatile.Read(ref _answers) > number + 15 || cancellationToken.IsCancellationRequested, "others");
+            throw new HttpRequestException("The answer was lost");
+        }
+    }
+
+    /// <summary>Sends all requests to one node while it is told to.</summary>
+    private sealed class Steering() : DelegatingHandler(new SocketsHttpHandler())
+    {
+        public Uri? To { get; set; }
+
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            if (To is { } node)
+                request.RequestUri = new(node, request.RequestUri!.PathAndQuery);
+            return base.SendAsync(request, cancellationToken);
+        }
+    }
+}

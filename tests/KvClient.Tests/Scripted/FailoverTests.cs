@@ -1,0 +1,112 @@
+using System.Diagnostics;
+using System.Net;
+using Akka.Kv.Client.Tests.Support;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Akka.Kv.Client.Tests.Scripted;
+
+public sealed class FailoverTests
+{
+    [Fact]
+    public async Task A_failed_node_gets_no_request_until_it_is_ready_again()
+    {
+        using var failed = new ScriptedNode(Reply.Unknown, Reply.Value("v", 1));
+        using var healthy = new ScriptedNode(Reply.Value("v", 1));
+        using var kv = Clients.Of(failed, healthy);
+
+        for (var i = 0; i < 20; i++)
+            Assert.Equal("v", await kv.GetTextAsync("k"));
+        Assert.Single(failed.Requests);
+
+        failed.Readiness = Reply.Of(200);
+        await Eventually.Holds(() => kv.GetAsync("k"), _ => failed.Requests.Count > 1, "its return", Clients.Patience);
+    }
+
+    [Fact]
+    public async Task A_node_is_not_asked_again_before_its_Retry_After()
+    {
+        using var node = new ScriptedNode(
+            Reply.Problem(429, "too-many-requests", headers: "Retry-After: 1\r\n"), Reply.NotFound);
+        using var kv = Clients.Of(node);
+
+        Assert.Null(await kv.GetAsync("k"));
+
+        Assert.True(Stopwatch.GetElapsedTime(node.Requests[0].At, node.Requests[1].At) >= TimeSpan.FromSeconds(1));
+    }
+
+    [Fact]
+    public async Task A_Retry_After_beyond_the_deadline_ends_the_call_at_once()
+    {
+        using var node = new ScriptedNode(Reply.Problem(503, "unavailable", "not-applied", "Retry-After: 3600\r\n"));
+        using var kv = Clients.Of(node);
+
+        var error = await Assert.ThrowsAsync<KvUnavailableException>(() => kv.PutAsync("k", "v"));
+
+        Assert.Equal(
+            $"No node served the request in 1 attempt. {node.Url} answered 503 unavailable: it is so.", error.Message);
+        Assert.Equal((HttpStatusCode.ServiceUnavailable, "unavailable"), (error.StatusCode, error.ProblemType));
+    }
+
+    [Theory]
+    [InlineData(false, typeof(KvUnavailableException))]
+    [InlineData(true, typeof(KvOutcomeUnknownException))]
+    public async Task A_silent_node_holds_a_call_until_its_deadline(bool writes, Type expected)
+    {
+        using var node = new ScriptedNode(Reply.Silence);
+        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(node));
+        options.TimeProvider = time;
+        using var kv = new KvClient(options);
+        Task call = writes ? kv.PutAsync("k", "v") : kv.GetAsync("k");
+        await Clients.Until(() => node.Requests.Count == 1, "the request");
+
+        time.Advance(options.Timeout);
+
+        var error = await Assert.ThrowsAsync(expected, () => call.WaitAsync(Clients.Patience));
+        Assert.Contains("did not answer within 30 s", error.Message);
+    }
+
+    [Fact]
+    public async Task Cancellation_ends_a_call_that_waits_for_a_node()
+    {
+        using var node = new ScriptedNode(Reply.Silence);
+        using var kv = Clients.Of(node);
+        using var cancellation = new CancellationTokenSource();
+        var call = kv.GetAsync("k", cancellation.Token);
+        await Clients.Until(() => node.Requests.Count == 1, "the request");
+
+        await cancellation.CancelAsync();
+
+        var error = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
+        Assert.Equal(cancellation.Token, error.CancellationToken);
+    }
+
+    [Theory]
+    [InlineData(404)]
+    [InlineData(302)]
+    [InlineData(413)]
+    public async Task Another_server_s_answer_is_not_taken_for_the_store_s(int status)
+    {
+        using var node = new ScriptedNode(Reply.Of(status, "<html>", "Location: /elsewhere\r\n"));
+        using var kv = Clients.Of(node);
+
+        var error = await Assert.ThrowsAsync<KvRefusedException>(() => kv.GetAsync("k"));
+
+        Assert.Contains($"answered {status}, but not as an Akka.Kv node does", error.Message);
+        Assert.Single(node.Requests);
+    }
+
+    [Fact]
+    public async Task A_listing_continues_after_its_last_page_and_past_an_empty_one()
+    {
+        using var node = new ScriptedNode(
+            Reply.Of(200, """{"entries":[{"key":"a","version":"0000000000000001"}],"next":"a"}"""),
+            Reply.Of(200, """{"entries":[{"key":"b","""),
+            Reply.Of(200, """{"entries":[],"next":"b&"}"""),
+            Reply.Of(200, """{"entries":[{"key":"c","version":"0000000000000002"}]}"""));
+        using var kv = Clients.Of(node);
+
+        Assert.Equal(["a", "c"], await kv.ListKeysAsync().Select(entry => entry.Key).ToListAsync());
+        Assert.Contains("after=a&", node.Requests[2].Line);
+        Assert.Contains("after=b%26&", node.Requests[3].Line);
+    }
+}

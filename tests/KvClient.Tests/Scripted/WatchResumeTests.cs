@@ -1,0 +1,104 @@
+using Akka.Kv.Client.Tests.Support;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Akka.Kv.Client.Tests.Scripted;
+
+public sealed class WatchResumeTests
+{
+    private const string Reset = "event: reset\nid:\ndata: {}\n\n";
+    private const string Delete = "event: delete\ndata: {\"key\":\"a\"}\n\n";
+
+    [Fact]
+    public async Task A_stream_resumes_from_its_last_id_unless_a_reset_has_revoked_it()
+    {
+        using var node = new ScriptedNode(
+            Reply.Events(Reset + Synced("one") + Synced("two") + "event: synced\nid: cut\ndata: {}") with
+            {
+                Closes = true,
+            },
+            Reply.Events(Delete + End(503, "unavailable")),
+            Reply.Events(Reset + "event: later-release\ndata: x\n\n") with { Closes = true },
+            Reply.Events(Reset + Synced("three")));
+        using var kv = Clients.Of(node);
+
+        var changes = await kv.WatchPrefixAsync("").Take(6).Select(change => change.GetType().Name).ToListAsync();
+
+        Assert.Equal(["Reset", "Synced", "Delete", "Reset", "Reset", "Synced"], changes);
+        Assert.Equal(
+            [null, "two", "two", null], node.Requests.Select(each => each.Headers.GetValueOrDefault("Last-Event-ID")));
+    }
+
+    [Fact]
+    public async Task A_silent_stream_is_replaced()
+    {
+        using var node = new ScriptedNode(Reply.Events(Reset + Synced("one")), Reply.Events(Delete));
+        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(node));
+        options.TimeProvider = time;
+        options.AttemptTimeout = options.Timeout = TimeSpan.FromDays(1);
+        using var kv = new KvClient(options);
+        await using var changes = kv.WatchPrefixAsync("").GetAsyncEnumerator();
+        await changes.Next();
+        await changes.Next();
+
+        var next = changes.Next();
+        await AdvanceUntil(time, () => next.IsCompleted);
+
+        Assert.Equal(new KvChange.Delete("a"), await next);
+    }
+
+    [Fact]
+    public async Task A_stream_that_loses_its_role_ends_with_the_refusal()
+    {
+        using var node = new ScriptedNode(Reply.Events(Reset + Synced("one") + End(403, "forbidden")));
+        using var kv = Clients.Of(node);
+
+        var error = await Assert.ThrowsAsync<KvRefusedException>(() => kv.WatchPrefixAsync("").CountAsync().AsTask());
+
+        Assert.Equal("forbidden", error.ProblemType);
+    }
+
+    [Fact]
+    public async Task Only_the_first_state_has_a_deadline()
+    {
+        var outage = Reply.Problem(503, "unavailable", headers: "Retry-After: 61\r\n");
+        using var node = new ScriptedNode(outage, Reply.Value("a", 1), outage, Reply.Value("b", 2));
+        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(node));
+        options.TimeProvider = time;
+        using var kv = new KvClient(options);
+        await Assert.ThrowsAsync<KvUnavailableException>(() => kv.WatchAsync("k").FirstAsync().AsTask());
+
+        await using var entries = kv.WatchAsync("k").GetAsyncEnumerator();
+        await entries.Next();
+        var next = entries.Next();
+        await AdvanceUntil(time, () => next.IsCompleted);
+
+        Assert.Equal("b", (await next)!.AsText());
+        Assert.Contains("seen=0000000000000001", node.Requests[3].Line);
+    }
+
+    [Fact]
+    public async Task Disposing_of_the_client_ends_its_watches()
+    {
+        using var node = new ScriptedNode(Reply.Events(Reset));
+        using var kv = Clients.Of(node);
+        await using var changes = kv.WatchPrefixAsync("").GetAsyncEnumerator();
+        await changes.Next();
+        var next = changes.Next();
+
+        kv.Dispose();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => next);
+    }
+
+    private static Task AdvanceUntil(FakeTimeProvider time, Func<bool> condition) => Clients.Until(
+        () =>
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            return condition();
+        },
+        "the next change");
+
+    private static string Synced(string id) => $"event: synced\nid: {id}\ndata: {{}}\n\n";
+
+    private static string End(int status, string type) => $"event: end\ndata: {Reply.ProblemJson(status, type)}\n\n";
+}
