@@ -1,0 +1,24 @@
+using Akka.Kv.Client;
+using Microsoft.Extensions.Logging;
+
+namespace Akka.Kv.Coordination;
+
+/// <summary>The settings that make a client. Leases that agree on them share one.</summary>
+/// <param name="Nodes">URLs, separated by commas.</param>
+internal sealed record Connection(string Nodes, string ApiKey, string AuthorityFile, TimeSpan OperationTimeout)
+{
+    /// <exception cref="ArgumentException">A URL, the API key or the authority's file is wrong.</exception>
+    public KvClient Open(ILoggerFactory logs) => new(new KvClientOptions
+    {
+        ApiKey = ApiKey is "" ? null : ApiKey,
+        CertificateAuthorityFile = AuthorityFile,
+        // A node that hangs leaves an operation the time to ask another.
+        AttemptTimeout = OperationTimeout / 2,
+        // A call outlasts its caller's patience: cut short, it could leave a key behind that nobody holds.
+        Timeout = OperationTimeout * 3,
+        LoggerFactory = logs,
+    }.WithNodes(Nodes));
+
+    /// <summary>Without the API key.</summary>
+    public override string ToString() => Nodes;
+}

@@ -1,0 +1,164 @@
+using System.Collections.Concurrent;
+using System.Text;
+using Akka.Actor;
+using Akka.Coordination;
+using static KvCoordination.Tests.Support.Systems;
+
+namespace KvCoordination.Tests;
+
+/// <summary>What Akka asks of every lease.</summary>
+[Collection(nameof(Store))]
+public sealed class ContractTests(Store store) : IAsyncLifetime
+{
+    private readonly Systems _systems = new();
+    private readonly ConcurrentQueue<Exception> _losses = new();
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync() => await _systems.DisposeAsync();
+
+    [Fact]
+    public async Task One_owner_holds_it_while_a_node_is_killed_and_the_next_gets_a_higher_token()
+    {
+        await store.RunAllNodes();
+        var (first, second) = (NewLease("first"), NewLease("second"));
+        Assert.Equal((false, null), (first.CheckLease(), first.FencingToken));
+        Assert.True(await first.Acquire(_losses.Enqueue));
+        var token = first.FencingToken;
+
+        await store.KillNode();
+        await Wait.ForRenewals(store.Client, first.Key, 3);
+
+        Assert.False(await second.Acquire());
+        Assert.Equal((true, token, false), (first.CheckLease(), first.FencingToken, second.CheckLease()));
+        var release = first.Release();
+        Assert.Equal((false, null), (first.CheckLease(), first.FencingToken));
+        Assert.True(await release);
+        Assert.True(await second.Acquire());
+        Assert.True(second.FencingToken > token);
+        Assert.Empty(_losses);
+    }
+
+    [Fact]
+    public async Task Its_key_is_the_prefix_and_its_name_and_names_the_owner()
+    {
+        Assert.True(await NewLease("shop@host:1").Acquire());
+
+        var entry = await store.Client.GetAsync(_systems.Prefix + "printer");
+        Assert.StartsWith("shop@host:1 ", Encoding.UTF8.GetString(entry!.Value));
+    }
+
+    [Fact]
+    public async Task Of_contenders_at_one_moment_exactly_one_wins_even_if_they_have_one_name()
+    {
+        var leases = Enumerable.Range(0, 4).Select(_ => NewLease()).ToList();
+
+        Assert.Single(await Task.WhenAll(leases.Select(lease => lease.Acquire())), won => won);
+        Assert.Single(leases, lease => lease.CheckLease());
+    }
+
+    [Fact]
+    public async Task Its_holder_may_acquire_it_again_and_one_release_frees_it()
+    {
+        var lease = NewLease();
+
+        Assert.All(await Task.WhenAll(lease.Acquire(), lease.Acquire(), lease.Acquire()), Assert.True);
+        var token = lease.FencingToken;
+        Assert.True(await lease.Acquire());
+        Assert.Equal(token, lease.FencingToken);
+        Assert.True(await lease.Release());
+        Assert.Null(await store.Client.GetAsync(lease.Key));
+    }
+
+    [Fact]
+    public async Task Releasing_what_is_not_held_succeeds_and_leaves_the_holder_alone()
+    {
+        var (holder, other) = (NewLease(), NewLease());
+        Assert.True(await holder.Acquire());
+
+        Assert.True(await other.Release());
+
+        Assert.False(await other.Acquire());
+    }
+
+    [Fact]
+    public async Task Calls_that_nobody_waits_for_take_effect_in_their_order()
+    {
+        var lease = NewLease();
+        Assert.True(await lease.Acquire(_losses.Enqueue));
+        var token = lease.FencingToken;
+
+        // As a shard that stops, and is started again for the next message.
+        Assert.All(await Task.WhenAll(lease.Release(), lease.Acquire(_losses.Enqueue)), Assert.True);
+        Assert.True(lease.FencingToken > token);
+
+        await Task.WhenAll(Enumerable.Range(0, 20).Select(i => i % 2 == 0 ? lease.Acquire() : lease.Release()));
+        Assert.False(lease.CheckLease());
+        Assert.Null(await store.Client.GetAsync(lease.Key));
+        Assert.Empty(_losses);
+    }
+
+    [Fact]
+    public async Task A_loss_calls_the_latest_callback_once_and_the_lease_can_be_acquired_again()
+    {
+        var (lease, replaced) = (NewLease(), new ConcurrentQueue<Exception>());
+        Assert.True(await lease.Acquire(replaced.Enqueue));
+        Assert.True(await lease.Acquire(_losses.Enqueue));
+        Assert.True(await lease.Acquire());
+        var token = lease.FencingToken;
+
+        await store.Client.DeleteAsync(lease.Key);
+        await Wait.Until(() => !_losses.IsEmpty, "the callback is called");
+
+        Assert.False(lease.CheckLease());
+        Assert.True(await lease.Acquire());
+        Assert.True(lease.FencingToken > token);
+        await store.Client.DeleteAsync(lease.Key);
+        await Wait.Until(() => !lease.CheckLease(), "the lease is lost again");
+        Assert.True(await lease.Release());
+        Assert.Contains(lease.Key, Assert.IsType<LeaseException>(Assert.Single(_losses)).Message);
+        Assert.Empty(replaced);
+    }
+
+    [Fact]
+    public async Task A_callback_may_use_the_lease_and_may_throw()
+    {
+        var (lease, again) = (NewLease(), new TaskCompletionSource<Task<bool>>());
+        Assert.True(await lease.Acquire(_ =>
+        {
+            again.SetResult(lease.Acquire());
+            throw new InvalidOperationException("The callback has a bug.");
+        }));
+
+        await store.Client.DeleteAsync(lease.Key);
+
+        Assert.True(await again.Task.Unwrap().WaitAsync(Wait.Limit));
+    }
+
+    [Fact]
+    public async Task Termination_finishes_the_releases_and_leaves_what_is_held_to_expire()
+    {
+        using var relay = new Relay(store.Urls);
+        var system = _systems.Start(relay.Urls);
+        var (released, kept) = (LeaseOf(system, name: "released"), LeaseOf(system, name: "kept"));
+        Assert.True(await released.Acquire());
+        Assert.True(await kept.Acquire(_losses.Enqueue));
+        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseClusterShutdown, "mend", () =>
+        {
+            relay.Mend();
+            return Task.FromResult(Akka.Done.Instance);
+        });
+
+        relay.Cut();
+        var release = released.Release();
+        await system.Terminate();
+
+        Assert.True(release.IsCompletedSuccessfully);
+        Assert.Null(await store.Client.GetAsync(released.Key));
+        Assert.NotNull(await store.Client.GetAsync(kept.Key));
+        await Wait.Until(() => !_losses.IsEmpty, "the holder is told");
+        Assert.Contains("has terminated", (await Assert.ThrowsAsync<LeaseException>(kept.Acquire)).Message);
+    }
+
+    private AkkaKvLease NewLease(string owner = "owner") => LeaseOf(_systems.Start(store.Urls), owner);
+}

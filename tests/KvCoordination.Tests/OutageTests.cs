@@ -1,0 +1,72 @@
+using Akka.Coordination;
+using KvCluster.Tests;
+using static KvCoordination.Tests.Support.Systems;
+
+namespace KvCoordination.Tests;
+
+/// <summary>A lease whose store does not answer.</summary>
+[Collection(nameof(Store))]
+public sealed class OutageTests(Store store) : IAsyncLifetime
+{
+    private readonly Systems _systems = new();
+    private readonly Relay _relay = new(store.Urls);
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        _relay.Mend();
+        await _systems.DisposeAsync();
+        _relay.Dispose();
+    }
+
+    [Fact]
+    public async Task A_release_overrules_an_acquisition_that_is_under_way()
+    {
+        var lease = LeaseOf(_systems.Start(_relay.Urls));
+        _relay.Cut();
+        var acquisition = lease.Acquire();
+        await Wait.Until(() => _relay.HasHeldBack, "the request is sent");
+
+        var release = lease.Release();
+        _relay.Mend();
+
+        Assert.Equal((false, true, false), (await acquisition, await release, lease.CheckLease()));
+        Assert.Null(await store.Client.GetAsync(lease.Key));
+    }
+
+    [Fact]
+    public async Task An_acquisition_that_succeeds_after_its_timeout_is_undone()
+    {
+        var lease = LeaseOf(_systems.Start(_relay.Urls, "lease-operation-timeout = 2s"));
+        _relay.Cut();
+
+        var timeout = await Assert.ThrowsAsync<LeaseTimeoutException>(lease.Acquire);
+        _relay.Mend();
+
+        Assert.Contains("lease-operation-timeout of 00:00:02", timeout.Message);
+        var replicas = new Uri(store.Urls[^1], $"/v0/replicas?id={lease.Key}");
+        using var http = new HttpClient();
+        await Eventually.Holds(
+            () => http.GetStringAsync(replicas), report => report.Contains("\"tombstone\""),
+            "the key is written and then deleted", Wait.Limit);
+        Assert.False(lease.CheckLease());
+    }
+
+    [Fact]
+    public async Task A_holder_that_is_cut_off_is_told_and_its_release_does_not_shorten_the_margin()
+    {
+        var (lease, lost) = (
+            LeaseOf(_systems.Start(_relay.Urls, "heartbeat-timeout = 120s, safety-margin = 118s")),
+            new TaskCompletionSource<Exception>());
+        Assert.True(await lease.Acquire(lost.SetResult));
+
+        _relay.Cut();
+        await lost.Task.WaitAsync(Wait.Limit);
+        _relay.Mend();
+
+        Assert.False(lease.CheckLease());
+        Assert.True(await lease.Release());
+        Assert.False(await LeaseOf(_systems.Start(store.Urls)).Acquire());
+    }
+}
