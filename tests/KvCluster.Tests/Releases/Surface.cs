@@ -60,8 +60,10 @@ internal sealed partial class Surface(Node node, string pbm) : IDisposable
     {
         foreach (var parameter in new[] { path, operation }.SelectMany(one => one["parameters"]?.AsArray() ?? []))
             yield return $"{Resolved(api, parameter!)["in"]} {Resolved(api, parameter!)["name"]}";
-        foreach (var (status, answer) in Members(operation["responses"]))
+        foreach (var (key, answer) in Members(operation["responses"]))
         {
+            // The only 3XX that a node gives.
+            var status = key == "3XX" ? "304" : key;
             yield return status;
             var described = Resolved(api, answer!);
             foreach (var (name, _) in Members(described["headers"]).Concat(Members(described["content"])))

@@ -19,10 +19,11 @@ internal static class ApiDescription
         where operation.Name != "parameters"
         from answer in operation.Value.GetProperty("responses").EnumerateObject()
         from problem in ProblemsOf(Followed(answer.Value)).DefaultIfEmpty("")
-        select (operation.Name.ToUpperInvariant(), path.Name, answer.Name, problem);
+        select (operation.Name.ToUpperInvariant(), path.Name, StatusOf(answer), problem);
 
     public static JsonElement Answer(string method, string path, string status) => Followed(
-        At("paths", path, method.ToLowerInvariant(), "responses", status));
+        At("paths", path, method.ToLowerInvariant(), "responses").EnumerateObject()
+            .Single(answer => StatusOf(answer) == status).Value);
 
     /// <summary>The element at the end of this path.</summary>
     public static JsonElement At(params string[] names) =>
@@ -33,12 +34,16 @@ internal static class ApiDescription
         ? At(reference.GetString()!.Split('/')[1..])
         : element;
 
+    /// <summary>Where the body is bytes, a 304 is described as 3XX: Kiota would otherwise drop the body.</summary>
+    private static string StatusOf(JsonProperty answer) => answer.Name == "3XX" ? "304" : answer.Name;
+
     private static IEnumerable<string> ProblemsOf(JsonElement answer)
     {
         if (!answer.TryGetProperty("content", out var content)
             || !content.TryGetProperty("application/problem+json", out var problem))
             return [];
-        return problem.GetProperty("schema").GetProperty("properties").GetProperty("type").GetProperty("enum")
+        // A pattern, since Kiota lets "properties" beside a reference replace all those of Problem.
+        return problem.GetProperty("schema").GetProperty("patternProperties").GetProperty("^type$").GetProperty("enum")
             .EnumerateArray().Select(type => type.GetString()!.Replace(Kind, "", StringComparison.Ordinal));
     }
 
