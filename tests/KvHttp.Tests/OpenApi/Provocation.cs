@@ -21,7 +21,7 @@ internal static class Provocation
         if (path is "/v0/entities" or "/v0/keys")
             listener.Front.Answer = _ => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3);
         else if (status is "200" or "202" or "304" or "412")
-            await listener.SendAsync("PUT", "/v0/entity?id=k", "v");
+            await listener.SendAsync("PUT", "/v0/entity?id=k&ttl=3600000", "v");
         if (problem != "no-report")
             listener.Reporter.Answer = Report;
         if ((path, status) is ("/v0/watch", "304"))
