@@ -1,0 +1,41 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+
+namespace Akka.Kv.Extensions.Caching;
+
+/// <summary>A cache entry as it is stored: a signature, four little-endian 64-bit numbers, and the value.</summary>
+/// <param name="WriteId">Drawn by the Set that stored the value. A renewal changes the version, but not this.</param>
+internal sealed record CacheRecord(ulong WriteId, Lifetime Lifetime, ReadOnlySequence<byte> Value)
+{
+    private const int HeaderSize = 36;
+
+    private static ReadOnlySpan<byte> Signature => "kvc1"u8;
+
+    public static CacheRecord New(Lifetime lifetime, ReadOnlySequence<byte> value) =>
+        new(BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))), lifetime, value);
+
+    /// <returns>Null if the cache did not write these bytes.</returns>
+    public static CacheRecord? Parse(byte[] stored)
+    {
+        if (stored.Length < HeaderSize || !stored.AsSpan().StartsWith(Signature))
+            return null;
+        return new((ulong)Number(0), new(Number(1), Number(2), Number(3)), new(stored.AsMemory(HeaderSize)));
+
+        long Number(int index) => BinaryPrimitives.ReadInt64LittleEndian(Field(stored, index));
+    }
+
+    public byte[] ToBytes()
+    {
+        var stored = new byte[HeaderSize + Value.Length];
+        Signature.CopyTo(stored);
+        ReadOnlySpan<long> numbers = [(long)WriteId, Lifetime.Window, Lifetime.Limit, Lifetime.KeptUntil];
+        for (var index = 0; index < numbers.Length; index++)
+            BinaryPrimitives.WriteInt64LittleEndian(Field(stored, index), numbers[index]);
+        Value.CopyTo(stored.AsSpan(HeaderSize));
+        return stored;
+    }
+
+    private static Span<byte> Field(byte[] stored, int index) =>
+        stored.AsSpan(Signature.Length + (index * sizeof(long)), sizeof(long));
+}

@@ -1,0 +1,58 @@
+using Akka.Kv.Client;
+using Akka.Kv.Extensions;
+using Akka.Kv.Extensions.Configuration;
+
+namespace Microsoft.Extensions.Configuration;
+
+/// <summary>Adds the keys under a prefix as settings, and reloads them when they change.</summary>
+/// <remarks>
+/// With the prefix <c>config/</c>, the key <c>config/Shop/Title</c> is the setting <c>Shop:Title</c>. A prefix that
+/// ends in neither <c>/</c> nor <c>:</c> gets a <c>/</c>. Unless the source is optional, loading it throws
+/// <see cref="KvConfigurationException"/> if the ring is unavailable or refuses.
+/// </remarks>
+public static class KvConfigurationBuilderExtensions
+{
+    /// <summary>Adds settings that are read through the caller's client, which must outlive them.</summary>
+    public static IConfigurationBuilder AddKv(
+        this IConfigurationBuilder builder, KvClient client, string prefix = "config/", bool optional = false) =>
+        builder.AddKv(client, prefix, options => options.Optional = optional);
+
+    /// <summary>Adds settings that are read through the caller's client, which must outlive them.</summary>
+    public static IConfigurationBuilder AddKv(
+        this IConfigurationBuilder builder, KvClient client, string prefix, Action<KvConfigurationOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(client);
+        return builder.Add(new KvConfigurationSource(() => client, false, FolderOf(prefix), OptionsOf(configure)));
+    }
+
+    /// <summary>Adds settings with a client of their own, which is disposed of with the configuration.</summary>
+    public static IConfigurationBuilder AddKv(
+        this IConfigurationBuilder builder, KvClientOptions client, string prefix = "config/", bool optional = false) =>
+        builder.AddKv(client, prefix, options => options.Optional = optional);
+
+    /// <summary>Adds settings with a client of their own, which is disposed of with the configuration.</summary>
+    public static IConfigurationBuilder AddKv(
+        this IConfigurationBuilder builder, KvClientOptions client, string prefix,
+        Action<KvConfigurationOptions> configure)
+    {
+        ArgumentNullException.ThrowIfNull(client);
+        return builder.Add(new KvConfigurationSource(() => new(client), true, FolderOf(prefix), OptionsOf(configure)));
+    }
+
+    private static string FolderOf(string prefix)
+    {
+        ArgumentNullException.ThrowIfNull(prefix);
+        return prefix is [] or [.., '/' or ':'] ? prefix : prefix + '/';
+    }
+
+    private static KvConfigurationOptions OptionsOf(Action<KvConfigurationOptions> configure)
+    {
+        var options = new KvConfigurationOptions();
+        configure(options);
+        ArgumentNullException.ThrowIfNull(options.OnError);
+        ArgumentNullException.ThrowIfNull(options.TimeProvider);
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.RetryInterval, TimeSpan.FromMilliseconds(1));
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(options.RetryInterval, TimeSpan.FromDays(1));
+        return options;
+    }
+}

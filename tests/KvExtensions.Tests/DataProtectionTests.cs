@@ -1,0 +1,102 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Xml.Linq;
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.DataProtection.KeyManagement;
+using Microsoft.AspNetCore.DataProtection.Repositories;
+using Microsoft.Extensions.Options;
+
+namespace KvExtensions.Tests;
+
+[Collection(nameof(SharedNode))]
+public sealed class DataProtectionTests : IDisposable
+{
+    private readonly string _prefix = SharedNode.NewPrefix();
+    private readonly SharedNode _node;
+    private readonly Application _app;
+
+    public DataProtectionTests(SharedNode node)
+    {
+        _node = node;
+        _app = Start(_prefix);
+    }
+
+    private IDeletableXmlRepository Repository =>
+        (IDeletableXmlRepository)_app.Get<IOptions<KeyManagementOptions>>().Value.XmlRepository!;
+
+    private IEnumerable<string> Names => Repository.GetAllElements().Select(one => one.Name.LocalName).Order();
+
+    public void Dispose() => _app.Dispose();
+
+    [Fact]
+    public void Only_applications_with_the_same_prefix_share_keys_and_revocations()
+    {
+        using var nested = Start(_prefix + "nested");
+        var foreign = ProtectorOf(nested).Protect("foreign");
+        var secret = ProtectorOf(_app).Protect("secret");
+        using var twin = Start(_prefix.TrimEnd('/'));
+        Assert.Equal("secret", ProtectorOf(twin).Unprotect(secret));
+        Assert.Throws<CryptographicException>(() => ProtectorOf(twin).Unprotect(foreign));
+
+        var keys = _app.Get<IKeyManager>();
+        keys.RevokeKey(Assert.Single(keys.GetAllKeys()).KeyId);
+        Assert.True(Assert.Single(twin.Get<IKeyManager>().GetAllKeys()).IsRevoked);
+    }
+
+    [Theory]
+    [InlineData("same")]
+    [InlineData("a/b\ud800")]
+    [InlineData(null)]
+    public void Elements_with_one_name_do_not_replace_each_other(string? name)
+    {
+        XElement[] elements = [new("a", "line\r\n é "), new("b", new XElement("c", " "))];
+        foreach (var element in elements)
+            Repository.StoreElement(element, name!);
+        Assert.Equal(elements, Repository.GetAllElements().OrderBy(one => one.Name.LocalName), XNode.DeepEquals);
+    }
+
+    [Fact]
+    public void An_element_is_stored_once_if_its_write_or_the_answer_is_lost()
+    {
+        _app.Wire.LoseNextAnswer();
+        Repository.StoreElement(new("a"), "a");
+        _ = _app.Wire.LoseNextWrite();
+        Repository.StoreElement(new("b"), "b");
+        Assert.Equal(["a", "b"], Names);
+    }
+
+    [Fact]
+    public async Task A_damaged_element_is_named_and_not_skipped()
+    {
+        await _node.Client.PutAsync(_prefix + "revocation", "<revocation");
+        Assert.Contains(_prefix + "revocation", Assert.Throws<InvalidDataException>(Repository.GetAllElements).Message);
+    }
+
+    [Fact]
+    public void Deletions_follow_their_order_and_stop_at_a_failure()
+    {
+        foreach (var name in new[] { "a", "b", "c", "kept" })
+            Repository.StoreElement(new(name), name);
+        _app.Wire.Always = (request, send) => request.RequestUri!.Query.Contains("%2Fb.")
+            ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden))
+            : send();
+        Assert.False(Repository.DeleteElements(Choose));
+        Assert.Equal(["a", "b", "kept"], Names);
+
+        _app.Wire.Always = null;
+        Assert.True(Repository.DeleteElements(Choose));
+        Assert.Equal(["kept"], Names);
+
+        static void Choose(IEnumerable<IDeletableElement> all)
+        {
+            foreach (var one in all)
+                one.DeletionOrder = one.Element.Name.LocalName is [var letter] ? -letter : null;
+        }
+    }
+
+    private static IDataProtector ProtectorOf(Application app) =>
+        app.Get<IDataProtectionProvider>().CreateProtector("test");
+
+    private Application Start(string prefix) =>
+        new(_node.Configure, services => services.AddDataProtection().PersistKeysToKv(prefix));
+}

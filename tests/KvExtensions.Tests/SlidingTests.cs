@@ -1,0 +1,146 @@
+using System.Globalization;
+using System.Net;
+using System.Web;
+using Microsoft.Extensions.Caching.Distributed;
+
+namespace KvExtensions.Tests;
+
+/// <summary>Only the application's clock moves here, so the store never drops an entry.</summary>
+[Collection(nameof(SharedNode))]
+public sealed class SlidingTests : IDisposable
+{
+    private static readonly DistributedCacheEntryOptions Sliding = new() { SlidingExpiration = Minutes(100) };
+
+    private readonly Application _app;
+    private readonly Application _other;
+
+    public SlidingTests(SharedNode node)
+    {
+        var prefix = SharedNode.NewPrefix();
+        _app = new(node.Configure, services => services.AddKvDistributedCache(prefix));
+        _other = new(node.Configure, services => services.AddKvDistributedCache(prefix));
+    }
+
+    public void Dispose()
+    {
+        _app.Dispose();
+        _other.Dispose();
+    }
+
+    [Fact]
+    public async Task An_entry_outlives_each_access_by_its_window_and_at_most_a_tenth_more_with_few_writes()
+    {
+        var expiry = TrackExpiry();
+        await _app.Cache.SetStringAsync("k", "v", Sliding);
+        for (var access = 0; access < 40; access++)
+        {
+            _app.Time.Advance(Minutes(3));
+            if (access % 3 == 0)
+                await _app.Cache.RefreshAsync("k");
+            else
+                Assert.Equal("v", await _app.Cache.GetStringAsync("k"));
+            Assert.InRange(expiry() - _app.Time.GetUtcNow(), Minutes(100), Minutes(110));
+        }
+
+        Assert.Equal(1 + 10, _app.Wire.Writes);
+    }
+
+    [Fact]
+    public async Task Sliding_stops_at_the_absolute_expiration()
+    {
+        var (expiry, limit) = (TrackExpiry(), _app.Time.GetUtcNow() + Minutes(150));
+        await _app.Cache.SetAsync("k", [1], new() { SlidingExpiration = Minutes(100), AbsoluteExpiration = limit });
+        foreach (var minutes in new[] { 60, 60, 29 })
+        {
+            _app.Time.Advance(Minutes(minutes));
+            Assert.NotNull(await _app.Cache.GetAsync("k"));
+            Assert.Equal(limit, expiry());
+        }
+
+        _app.Time.Advance(Minutes(1));
+        Assert.Null(await _app.Cache.GetAsync("k"));
+        Assert.Equal(2, _app.Wire.Writes);
+    }
+
+    [Theory]
+    [InlineData("new")]
+    [InlineData(null)]
+    public async Task A_refresh_does_not_undo_a_write_that_overtakes_it(string? value)
+    {
+        await SetEntryThatIsDue();
+        _app.Wire.BeforeNextWrite(
+            () => value is null ? _other.Cache.RemoveAsync("k") : _other.Cache.SetStringAsync("k", value));
+        await _app.Cache.RefreshAsync("k");
+
+        Assert.Equal(1, _app.Wire.Writes);
+        Assert.Equal(value, await _other.Cache.GetStringAsync("k"));
+    }
+
+    [Theory]
+    [InlineData("new")]
+    [InlineData(null)]
+    public async Task A_write_is_not_lost_to_a_refresh_that_overtakes_it(string? value)
+    {
+        await SetEntryThatIsDue();
+        _other.Wire.BeforeNextWrite(() => _app.Cache.RefreshAsync("k"));
+        await (value is null ? _other.Cache.RemoveAsync("k") : _other.Cache.SetStringAsync("k", value));
+
+        Assert.Equal(1, _app.Wire.Writes);
+        Assert.Equal(value, await _app.Cache.GetStringAsync("k"));
+    }
+
+    [Fact]
+    public async Task A_failed_renewal_fails_a_refresh_but_not_a_get()
+    {
+        await SetEntryThatIsDue();
+        _app.Wire.Always = (request, send) =>
+            Interceptor.IsWrite(request) ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden)) : send();
+
+        Assert.Equal("old", await _app.Cache.GetStringAsync("k"));
+        Assert.Contains(_app.Log, line => line.Contains("could not be renewed"));
+        await Assert.ThrowsAsync<KvRefusedException>(() => _app.Cache.RefreshAsync("k"));
+    }
+
+    [Fact]
+    public async Task Readers_share_a_renewal_that_hangs_and_do_not_wait_for_it()
+    {
+        await SetEntryThatIsDue();
+        var release = new TaskCompletionSource();
+        _app.Wire.BeforeNextWrite(() => release.Task);
+        var reads = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => _app.Cache.GetStringAsync("k")));
+        await Wait.Until(
+            () =>
+            {
+                _app.Time.Advance(TimeSpan.FromSeconds(1));
+                return reads.IsCompleted;
+            },
+            "the reads end");
+
+        Assert.All(await reads, value => Assert.Equal("old", value));
+        Assert.Equal(1, _app.Wire.Writes);
+        release.SetResult();
+        await _app.Cache.RefreshAsync("k");
+    }
+
+    private static TimeSpan Minutes(int count) => TimeSpan.FromMinutes(count);
+
+    private async Task SetEntryThatIsDue()
+    {
+        await _other.Cache.SetStringAsync("k", "old", Sliding);
+        _app.Time.Advance(Minutes(50));
+    }
+
+    /// <returns>When the ttl of the last applied write ends, by the application's clock.</returns>
+    private Func<DateTimeOffset> TrackExpiry()
+    {
+        DateTimeOffset expiry = default;
+        _app.Wire.Always = async (request, send) =>
+        {
+            var (answer, ttl) = (await send(), HttpUtility.ParseQueryString(request.RequestUri!.Query)["ttl"]);
+            if (answer.StatusCode == HttpStatusCode.Created)
+                expiry = _app.Time.GetUtcNow().AddMilliseconds(long.Parse(ttl!, CultureInfo.InvariantCulture));
+            return answer;
+        };
+        return () => expiry;
+    }
+}
