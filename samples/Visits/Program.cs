@@ -1,0 +1,34 @@
+using Akka.Kv.Client;
+using Microsoft.AspNetCore.DataProtection;
+
+var builder = WebApplication.CreateBuilder(args);
+var ring = builder.Configuration.GetSection("Kv");
+
+builder.Configuration.AddKv(new KvClientOptions().Read(ring), "visits/config/");
+builder.Services.AddKvClient(ring);
+builder.Services.AddKvDistributedCache("visits/cache/");
+builder.Services.AddDataProtection().SetApplicationName("visits").PersistKeysToKv("visits/keys/");
+builder.Services.AddHealthChecks().AddKv();
+builder.Services.AddSession();
+
+var app = builder.Build();
+app.UseSession();
+app.MapHealthChecks("/health");
+
+app.MapGet("/", async (HttpContext http, KvClient kv, IConfiguration settings, CancellationToken aborted) =>
+{
+    // Compare-and-set: no visit is lost, however many instances count.
+    var total = await kv.UpdateTextAsync(
+        "visits/total", text => $"{long.Parse(text ?? "0") + 1}", cancellationToken: aborted);
+
+    // Without LoadAsync, the session would block a thread to read the cache.
+    await http.Session.LoadAsync(aborted);
+    var yours = (http.Session.GetInt32("visits") ?? 0) + 1;
+    http.Session.SetInt32("visits", yours);
+    // Stored before the answer leaves, so that the next request finds it at any instance.
+    await http.Session.CommitAsync(aborted);
+
+    return $"{settings["Greeting"]}! Your visits: {yours}. All visits: {total}.\n";
+});
+
+app.Run();

@@ -1,0 +1,103 @@
+using System.Text.Json.Nodes;
+using System.Xml.Linq;
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Samples;
+
+/// <summary>The sample and the README's program, built from the packages in a folder outside the repository.</summary>
+public sealed class BuiltSamples : IAsyncLifetime
+{
+    private const string ReadmeUrl = "http://localhost:8080";
+
+    private readonly TestFolder _folder = new();
+    private readonly Cluster _readmeRing = Cluster.Of(1);
+
+    /// <summary>Only for the README's program, which expects an empty store. It may still be starting.</summary>
+    internal Node ReadmeNode => _readmeRing[0];
+
+    public string OutputOf(string project) => At(project, "bin", "Debug", "net10.0");
+
+    public async Task InitializeAsync()
+    {
+        _readmeRing.Launch(ReadmeNode);
+        CopySamples();
+        WriteReadmeProgram();
+        RestoreWithoutNetwork();
+        await File.WriteAllTextAsync(
+            At("All.slnx"),
+            """<Solution><Project Path="Visits/Visits.csproj" /><Project Path="Readme/Readme.csproj" /></Solution>""");
+
+        // The variable beats every configuration: the machine's cache is neither asked for ours, nor given them.
+        using var build = new ChildProcess(
+            ["build", At("All.slnx"), "-warnaserror", "-p:NuGetAudit=false", "-m:1", "--disable-build-servers"],
+            new Dictionary<string, string> { ["NUGET_PACKAGES"] = At("packages") });
+        await build.WaitForExit(TimeSpan.FromMinutes(4));
+        if (build.ExitCode != 0)
+            throw new InvalidOperationException($"the samples were not built from the packages:\n{build.Output}");
+    }
+
+    public Task DisposeAsync()
+    {
+        _readmeRing.Dispose();
+        _folder.Dispose();
+        return Task.CompletedTask;
+    }
+
+    private string At(params string[] path) => Path.Combine([_folder.Path, .. path]);
+
+    private void CopySamples()
+    {
+        var samples = Path.Combine(KvNodeBinary.Root, "samples");
+        foreach (var file in Directory.EnumerateFiles(samples, "*", SearchOption.AllDirectories))
+        {
+            var relative = Path.GetRelativePath(samples, file);
+            if (relative.Split('/').Any(part => part is "bin" or "obj"))
+                continue;
+            Directory.CreateDirectory(Path.GetDirectoryName(At(relative))!);
+            File.Copy(file, At(relative));
+        }
+    }
+
+    private void WriteReadmeProgram()
+    {
+        var readme = File.ReadAllText(Path.Combine(KvNodeBinary.Root, "README.md"));
+        var program = readme.Split("```csharp\n")[1].Split("```")[0];
+        Assert.InRange(program.Count('\n'), 1, 10);
+        Assert.Contains(ReadmeUrl, program);
+
+        Directory.CreateDirectory(At("Readme"));
+        File.WriteAllText(At("Readme", "Program.cs"), program.Replace(ReadmeUrl, ReadmeNode.Url.ToString()));
+        File.WriteAllText(
+            At("Readme", "Readme.csproj"),
+            """
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <OutputType>Exe</OutputType>
+                <TargetFramework>net10.0</TargetFramework>
+                <Nullable>enable</Nullable>
+                <ImplicitUsings>enable</ImplicitUsings>
+              </PropertyGroup>
+              <ItemGroup>
+                <PackageReference Include="Akka.Kv.Client" Version="*-*" />
+              </ItemGroup>
+            </Project>
+            """);
+    }
+
+    /// <summary>
+    /// The machine's cache stands in for nuget.org. The sample's mapping keeps our packages from coming from there.
+    /// </summary>
+    private void RestoreWithoutNetwork()
+    {
+        var assets = File.ReadAllText(Path.Combine(KvNodeBinary.Root, "src/Akka.Kv.Client/obj/project.assets.json"));
+        var sources = new Dictionary<string, string>
+        {
+            ["packed"] = LibraryPackage.Folder,
+            ["nuget.org"] = JsonNode.Parse(assets)!["packageFolders"]!.AsObject().First().Key,
+        };
+        var config = XDocument.Load(At("nuget.config"));
+        foreach (var source in config.Descendants("packageSources").Elements("add"))
+            source.SetAttributeValue("value", sources[source.Attribute("key")!.Value]);
+        config.Save(At("nuget.config"));
+    }
+}
