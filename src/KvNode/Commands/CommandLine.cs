@@ -3,6 +3,8 @@ using System.CommandLine.Help;
 using KvNode.Access;
 using KvNode.Commands.Data;
 using KvNode.Commands.Secure;
+using KvNode.Commands.Transfer.Export;
+using KvNode.Commands.Transfer.Import;
 using KvNode.Settings;
 
 namespace KvNode.Commands;
@@ -115,6 +117,7 @@ internal static class CommandLine
     {
         new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
         GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), ListCommand.Create(), WatchCommand.Create(),
+        ExportCommand.Create(), ImportCommand.Create(),
     };
 
     /// <summary>A key, prefix or value may begin with '@', which otherwise names a file of arguments.</summary>

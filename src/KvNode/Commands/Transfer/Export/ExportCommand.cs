@@ -1,0 +1,51 @@
+using System.CommandLine;
+using KvNode.Commands.Data;
+using KvNode.Commands.Transfer.Formats;
+
+namespace KvNode.Commands.Transfer.Export;
+
+/// <summary><c>akka-kv export</c>.</summary>
+internal static class ExportCommand
+{
+    private static readonly Argument<string?> Target = new("file")
+    {
+        Description = "replaced only once the export is complete; none or - for standard output",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private static readonly Option<string> Prefix =
+        new("--prefix") { Description = "only the keys that begin with this", HelpName = "TEXT" };
+
+    private static readonly Option<FileFormat?> Format = TransferCommand.FormatOption(
+        "[default: csv for a file named *.csv, otherwise jsonl]", FileFormat.Jsonl, FileFormat.Csv);
+
+    private static readonly Option<bool> Resume =
+        DataCommand.Flag("--resume", "continue an interrupted export to this file, if there is one");
+
+    public static Command Create() => TransferCommand.Running(
+        new("export", "Writes entries to a file or pipe, as JSON Lines or CSV") { Target, Prefix, Format, Resume },
+        RunAsync);
+
+    private static async Task RunAsync(TransferCommand command)
+    {
+        var (parsed, path) = (command.Parsed, command.PathOf(Target));
+        var isCsv = path?.EndsWith(".csv", StringComparison.OrdinalIgnoreCase) == true;
+        var start = new ExportState(
+            Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
+            parsed.GetValue(Format) ?? (isCsv ? FileFormat.Csv : FileFormat.Jsonl));
+        using var target = Open(path, start, parsed.GetValue(Resume), command.Progress);
+        command.Aftermath = () => target.Aftermath;
+        var count = await new Exporter(command.Client, target, command.Progress).RunAsync();
+        command.Progress.Note($"Exported {Progress.Entries(count)}{(path is null ? "" : $" to {path}")}.");
+    }
+
+    private static IExportTarget Open(string? path, ExportState start, bool resume, Progress progress)
+    {
+        if ((path is null ? StreamTarget.StandardOutput(start) : StreamTarget.OfDevice(path, start)) is not { } stream)
+            return FileTarget.Open(path!, start, resume, progress.Note, TimeProvider.System);
+        if (!resume)
+            return stream;
+        stream.Dispose();
+        throw CommandFailure.Usage("--resume needs a regular file, since a pipe does not tell what has arrived.");
+    }
+}

@@ -1,0 +1,15 @@
+using KvNode.Commands.Transfer.Formats;
+
+namespace KvNode.Commands.Transfer.Export;
+
+/// <summary>What is exported, and how far that has come.</summary>
+internal sealed record ExportState(string Prefix, FileFormat Format)
+{
+    /// <summary>The last key that was written; null before the first.</summary>
+    public string? After { get; init; }
+
+    public long Entries { get; init; }
+
+    /// <summary>The bytes that hold these entries.</summary>
+    public long Length { get; init; }
+}

@@ -1,0 +1,114 @@
+using System.CommandLine;
+using System.Net;
+using System.Runtime.InteropServices;
+using Akka.Kv.Client;
+using KvNode.Commands.Data;
+using KvNode.Commands.Transfer.Formats;
+
+namespace KvNode.Commands.Transfer;
+
+/// <summary>What export and import share: the client, the progress bar, and how an early end is told.</summary>
+internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progress progress)
+{
+    public ParseResult Parsed { get; } = parsed;
+
+    public KvClient Client { get; } = client;
+
+    public Progress Progress { get; } = progress;
+
+    /// <summary>Says what an early end has left behind, and how to go on; null if there is nothing to say.</summary>
+    public Func<string?> Aftermath { get; set; } = () => null;
+
+    public static Option<FileFormat?> FormatOption(string description, params FileFormat[] formats)
+    {
+        var names = formats.Select(format => format.ToString().ToLowerInvariant()).ToArray();
+        return new("--format")
+        {
+            Description = description,
+            HelpName = string.Join('|', names),
+            CustomParser = given =>
+            {
+                var index = Array.IndexOf(names, given.Tokens[^1].Value.ToLowerInvariant());
+                if (index >= 0)
+                    return formats[index];
+                given.AddError($"--format must be one of {string.Join(", ", names)}.");
+                return null;
+            },
+        };
+    }
+
+    /// <summary>Adds the ring's options, and the action.</summary>
+    public static Command Running(Command command, Func<TransferCommand, Task> run)
+    {
+        command.Add(RingOptions.Url);
+        command.Add(RingOptions.Ca);
+        command.SetAction(parsed => RunAsync(parsed, run));
+        return command;
+    }
+
+    /// <summary>Makes something of the user's options.</summary>
+    /// <exception cref="CommandFailure">They are wrong.</exception>
+    public static T FromOptions<T>(Func<T> make)
+    {
+        try
+        {
+            return make();
+        }
+        catch (ArgumentException e)
+        {
+            throw new CommandFailure(ExitCode.BadUsage, e.Message, e);
+        }
+    }
+
+    /// <returns>Null for a standard stream.</returns>
+    public string? PathOf(Argument<string?> file) => Parsed.GetValue(file) switch
+    {
+        null or "-" => null,
+        "" => throw CommandFailure.Usage("The file name is empty."),
+        var path when Directory.Exists(path) => throw CommandFailure.Usage($"{path} is a folder. Name a file."),
+        var path => path,
+    };
+
+    private static async Task<int> RunAsync(ParseResult parsed, Func<TransferCommand, Task> run)
+    {
+        using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
+        TransferCommand? transfer = null;
+        // The signal still ends the process: what is on disk is ready for that at any moment.
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => End("Interrupted."));
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => End("Terminated."));
+        try
+        {
+            // The check would take the name of a standard stream for a mistyped option.
+            if (parsed.CommandResult.Tokens is not [{ Value: "-" }])
+                Operands.Check(parsed);
+            using var client = FromOptions(() => RingOptions.Connect(parsed));
+            await run(transfer = new(parsed, client, progress));
+            return ExitCode.CleanStop;
+        }
+        catch (Exception e) when (e is CommandFailure or KvException or InvalidDataException or IOException
+            or UnauthorizedAccessException)
+        {
+            var (code, advice) = Judge(e);
+            End(e.Message + advice);
+            return code;
+        }
+
+        void End(string cause)
+        {
+            progress.Note($"{CommandLine.Name}: {cause}");
+            if (transfer?.Aftermath() is { } aftermath)
+                progress.Note(aftermath);
+        }
+    }
+
+    private static (int Code, string Advice) Judge(Exception failure) => failure switch
+    {
+        CommandFailure known => (known.Code, ""),
+        KvOutcomeUnknownException => (ExitCode.OutcomeUnknown, ""),
+        KvUnavailableException =>
+            (ExitCode.Unreachable, " Check that the ring runs, and that --url or KV_URL names it."),
+        KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, " Check KV_API_KEY."),
+        KvException { StatusCode: HttpStatusCode.Forbidden } => (ExitCode.AccessDenied, ""),
+        _ => (ExitCode.Failure, ""),
+    };
+}
