@@ -15,7 +15,8 @@ public sealed class KvLease : IAsyncDisposable
     private readonly CancellationTokenSource _lost;
     private readonly Task _renewing;
     private readonly Lazy<Task> _release;
-    private long _validUntilTicks;
+    private readonly Lock _gate = new();
+    private TimeSpan _validUntil;
     private volatile bool _isReleased;
 
     internal KvLease(Ring ring, LeaseRecord record, KvLeaseOptions options, Grant grant)
@@ -44,9 +45,14 @@ public sealed class KvLease : IAsyncDisposable
     public CancellationToken Lost { get; }
 
     /// <summary>Whether the holder may act. It reads the clock, so it is right even when timers run late.</summary>
-    public bool IsHeld => !Lost.IsCancellationRequested && _ring.Clock.Now < ValidUntil;
-
-    private TimeSpan ValidUntil => new(Volatile.Read(ref _validUntilTicks));
+    public bool IsHeld
+    {
+        get
+        {
+            lock (_gate)
+                return !Lost.IsCancellationRequested && _ring.Clock.Now < _validUntil;
+        }
+    }
 
     /// <summary>Cancels <see cref="Lost"/>, and then frees the key for the next holder.</summary>
     /// <param name="cancellationToken">Ends the wait, not the release.</param>
@@ -69,8 +75,20 @@ public sealed class KvLease : IAsyncDisposable
 
     private void Extend(Grant grant)
     {
-        Volatile.Write(ref _validUntilTicks, (grant.StartedAt + _options.Validity).Ticks);
-        _lost.CancelAfter(TimeSpan.FromTicks(Math.Max((ValidUntil - _ring.Clock.Now).Ticks, 0)));
+        _validUntil = grant.StartedAt + _options.Validity;
+        _lost.CancelAfter(TimeSpan.FromTicks(Math.Max((_validUntil - _ring.Clock.Now).Ticks, 0)));
+    }
+
+    /// <summary>One step for readers of <see cref="IsHeld"/>, which must never turn true again.</summary>
+    private bool TryExtend(Grant grant)
+    {
+        lock (_gate)
+        {
+            if (!IsHeld)
+                return false;
+            Extend(grant);
+            return true;
+        }
     }
 
     private async Task RenewAsync(Grant grant)
@@ -104,12 +122,12 @@ public sealed class KvLease : IAsyncDisposable
         {
             await _ring.PauseAsync(grant.StartedAt + _options.Interval - _ring.Clock.Now, cancellationToken)
                 .ConfigureAwait(false);
-            if (await _record.ClaimAsync(isRenewal: true, ValidUntil, cancellationToken).ConfigureAwait(false)
+            if (await _record.ClaimAsync(isRenewal: true, _validUntil, cancellationToken).ConfigureAwait(false)
                 is not { } renewed)
                 return "its key was changed, deleted or has expired.";
-            if (!IsHeld)
+            if (!TryExtend(renewed))
                 return NotRenewed;
-            Extend(grant = renewed);
+            grant = renewed;
         }
     }
 

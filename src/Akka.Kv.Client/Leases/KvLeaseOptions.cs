@@ -11,7 +11,7 @@ public sealed class KvLeaseOptions
 
     /// <summary>
     /// How long before the lease could expire <see cref="KvLease.Lost"/> is cancelled. It has to cover the time that
-    /// the holder needs to stop, and any step by which the ring's clock is set ahead. By default a fifth of the duration.
+    /// the holder needs to stop, and any forward step of the ring's clock. By default a fifth of the duration.
     /// </summary>
     public TimeSpan? SafetyMargin { get; init; }
 
