@@ -53,13 +53,3 @@ internal sealed class NodePool(
         node.EndProbe();
     }
 }
-
-/// <summary>Monotonic time since the client was created.</summary>
-internal sealed class Clock(TimeProvider provider)
-{
-    private readonly long _start = provider.GetTimestamp();
-
-    public TimeProvider Provider => provider;
-
-    public TimeSpan Now => provider.GetElapsedTime(_start);
-}

@@ -16,28 +16,6 @@ internal sealed partial class Wire : JsonSerializerContext
         KvVersion.TryParse(text, out var version) ? version : throw new InvalidDataException("It has no version");
 }
 
-internal sealed record Problem(string Type, int? Status = null, string? Detail = null, string? Outcome = null)
-{
-    private const string Prefix = "urn:akka-kv:problem:";
-
-    [JsonIgnore]
-    public string Name => Type.StartsWith(Prefix, StringComparison.Ordinal) ? Type[Prefix.Length..] : Type;
-
-    /// <returns>Null for anything but a node's problem document.</returns>
-    public static Problem? Parse(ReadOnlySpan<byte> body)
-    {
-        try
-        {
-            var problem = JsonSerializer.Deserialize(body, Wire.Default.Problem);
-            return problem?.Type.StartsWith(Prefix, StringComparison.Ordinal) == true ? problem : null;
-        }
-        catch (JsonException)
-        {
-            return null;
-        }
-    }
-}
-
 internal sealed record WireEntry(string Key, string? Version = null, byte[]? Value = null, long? ExpiresAt = null)
 {
     public KvEntry ToEntry() => new(

@@ -42,6 +42,3 @@ public sealed class Store : IAsyncLifetime
         return Task.CompletedTask;
     }
 }
-
-[CollectionDefinition(nameof(Store))]
-public sealed class StoreCollection : ICollectionFixture<Store>;

@@ -1,0 +1,4 @@
+namespace KvCoordination.Tests.Support;
+
+[CollectionDefinition(nameof(Store))]
+public sealed class StoreCollection : ICollectionFixture<Store>;
