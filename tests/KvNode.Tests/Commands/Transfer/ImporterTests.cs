@@ -23,15 +23,32 @@ public sealed class ImporterTests : IDisposable
     }
 
     [Fact]
-    public async Task A_put_with_an_unknown_outcome_is_repeated_before_a_later_line_for_its_key_is_sent()
+    public async Task A_put_with_an_unknown_outcome_is_repeated()
     {
         var faults = 2;
         _ring.Fault = (_, value) => value == "early" && faults-- > 0 ? 504 : null;
 
-        var tally = await Import(["a,early", .. Rows(1500), "a,late"]);
+        var tally = await Import(["a,early", .. Rows(1500)]);
 
-        Assert.Equal(["early", "early", "early", "late"], _ring.Puts.Where(p => p.Key == "a").Select(p => p.Value));
-        Assert.Equal((1502, 2), (tally.Written, tally.Repeated));
+        Assert.Equal(["early", "early", "early"], _ring.Puts.Where(p => p.Key == "a").Select(p => p.Value));
+        Assert.Equal((1501, 2), (tally.Written, tally.Repeated));
+    }
+
+    [Theory]
+    [InlineData(1500)]
+    [InlineData(6000)]
+    public async Task A_line_that_an_unconfirmed_put_could_overwrite_waits_for_a_resume(int rowsBetween)
+    {
+        var faults = 1;
+        _ring.Fault = (_, value) => value == "early" && faults-- > 0 ? 504 : null;
+        string[] rows = ["a,early", .. Rows(rowsBetween), "a,late"];
+
+        var error = await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => Import(rows));
+
+        Assert.StartsWith($"Line {rowsBetween + 3} was not sent", error.Message);
+        Assert.Equal("early", _ring.Values["a"]);
+        await Import(rows, resume: true);
+        Assert.Equal(("late", rowsBetween + 1), (_ring.Values["a"], _ring.Values.Count));
     }
 
     [Fact]

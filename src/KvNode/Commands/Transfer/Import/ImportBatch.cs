@@ -6,8 +6,8 @@ namespace KvNode.Commands.Transfer.Import;
 
 /// <summary>Consecutive records of an input, which are written together.</summary>
 /// <remarks>
-/// A put whose outcome is unknown is repeated until it is acknowledged. Applying it twice stores the same value, and
-/// <see cref="Importer"/> sends no later line for its key meanwhile.
+/// A put whose outcome is unknown is repeated until it is acknowledged. Applying it twice stores the same value, but a
+/// node that hung may apply its copy at any time. So <see cref="Importer"/> sends no later line for that key.
 /// </remarks>
 internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 {
@@ -31,6 +31,9 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     /// <summary>The lines whose values the ring has refused as too large.</summary>
     public List<Item> Refused { get; } = [];
 
+    /// <summary>The keys for which a node may still hold a put that would overwrite a later one.</summary>
+    public HashSet<string> InDoubt { get; } = new(StringComparer.Ordinal);
+
     public bool HasEntries => _lines.Count > 0;
 
     public bool IsFull => _records >= MaxRecords || _size >= MaxSize;
@@ -53,6 +56,10 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
                 _lines[item.Key].Add(item);
         }
     }
+
+    /// <returns>The first line for one of these keys; null if there is none.</returns>
+    public Item? FirstLineFor(HashSet<string> keys) =>
+        keys.Count == 0 ? null : _lines.Values.FirstOrDefault(lines => keys.Contains(lines[0].Key))?[0];
 
     public bool SharesKeyWith(ImportBatch other) => _lines.Keys.Any(other._lines.ContainsKey);
 
@@ -100,6 +107,8 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         if (result.Outcome == KvOutcome.Unknown)
         {
             _unknown[item.Key] = result.Error!;
+            if (!settings.NoOverwrite)
+                InDoubt.Add(item.Key);
         }
         else if (IsTooLarge(result))
         {

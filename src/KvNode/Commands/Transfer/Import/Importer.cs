@@ -11,6 +11,7 @@ internal sealed class Importer(
 
     private readonly Queue<(ImportBatch Batch, Task Writing, ImportState Mark)> _running = new();
     private readonly Tally _tally = new();
+    private readonly HashSet<string> _inDoubt = new(StringComparer.Ordinal);
     private bool _hasBegun;
 
     /// <summary>What an early end leaves behind, for the user; null if nothing was sent.</summary>
@@ -87,6 +88,14 @@ internal sealed class Importer(
             || (_running.TryPeek(out var oldest) && oldest.Writing.IsCompleted)
             || _running.Any(running => batch.SharesKeyWith(running.Batch)))
             await FinishOldestAsync();
+        if (batch.FirstLineFor(_inDoubt) is { } line)
+        {
+            throw new KvOutcomeUnknownException(
+                $"{line.Place} was not sent: an earlier put of the key {Cells.Quote(line.Key)} was not confirmed, and "
+                + "a node that hangs could still apply it over this line. "
+                + "First make sure that every node is either ready or stopped.");
+        }
+
         _hasBegun |= batch.HasEntries;
         _running.Enqueue((batch, batch.WriteAsync(client), checkpoints.Mark()));
     }
@@ -97,6 +106,7 @@ internal sealed class Importer(
         await writing;
         batch.Refused.OrderBy(item => (item.Place.Line, item.Place.Entry)).ToList().ForEach(Reject);
         _running.Dequeue();
+        _inDoubt.UnionWith(batch.InDoubt);
         _tally.Add(batch.Tally);
         checkpoints.Reach(mark);
     }
