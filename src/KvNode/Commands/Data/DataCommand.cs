@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Net;
 using System.Text;
 using Akka.Kv.Client;
 using Microsoft.Extensions.Logging;
@@ -31,13 +30,13 @@ internal static class DataCommand
             try
             {
                 Operands.Check(parsed);
-                using var client = Connect(parsed, log);
+                using var client = CommandFailure.FromOptions(() => Connect(parsed, log));
                 await run(parsed, client);
                 return ExitCode.CleanStop;
             }
             catch (Exception e) when (e is CommandFailure or KvException or IOException)
             {
-                var (code, advice) = Judge(e);
+                var (code, advice) = CommandFailure.Judge(e, " Read the key before you repeat the command.");
                 Report(e.Message + advice);
                 return code;
             }
@@ -54,30 +53,11 @@ internal static class DataCommand
 
     private static KvClient Connect(ParseResult parsed, ILoggerFactory? log)
     {
-        try
-        {
-            var options = RingOptions.Read(parsed);
-            options.LoggerFactory = log;
-            options.Timeout = parsed.GetValue(Timeout) ?? DefaultTimeout;
-            // A node that hangs must leave time for another.
-            options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
-            return new(options);
-        }
-        catch (ArgumentException e)
-        {
-            throw new CommandFailure(ExitCode.BadUsage, e.Message, e);
-        }
+        var options = RingOptions.Read(parsed);
+        options.LoggerFactory = log;
+        options.Timeout = parsed.GetValue(Timeout) ?? DefaultTimeout;
+        // A node that hangs must leave time for another.
+        options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
+        return new(options);
     }
-
-    private static (int Code, string Advice) Judge(Exception failure) => failure switch
-    {
-        CommandFailure known => (known.Code, ""),
-        KvOutcomeUnknownException => (ExitCode.OutcomeUnknown, " Read the key before you repeat the command."),
-        KvUnavailableException { StatusCode: null } =>
-            (ExitCode.Unreachable, " Check that the ring runs, and that --url or KV_URL names it."),
-        KvUnavailableException => (ExitCode.Unreachable, ""),
-        KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, " Check KV_API_KEY."),
-        KvException { StatusCode: HttpStatusCode.Forbidden } => (ExitCode.AccessDenied, ""),
-        _ => (ExitCode.Failure, ""),
-    };
 }

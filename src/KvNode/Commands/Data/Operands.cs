@@ -24,13 +24,15 @@ internal static class Operands
             ? throw CommandFailure.Usage($"{what} has {size} bytes of UTF-8; the limit is {KvMessages.Key.MaxBytes}.")
             : text;
 
+    /// <param name="allowsDash">A lone "-" names a standard stream.</param>
     /// <exception cref="CommandFailure">An argument is a mistyped option, or was damaged on its way.</exception>
-    public static void Check(ParseResult parsed)
+    public static void Check(ParseResult parsed, bool allowsDash = false)
     {
         // The parser takes an unknown option for an argument: `put k --if-absnt` would store that text.
         var operands = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(result => result.Tokens)
             .ToHashSet(ReferenceEqualityComparer.Instance);
         var stray = parsed.Tokens.TakeWhile(token => token.Type != TokenType.DoubleDash)
+            .Where(token => !allowsDash || token.Value != "-")
             .FirstOrDefault(token => operands.Contains(token) && LooksLikeOption(token.Value));
         if (stray is not null)
         {

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Net;
 using System.Runtime.InteropServices;
 using Akka.Kv.Client;
 using KvNode.Commands.Data;
@@ -46,20 +45,6 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progr
         return command;
     }
 
-    /// <summary>Makes something of the user's options.</summary>
-    /// <exception cref="CommandFailure">They are wrong.</exception>
-    public static T FromOptions<T>(Func<T> make)
-    {
-        try
-        {
-            return make();
-        }
-        catch (ArgumentException e)
-        {
-            throw new CommandFailure(ExitCode.BadUsage, e.Message, e);
-        }
-    }
-
     /// <returns>Null for a standard stream.</returns>
     public string? PathOf(Argument<string?> file) => Parsed.GetValue(file) switch
     {
@@ -78,17 +63,15 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progr
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => End("Terminated."));
         try
         {
-            // The check would take the name of a standard stream for a mistyped option.
-            if (parsed.CommandResult.Tokens is not [{ Value: "-" }])
-                Operands.Check(parsed);
-            using var client = FromOptions(() => RingOptions.Connect(parsed));
+            Operands.Check(parsed, allowsDash: true);
+            using var client = CommandFailure.FromOptions(() => RingOptions.Connect(parsed));
             await run(transfer = new(parsed, client, progress));
             return ExitCode.CleanStop;
         }
         catch (Exception e) when (e is CommandFailure or KvException or InvalidDataException or IOException
             or UnauthorizedAccessException)
         {
-            var (code, advice) = Judge(e);
+            var (code, advice) = CommandFailure.Judge(e);
             End(e.Message + advice);
             return code;
         }
@@ -100,15 +83,4 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progr
                 progress.Note(aftermath);
         }
     }
-
-    private static (int Code, string Advice) Judge(Exception failure) => failure switch
-    {
-        CommandFailure known => (known.Code, ""),
-        KvOutcomeUnknownException => (ExitCode.OutcomeUnknown, ""),
-        KvUnavailableException =>
-            (ExitCode.Unreachable, " Check that the ring runs, and that --url or KV_URL names it."),
-        KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, " Check KV_API_KEY."),
-        KvException { StatusCode: HttpStatusCode.Forbidden } => (ExitCode.AccessDenied, ""),
-        _ => (ExitCode.Failure, ""),
-    };
 }

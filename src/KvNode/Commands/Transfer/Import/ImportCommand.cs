@@ -60,7 +60,7 @@ internal static class ImportCommand
             Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
             parsed.GetValue(NoOverwrite), parsed.GetValue(SkipBadLines));
         var encoding = parsed.GetValue(TextEncoding) is { } name
-            ? TransferCommand.FromOptions(() => InputEncoding.Named(name))
+            ? CommandFailure.FromOptions(() => InputEncoding.Named(name))
             : null;
         var limit = parsed.GetValue(MaxLineSize) is var size and >= 1 and <= LargestLineMiB
             ? size << 20
