@@ -1,8 +1,8 @@
 using Akka.Actor;
 using Akka.Configuration;
 using Akka.Coordination;
-using Akka.Event;
 using Akka.Kv.Client;
+using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Coordination;
 
@@ -15,7 +15,7 @@ public sealed class AkkaKvLease : Lease
 
     private readonly Lock _lock = new();
     private readonly KvLeaseSettings _settings;
-    private readonly ILoggingAdapter _log;
+    private readonly ILogger _log;
     private readonly Turns _turns;
     private readonly KvClient _client;
     private readonly SingletonManager? _manager;
@@ -193,7 +193,7 @@ public sealed class AkkaKvLease : Lease
         catch (Exception e)
         {
             // On a timer's thread, it would end the process.
-            _log.Error(e, "The callback for the loss of the lease '{0}' has failed.", Key);
+            _log.CallbackFailed(e, Key);
         }
     }
 

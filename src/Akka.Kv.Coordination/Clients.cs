@@ -14,14 +14,14 @@ internal sealed class Clients : IExtension
 
     private Clients(ActorSystem system)
     {
-        Log = Logging.GetLogger(system, typeof(AkkaKvLease));
+        Log = new(Logging.GetLogger(system, typeof(AkkaKvLease)));
         // Terminate() waits for this phase, but of the termination callbacks only for the one registered last.
         CoordinatedShutdown.Get(system).AddTask(
             CoordinatedShutdown.PhaseBeforeActorSystemTerminate, "akka-kv-finish-releases", FinishAsync);
         system.RegisterOnTermination(() => _ = CloseAsync());
     }
 
-    public ILoggingAdapter Log { get; }
+    public AkkaLogger Log { get; }
 
     public static Clients Of(ActorSystem system) => system.WithExtension<Clients, Provider>();
 
@@ -34,7 +34,7 @@ internal sealed class Clients : IExtension
             if (_isClosed)
                 throw new InvalidOperationException("A lease cannot be created: its actor system has terminated.");
             if (!_clients.TryGetValue(connection, out var client))
-                _clients[connection] = client = connection.Open(new AkkaLogger(Log));
+                _clients[connection] = client = connection.Open(Log);
             _turns.Add(turns);
             return client;
         }

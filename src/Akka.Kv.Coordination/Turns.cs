@@ -1,11 +1,11 @@
 using Akka.Coordination;
-using Akka.Event;
+using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Coordination;
 
 /// <summary>Runs the operations of one lease one at a time, in the order of their calls.</summary>
 /// <param name="timeout">How long a caller waits for its answer, including the wait for its turn.</param>
-internal sealed class Turns(string key, TimeSpan timeout, ILoggingAdapter log)
+internal sealed class Turns(string key, TimeSpan timeout, ILogger log)
 {
     private readonly Lock _lock = new();
     private volatile Task _last = Task.CompletedTask;
@@ -43,7 +43,7 @@ internal sealed class Turns(string key, TimeSpan timeout, ILoggingAdapter log)
             var reason = e is ObjectDisposedException ? "Its actor system has terminated." : e.Message;
             var failure = new LeaseException($"The lease '{key}' could not be {done}. {reason}", e);
             if (!answer.TrySetException(failure))
-                log.Warning("{0}", failure.Message);
+                log.FailedLate(failure.Message);
         }
     }
 }

@@ -6,13 +6,9 @@ namespace Style.Tests;
 /// <summary>Nodes log events with ids, and docs/events.md describes each.</summary>
 public sealed class LogEventTests
 {
-    /// <summary>The packages for users' programs write to those programs' logs.</summary>
-    private static IEnumerable<SourceFile> NodeCode =>
-        SourceTree.CSharp("src").Where(file => !file.Path.StartsWith("src/Akka.Kv.", StringComparison.Ordinal));
-
     [Fact]
     public void Actors_log_only_texts_that_have_an_id() => AssertNone(
-        from file in NodeCode
+        from file in SourceTree.CSharp("src")
         from call in file.Nodes<InvocationExpressionSyntax>()
         where call.Expression is MemberAccessExpressionSyntax member
             && member.Name.Identifier.Text is "Debug" or "Info" or "Warning" or "Error"
@@ -29,7 +25,7 @@ public sealed class LogEventTests
     {
         var description = SourceTree.File("docs/events.md").Text;
         var events = (
-            from file in NodeCode
+            from file in SourceTree.CSharp("src")
             from mark in file.Nodes<AttributeSyntax>()
             where mark.Name.ToString() == attribute
             select (File: file, Id: mark.ArgumentList!.Arguments[0].Expression)).ToList();

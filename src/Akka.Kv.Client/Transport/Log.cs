@@ -4,21 +4,21 @@ namespace Akka.Kv.Client.Transport;
 
 internal static partial class Log
 {
-    [LoggerMessage(1, LogLevel.Warning, "{Failure} Other nodes are preferred until it is ready again.")]
+    [LoggerMessage(4001, LogLevel.Warning, "{Failure} Other nodes are preferred until it is ready again.")]
     public static partial void NodeAvoided(this ILogger log, string failure);
 
-    [LoggerMessage(2, LogLevel.Information, "{Node} is in use again.")]
+    [LoggerMessage(4002, LogLevel.Information, "{Node} is in use again.")]
     public static partial void NodeRestored(this ILogger log, Uri node);
 
-    [LoggerMessage(3, LogLevel.Warning, "A watch is cut off from the ring and keeps trying. {Failure}")]
+    [LoggerMessage(4003, LogLevel.Warning, "A watch is cut off from the ring and keeps trying. {Failure}")]
     public static partial void WatchCutOff(this ILogger log, string failure);
 
-    [LoggerMessage(4, LogLevel.Warning, "The lease {Key} is lost: {Reason}")]
+    [LoggerMessage(4004, LogLevel.Warning, "The lease {Key} is lost: {Reason}")]
     public static partial void LeaseLost(this ILogger log, string key, string reason);
 
-    [LoggerMessage(5, LogLevel.Warning, "The lease {Key} could not be released, and is left to expire. {Failure}")]
+    [LoggerMessage(4005, LogLevel.Warning, "The lease {Key} could not be released, and is left to expire. {Failure}")]
     public static partial void LeaseNotReleased(this ILogger log, string key, string failure);
 
-    [LoggerMessage(6, LogLevel.Warning, "The lease {Key} could not be acquired yet. {Failure}")]
+    [LoggerMessage(4006, LogLevel.Warning, "The lease {Key} could not be acquired yet. {Failure}")]
     public static partial void LeaseNotAcquired(this ILogger log, string key, string failure);
 }

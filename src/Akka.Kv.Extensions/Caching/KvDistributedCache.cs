@@ -68,7 +68,7 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
     public Task RemoveAsync(string key, CancellationToken token = default) =>
         new CacheWrite(client, _keys.For(key), record: null, time).RunAsync(token);
 
-    [LoggerMessage(2, LogLevel.Warning,
+    [LoggerMessage(4102, LogLevel.Warning,
         "The value of {Key} is not a cache entry, and counts as a miss. Give the cache a prefix of its own.")]
     private static partial void LogForeignValue(ILogger log, string key);
 

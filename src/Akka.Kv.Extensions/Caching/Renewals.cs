@@ -16,7 +16,8 @@ internal sealed partial class Renewals(KvClient client, ILogger log)
         : Task.CompletedTask;
 
     // Without the key, which may be a session's.
-    [LoggerMessage(1, LogLevel.Warning, "A cache entry could not be renewed. Its next access tries again. {Failure}")]
+    [LoggerMessage(4101, LogLevel.Warning,
+        "A cache entry could not be renewed. Its next access tries again. {Failure}")]
     private static partial void LogNotRenewed(ILogger log, string failure);
 
     private async Task WriteAsync(KvEntry entry, CacheRecord record, long now)

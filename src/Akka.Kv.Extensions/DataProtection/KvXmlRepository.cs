@@ -59,7 +59,7 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
         return true;
     }
 
-    [LoggerMessage(3, LogLevel.Warning, "Deleting {Key} failed, so the elements after it were kept. {Failure}")]
+    [LoggerMessage(4103, LogLevel.Warning, "Deleting {Key} failed, so the elements after it were kept. {Failure}")]
     private static partial void LogNotDeleted(ILogger log, string key, string failure);
 
     private static bool IsPlain(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_';
