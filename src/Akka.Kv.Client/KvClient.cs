@@ -13,7 +13,7 @@ namespace Akka.Kv.Client;
 public sealed class KvClient : IDisposable
 {
     /// <summary>The name of the <see cref="System.Diagnostics.ActivitySource"/> that traces the calls.</summary>
-    public const string ActivitySourceName = "Akka.Kv.Client";
+    public const string ActivitySourceName = Tracing.SourceName;
 
     /// <summary>The name under which the client asks an <see cref="IHttpClientFactory"/>.</summary>
     public const string HttpClientName = "Akka.Kv";

@@ -9,6 +9,9 @@ namespace Akka.Kv.Client.Transport;
 /// <summary>The ring as a client sees it: sends a request to one node after another, as long as that is safe.</summary>
 internal sealed class Ring : IDisposable
 {
+    /// <summary>The class by which users know it.</summary>
+    private const string PublicName = "Akka.Kv.Client.KvClient";
+
     private readonly CancellationTokenSource _closed = new();
     private readonly HttpClient? _ownClient;
     private readonly HttpSender _sender;
@@ -21,7 +24,7 @@ internal sealed class Ring : IDisposable
             throw new ArgumentException(string.Join(' ', faults));
         Timeouts = new(options.Timeout, options.AttemptTimeout, options.WatchIdleTimeout);
         Clock = new(options.TimeProvider);
-        Log = options.LoggerFactory?.CreateLogger<KvClient>() ?? (ILogger)NullLogger.Instance;
+        Log = options.LoggerFactory?.CreateLogger(PublicName) ?? NullLogger.Instance;
         Closed = _closed.Token;
         if (clients is null)
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
@@ -89,7 +92,8 @@ internal sealed class Ring : IDisposable
         while (true)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            ObjectDisposedException.ThrowIf(Closed.IsCancellationRequested, typeof(KvClient));
+            if (Closed.IsCancellationRequested)
+                throw new ObjectDisposedException(PublicName);
             var now = Clock.Now;
             var (node, wait) = attempts.Next(now);
             if (wait >= deadline.At - now)

@@ -5,7 +5,9 @@ namespace Akka.Kv.Client.Transport;
 /// <summary>A span for each call, with OpenTelemetry's tags for database clients. Keys and values stay out.</summary>
 internal static class Tracing
 {
-    private static readonly ActivitySource Source = new(KvClient.ActivitySourceName);
+    public const string SourceName = "Akka.Kv.Client";
+
+    private static readonly ActivitySource Source = new(SourceName);
 
     public static async Task<T> TraceAsync<T>(string operation, Func<Task<T>> call)
     {

@@ -31,6 +31,8 @@ public sealed class DirectionTests
     [InlineData("KvMessages")]
     [InlineData("KvHttp")]
     [InlineData("KvNode")]
+    [InlineData("Akka.Kv.Client")]
+    [InlineData("Akka.Kv.Extensions")]
     public void Folders_form_no_circle(string project)
     {
         var folders = new SliceRuleCreator();

@@ -40,8 +40,8 @@ internal static class Product
 
     private static Architecture Load()
     {
-        string[] projects = ["KvMessages", "KvHttp", "KvNode"];
-        string[] others = ["Pbm", "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination"];
+        string[] projects = ["KvMessages", "KvHttp", "KvNode", "Akka.Kv.Client", "Akka.Kv.Extensions"];
+        string[] others = ["Pbm", "Akka.Kv.Coordination"];
         var built = new ArchLoader()
             .LoadAssemblies([.. projects.Concat(others).Select(System.Reflection.Assembly.Load)])
             .Build();
