@@ -31,10 +31,9 @@ public sealed class OutageTests
         Assert.NotEmpty(await store.ListKeysAsync("data-protection/").ToListAsync());
         await one.Cache.RemoveByTagAsync("prices");
         Assert.Single(await store.ListKeysAsync("cache/").ToListAsync(), entry => entry.Key.EndsWith("prices"));
-        // HybridCache may serve the old value while it is still fetching a tag that is new to it.
-        await Wait.Until(
-            async () => await two.Cache.GetOrCreateAsync("tagged", _ => new ValueTask<bool>(true), Shared),
-            "the other instance honours the tag");
+        // The read that makes HybridCache fetch a tag compares it with the time of the read, and so may miss it.
+        await two.Cache.GetOrCreateAsync("tagged", _ => new ValueTask<bool>(true), Shared);
+        Assert.True(await two.Cache.GetOrCreateAsync("tagged", _ => new ValueTask<bool>(true), Shared));
         await store.UpdateTextAsync("config/Shop/Title", _ => "after");
         await Wait.Until(() => shops.All(shop => shop.Title == "after"), "both instances reload");
         Assert.Equal(HealthStatus.Degraded, await one.Health());

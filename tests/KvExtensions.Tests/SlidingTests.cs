@@ -9,6 +9,8 @@ namespace KvExtensions.Tests;
 [Collection(nameof(SharedNode))]
 public sealed class SlidingTests : IDisposable
 {
+    private const int WritesToCreate = 2;
+
     private static readonly DistributedCacheEntryOptions Sliding = new() { SlidingExpiration = Minutes(100) };
 
     private readonly Application _app;
@@ -42,7 +44,7 @@ public sealed class SlidingTests : IDisposable
             Assert.InRange(expiry() - _app.Time.GetUtcNow(), Minutes(100), Minutes(110));
         }
 
-        Assert.Equal(1 + 10, _app.Wire.Writes);
+        Assert.Equal(WritesToCreate + 10, _app.Wire.Writes);
     }
 
     [Fact]
@@ -59,7 +61,7 @@ public sealed class SlidingTests : IDisposable
 
         _app.Time.Advance(Minutes(1));
         Assert.Null(await _app.Cache.GetAsync("k"));
-        Assert.Equal(2, _app.Wire.Writes);
+        Assert.Equal(WritesToCreate + 1, _app.Wire.Writes);
     }
 
     [Theory]

@@ -56,17 +56,49 @@ public sealed class UnknownOutcomeTests : IDisposable
         Assert.Equal(value, await _other.Cache.GetStringAsync("k"));
 
         await Write(_app, "later");
-        using var http = _other.Get<IHttpClientFactory>().CreateClient(KvClient.HttpClientName);
-        using var answer = await http.SendAsync(await lost);
+        using var answer = await Deliver(await lost);
         Assert.Equal(HttpStatusCode.PreconditionFailed, answer.StatusCode);
         Assert.Equal("later", await _other.Cache.GetStringAsync("k"));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public async Task No_write_of_a_creating_set_brings_the_entry_back_when_it_arrives_after_a_remove(int passed)
+    {
+        _app.Wire.LetPass(passed);
+        var lost = _app.Wire.LoseNextWrite();
+        await Write(_app, "mine");
+        Assert.Equal("mine", await _other.Cache.GetStringAsync("k"));
+        await Write(_other, null);
+
+        (await Deliver(await lost)).Dispose();
+        Assert.Null(await _other.Cache.GetStringAsync("k"));
+        await Write(_other, "later");
+        Assert.Equal("later", await _other.Cache.GetStringAsync("k"));
+    }
+
+    [Theory]
+    [InlineData(null, 1)]
+    [InlineData("old", 0)]
+    public async Task A_set_whose_answer_is_lost_is_not_repeated_after_a_remove(string? before, int passed)
+    {
+        await Write(_other, before);
+        _app.Wire.LetPass(passed);
+        _app.Wire.LoseNextAnswer(meanwhile: async () =>
+        {
+            Assert.Equal("mine", await _other.Cache.GetStringAsync("k"));
+            await Write(_other, null);
+        });
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => Write(_app, "mine"));
+        Assert.Null(await _other.Cache.GetStringAsync("k"));
+    }
+
     [Fact]
-    public async Task A_set_is_repeated_if_the_entry_that_it_read_is_gone()
+    public async Task A_set_is_repeated_if_it_was_refused_because_the_entry_that_it_read_is_gone()
     {
         await Write(_other, "old");
-        _ = _app.Wire.LoseNextWrite(meanwhile: () => Write(_other, null));
+        _app.Wire.BeforeNextWrite(() => Write(_other, null));
         await Write(_app, "mine");
         Assert.Equal("mine", await _other.Cache.GetStringAsync("k"));
     }
@@ -74,6 +106,7 @@ public sealed class UnknownOutcomeTests : IDisposable
     [Fact]
     public async Task A_write_that_cannot_be_settled_says_that_its_outcome_is_unknown()
     {
+        await Write(_other, "old");
         _app.Wire.LoseNextAnswer(meanwhile: () =>
         {
             _app.Wire.Always = (_, _) => Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden));
@@ -84,4 +117,10 @@ public sealed class UnknownOutcomeTests : IDisposable
 
     private static Task Write(Application app, string? value) =>
         value is null ? app.Cache.RemoveAsync("k") : app.Cache.SetStringAsync("k", value);
+
+    private async Task<HttpResponseMessage> Deliver(HttpRequestMessage late)
+    {
+        using var http = _other.Get<IHttpClientFactory>().CreateClient(KvClient.HttpClientName);
+        return await http.SendAsync(late);
+    }
 }

@@ -10,6 +10,9 @@ internal sealed record CacheRecord(ulong WriteId, Lifetime Lifetime, ReadOnlySeq
 {
     private const int HeaderSize = 36;
 
+    /// <summary>Gives a version to a key that a Set is about to create. It has expired, so it is a miss.</summary>
+    public static byte[] Placeholder { get; } = new CacheRecord(0, default, ReadOnlySequence<byte>.Empty).ToBytes();
+
     private static ReadOnlySpan<byte> Signature => "kvc1"u8;
 
     public static CacheRecord New(Lifetime lifetime, ReadOnlySequence<byte> value) =>

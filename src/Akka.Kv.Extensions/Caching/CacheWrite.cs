@@ -5,8 +5,10 @@ namespace Akka.Kv.Extensions.Caching;
 /// <summary>One Set or Remove, which finishes even if its node dies.</summary>
 /// <remarks>
 /// A plain write without an answer cannot be repeated: a node that hung may apply it much later, over newer values. So
-/// this one is conditional on what it has read, and reads again if it was not confirmed. If it then finds the value of
-/// another Set, that Set took effect during this call, and this call counts as overwritten by it.
+/// this one is conditional on the version that it has read, and reads again if it was not confirmed. If it then finds
+/// the value of another Set, that Set took effect during this call, and this call counts as overwritten by it.
+/// A version never comes back, but absence does, after every Remove. So only a placeholder is written on the condition
+/// that the key is absent, and the value on the placeholder's version.
 /// </remarks>
 /// <param name="record">Null to remove the entry.</param>
 internal sealed class CacheWrite(KvClient client, string key, CacheRecord? record, TimeProvider time)
@@ -14,9 +16,11 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
     private const int MaxAttempts = 20;
     private const int MaxUnknownOutcomes = 3;
 
+    private static readonly TimeSpan PlaceholderTtl = TimeSpan.FromMinutes(1);
+
     private readonly byte[]? _bytes = record?.ToBytes();
-    private KvOutcomeUnknownException? _unknown;
     private int _unknownOutcomes;
+    private Doubt? _doubt;
 
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -24,22 +28,24 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
         {
             await RepeatAsync(cancellationToken).ConfigureAwait(false);
         }
-        catch (KvException e) when (_unknown is not null && e is not KvOutcomeUnknownException)
+        catch (KvException e) when (_doubt is not null && e is not KvOutcomeUnknownException)
         {
             // The other types promise that nothing was written.
-            throw new KvOutcomeUnknownException($"{_unknown.Message} It could not be completed: {e.Message}", e);
+            throw new KvOutcomeUnknownException($"{_doubt.Cause.Message} It could not be completed: {e.Message}", e);
         }
     }
 
+    /// <returns>Null if the key holds no entry.</returns>
     private static ulong? WriterOf(KvEntry? entry) =>
-        entry is null ? null : CacheRecord.Parse(entry.Value)?.WriteId ?? entry.Version.Value;
+        entry is null || entry.Value.AsSpan().SequenceEqual(CacheRecord.Placeholder)
+            ? null
+            : CacheRecord.Parse(entry.Value)?.WriteId ?? entry.Version.Value;
 
     private async Task RepeatAsync(CancellationToken cancellationToken)
     {
         var current = await client.GetAsync(key, cancellationToken).ConfigureAwait(false);
         var replaced = WriterOf(current);
-        // An absent entry does not end a Set, since it may just have expired.
-        for (var attempts = 0; current is null ? record is not null : WriterOf(current) == replaced; attempts++)
+        for (var attempts = 0; !IsSettled(current, replaced); attempts++)
         {
             if (attempts == MaxAttempts)
             {
@@ -47,26 +53,62 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
                     $"The cache entry was renewed or removed before each of {MaxAttempts} attempts to write it.");
             }
 
-            if (await TryWriteAsync(KvCondition.Unchanged(current), cancellationToken).ConfigureAwait(false))
+            var basis = current?.Version ?? await TryPlaceAsync(cancellationToken).ConfigureAwait(false);
+            if (basis is { } version && await TryWriteAsync(version, cancellationToken).ConfigureAwait(false))
                 return;
             current = await client.GetAsync(key, cancellationToken).ConfigureAwait(false);
         }
     }
 
-    private async Task<bool> TryWriteAsync(KvCondition condition, CancellationToken cancellationToken)
+    private bool IsSettled(KvEntry? current, ulong? replaced)
+    {
+        if (WriterOf(current) is { } writer)
+            return writer != replaced;
+        if (record is null)
+            return true;
+        // To write again could undo a Remove; to return could lose the value, if the old entry merely expired.
+        if (_doubt is not null && _doubt.Basis != current?.Version)
+        {
+            throw new KvOutcomeUnknownException(
+                $"{_doubt.Cause.Message} The cache entry has since been removed or has expired.", _doubt.Cause);
+        }
+
+        return false;
+    }
+
+    /// <returns>The placeholder's version, or null if the key must be read again.</returns>
+    private async Task<KvVersion?> TryPlaceAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            var result = await client
+                .TryPutAsync(key, CacheRecord.Placeholder, KvCondition.Absent, PlaceholderTtl, cancellationToken)
+                .ConfigureAwait(false);
+            return result.IsApplied ? result.Version : null;
+        }
+        catch (KvOutcomeUnknownException) when (++_unknownOutcomes <= MaxUnknownOutcomes)
+        {
+            return null;
+        }
+    }
+
+    private async Task<bool> TryWriteAsync(KvVersion basis, CancellationToken cancellationToken)
     {
         try
         {
             var ttl = record?.Lifetime.TtlAt(time.GetUtcNow().ToUnixTimeMilliseconds());
             var write = _bytes is null
-                ? client.TryDeleteAsync(key, condition, cancellationToken)
-                : client.TryPutAsync(key, _bytes, condition, ttl, cancellationToken);
+                ? client.TryDeleteAsync(key, KvCondition.Version(basis), cancellationToken)
+                : client.TryPutAsync(key, _bytes, KvCondition.Version(basis), ttl, cancellationToken);
             return (await write.ConfigureAwait(false)).IsApplied;
         }
-        catch (KvOutcomeUnknownException e) when (_unknownOutcomes < MaxUnknownOutcomes)
+        catch (KvOutcomeUnknownException e) when (++_unknownOutcomes <= MaxUnknownOutcomes)
         {
-            (_unknown, _unknownOutcomes) = (e, _unknownOutcomes + 1);
+            _doubt = new(basis, e);
             return false;
         }
     }
+
+    /// <summary>The last write without an outcome, and the version that it was to replace.</summary>
+    private sealed record Doubt(KvVersion Basis, KvOutcomeUnknownException Cause);
 }

@@ -5,6 +5,7 @@ internal sealed class Interceptor
 {
     private Rule? _nextWrite;
     private int _writes;
+    private int _passUntil;
 
     /// <param name="send">Sends the request to its node.</param>
     public delegate Task<HttpResponseMessage> Rule(HttpRequestMessage request, Func<Task<HttpResponseMessage>> send);
@@ -17,6 +18,9 @@ internal sealed class Interceptor
     public static bool IsWrite(HttpRequestMessage request) => request.Method != HttpMethod.Get;
 
     public void OnNextWrite(Rule rule) => _nextWrite = rule;
+
+    /// <summary>So many writes pass before the rule for the next write applies.</summary>
+    public void LetPass(int writes) => _passUntil = Writes + writes;
 
     public void BeforeNextWrite(Func<Task> act) => OnNextWrite(async (_, send) =>
     {
@@ -59,12 +63,8 @@ internal sealed class Interceptor
         protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
         {
             var rule = owner.Always;
-            if (IsWrite(request))
-            {
-                Interlocked.Increment(ref owner._writes);
+            if (IsWrite(request) && Interlocked.Increment(ref owner._writes) > owner._passUntil)
                 rule = Interlocked.Exchange(ref owner._nextWrite, null) ?? rule;
-            }
-
             return rule is null ? base.SendAsync(request, token) : rule(request, () => base.SendAsync(request, token));
         }
     }
