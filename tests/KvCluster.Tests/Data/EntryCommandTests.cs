@@ -122,6 +122,10 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
             """));
 
     [Fact]
+    public async Task A_closed_standard_input_is_not_waited_for() => Assert.Equal(
+        "akka-kv: Cannot read standard input: It is closed.\n1", await _shell.Run("akka-kv put closed/k <&-; echo $?"));
+
+    [Fact]
     public async Task A_dead_node_among_the_urls_is_passed_over() => Assert.Equal("v", await _shell.Run(
         $"KV_URL=http://127.0.0.1:{FreePorts.Next()},$KV_URL; akka-kv put urls/k v && akka-kv get urls/k"));
 
