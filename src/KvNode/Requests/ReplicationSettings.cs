@@ -18,6 +18,9 @@ public sealed record ReplicationSettings(
     /// <summary>The pause before asking a replica with another ring version again; it doubles each time.</summary>
     public TimeSpan AskAgainAfter { get; init; } = TimeSpan.FromMilliseconds(5);
 
+    /// <summary>A value of at least this size is stamped above a quorum's version, so it is sent only once.</summary>
+    internal int AskVersionFrom { get; init; } = 64 << 10;
+
     /// <summary>The number of replicas of a key when the request names none.</summary>
     internal int ReplicasIn(Ring.HashRing ring) => Math.Min(CopiesIn(ring), ring.Members.Length);
 
@@ -51,5 +54,6 @@ public sealed record ReplicationSettings(
         })
     {
         AskAgainAfter = reader.Duration("kv.ring.ask-again-after", TimeSpan.FromMilliseconds(1)),
+        AskVersionFrom = (int)reader.LargeSize("kv.replication.ask-version-from", 0, int.MaxValue),
     };
 }

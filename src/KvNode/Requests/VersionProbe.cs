@@ -6,7 +6,7 @@ namespace KvNode.Requests;
 /// <summary>
 /// Asks a quorum for the key's version before a write is stamped, and sends its parent one <see cref="ProbedVersion"/>.
 /// A write above that version is newer than all that ended before it began. So whatever overwrites it on a replica
-/// counts as later, and it needs no restamping, whose proof may need the replica that is down.
+/// counts as later, and it needs no restamping.
 /// </summary>
 /// <param name="until">The deadline of the questions. The parent stops this actor then.</param>
 internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActor

@@ -70,7 +70,7 @@ internal sealed class WriteCoordinator : UntypedActor
         var scheduler = Context.System.Scheduler;
         _until = scheduler.MonotonicClock + _plan.Request.Timeout;
         _deadline = new RequestTimer(scheduler, _plan.Request.Timeout, Self, Deadline.Passed);
-        if (_plan.LacksReplica)
+        if (_plan.AsksForVersion)
             _asks.Spawn(VersionProbe.Props(_plan, _until));
         else
             Stamp(above: null);

@@ -27,15 +27,19 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
     public PreferenceList Replicas { get; } =
         ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From);
 
-    /// <summary>Whether a replica is known to be down, while enough others are left for a majority write.</summary>
-    public bool LacksReplica
+    /// <summary>
+    /// Whether a <see cref="VersionProbe"/> comes first. A restamp may be impossible while a replica is down, and would
+    /// send a large value again.
+    /// </summary>
+    public bool AsksForVersion
     {
         get
         {
             var up = 0;
             foreach (var replica in Replicas.AsSpan())
                 up += Shared.Peers[replica].State == HealthState.Closed ? 1 : 0;
-            return Quorum.IsMajority && up >= Quorum.Ack && up < Quorum.From;
+            var isLarge = Request is PutEntity put && put.Value.Length >= Shared.Settings.AskVersionFrom;
+            return Quorum.IsMajority && up >= Quorum.Ack && (up < Quorum.From || (isLarge && Quorum.From > 1));
         }
     }
 

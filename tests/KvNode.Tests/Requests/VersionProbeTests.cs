@@ -4,7 +4,7 @@ using KvMessages.Replica;
 
 namespace KvNode.Tests.Requests;
 
-/// <summary>Plain writes while <c>c:1</c> is down.</summary>
+/// <summary>Plain writes of large values, and while <c>c:1</c> is down.</summary>
 public sealed class VersionProbeTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
@@ -70,6 +70,29 @@ public sealed class VersionProbeTests : ActorTest
         _stage.Peers.FindOther("c:1")!.Lost("connection refused");
 
         _stage.Put(new Quorum(1, 3));
+
+        _stage.ProbeOf("b:1").ExpectMsg<WriteReplica>();
+    }
+
+    [Fact]
+    public void A_large_value_is_sent_once_although_every_replica_has_taken_a_newer_one_meanwhile()
+    {
+        _stage.Put(TwoOfThree, new string('v', 64 << 10));
+        string[] replicas = ["a:1", "b:1", "c:1"];
+        foreach (var replica in replicas)
+            Assert.True(Answer<ReadReplica>(replica, new Confirmed(Ahead)).IsOfVersion);
+
+        var versions = replicas.Select(replica =>
+            Answer<WriteReplica>(replica, new Superseded(Later) { IsOverwritten = true }).Entry.Version).ToList();
+
+        Assert.Equal(Assert.Single(versions.Distinct()), _stage.Client.ExpectMsg<Written>().Version);
+        Assert.All(replicas, replica => Assert.False(_stage.ProbeOf(replica).HasMessages));
+    }
+
+    [Fact]
+    public void A_smaller_value_is_sent_at_once()
+    {
+        _stage.Put(TwoOfThree, new string('v', (64 << 10) - 1));
 
         _stage.ProbeOf("b:1").ExpectMsg<WriteReplica>();
     }

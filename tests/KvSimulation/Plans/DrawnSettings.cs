@@ -26,6 +26,9 @@ internal static class DrawnSettings
 
     private static readonly IReadOnlyList<string> NotComparing = ["kv.replication.background-read-repair = off"];
 
+    /// <summary>Every PUT takes the path of a large value.</summary>
+    private static readonly IReadOnlyList<string> AskingFirst = ["kv.replication.ask-version-from = 0"];
+
     /// <summary>As with PostgreSQL. The nodes begin with what the release before has stored.</summary>
     private static readonly IReadOnlyList<string> SlowTable = [$"{SimulatedStorage.BufferedKey} = on"];
 
@@ -40,6 +43,7 @@ internal static class DrawnSettings
         .. new SimulationRandom(seed, "comparisons").Chance(0.5) ? Comparing : NotComparing,
         .. new SimulationRandom(seed, "sweep settings").Chance(0.25) ? QuickSweeps : [],
         .. new SimulationRandom(seed, "range settings").Chance(0.3) ? SmallChunks : [],
+        .. new SimulationRandom(seed, "version probes").Chance(0.2) ? AskingFirst : [],
     ];
 
     /// <summary>Small logs and a short linger make gaps. A longer interval keeps a run cheap.</summary>
