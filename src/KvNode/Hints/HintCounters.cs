@@ -11,6 +11,9 @@ public sealed class HintCounters
     private readonly ConcurrentDictionary<string, HintBacklog> _pending = new(StringComparer.Ordinal);
     private long _stored;
 
+    /// <summary>A peer that had no backlog has one now.</summary>
+    internal event Action? BacklogBegan;
+
     /// <summary>Hints written to a log. A hint that is queued again after a failed delivery counts once.</summary>
     public long Stored => Interlocked.Read(ref _stored);
 
@@ -38,10 +41,12 @@ public sealed class HintCounters
 
     internal void SetPending(string peer, HintBacklog backlog)
     {
-        if (backlog.Count > 0)
-            _pending[peer] = backlog;
-        else
+        if (backlog.Count == 0)
             _pending.TryRemove(peer, out _);
+        else if (_pending.TryAdd(peer, backlog))
+            BacklogBegan?.Invoke();
+        else
+            _pending[peer] = backlog;
     }
 
     private static bool IsDrop(HintOutcome outcome) =>

@@ -9,8 +9,8 @@ using KvNode.Settings;
 namespace KvNode.Hints;
 
 /// <summary>
-/// Parent of the hint store and the deliveries. It periodically starts a <see cref="HintDelivery"/> for each reachable
-/// peer with pending hints. A peer that has just started asks for its hints, and is told when it has them all.
+/// Parent of the hint store and the deliveries. While hints are pending, it starts a <see cref="HintDelivery"/> for
+/// each reachable peer that has some. A starting peer asks for its hints, and is told when it has them all.
 /// </summary>
 /// <param name="store">Makes the <see cref="HintStore"/>. Null = this node keeps no hints.</param>
 internal sealed class HintKeeper(Replication shared, HintSettings settings, HintCounters counters, Props? store)
@@ -22,7 +22,10 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<Peer, HandoffState> _handoffs = [];
+    private readonly IActorRef _self = Context.Self;
     private IActorRef _store = ActorRefs.Nobody;
+
+    /// <summary>Null while there is nothing to deliver.</summary>
     private ICancelable? _tick;
 
     /// <summary>The actor that waits for the final deliveries; null until the node stops.</summary>
@@ -32,9 +35,9 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
     {
         if (store is null)
             return;
+        counters.BacklogBegan += Wake;
         _store = Context.ActorOf(store, HintStore.Name);
-        _tick = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
-            LookEvery, LookEvery, Self, Look.Instance, Self);
+        KeepLooking();
     }
 
     protected override void OnReceive(object message)
@@ -42,10 +45,12 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
         switch (message)
         {
             case Look when _lastAsker is null:
-                foreach (var handoff in Handoffs())
-                    LookAt(handoff);
+                LookAtAll();
                 break;
             case Look:
+                break;
+            case Backlog:
+                KeepLooking();
                 break;
             case DeliveryEnded ended:
                 OnEnded(_handoffs[ended.Peer], ended);
@@ -65,7 +70,26 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
         }
     }
 
-    protected override void PostStop() => _tick?.Cancel();
+    protected override void PostStop()
+    {
+        counters.BacklogBegan -= Wake;
+        _tick?.Cancel();
+    }
+
+    private void Wake() => _self.Tell(new Backlog(), ActorRefs.NoSender);
+
+    private void KeepLooking() => _tick ??=
+        Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(LookEvery, LookEvery, Self, Look.Instance, Self);
+
+    private void LookAtAll()
+    {
+        var handoffs = Handoffs();
+        handoffs.ForEach(LookAt);
+        if (counters.Pending.Count > 0 || handoffs.Exists(handoff => handoff.Asker is not null))
+            return;
+        _tick?.Cancel();
+        _tick = null;
+    }
 
     /// <summary>One state for each node of the ring, including this one: local writes can fail too.</summary>
     private List<HandoffState> Handoffs()
@@ -135,6 +159,7 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
         }
 
         handoff.Asker = Sender;
+        KeepLooking();
         handoff.Delivery?.Tell(new Hurry(), Self);
         if (_lastAsker is null)
             LookAt(handoff);
@@ -159,6 +184,8 @@ internal sealed class HintKeeper(Replication shared, HintSettings settings, Hint
         if (_lastAsker is { } asker && _handoffs.Values.All(handoff => handoff.Delivery is null))
             asker.Tell(new HandedOver(), Self);
     }
+
+    private sealed record Backlog : INoSerializationVerificationNeeded;
 
     private sealed record Look : INoSerializationVerificationNeeded
     {

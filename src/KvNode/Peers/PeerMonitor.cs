@@ -10,9 +10,9 @@ using KvNode.Settings;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Tracks which peers are up. It greets them all at the start, so that they know this node is back, then probes each at
-/// a steady pace, notes broken connections and closes dead ones. It records its findings in the <see cref="Peer"/>s,
-/// which the coordinators read.
+/// Tracks which peers are up. It greets them all at the start, so that they know this node is back, then probes each by
+/// its <see cref="ProbeSchedule"/>, notes broken connections and closes dead ones. It records its findings in the
+/// <see cref="Peer"/>s, which the coordinators read.
 /// </summary>
 /// <param name="common">The settings that should be the same on all nodes.</param>
 /// <param name="slowAfter">A question that is open this long counts as slow.</param>
@@ -34,6 +34,7 @@ internal sealed class PeerMonitor(
     private readonly SettingsWatch _settings = new(common, Context.GetLogger());
     private readonly PeerConnections _connections = new(node.Remoting.LongestDial + settings.SilentAfter, node.Time);
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
+    private readonly Dictionary<Peer, ProbeSchedule> _schedules = [];
     private readonly Dictionary<Peer, ulong> _incarnations = [];
 
     /// <summary>Nodes outside the ring that the log has already warned about.</summary>
@@ -44,6 +45,8 @@ internal sealed class PeerMonitor(
 
     private ICancelable? _tick;
     private ICancelable? _helloTimeout;
+
+    private TimeSpan Now => node.Time.GetElapsedTime(0);
 
     protected override void PreStart()
     {
@@ -185,14 +188,16 @@ internal sealed class PeerMonitor(
         _connections.BeginLook();
         foreach (var peer in peers.Others)
         {
-            if (peer.Silence > settings.SilentAfter)
+            var schedule = ScheduleOf(peer);
+            if (schedule.IsSilent(Now, peer.Silence))
                 MarkDown(peer, $"was not heard for {settings.SilentAfter.TotalMilliseconds} ms");
             else
                 peer.CountSlow(slowAfter);
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
-            Probe(peer);
+            if (schedule.IsDue(Now, peer.Silence, peer.State, witness.OwnFor(peer.Member.Address)))
+                Probe(peer);
         }
 
         _clocks.Look();
@@ -234,8 +239,13 @@ internal sealed class PeerMonitor(
         var address = peer.Member.Address;
         if (!_monitors.TryGetValue(peer, out var monitor))
             _monitors[peer] = monitor = node.Remoting.Resolve(address, Name);
-        monitor.Tell(_clocks.Ask(_hello with { Own = witness.OwnFor(address), Seen = witness.SeenOf(address) }), Self);
+        var hello = _hello with { Own = witness.OwnFor(address), Seen = witness.SeenOf(address) };
+        ScheduleOf(peer).Sent(Now, peer.Silence, hello.Own);
+        monitor.Tell(_clocks.Ask(hello), Self);
     }
+
+    private ProbeSchedule ScheduleOf(Peer peer) =>
+        _schedules.TryGetValue(peer, out var schedule) ? schedule : _schedules[peer] = new(settings);
 
     private void Settle()
     {

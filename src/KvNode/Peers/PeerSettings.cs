@@ -1,6 +1,6 @@
 namespace KvNode.Settings;
 
-/// <param name="ProbeInterval">How often each peer is probed.</param>
+/// <param name="ProbeInterval">How often a peer is probed while it is down, or has news to hear.</param>
 /// <param name="SilentAfter">A peer that is silent this long counts as down.</param>
 /// <param name="HelloTimeout">How long a starting node waits for its peers.</param>
 public sealed record PeerSettings(TimeSpan ProbeInterval, TimeSpan SilentAfter, TimeSpan HelloTimeout)

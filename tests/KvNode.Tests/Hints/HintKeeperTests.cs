@@ -47,6 +47,17 @@ public sealed class HintKeeperTests : ActorTest
     }
 
     [Fact]
+    public void A_hint_is_delivered_after_a_time_without_any()
+    {
+        Start();
+        _replica.ExpectNoMsg(2 * Moment);
+
+        Leave(7);
+
+        Assert.Equal(7, Take());
+    }
+
+    [Fact]
     public void A_hint_names_its_ring_and_is_kept_while_another_ring_has_the_address()
     {
         Start();

@@ -55,9 +55,14 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
 
     private async Task LookAsync(Look look)
     {
+        var hasWork = true;
         try
         {
-            if (Choose(repair.Ring) is { } transfer)
+            if (Choose(repair.Ring) is not { } transfer)
+            {
+                hasWork = false;
+            }
+            else
             {
                 await transfer.RunAsync();
                 if (!transfer.NeedsSecondLook)
@@ -77,7 +82,9 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
         }
 
         look.Done?.TrySetResult();
-        LookAgain();
+        // Only a change of the ring brings new work.
+        if (hasWork)
+            LookAgain();
     }
 
     private Transfer? Choose(HashRing ring)
