@@ -115,7 +115,7 @@ internal sealed class Journal(
                 break;
         }
 
-        node.Status.IsJournalBehind = _groups.WaitingBytes >= settings.MemtableSize;
+        node.Status.IsJournalBehind = _groups.Backlog >= settings.MemtableSize;
     }
 
     private void OnNews(JournalMessage news)

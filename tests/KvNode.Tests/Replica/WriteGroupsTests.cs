@@ -104,6 +104,27 @@ public sealed class WriteGroupsTests
         Assert.Equal(["c"], Next());
     }
 
+    [Fact]
+    public void Of_large_values_that_overwrite_each_other_only_the_last_is_journaled_and_all_are_answered()
+    {
+        var groups = new WriteGroups(maxGroup: 50_000, maxWaiting: 1_000_000);
+        Entry[] entries =
+        [
+            Samples.Put("a", 1, size: 40_000), Entry.Promise(Samples.Put("a", 1).Key, new Version(2)),
+            Samples.Put("a", 3, size: 40_000), Samples.Put("a", 4, size: 60_000), Samples.Put("b", 5, size: 40_000),
+        ];
+        foreach (var entry in entries)
+            groups.Add(new JournalWrite(entry, ActorRefs.Nobody, ActorRefs.Nobody));
+        Assert.InRange(groups.Backlog, 80_000, 81_000);
+
+        Assert.Equal([entries[1], entries[2]], groups.Next()!.Entries);
+        Assert.Equal(entries[..3], groups.Committed().Writes.Select(write => write.Entry));
+        Assert.Equal([entries[3]], groups.Next()!.Entries);
+        groups.Committed();
+        Assert.Equal([entries[4]], groups.Next()!.Entries);
+        Assert.Equal(0, groups.Backlog);
+    }
+
     private void Add(string key, int size = 1) =>
         _groups.Add(new JournalWrite(Samples.Put(key, 1, size: size), ActorRefs.Nobody, ActorRefs.Nobody));
 
