@@ -29,8 +29,8 @@ public sealed record Promised(Entry? Entry, IReadOnlyList<Version> ShownAs, bool
 public sealed record Held(Entry? Entry) : ReplicaReply;
 
 /// <summary>
-/// The replica holds the value with the version <see cref="ReadReplica.Known"/>, or an entry with this version if it
-/// was asked for no more (<see cref="ReadReplica.IsOfVersion"/>).
+/// The replica holds the value with the version <see cref="ReadReplica.Known"/>, or no entry above this version if
+/// it was asked for no more (<see cref="ReadReplica.IsOfVersion"/>).
 /// </summary>
 public sealed record Confirmed(Version Version) : ReplicaReply;
 

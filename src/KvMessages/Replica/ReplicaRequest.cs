@@ -71,8 +71,8 @@ public sealed record ReadReplica(Key Target) : ReplicaRequest
     public Version Known { get; init; }
 
     /// <summary>
-    /// The sender needs only the version, and shows it to no client. A replica with an entry may then answer
-    /// <see cref="Confirmed"/> with that entry's version.
+    /// The sender needs only a version to write above, and shows it to no client. A replica may then answer
+    /// <see cref="Confirmed"/> with its entry's version or a higher one.
     /// </summary>
     public bool IsOfVersion { get; init; }
 

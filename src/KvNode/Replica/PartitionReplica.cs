@@ -106,6 +106,8 @@ internal sealed class PartitionReplica : UntypedActor
     /// <returns>Null if the key's row must be loaded first; the request is then delivered again.</returns>
     private ReplicaStep? Decide(ReplicaRequest request, bool isDamaged)
     {
+        if (request is ReadReplica { IsOfVersion: true })
+            return _rules.Bound();
         if (request is ReadReplica read && IsCached(read))
             return _rules.Confirm(read.Known);
         if (request is PurgeReplica && !_store.State.CanPurge)

@@ -16,8 +16,6 @@ internal sealed class ReplicaRules(ReplicaState state)
             return ReplicaStep.Wait;
         if (stored.Entry is not { } held)
             return new Held(null);
-        if (read.IsOfVersion)
-            return new Confirmed(held.Version);
         state.Show(held);
         return !held.IsTombstone && held.Version == read.Known ? new Confirmed(read.Known) : new Held(held);
     }
@@ -29,6 +27,9 @@ internal sealed class ReplicaRules(ReplicaState state)
         state.Show(known);
         return new Confirmed(known);
     }
+
+    /// <summary>Answers a question for the version with the partition's highest, which takes no lookup.</summary>
+    public ReplicaStep Bound() => state.Highest == Version.None ? new Held(null) : new Confirmed(state.Highest);
 
     public ReplicaStep Write(WriteReplica write, StoredKey stored) =>
         Store(write, write.Entry, write.IsWriteBack, stored);

@@ -20,7 +20,7 @@ internal sealed class ReplicaState(Version highest)
     private readonly PromisedBallots _ballots = new(highest);
 
     /// <summary>An upper bound on the versions that are stored or being journaled.</summary>
-    private Version _highest = highest;
+    public Version Highest { get; private set; } = highest;
 
     /// <summary>Whether requests for the key must wait until its replacement is journaled.</summary>
     public bool IsBeingReplaced(Key key) => _replacing.Count > 0 && _replacing.Contains(key);
@@ -31,7 +31,7 @@ internal sealed class ReplicaState(Version highest)
     public Version JournalingOf(Key key) => _journaling.GetValueOrDefault(key)?.Version ?? Version.None;
 
     /// <summary>Whether the entry is the partition's newest, so the stored one need not be looked up.</summary>
-    public bool IsNewest(Entry incoming) => incoming.Version > _highest;
+    public bool IsNewest(Entry incoming) => incoming.Version > Highest;
 
     /// <param name="incoming">The entry to write.</param>
     /// <param name="held">The committed entry of its key.</param>
@@ -86,8 +86,8 @@ internal sealed class ReplicaState(Version highest)
         _journaling[entry.Key] = entry;
         if (entry.IsPromise)
             _ballots.Add(entry.Key, entry.Version);
-        if (entry.Version > _highest)
-            _highest = entry.Version;
+        if (entry.Version > Highest)
+            Highest = entry.Version;
     }
 
     /// <summary>Like <see cref="Begin"/>, and also blocks reads of the key until the write ends.</summary>

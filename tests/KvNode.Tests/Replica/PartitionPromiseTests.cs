@@ -195,6 +195,15 @@ public sealed class PartitionPromiseTests : PartitionTest
         Assert.IsType<Journaled>(Ask(new ReplaceReplica(Value(5).Restamp(V(7)), V(5))));
     }
 
+    [Fact]
+    public void A_question_for_the_version_gets_none_below_an_open_promise()
+    {
+        Write(_replica, Value(5));
+        Prepare(9);
+
+        Assert.Equal(new Confirmed(V(9)), Ask(new ReadReplica(Key) { IsOfVersion = true }));
+    }
+
     private static Version V(int number) => Version.Of(number, 0, 0);
 
     private ReplicaReply Prepare(int ballot, int attempt = 0) => Ask(new PrepareReplica(Key, V(ballot), V(attempt)));
