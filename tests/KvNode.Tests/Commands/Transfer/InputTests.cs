@@ -53,6 +53,7 @@ public sealed class InputTests
     [InlineData("""{"key":"b","value":null}""", "neither")]
     [InlineData("""{"key":"b","valueBase64":"?"}""", "not Base64")]
     [InlineData("""{"key":1,"value":""}""", "must be a string")]
+    [InlineData("""{"key":"b","version":"1a2ba3f458e00000"}""", "add --values")]
     [InlineData("[]", "not a JSON object")]
     public void A_bad_json_line_is_named_and_the_next_one_is_read(string line, string cause)
     {

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Akka.Kv.Client;
+using KvNode.Commands.Data;
 using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Tests.Commands.Transfer;
@@ -27,6 +28,18 @@ public sealed class RoundTripTests
             Inputs.Read(new MemoryStream(file))
                 .Select(item => (item.Key, Convert.ToHexString(item.Value), item.ExpiresAt, item.Problem)));
         Assert.DoesNotContain(Encoding.UTF8.GetString(file), c => char.IsControl(c) && c != '\n');
+    }
+
+    [Fact]
+    public void What_list_prints_as_json_comes_back_byte_for_byte()
+    {
+        var entries = Entries(seed: 4);
+
+        var read = Inputs.Read(string.Join('\n', entries.Select(entry => Row.Of(entry).ToLine(asJson: true))));
+
+        Assert.Equal(
+            entries.Select(entry => (entry.Key, Convert.ToHexString(entry.Value), entry.ExpiresAt, (string?)null)),
+            read.Select(item => (item.Key, Convert.ToHexString(item.Value), item.ExpiresAt, item.Problem)));
     }
 
     [Fact]

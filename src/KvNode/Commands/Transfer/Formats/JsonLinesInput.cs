@@ -5,6 +5,9 @@ namespace KvNode.Commands.Transfer.Formats;
 /// <summary>Reads one JSON object a line.</summary>
 internal static class JsonLinesInput
 {
+    /// <summary>The version, which <c>list --json</c> prints, is dropped: the ring gives each put a new one.</summary>
+    private static readonly string[] Known = ["key", "value", "valuebase64", "expiresat", "version"];
+
     public static IEnumerable<Item> Read(InputText text)
     {
         for (var number = 1L; text.NextLine(out var isWhole) is { } line; number++)
@@ -30,8 +33,7 @@ internal static class JsonLinesInput
         using var json = Document(line);
         var members = new JsonMembers(json.RootElement);
         // Ignoring a member would lose a misspelled expiry, or take another program's Base64 for text.
-        if (members.Names.FirstOrDefault(name => name is not ("key" or "value" or "valuebase64" or "expiresat"))
-            is { } unknown)
+        if (members.Names.FirstOrDefault(name => !Known.Contains(name)) is { } unknown)
         {
             throw new FormatException(
                 $"The member {Cells.Quote(unknown)} is unknown. A line has key, value or valueBase64, and expiresAt.");
@@ -42,6 +44,8 @@ internal static class JsonLinesInput
         {
             ({ } plain, null) => plain,
             (null, { } encoded) => Cells.FromBase64(encoded, "value"),
+            (null, null) when members.Names.Contains("version") => throw new FormatException(
+                "It has a version but no value. If it comes from 'akka-kv list --json', add --values to that command."),
             (null, null) => throw new FormatException("It has neither 'value' nor 'valueBase64'."),
             _ => throw new FormatException("It has both 'value' and 'valueBase64'. Keep one."),
         };
