@@ -7,11 +7,20 @@ using KvNode.Commands.Transfer.Formats;
 namespace KvNode.Commands.Transfer;
 
 /// <summary>What export and import share: the client, the progress bar, and how an early end is told.</summary>
-internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progress progress)
+internal sealed class TransferCommand(ParseResult parsed, KvClient client, RingProbe probe, Progress progress)
 {
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
+
+    private static readonly Option<TimeSpan?> TimeoutOption = Duration.Option(
+        "--timeout", "how long to try without an answer, such as 1m [default: 15s]", longest: TimeSpan.FromDays(1));
+
     public ParseResult Parsed { get; } = parsed;
 
+    public TimeSpan Timeout => TimeoutIn(Parsed);
+
     public KvClient Client { get; } = client;
+
+    public RingProbe Probe { get; } = probe;
 
     public Progress Progress { get; } = progress;
 
@@ -41,6 +50,7 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progr
     {
         command.Add(RingOptions.Url);
         command.Add(RingOptions.Ca);
+        command.Add(TimeoutOption);
         command.SetAction(parsed => RunAsync(parsed, run));
         return command;
     }
@@ -54,6 +64,17 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progr
         var path => path,
     };
 
+    private static TimeSpan TimeoutIn(ParseResult parsed) => parsed.GetValue(TimeoutOption) ?? DefaultTimeout;
+
+    private static KvClientOptions OptionsIn(ParseResult parsed)
+    {
+        var options = RingOptions.Read(parsed);
+        options.Timeout = TimeoutIn(parsed);
+        // A node that hangs must leave time for the others.
+        options.AttemptTimeout = options.Timeout / 3;
+        return options;
+    }
+
     private static async Task<int> RunAsync(ParseResult parsed, Func<TransferCommand, Task> run)
     {
         using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
@@ -64,8 +85,10 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, Progr
         try
         {
             Operands.Check(parsed, allowsDash: true);
-            using var client = CommandFailure.FromOptions(() => RingOptions.Connect(parsed));
-            await run(transfer = new(parsed, client, progress));
+            var options = CommandFailure.FromOptions(() => OptionsIn(parsed));
+            using var client = CommandFailure.FromOptions(() => new KvClient(options));
+            using var probe = RingProbe.For(options);
+            await run(transfer = new(parsed, client, probe, progress));
             return ExitCode.CleanStop;
         }
         catch (Exception e) when (e is CommandFailure or KvException or InvalidDataException or IOException

@@ -67,6 +67,21 @@ public sealed class ExporterTests : IDisposable
     }
 
     [Fact]
+    public async Task The_unfinished_copy_of_a_read_only_file_stays_writable_until_it_is_complete()
+    {
+        await File.WriteAllTextAsync(Target, "old");
+        new FileInfo(Target).IsReadOnly = true;
+        var start = new ExportState("", FileFormat.Jsonl);
+        await Assert.ThrowsAsync<KvRefusedException>(() => Export(Open(start)));
+        Assert.False(new FileInfo(Target + ".partial").IsReadOnly);
+        _ring.RefusedAfter = null;
+
+        await Export(Open(start, resume: true));
+
+        Assert.True(new FileInfo(Target).IsReadOnly);
+    }
+
+    [Fact]
     public void Two_exports_do_not_share_a_file()
     {
         using var first = Open(new("", FileFormat.Csv));
@@ -74,8 +89,8 @@ public sealed class ExporterTests : IDisposable
         Assert.Throws<IOException>(() => Open(new("", FileFormat.Csv)));
     }
 
-    private FileTarget Open(ExportState start, bool resume = false) =>
-        FileTarget.Open(Target, start, resume, _notes.Add, new FakeTimeProvider());
+    private FileTarget Open(ExportState start, bool resume = false) => FileTarget.Open(
+        Target, start with { Ring = new([new(_ring.Urls)]) }, resume, _notes.Add, new FakeTimeProvider());
 
     private async Task<long> Export(IExportTarget target)
     {

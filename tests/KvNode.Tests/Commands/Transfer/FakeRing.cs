@@ -1,9 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
 using System.Web;
 using Akka.Kv.Client;
+using KvNode.Commands.Transfer;
 
 namespace KvNode.Tests.Commands.Transfer;
 
@@ -23,15 +25,34 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>A page after this key or a later one is refused.</summary>
     public string? RefusedAfter { get; set; }
 
-    public KvClient Connect() => new(new KvClientOptions().WithNodes("http://ring.invalid"), new HttpClient(this));
+    public string Urls { get; set; } = "http://ring.invalid";
+
+    /// <summary>Null = the API key may not ask for it.</summary>
+    public string? Identity { get; set; }
+
+    /// <summary>What becomes of a request to <c>/health/live</c>.</summary>
+    public SocketError Liveness { get; set; } = SocketError.Success;
+
+    public KvClient Connect() => new(new KvClientOptions().WithNodes(Urls), new HttpClient(this));
+
+    public RingProbe Probe() => new(new KvClientOptions().WithNodes(Urls), this);
 
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
     {
+        if (request.RequestUri!.AbsolutePath == "/v0/cluster")
+            return Identity is null ? Answer(403, Problem(403)) : Answer(200, new { ring = new { Identity } });
+        if (request.RequestUri.AbsolutePath == "/health/live")
+        {
+            return Liveness == SocketError.Success
+                ? Answer(200, new { status = "live" })
+                : throw new HttpRequestException("no connection", new SocketException((int)Liveness));
+        }
+
         var batch = request.Content is null ? null : JsonNode.Parse(await request.Content.ReadAsStringAsync(token));
         lock (Values)
         {
             return batch is null
-                ? Page(HttpUtility.ParseQueryString(request.RequestUri!.Query)["after"] ?? "")
+                ? Page(HttpUtility.ParseQueryString(request.RequestUri.Query)["after"] ?? "")
                 : Answer(200, new { results = batch["operations"]!.AsArray().Select(Put).ToList() });
         }
     }

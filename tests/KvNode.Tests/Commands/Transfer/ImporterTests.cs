@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Akka.Kv.Client;
 using KvNode.Commands.Data;
 using KvNode.Commands.Transfer;
@@ -49,6 +50,65 @@ public sealed class ImporterTests : IDisposable
         Assert.Equal("early", _ring.Values["a"]);
         await Import(rows, resume: true);
         Assert.Equal(("late", rowsBetween + 1), (_ring.Values["a"], _ring.Values.Count));
+    }
+
+    [Theory]
+    [InlineData(SocketError.Success, false)]
+    [InlineData(SocketError.ConnectionRefused, false)]
+    [InlineData(SocketError.TimedOut, true)]
+    public async Task After_an_unconfirmed_put_a_resume_waits_until_no_node_can_hang(SocketError then, bool vouched)
+    {
+        _ring.Fault = (key, _) => key == "a" ? 504 : null;
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => Import(["a,early"], time: new HastyClock()));
+        (_ring.Fault, _ring.Liveness, _ring.Urls) = ((_, _) => null, SocketError.TimedOut, $"{_ring.Urls},http://b");
+
+        var error = await Assert.ThrowsAsync<CommandFailure>(() => Import(["a,late"], resume: true));
+
+        Assert.Equal(7, error.Code);
+        Assert.Contains("a node may hang: http://ring.invalid (", error.Message);
+        Assert.Empty(_ring.Values);
+        _ring.Liveness = then;
+        await Import(["a,late"], new(AssumeStopped: vouched), resume: true);
+        Assert.Equal("late", _ring.Values["a"]);
+    }
+
+    [Fact]
+    public async Task The_state_tells_of_puts_in_doubt_before_the_first_one_arrives()
+    {
+        ImportState? seen = null;
+        _ring.Fault = (_, _) =>
+        {
+            seen = new StateFile<ImportState>(Path.Combine(_folder.FullName, "state"), TimeProvider.System).Load();
+            return null;
+        };
+
+        await Import(["a,1"]);
+
+        Assert.True(seen?.InDoubt);
+    }
+
+    [Fact]
+    public async Task A_silent_node_does_not_hold_up_a_resume_if_every_put_was_answered()
+    {
+        await Assert.ThrowsAsync<InvalidDataException>(() => Import(["a,1", "bad"]));
+        _ring.Liveness = SocketError.TimedOut;
+
+        Assert.Equal(1, (await Import(["a,1", "b,2"], resume: true)).Written);
+    }
+
+    [Fact]
+    public async Task A_resume_with_another_ring_writes_nothing_and_keeps_the_state()
+    {
+        _ring.Identity = "first";
+        await Assert.ThrowsAsync<InvalidDataException>(() => Import(["a,1", "bad"]));
+        _ring.Identity = "second";
+
+        var error = await Assert.ThrowsAsync<CommandFailure>(() => Import(["a,1", "b,2"], resume: true));
+
+        Assert.Contains("the ring first at http://ring.invalid, but this is the ring second", error.Message);
+        Assert.Single(_ring.Puts);
+        (_ring.Identity, _ring.Urls) = ("first", "http://moved.invalid");
+        Assert.Equal(1, (await Import(["a,1", "b,2"], resume: true)).Earlier);
     }
 
     [Fact]
@@ -155,8 +215,9 @@ public sealed class ImporterTests : IDisposable
         (settings, time) = (settings ?? new(), time ?? TimeProvider.System);
         using var client = _ring.Connect();
         using var progress = new Progress(_said, isTerminal: false, time);
+        using var probe = _ring.Probe();
         using var checkpoints =
-            new Checkpoints(new(Path.Combine(_folder.FullName, "state"), time), settings, _said.Write);
+            new Checkpoints(new(Path.Combine(_folder.FullName, "state"), time), settings, probe, _said.Write);
         return await new Importer(client, settings, checkpoints, progress, time)
             .RunAsync(Inputs.Read($"key,value,expiresAt\n{string.Join('\n', rows)}"), resume, () => null);
     }

@@ -33,16 +33,21 @@ internal static class ExportCommand
         var start = new ExportState(
             Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
             parsed.GetValue(Format) ?? (isCsv ? FileFormat.Csv : FileFormat.Jsonl));
-        using var target = Open(path, start, parsed.GetValue(Resume), command.Progress);
+        using var target = await OpenAsync(command, path, start);
         command.Aftermath = () => target.Aftermath;
         var count = await new Exporter(command.Client, target, command.Progress).RunAsync();
         command.Progress.Note($"Exported {Progress.Entries(count)}{(path is null ? "" : $" to {path}")}.");
     }
 
-    private static IExportTarget Open(string? path, ExportState start, bool resume, Progress progress)
+    private static async Task<IExportTarget> OpenAsync(TransferCommand command, string? path, ExportState start)
     {
+        var resume = command.Parsed.GetValue(Resume);
         if ((path is null ? StreamTarget.StandardOutput(start) : StreamTarget.OfDevice(path, start)) is not { } stream)
-            return FileTarget.Open(path!, start, resume, progress.Note, TimeProvider.System);
+        {
+            start = start with { Ring = await command.Probe.IdentifyAsync() };
+            return FileTarget.Open(path!, start, resume, command.Progress.Note, TimeProvider.System);
+        }
+
         if (!resume)
             return stream;
         stream.Dispose();

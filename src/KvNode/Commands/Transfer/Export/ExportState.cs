@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Transfer.Export;
@@ -5,6 +6,10 @@ namespace KvNode.Commands.Transfer.Export;
 /// <summary>What is exported, and how far that has come.</summary>
 internal sealed record ExportState(string Prefix, FileFormat Format)
 {
+    /// <summary>Without nodes for a pipe, which is never resumed.</summary>
+    [JsonRequired]
+    public RingMark Ring { get; init; } = new([]);
+
     /// <summary>The last key that was written; null before the first.</summary>
     public string? After { get; init; }
 

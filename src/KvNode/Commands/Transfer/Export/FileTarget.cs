@@ -53,7 +53,18 @@ internal sealed class FileTarget : IExportTarget
 
     public void Write(ReadOnlySpan<byte> lines, ExportState reached)
     {
-        _partial.Write(lines);
+        try
+        {
+            _partial.Write(lines);
+        }
+        catch (ArgumentOutOfRangeException e)
+        {
+            // This is how .NET reports EFBIG.
+            throw new IOException(
+                $"{_partial.Name} cannot grow to {reached.Length:N0} bytes, which exceeds the limit of its file "
+                + "system or of 'ulimit -f'. Raise that, or export a part at a time with --prefix.", e);
+        }
+
         if (!_state.IsDue)
             return;
         DiskSync.Sync(_partial);
@@ -62,6 +73,7 @@ internal sealed class FileTarget : IExportTarget
 
     public void Complete()
     {
+        CopyPermissions(added: UnixFileMode.None);
         DiskSync.Sync(_partial);
         _state.Delete();
         // Windows cannot rename an open file. Elsewhere the lock is kept until the name is gone.
@@ -84,7 +96,7 @@ internal sealed class FileTarget : IExportTarget
         if (_state.Load() is { } saved && resume)
         {
             Check(saved);
-            Start = saved;
+            Start = saved with { Ring = Start.Ring.Continue(saved.Ring) };
             note($"Resuming after {Progress.Entries(saved.Entries)}.");
         }
         else
@@ -92,10 +104,16 @@ internal sealed class FileTarget : IExportTarget
             _state.Delete();
         }
 
-        if (!OperatingSystem.IsWindows() && File.Exists(_path))
-            File.SetUnixFileMode(_partial.SafeFileHandle, File.GetUnixFileMode(_path));
+        // A resumed export must be able to open it, also if the old file is read-only.
+        CopyPermissions(added: UnixFileMode.UserWrite);
         _partial.SetLength(Start.Length);
         _partial.Position = Start.Length;
+    }
+
+    private void CopyPermissions(UnixFileMode added)
+    {
+        if (!OperatingSystem.IsWindows() && File.Exists(_path))
+            File.SetUnixFileMode(_partial.SafeFileHandle, File.GetUnixFileMode(_path) | added);
     }
 
     private void Check(ExportState saved)

@@ -11,8 +11,8 @@ namespace KvNode.Commands.Transfer.Import;
 /// Remembers how many records are done, with a hash of them. A resumed import reads them again and compares. So it
 /// works for a pipe, notices any change to what was imported, and lets the user mend the line that stopped it.
 /// </summary>
-internal sealed class Checkpoints(StateFile<ImportState>? file, ImportSettings settings, Action<string> note)
-    : IDisposable
+internal sealed class Checkpoints(
+    StateFile<ImportState>? file, ImportSettings settings, RingProbe probe, Action<string> note) : IDisposable
 {
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
@@ -20,41 +20,32 @@ internal sealed class Checkpoints(StateFile<ImportState>? file, ImportSettings s
     private readonly ArrayBufferWriter<byte> _pending = new();
 
     private long _records;
-    private ImportState? _reached;
+    private ImportState? _state;
     private bool _cannotSave;
 
     public bool CanResume => file is { Exists: true };
 
     /// <summary>Passes over what an earlier run has done, or forgets that run.</summary>
     /// <returns>The number of records passed over.</returns>
-    /// <exception cref="CommandFailure">The input or the options differ from that run's.</exception>
-    public long Begin(IEnumerator<Item> items, bool resume)
+    /// <exception cref="CommandFailure">That run cannot be continued, or not yet.</exception>
+    public async Task<long> BeginAsync(IEnumerator<Item> items, bool resume)
     {
-        if (file?.Load() is not { } saved || !resume)
-        {
-            Keep(state => state.Delete());
+        if (file is null)
             return 0;
-        }
-
-        if ((saved.Prefix, saved.NoOverwrite) != (settings.Prefix, settings.NoOverwrite))
+        var saved = file.Load();
+        var ring = await probe.IdentifyAsync();
+        if (saved is not null && resume)
         {
-            throw CommandFailure.Usage(
-                $"The interrupted import had --prefix {Cells.Quote(saved.Prefix)}, "
-                + $"{(saved.NoOverwrite ? "with" : "without")} --no-overwrite. "
-                + "Give the same, or start over without --resume.");
+            CheckOptions(saved);
+            ring = ring.Continue(saved.Ring);
+            if (saved.InDoubt && !settings.AssumeStopped)
+                await CheckNodesAsync(saved.Ring);
+            PassOver(items, saved.Done);
         }
 
-        while (_records < saved.Records && items.MoveNext())
-            Add(items.Current);
-        if (Mark() != saved)
-        {
-            throw new CommandFailure(
-                ExitCode.Failure,
-                $"The input has changed within the {Progress.Entries(saved.Records)} that the interrupted import had "
-                + "done. Nothing was written. Start over without --resume.");
-        }
-
-        note($"Resuming after {Progress.Entries(saved.Records)}, which are unchanged.");
+        // On disk before the first put, since the process may be killed while a node holds that.
+        _state = new(settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: !settings.NoOverwrite);
+        Save();
         return _records;
     }
 
@@ -76,29 +67,81 @@ internal sealed class Checkpoints(StateFile<ImportState>? file, ImportSettings s
     }
 
     /// <summary>The point after the records that were added so far.</summary>
-    public ImportState Mark()
+    public ImportMark Mark()
     {
         HashPending();
-        return new(settings.Prefix, settings.NoOverwrite, _records, Convert.ToHexString(_hash.GetCurrentHash()));
+        return new(_records, Convert.ToHexString(_hash.GetCurrentHash()));
     }
 
     /// <summary>The ring has acknowledged everything before the mark.</summary>
-    public void Reach(ImportState mark)
+    public void Reach(ImportMark mark)
     {
-        _reached = mark;
-        if (file is { IsDue: true })
+        if (_state is not { } before)
+            return;
+        _state = before with { Done = mark };
+        if (before.Done.Records == 0 || file is { IsDue: true })
             Save();
     }
 
     public void Save()
     {
-        if (_reached is { Records: > 0 } reached)
+        if (_state is { } reached)
             Keep(state => state.Save(reached));
+    }
+
+    /// <summary>The import ends early, and the outcome of each of its puts is known.</summary>
+    public void Settle()
+    {
+        _state = _state is { Done.Records: > 0 } ? _state with { InDoubt = false } : null;
+        if (_state is null)
+            Finish();
+        else
+            Save();
     }
 
     public void Finish() => Keep(state => state.Delete());
 
     public void Dispose() => _hash.Dispose();
+
+    private void CheckOptions(ImportState saved)
+    {
+        if ((saved.Prefix, saved.NoOverwrite) != (settings.Prefix, settings.NoOverwrite))
+        {
+            throw CommandFailure.Usage(
+                $"The interrupted import had --prefix {Cells.Quote(saved.Prefix)}, "
+                + $"{(saved.NoOverwrite ? "with" : "without")} --no-overwrite. "
+                + "Give the same, or start over without --resume.");
+        }
+    }
+
+    /// <summary>A node that answers has worked off what it held, and one that has stopped has lost it.</summary>
+    private async Task CheckNodesAsync(RingMark earlier)
+    {
+        if (await probe.FindSilentAsync(earlier.Nodes) is [_, ..] silent)
+        {
+            throw new CommandFailure(
+                ExitCode.OutcomeUnknown,
+                $"The interrupted import left unconfirmed puts, and a node may hang: {string.Join(", ", silent)}. "
+                + "On waking up, it could apply them over later lines. Nothing was written. Resume once it answers "
+                + "or is stopped. If its machine is off, add --assume-stopped.");
+        }
+    }
+
+    private void PassOver(IEnumerator<Item> items, ImportMark done)
+    {
+        while (_records < done.Records && items.MoveNext())
+            Add(items.Current);
+        if (Mark() != done)
+        {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"The input has changed within the {Progress.Entries(done.Records)} that the interrupted import had "
+                + "done. Nothing was written. Start over without --resume.");
+        }
+
+        if (done.Records > 0)
+            note($"Resuming after {Progress.Entries(done.Records)}, which are unchanged.");
+    }
 
     private void HashPending()
     {

@@ -16,9 +16,6 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>How long puts are repeated while none of them gets an answer.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
-
     /// <summary>The lines for each key. Only the one that wins is sent, and the next if the ring refuses it.</summary>
     private readonly Dictionary<string, List<Item>> _lines = new(StringComparer.Ordinal);
 
@@ -82,7 +79,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             var failure = results.FirstOrDefault(result => result.Outcome == KvOutcome.Failed && !IsTooLarge(result));
             if (results.Any(result => result.Outcome != KvOutcome.Unknown))
                 answeredAt = time.GetTimestamp();
-            if (failure is not null || (_unknown.Count > 0 && time.GetElapsedTime(answeredAt) >= Patience))
+            if (failure is not null || (_unknown.Count > 0 && time.GetElapsedTime(answeredAt) >= settings.Patience))
                 throw _unknown.Values.FirstOrDefault() ?? failure!.Error!;
             if (_unknown.Count == 0)
                 continue;

@@ -33,6 +33,9 @@ internal static class ImportCommand
     private static readonly Option<bool> Resume =
         DataCommand.Flag("--resume", "continue an interrupted import of this input, if there is one");
 
+    private static readonly Option<bool> AssumeStopped = DataCommand.Flag(
+        "--assume-stopped", "resume although a node is silent, because you know that its process has ended");
+
     private static readonly Option<string> State = new("--state")
     {
         Description = "where progress is kept for --resume [default: <file>.import-state; none for a pipe]",
@@ -49,7 +52,7 @@ internal static class ImportCommand
     public static Command Create() => TransferCommand.Running(
         new("import", "Stores the entries of a file or pipe: JSON Lines, CSV, or an export of etcd or Consul")
         {
-            Source, Prefix, Format, TextEncoding, SkipBadLines, NoOverwrite, Resume, State, MaxLineSize,
+            Source, Prefix, Format, TextEncoding, SkipBadLines, NoOverwrite, Resume, AssumeStopped, State, MaxLineSize,
         },
         RunAsync);
 
@@ -58,7 +61,10 @@ internal static class ImportCommand
         var (parsed, progress, path) = (command.Parsed, command.Progress, command.PathOf(Source));
         var settings = new ImportSettings(
             Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
-            parsed.GetValue(NoOverwrite), parsed.GetValue(SkipBadLines));
+            parsed.GetValue(NoOverwrite), parsed.GetValue(SkipBadLines), parsed.GetValue(AssumeStopped))
+        {
+            Patience = command.Timeout,
+        };
         var encoding = parsed.GetValue(TextEncoding) is { } name
             ? CommandFailure.FromOptions(() => InputEncoding.Named(name))
             : null;
@@ -68,7 +74,8 @@ internal static class ImportCommand
 
         await using var stream = Open(path, parsed);
         var length = stream.CanSeek ? stream.Length : 0;
-        using var checkpoints = new Checkpoints(StateOf(parsed, length > 0 ? path : null), settings, progress.Note);
+        using var checkpoints =
+            new Checkpoints(StateOf(parsed, length > 0 ? path : null), settings, command.Probe, progress.Note);
         using var text = new InputText(stream, encoding, limit);
         var items = InputFormats.Read(text, parsed.GetValue(Format), progress.Note);
         var importer = new Importer(command.Client, settings, checkpoints, progress, TimeProvider.System);

@@ -9,7 +9,7 @@ internal sealed class Importer(
 {
     private const int Window = 3;
 
-    private readonly Queue<(ImportBatch Batch, Task Writing, ImportState Mark)> _running = new();
+    private readonly Queue<(ImportBatch Batch, Task Writing, ImportMark Mark)> _running = new();
     private readonly Tally _tally = new();
     private readonly HashSet<string> _inDoubt = new(StringComparer.Ordinal);
     private bool _hasBegun;
@@ -26,7 +26,7 @@ internal sealed class Importer(
     public async Task<Tally> RunAsync(IEnumerable<Item> input, bool resume, Func<double?> share)
     {
         using var items = input.GetEnumerator();
-        _tally.Earlier = checkpoints.Begin(items, resume);
+        _tally.Earlier = await checkpoints.BeginAsync(items, resume);
         try
         {
             InvalidDataException? badInput;
@@ -119,6 +119,12 @@ internal sealed class Importer(
         await Task.WhenAll(_running.Select(running => running.Writing))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var (batch, _, _) in _running)
+        {
             _tally.Add(batch.Tally);
+            _inDoubt.UnionWith(batch.InDoubt);
+        }
+
+        if (_inDoubt.Count == 0)
+            checkpoints.Settle();
     }
 }

@@ -1,0 +1,99 @@
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
+using Akka.Kv.Client;
+
+namespace KvNode.Commands.Transfer;
+
+/// <summary>Asks nodes what the client does not tell: which ring they are, and whether one of them hangs.</summary>
+internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler handler) : IDisposable
+{
+    private const int LargestAnswer = 16 << 20;
+
+    private readonly HttpClient _http =
+        new(handler) { Timeout = options.AttemptTimeout, MaxResponseContentBufferSize = LargestAnswer };
+
+    /// <param name="options">Those that a client has accepted.</param>
+    public static RingProbe For(KvClientOptions options)
+    {
+        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
+        if (options.CertificateAuthorityFile is { Length: > 0 } file)
+        {
+            var policy = handler.SslOptions.CertificateChainPolicy = new()
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+            };
+            policy.CustomTrustStore.ImportFromPemFile(file);
+        }
+
+        return new(options, handler);
+    }
+
+    /// <summary>Asks all nodes at once, so that one that hangs delays nothing.</summary>
+    public async Task<RingMark> IdentifyAsync()
+    {
+        using var answered = new CancellationTokenSource();
+        var identities = await Task.WhenAll(options.Nodes.Select(async node =>
+        {
+            var identity = await IdentityOfAsync(node, answered.Token);
+            if (identity is not null)
+                await answered.CancelAsync();
+            return identity;
+        }));
+        return new([.. options.Nodes], identities.FirstOrDefault(identity => identity is not null));
+    }
+
+    /// <returns>The nodes that neither answer nor refuse a connection, each with what happened instead.</returns>
+    public async Task<IReadOnlyList<string>> FindSilentAsync(IEnumerable<Uri> nodes) =>
+        [.. (await Task.WhenAll(nodes.Select(SilenceOfAsync))).OfType<string>()];
+
+    public void Dispose() => _http.Dispose();
+
+    private async Task<string?> IdentityOfAsync(Uri node, CancellationToken cancellation)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"{RingMark.Show(node)}/v0/cluster");
+        if (options.ApiKey is { Length: > 0 } key)
+            request.Headers.Authorization = new("Bearer", key);
+        try
+        {
+            using var answer = await _http.SendAsync(request, cancellation);
+            return answer.IsSuccessStatusCode
+                ? JsonSerializer.Deserialize<Report>(
+                    await answer.Content.ReadAsByteArrayAsync(cancellation), JsonSerializerOptions.Web)?.Ring?.Identity
+                : null;
+        }
+        catch (Exception e) when (IsNoAnswer(e) || e is JsonException)
+        {
+            // The URLs then stand for the ring. If it is out of reach, the transfer itself says so.
+            return null;
+        }
+    }
+
+    /// <summary>The URL comes from a state file, so it gets no API key.</summary>
+    private async Task<string?> SilenceOfAsync(Uri node)
+    {
+        var url = RingMark.Show(node);
+        try
+        {
+            using var answer = await _http.GetAsync($"{url}/health/live");
+            return (int)answer.StatusCode < 500 ? null : $"{url} (status {(int)answer.StatusCode})";
+        }
+        catch (Exception e) when (IsNoAnswer(e))
+        {
+            return e.GetBaseException() switch
+            {
+                SocketException { SocketErrorCode: SocketError.ConnectionRefused } => null,
+                _ when e is OperationCanceledException => $"{url} (no answer in {_http.Timeout.TotalSeconds:0.#} s)",
+                var cause => $"{url} ({cause.Message.TrimEnd('.')})",
+            };
+        }
+    }
+
+    private static bool IsNoAnswer(Exception e) =>
+        e is HttpRequestException or OperationCanceledException or SocketException;
+
+    private sealed record Report(RingReport? Ring);
+
+    private sealed record RingReport(string? Identity);
+}
