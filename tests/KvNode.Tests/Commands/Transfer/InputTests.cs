@@ -71,7 +71,7 @@ public sealed class InputTests
     [InlineData("key,value\na,\"1\nb,2\n", "Line 2: A quote is not closed")]
     [InlineData("PK\u0003\u0004", "workbook")]
     [InlineData("[\n{\"key\":\"a\",\"flags\":0,\"value\":\"\"},\n{\"key\"", "entry 2: The JSON is broken")]
-    [InlineData("""{"header":{},"kvs":[{"key":"YQ=="}""", "cut off")]
+    [InlineData("""{"header":{},"kvs":[{"key":"YQ=="}""", "Line 1, entry 2: The JSON is broken or cut off")]
     public void An_input_that_cannot_be_followed_ends_with_its_cause(string text, string cause) =>
         Assert.Contains(cause, Assert.Throws<InvalidDataException>(() => Inputs.Read(text).Show()).Message);
 
@@ -80,6 +80,7 @@ public sealed class InputTests
     [InlineData("key, value\na, 1", "spaces around")]
     [InlineData("""[{"key":"a","value":"test"}]""", "no 'flags'")]
     [InlineData("""{"kvs":[{"key":"/w=="}]}""", "Line 1, entry 1: The key is not UTF-8")]
+    [InlineData("""[{"key":"a\ufffd","flags":0,"value":""}]""", "bytes that are not UTF-8")]
     public void What_is_ambiguous_is_not_guessed(string text, string cause) =>
         Assert.Contains(cause, Assert.Single(Inputs.Read(text).Show()));
 
@@ -114,6 +115,20 @@ public sealed class InputTests
     }
 
     [Fact]
+    public void The_message_for_a_long_broken_line_is_short() => Assert.Matches(
+        "^.{50,300}'true'\\.$", Assert.Single(Inputs.Read($"{{\"key\":tru{new string('x', 100_000)}}}")).Problem);
+
+    [Fact]
+    public void An_empty_input_is_pointed_out()
+    {
+        var notes = new List<string>();
+
+        Assert.Empty(Inputs.Read("", notes));
+
+        Assert.StartsWith("The input is empty", Assert.Single(notes));
+    }
+
+    [Fact]
     public void The_line_after_an_overlong_one_keeps_its_number() => Assert.Equal(
         [1, 2],
         Inputs.Read($"{{\"{new string('x', 3 * Inputs.Limit)}\r\n{{}}").Select(item => item.Place.Line));
@@ -134,7 +149,7 @@ public sealed class InputTests
     }
 
     [Fact]
-    public void What_etcd_omits_is_empty_and_leases_and_a_limit_are_told()
+    public void What_etcd_omits_is_empty_and_leases_missing_values_and_a_limit_are_told()
     {
         var notes = new List<string>();
 
@@ -143,7 +158,8 @@ public sealed class InputTests
 
         Assert.Empty(item.Value);
         Assert.Contains("lease", item.Loss);
-        Assert.Contains("--limit", Assert.Single(notes));
+        Assert.Collection(
+            notes, note => Assert.Contains("--keys-only", note), note => Assert.Contains("--limit", note));
         Assert.Empty(Inputs.Read("""{"header":{"revision":1}}"""));
     }
 

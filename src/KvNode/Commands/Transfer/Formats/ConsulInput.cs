@@ -28,7 +28,15 @@ internal static class ConsulInput
 
         if (!members.Names.Contains("value"))
             throw new FormatException("It has no 'value'.");
-        return new(place, members.Text("key") ?? "", Cells.FromBase64(members.Text("value") ?? "", "value"))
+        var key = members.Text("key") ?? "";
+        if (key.Contains('\uFFFD'))
+        {
+            throw new FormatException(
+                $"The key {Cells.Quote(key)} has U+FFFD, which Consul writes in place of bytes that are not UTF-8, so "
+                + "several keys may look like this one. Rename it in Consul, or store it with 'akka-kv put'.");
+        }
+
+        return new(place, key, Cells.FromBase64(members.Text("value") ?? "", "value"))
         {
             Loss = members.IsSet("flags") ? "had Consul flags, which the store does not keep" : null,
         };

@@ -22,7 +22,7 @@ internal static class EtcdInput
                 {
                     if (json.Next().Type != JsonTokenType.StartArray)
                         throw json.Error($"{Expected} There, 'kvs' is an array.");
-                    foreach (var item in json.Entries(Parse))
+                    foreach (var item in Entries(json, note))
                         yield return item;
                 }
                 else if (name is not ("header" or "more" or "count"))
@@ -35,6 +35,19 @@ internal static class EtcdInput
                 }
             }
         }
+    }
+
+    private static IEnumerable<Item> Entries(JsonStream json, Action<string> note)
+    {
+        var (hasKeys, hasValues) = (false, false);
+        foreach (var item in json.Entries(Parse))
+        {
+            (hasKeys, hasValues) = (hasKeys || item.Problem is null, hasValues || item.Value.Length > 0);
+            yield return item;
+        }
+
+        if (hasKeys && !hasValues)
+            note("Every value in this input is empty. If etcdctl ran with --keys-only, import again without that.");
     }
 
     private static Item Parse(Place place, JsonMembers members) => new(

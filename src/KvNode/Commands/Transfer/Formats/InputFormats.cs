@@ -7,14 +7,19 @@ internal static class InputFormats
 {
     /// <param name="note">Told of what is ignored.</param>
     /// <exception cref="InvalidDataException">While it is read: the rest of the input cannot be understood.</exception>
-    public static IEnumerable<Item> Read(InputText text, FileFormat? format, Action<string> note) =>
-        (format ?? Detect(text.Head)) switch
+    public static IEnumerable<Item> Read(InputText text, FileFormat? format, Action<string> note)
+    {
+        // An export of no entries looks the same as one that has failed at once.
+        if (text.BytesRead == 0)
+            note("The input is empty. If you expected entries, check the command that wrote it.");
+        return (format ?? Detect(text.Head)) switch
         {
             FileFormat.Csv => new CsvInput(text, note).Rows(),
             FileFormat.Etcd => EtcdInput.Read(new(text), note),
             FileFormat.Consul => ConsulInput.Read(new(text)),
             _ => JsonLinesInput.Read(text),
         };
+    }
 
     private static FileFormat Detect(string head)
     {

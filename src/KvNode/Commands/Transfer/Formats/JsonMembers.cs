@@ -6,6 +6,8 @@ namespace KvNode.Commands.Transfer.Formats;
 /// <summary>The members of an entry's JSON object. A <see cref="FormatException"/> is for the user.</summary>
 internal sealed class JsonMembers
 {
+    private const int LongestReason = 160;
+
     private readonly Dictionary<string, JsonElement> _members = new(StringComparer.Ordinal);
 
     public JsonMembers(JsonElement entry)
@@ -44,7 +46,11 @@ internal sealed class JsonMembers
     public bool IsSet(string name) => Bytes(name) is not (null or [(byte)'0']);
 
     /// <summary>The parser's message without its position, which counts from 0.</summary>
-    public static string Reason(JsonException error) => error.Message.Split(" LineNumber:")[0];
+    /// <remarks>For a wrong literal, it quotes all the input that follows.</remarks>
+    public static string Reason(JsonException error) =>
+        error.Message.Split(" LineNumber:")[0] is var reason && reason.Length > LongestReason
+            ? $"{reason[..(LongestReason / 2)]}...{reason[^(LongestReason / 2)..]}"
+            : reason;
 
     private static string Unescape(Func<string> read)
     {

@@ -70,9 +70,10 @@ internal sealed class JsonStream(InputText text)
         }
         catch (JsonException e)
         {
-            throw new InvalidDataException(
-                $"{new Place((e.LineNumber + 1) ?? _line, _entries + 1)}: The JSON is broken or cut off. "
-                + JsonMembers.Reason(e), e);
+            // JSON that is cut off fails only after the last line break.
+            var lastLine = LineAt(_bytes.AsSpan(_start, _end - _start).TrimEnd("\r\n"u8).Length);
+            var place = new Place(Math.Min((e.LineNumber + 1) ?? _line, lastLine), _entries + 1);
+            throw new InvalidDataException($"{place}: The JSON is broken or cut off. {JsonMembers.Reason(e)}", e);
         }
     }
 
