@@ -5,9 +5,7 @@ using System.Net.Sockets;
 
 namespace KvBench;
 
-/// <summary>
-/// Runs the nodes and, on request, the bare Kestrel as processes, with their data in a temporary folder.
-/// </summary>
+/// <summary>Runs our nodes, or etcd, as processes with their data in a temporary folder.</summary>
 internal sealed class Cluster : IDisposable
 {
     private static readonly ConcurrentDictionary<int, bool> GivenPorts = new();
@@ -59,21 +57,11 @@ internal sealed class Cluster : IDisposable
             await node.WaitUntilAnswering("/health/ready");
     }
 
-    public async Task<Server> StartCeiling()
+    /// <summary>Starts a cluster of etcd; when it is done, all members are healthy.</summary>
+    public async Task<IReadOnlyList<Server>> StartEtcd(int count)
     {
-        var port = FreePort();
-        string[] arguments = [typeof(Cluster).Assembly.Location, "ceiling", Text(port)];
-        var server = Server.Start("the bare Kestrel", port, LogOf("ceiling"), arguments);
-        _others.Add(server);
-        await server.WaitUntilAnswering("/");
-        return server;
-    }
-
-    /// <summary>Three nodes of etcd.</summary>
-    public async Task<IReadOnlyList<Server>> StartEtcd()
-    {
-        var ring = new EtcdRing();
-        string[] names = ["etcd1", "etcd2", "etcd3"];
+        var ring = new EtcdRing(count);
+        var names = Enumerable.Range(0, count).Select(EtcdRing.NameOf);
         var servers = names.Select((name, member) => Server.Launch(
             "etcd", name, ring.PortOf(member), LogOf(name), ring.ArgumentsOf(member, TemporaryFile(name)))).ToList();
         _others.AddRange(servers);

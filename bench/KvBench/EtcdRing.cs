@@ -1,17 +1,14 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
-using System.Text;
 
 namespace KvBench;
 
-/// <summary>Three etcd nodes on this machine, which run the same load for comparison.</summary>
-internal sealed class EtcdRing
+/// <summary>The ports and settings of a cluster of etcd on this machine.</summary>
+internal sealed class EtcdRing(int members)
 {
-    private const int Members = 3;
-
-    private readonly int[] _clients = [.. Ports()];
-    private readonly int[] _peers = [.. Ports()];
+    private readonly int[] _clients = Ports(members);
+    private readonly int[] _peers = Ports(members);
 
     public static bool IsInstalled
     {
@@ -43,20 +40,18 @@ internal sealed class EtcdRing
         "--listen-client-urls", UrlOf(_clients[member]), "--advertise-client-urls", UrlOf(_clients[member]),
         "--listen-peer-urls", UrlOf(_peers[member]), "--initial-advertise-peer-urls", UrlOf(_peers[member]),
         "--initial-cluster",
-        string.Join(',', Enumerable.Range(0, Members).Select(other => $"{NameOf(other)}={UrlOf(_peers[other])}")),
+        string.Join(',', Enumerable.Range(0, members).Select(other => $"{NameOf(other)}={UrlOf(_peers[other])}")),
+        // Large values would fill the default quota of 2 GiB between two compactions. This is 8 GiB.
+        "--quota-backend-bytes", "8589934592",
+        // Compactions run between the windows, where no request needs their pauses.
+        "--experimental-compaction-batch-limit", "100000",
+        // They leave many free pages, which the default list is slow to search.
+        "--experimental-backend-bbolt-freelist-type", "map",
     ];
 
-    /// <summary>For <see cref="Filler"/>.</summary>
-    public static HttpRequestMessage Put(string key, string value) => new(HttpMethod.Post, "/v3/kv/put")
-    {
-        Content = new StringContent($$"""{"key":"{{Encode(key)}}","value":"{{Encode(value)}}"}"""),
-    };
+    public static string NameOf(int member) => string.Create(CultureInfo.InvariantCulture, $"etcd{member + 1}");
 
-    private static IEnumerable<int> Ports() => Enumerable.Range(0, Members).Select(_ => Cluster.FreePort());
-
-    private static string NameOf(int member) => string.Create(CultureInfo.InvariantCulture, $"etcd{member + 1}");
+    private static int[] Ports(int count) => [.. Enumerable.Range(0, count).Select(_ => Cluster.FreePort())];
 
     private static string UrlOf(int port) => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}");
-
-    private static string Encode(string text) => Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
 }

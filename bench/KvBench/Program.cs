@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using KvBench;
 using KvBench.Batches;
+using KvBench.Comparison;
 using KvBench.Conditions;
 using KvBench.Listing;
 using KvBench.Moves;
@@ -21,11 +22,6 @@ var connections = new Option<int>("--connections") { Description = "open connect
 var rounds =
     new Option<int>("--rounds") { Description = "how often each load is measured", DefaultValueFactory = _ => 3 };
 var output = new Option<string?>("--output") { Description = "also write the result to this Markdown file" };
-var nodes = new Option<int>("--nodes") { Description = "nodes in the ring, 3 or more", DefaultValueFactory = _ => 3 };
-var port = new Argument<int>("port");
-
-var ceiling = new Command("ceiling", "the bare web server that the figures are compared with") { port };
-ceiling.SetAction(parsed => BareKestrel.Run(parsed.GetValue(port)));
 
 var profile = new Command("profile", "where PUT and GET spend their processor time and memory; needs perf")
 {
@@ -35,25 +31,21 @@ var profile = new Command("profile", "where PUT and GET spend their processor ti
 var storage = StorageCommand.Create([seconds, connections, rounds, output], Options, RepositoryRoot, Report);
 var outage = OutageCommand.Create([seconds, connections, output], Options, RepositoryRoot, Report);
 
-var root = new RootCommand("Benchmarks three nodes under wrk against a bare Kestrel in the same run.")
-{
-    seconds, connections, rounds, nodes, output, ceiling, profile, storage, outage,
+var root = ComparisonCommand.Create(output, RepositoryRoot, Report);
+Command[] commands =
+[
+    profile, storage, outage,
     BatchCommand.Create(output, RepositoryRoot, Report),
     WatchCommand.Create(output, RepositoryRoot, Report),
     ShapeCommand.Create(output, RepositoryRoot, Report),
     SecureCommand.Create(output, RepositoryRoot, Report),
     ListingCommand.Create(output, RepositoryRoot, Report),
     ConditionCommand.Create(output, RepositoryRoot, Report),
-};
-foreach (var command in OpenLoopCommands.Create(output, RepositoryRoot, Report))
+    .. OpenLoopCommands.Create(output, RepositoryRoot, Report),
+    .. MoveCommands.Create(output, RepositoryRoot, Report),
+];
+foreach (var command in commands)
     root.Add(command);
-foreach (var command in MoveCommands.Create(output, RepositoryRoot, Report))
-    root.Add(command);
-root.SetAction(async parsed =>
-{
-    using var benchmark = new Benchmark(Options(parsed), parsed.GetValue(nodes), RepositoryRoot());
-    await Report(parsed, await benchmark.Run());
-});
 profile.SetAction(async parsed =>
 {
     using var profiler = new Profiler(Options(parsed), RepositoryRoot());

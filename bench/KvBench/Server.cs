@@ -111,8 +111,11 @@ internal sealed class Server : IDisposable
 
     /// <summary>Sends a signal; done when it was sent.</summary>
     /// <param name="signal">As <c>kill</c> takes it: <c>STOP</c>, <c>CONT</c>.</param>
-    public void Signal(string signal) =>
-        Run("kill", ["-s", signal, ProcessId.ToString(CultureInfo.InvariantCulture)]);
+    public void Signal(string signal) => Signal(signal, [this]);
+
+    /// <summary>Sends a signal to all these servers at the same moment.</summary>
+    public static void Signal(string signal, IEnumerable<Server> servers) => Run(
+        "kill", ["-s", signal, .. servers.Select(server => server.ProcessId.ToString(CultureInfo.InvariantCulture))]);
 
     /// <summary>
     /// Lowers the server's priority, so the load generator runs first, as if it had a machine of its own.

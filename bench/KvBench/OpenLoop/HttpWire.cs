@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using System.Text;
 
 namespace KvBench.OpenLoop;
 
@@ -48,7 +47,7 @@ internal sealed class HttpWire : IDisposable
 
     public void Dispose() => _socket.Dispose();
 
-    public static int StatusOf(byte[] answer) => int.Parse(Encoding.ASCII.GetString(answer, 9, 3));
+    public static int StatusOf(ReadOnlySpan<byte> answer) => int.Parse(answer.Slice(9, 3));
 
     /// <summary>The length of the whole response; <see cref="int.MaxValue"/> until its headers are complete.</summary>
     public static int LengthOf(ReadOnlySpan<byte> answer)

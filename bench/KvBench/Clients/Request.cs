@@ -1,0 +1,15 @@
+namespace KvBench.Clients;
+
+/// <summary>What a client asks of a store, whatever its protocol.</summary>
+internal abstract record Request;
+
+/// <summary>Succeeds only if the key has a value.</summary>
+internal sealed record Get(string Key) : Request;
+
+internal sealed record Put(string Key, ReadOnlyMemory<byte> Value) : Request;
+
+/// <summary>Succeeds only if the key is as the last write of the same connection left it.</summary>
+internal sealed record PutIfUnchanged(Put Put) : Request;
+
+/// <summary>Succeeds only if all its puts do. They have distinct keys.</summary>
+internal sealed record Batch(IReadOnlyList<Put> Puts) : Request;

@@ -1,0 +1,83 @@
+using System.Xml.Linq;
+
+namespace KvBench.Comparison;
+
+/// <summary>
+/// The result as an SVG bar chart. Each row has its own scale. The colours are mid-tones without a background, since an
+/// embedded image cannot know whether its page is light or dark.
+/// </summary>
+internal static class ComparisonChart
+{
+    // In pixels.
+    private const int Width = 720;
+    private const int BarsLeft = 290;
+    private const int LongestBar = 320;
+    private const int BarHeight = 13;
+    private const int BarPitch = 15;
+    private const int RowGap = 12;
+    private const int LegendHeight = 36;
+
+    private const string Ink = "#747d88";
+
+    private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
+    private static readonly string[] Colours = ["#2f81f7", "#c9852b"];
+
+    public static string Draw(ComparisonResult result)
+    {
+        var rows = RowsOf(result).ToList();
+        var rowHeight = result.Sides.Count * BarPitch + RowGap;
+        var height = LegendHeight + rows.Count * rowHeight;
+        var chart = Element(
+            "svg", ("width", Width), ("height", height), ("viewBox", $"0 0 {Width} {height}"), ("role", "img"),
+            ("font-family", "system-ui, sans-serif"), ("font-size", 13), ("fill", Ink));
+        chart.Add(new XElement(Svg + "title", $"Speed and idle cost: {string.Join(" and ", result.Sides)}"));
+        chart.Add(Legend(result.Sides));
+        chart.Add(rows.Select((row, index) => Draw(row, LegendHeight + index * rowHeight)));
+        return chart + "\n";
+    }
+
+    private static IEnumerable<Row> RowsOf(ComparisonResult result)
+    {
+        foreach (var (load, tallies) in result.Loads)
+            yield return new Row(load.Title, [.. tallies.Select(tally => tally.Rate)], rate => $"{rate:N0}/s");
+        if (result.Idle is { } idle)
+            yield return new Row($"{result.IdleTitle} (less is better)", idle, share => $"{share:P1} of a core");
+    }
+
+    private static IEnumerable<XElement> Legend(IReadOnlyList<string> sides)
+    {
+        foreach (var (side, name) in sides.Index())
+        {
+            var left = BarsLeft + side * 100;
+            yield return Bar(side, left, top: 6, BarHeight);
+            yield return Text(name, left + BarHeight + 6, top: 6);
+        }
+    }
+
+    private static IEnumerable<XElement> Draw(Row row, int top)
+    {
+        yield return Text(row.Title, BarsLeft - 10, top + (row.Values.Count - 1) * BarPitch / 2, anchor: "end");
+        foreach (var (side, value) in row.Values.Index())
+        {
+            var length = value > 0 ? (int)Math.Round(LongestBar * value / row.Values.Max()) : 0;
+            yield return Bar(side, BarsLeft, top + side * BarPitch, length);
+            yield return Text(row.Label(value), BarsLeft + length + 6, top + side * BarPitch);
+        }
+    }
+
+    private static XElement Bar(int side, int left, int top, int length) => Element(
+        "rect", ("x", left), ("y", top), ("width", length), ("height", BarHeight), ("rx", 2), ("fill", Colours[side]));
+
+    /// <param name="top">That of a bar on the same line.</param>
+    private static XElement Text(string text, int x, int top, string anchor = "start")
+    {
+        var element = Element("text", ("x", x), ("y", top + BarHeight - 2), ("text-anchor", anchor));
+        element.Add(text);
+        return element;
+    }
+
+    private static XElement Element(string name, params (string Name, object Value)[] attributes) =>
+        new(Svg + name, attributes.Select(attribute => new XAttribute(attribute.Name, attribute.Value)));
+
+    private sealed record Row(string Title, IReadOnlyList<double> Values, Func<double, string> Label);
+}
