@@ -11,7 +11,7 @@ internal static class ComparisonChart
     // In pixels.
     private const int Width = 720;
     private const int BarsLeft = 290;
-    private const int LongestBar = 320;
+    private const int LongestBar = 300;
     private const int BarHeight = 13;
     private const int BarPitch = 15;
     private const int RowGap = 12;
