@@ -51,7 +51,12 @@ profile.SetAction(async parsed =>
     using var profiler = new Profiler(Options(parsed), RepositoryRoot());
     await Report(parsed, await profiler.Run());
 });
-return await root.Parse(args).InvokeAsync();
+
+var invocation = root.Parse(args);
+// After Ctrl+C the comparison needs time to end its servers: a paused one does not act on the signal.
+if (invocation.CommandResult.Command == root)
+    invocation.InvocationConfiguration.ProcessTerminationTimeout = TimeSpan.FromSeconds(30);
+return await invocation.InvokeAsync();
 
 BenchOptions Options(ParseResult parsed) =>
     new(parsed.GetValue(seconds), parsed.GetValue(connections), parsed.GetValue(rounds));
