@@ -33,10 +33,11 @@ internal sealed class ComparisonBenchmark(
         await side.Resume(cancellation);
         if (loads.Any(load => load.NeedsKeys))
             Fill(side);
+        var length = options.WarmUp * side.WarmUpShare / (2 * loads.Count);
         foreach (var (index, load) in loads.Concat(loads).Index())
         {
             using var generator = new LoadGenerator(load, side.Connect, seed: options.Rounds + index);
-            generator.Run(options.WarmUp / (2 * loads.Count), new Tally(load.Entries), cancellation);
+            generator.Run(length, new Tally(load.Entries), cancellation);
         }
 
         side.Tidy();

@@ -13,7 +13,7 @@ internal static class ComparisonCommand
     private static readonly Option<int> Nodes = Number("--nodes", "nodes on each side", 3, least: 3);
 
     private static readonly Option<int> WarmUp =
-        Number("--warm-up", "seconds of load on each side before the first window", 35, least: 0);
+        Number("--warm-up", "seconds of load before the first window; etcd gets a quarter", 45, least: 0);
 
     private static readonly Option<int> Keys =
         Number("--keys", "how many keys have small values", DefaultKeys, least: Workloads.BatchSize);

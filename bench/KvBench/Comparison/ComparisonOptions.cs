@@ -12,7 +12,7 @@ internal sealed record ComparisonOptions
     /// <summary>The turns of each side under each load.</summary>
     public required int Rounds { get; init; }
 
-    /// <summary>How long each side works before its first turn, under all loads together.</summary>
+    /// <summary>How long a ring of ours works before its first turn, under all loads together.</summary>
     public required TimeSpan WarmUp { get; init; }
 
     public required int Keys { get; init; }

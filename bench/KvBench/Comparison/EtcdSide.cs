@@ -7,6 +7,9 @@ internal sealed class EtcdSide(IReadOnlyList<Server> members) : Side("etcd", mem
 {
     private Server? _leader;
 
+    /// <summary>It compiles nothing at run time, and keeps up to 100,000 writes in memory, however large.</summary>
+    public override double WarmUpShare => 0.25;
+
     private Uri Leader => _leader?.Url ?? throw new InvalidOperationException("etcd's leader is not known yet");
 
     public override StoreClient Connect() => new EtcdClient(Leader);

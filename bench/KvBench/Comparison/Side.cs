@@ -22,6 +22,9 @@ internal abstract class Side(string name, IReadOnlyList<Server> servers)
 
     protected IReadOnlyList<Server> Servers => servers;
 
+    /// <summary>How much of the warm-up it needs.</summary>
+    public virtual double WarmUpShare => 1;
+
     /// <summary>Opens a connection to the server that takes the load.</summary>
     public abstract StoreClient Connect();
 
