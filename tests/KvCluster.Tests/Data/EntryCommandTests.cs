@@ -123,7 +123,8 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
 
     [Fact]
     public async Task A_closed_standard_input_is_not_waited_for() => Assert.Equal(
-        "akka-kv: Cannot read standard input: It is closed.\n1", await _shell.Run("akka-kv put closed/k <&-; echo $?"));
+        "akka-kv: Cannot read standard input: Standard input is closed.\n1",
+        await _shell.Run("akka-kv put closed/k <&-; echo $?"));
 
     [Fact]
     public async Task A_dead_node_among_the_urls_is_passed_over() => Assert.Equal("v", await _shell.Run(

@@ -19,9 +19,6 @@ internal static class RingOptions
         HelpName = "FILE",
     };
 
-    /// <exception cref="ArgumentException">An option or variable is wrong; the message is for the user.</exception>
-    public static KvClient Connect(ParseResult parsed) => new(Read(parsed));
-
     /// <exception cref="ArgumentException">A URL is wrong; the message is for the user.</exception>
     public static KvClientOptions Read(ParseResult parsed)
     {

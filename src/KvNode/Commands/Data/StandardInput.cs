@@ -15,7 +15,7 @@ internal static class StandardInput
         // The runtime takes a free descriptor 0 for a pipe of its own, where a read would wait forever. No inherited
         // descriptor has this flag.
         return !OperatingSystem.IsWindows() && (Control(0, GetFlags) & CloseOnExec) != 0
-            ? throw new IOException("It is closed.")
+            ? throw new IOException("Standard input is closed.")
             : Console.OpenStandardInput();
     }
 

@@ -91,7 +91,7 @@ internal static class ImportCommand
         if (path is null)
         {
             return Console.IsInputRedirected || parsed.GetValue(Source) == "-"
-                ? Console.OpenStandardInput()
+                ? StandardInput.Open()
                 : throw CommandFailure.Usage("Name a file, or pipe the entries in.");
         }
 
