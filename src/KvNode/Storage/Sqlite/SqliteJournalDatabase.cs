@@ -9,6 +9,9 @@ namespace KvNode.Storage.Sqlite;
 /// <summary>A journal in a SQLite file.</summary>
 internal sealed class SqliteJournalDatabase : IJournalDatabase
 {
+    /// <summary>Twice SQLite's default. A checkpoint copies each page once, however often it was written.</summary>
+    private const int CheckpointPages = 2000;
+
     private readonly ConditionalWeakTable<object, string> _prepared = [];
     private readonly string _pragmas;
     private readonly bool _isSynced;
@@ -22,7 +25,7 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
         _isSynced = isSynced;
         // Without a busy timeout, a commit fails at once while a deletion holds the lock. EXTRA equals FULL in WAL
         // mode; a file that the user has named may have a rollback journal, whose removal FULL does not sync.
-        _pragmas = $"PRAGMA busy_timeout=5000; {SqliteFile.FullSync}; "
+        _pragmas = $"PRAGMA busy_timeout=5000; {SqliteFile.FullSync}; PRAGMA wal_autocheckpoint={CheckpointPages}; "
             + $"PRAGMA synchronous={(isSynced ? "EXTRA" : "NORMAL")}";
         Options = new DataOptions().UseConnectionString(provider, connection).UseAfterConnectionOpened(
             Prepare,
