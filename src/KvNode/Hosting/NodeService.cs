@@ -15,7 +15,6 @@ internal sealed class NodeService(
     ILoggerFactory loggers, ILogger log) : IHostedService
 {
     private NodeHost? _node;
-    private IDisposable? _moves;
 
     /// <summary>The node has ended without a signal.</summary>
     public bool HasFailed { get; private set; }
@@ -23,8 +22,6 @@ internal sealed class NodeService(
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         _node = await NodeHost.StartAsync(settings, loggers, time).WaitAsync(cancellationToken);
-        _moves ??= MoveThreads.Watch(
-            () => _node.Replication.Ring.IsMoving, settings.Storage.BackgroundNice, ThreadPool.SetMinThreads, time);
         NodeLog.Ready(log, string.Join(", ", _node.Urls));
         _ = WatchAsync(_node);
     }
@@ -33,7 +30,6 @@ internal sealed class NodeService(
     {
         if (_node is null)
             return;
-        _moves?.Dispose();
         HasFailed = !signal.WasGiven;
         if (HasFailed)
             NodeLog.EndedByItself(log);
