@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Event;
+using KvNode.Lifecycle;
 
 namespace KvNode.Hosting;
 
@@ -144,11 +145,11 @@ internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeP
         }
         catch (SchedulerException e)
         {
-            Log.Debug(e, "A job that ran during the shutdown tried to schedule another.");
+            Log.Debug(e, LifecycleEvents.TimerAfterStop);
         }
         catch (Exception e)
         {
-            Log.Error(e, "A scheduled job has failed.");
+            Log.Error(e, LifecycleEvents.TimerFailed, e.Message);
         }
     }
 

@@ -54,6 +54,7 @@ public sealed class KvSerializerTests(KvSerializerTests.Node node) : IClassFixtu
             """
             akka { actor.provider = local, loggers = [], loglevel = OFF, stdout-loglevel = OFF }
             akka.actor.default-dispatcher.executor = default-executor
+            akka.scheduler.implementation = Akka.Actor.HashedWheelTimerScheduler
             """;
 
         public ActorSystem System { get; } = ActorSystem.Create("kv", ConfigurationFactory.ParseString(Quiet)
