@@ -54,6 +54,6 @@ public sealed record ReplicationSettings(
         })
     {
         AskAgainAfter = reader.Duration("kv.ring.ask-again-after", TimeSpan.FromMilliseconds(1)),
-        AskVersionFrom = (int)reader.LargeSize("kv.replication.ask-version-from", 0, int.MaxValue),
+        AskVersionFrom = reader.Size("kv.replication.ask-version-from", 0, int.MaxValue),
     };
 }

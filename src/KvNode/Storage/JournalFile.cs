@@ -11,12 +11,6 @@ internal static class JournalFile
     private const long Cache = 8 << 20;
 
     /// <summary>
-    /// Twice SQLite's default. Each page of a large value costs several system calls, but a small commit writes three
-    /// whole pages.
-    /// </summary>
-    private const int PageSize = 8192;
-
-    /// <summary>
     /// The plugin's table, with the columns that it expects and the only index that a single actor needs. The plugin's
     /// own indexes would double the pages written per commit.
     /// </summary>
@@ -47,8 +41,6 @@ internal static class JournalFile
         if (isSynced)
             WriteAheadLogCheck.Run(path);
         using var file = new SqliteFile(path, Cache);
-        // This has no effect on an existing file.
-        file.Execute($"PRAGMA page_size={PageSize}");
         if (file.Text("PRAGMA journal_mode=WAL") is var mode and not "wal")
             throw new EntryTableException($"cannot use {path}: its journal mode stays '{mode}'");
         // Check the index against the rows: recovery would silently skip an event that the index lacks.

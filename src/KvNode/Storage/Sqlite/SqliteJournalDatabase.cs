@@ -9,8 +9,8 @@ namespace KvNode.Storage.Sqlite;
 /// <summary>A journal in a SQLite file.</summary>
 internal sealed class SqliteJournalDatabase : IJournalDatabase
 {
-    /// <summary>Twice SQLite's default. A checkpoint copies each page once, however often it was written.</summary>
-    private const int CheckpointPages = 2000;
+    /// <summary>Four times SQLite's default. A checkpoint copies each page once, however often it was written.</summary>
+    private const int CheckpointPages = 4000;
 
     private readonly ConditionalWeakTable<object, string> _prepared = [];
     private readonly string _pragmas;

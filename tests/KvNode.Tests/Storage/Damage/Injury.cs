@@ -9,7 +9,7 @@ namespace KvNode.Tests.Storage.Damage;
 /// <param name="Bit">0 to 7; null for a cut.</param>
 internal sealed record Injury(string File, long Offset, int? Bit)
 {
-    private const int PageSize = 8192;
+    private const int PageSize = 4096;
     private const int FrameHeader = 24;
 
     /// <summary>At a random place; headers of pages and of the log's frames are hit more often than by size.</summary>
