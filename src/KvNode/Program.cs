@@ -8,7 +8,6 @@ internal static class Program
 {
     private static async Task<int> Main(string[] args)
     {
-        NativeHeap.Limit();
         var command = CommandLine.Parse(args);
         if (command.Errors.Count > 0)
         {

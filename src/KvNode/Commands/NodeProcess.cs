@@ -40,7 +40,7 @@ internal sealed class NodeProcess : IDisposable
             RedirectStandardInput = true,
             RedirectStandardError = true,
         };
-        // These nodes share the cores, so each needs fewer heaps than the one per core that NativeHeap allows.
+        // These nodes share the cores, so each needs far fewer arenas than malloc's default of eight per core.
         start.Environment.TryAdd("MALLOC_ARENA_MAX", "2");
 
         var process = new Process { StartInfo = start };
