@@ -80,6 +80,8 @@ internal sealed class RingKeeper(
                 break;
             case RingChange change:
                 Change(change);
+                // The change may have removed the last peer whose consent was missing, and then no message follows.
+                Save();
                 break;
             case RaiseLevel raise:
                 Sender.Tell(Raise(raise.Level) ?? (object)new LevelReached(), Self);

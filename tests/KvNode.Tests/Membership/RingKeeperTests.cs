@@ -178,6 +178,20 @@ public sealed class RingKeeperTests : ActorTest
     }
 
     [Fact]
+    public void The_last_member_adopts_its_configured_copies_without_hearing_from_a_peer()
+    {
+        var keeper = Start();
+        var identified = _ring.With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(2)));
+        keeper.Tell(new RingNews("b:1", identified.ToString()) { Level = 1 }, TestActor);
+        keeper.Tell(new OwnData(() => false, () => { }, true), TestActor);
+
+        keeper.Tell(new Together([new DeclareDead("b:1"), new DeclareDead("c:1")]), TestActor);
+
+        ExpectMsg<RingChanged>();
+        AwaitAssert(() => Assert.Equal(RingCopies.All, RingText.Read(_store.Load()!).Header.Copies!.Wanted));
+    }
+
+    [Fact]
     public void A_ring_that_began_with_others_changes_nothing_and_the_warning_says_what_to_do()
     {
         var keeper = Start();
