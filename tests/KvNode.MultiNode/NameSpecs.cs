@@ -101,7 +101,7 @@ public sealed class NameSpecs
 
     private static async Task<int?> MembersUp(TestNode node)
     {
-        var view = await node.Host.System.ActorSelection($"/user/{ClusterKeeper.Name}")
+        var view = await node.Host.System.ActorSelection($"/user/{ClusterJoiner.Name}")
             .Ask<ClusterView>(ClusterView.Get.Instance, Limit);
         return view.Cluster?.State.Members.Count(member => member.Status == MemberStatus.Up);
     }

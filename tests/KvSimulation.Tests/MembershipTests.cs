@@ -108,7 +108,7 @@ public sealed class MembershipTests : IDisposable
     private int? MembersSeenBy(int number)
     {
         var machine = _machines[number];
-        var keeper = machine.Node!.System.ActorSelection($"/user/{ClusterKeeper.Name}");
+        var keeper = machine.Node!.System.ActorSelection($"/user/{ClusterJoiner.Name}");
         var view = machine.Hardware.Process.Run(
             () => keeper.Ask<ClusterView>(ClusterView.Get.Instance, Timeout.InfiniteTimeSpan), Patience);
         return view is { Missing: null, Cluster.State: var state }

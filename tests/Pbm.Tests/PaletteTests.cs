@@ -34,7 +34,7 @@ public sealed class PaletteTests : IAsyncLifetime
         var ring = HashRing.Of("a:1", "b:1");
         var peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
             member, new HealthSettings(1, 1, Limit, Limit), TimeProvider.System, _ => ActorRefs.Nobody));
-        var keeper = _first.ActorOf(Props.Create<FakeClusterKeeper>(), "keeper");
+        var keeper = _first.ActorOf(Props.Create<FakeClusterJoiner>(), "keeper");
         var connections = _first.ActorOf(RemoteConnections.Props(), "connections");
         _node = await TestNode.StartAsync(
             null, new ClusterPalette(keeper, peers).Create(), new ActorPalette(_first).Create(),

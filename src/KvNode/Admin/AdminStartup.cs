@@ -33,7 +33,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
     /// <param name="cluster">The actor that manages cluster membership; null when that is turned off.</param>
     /// <param name="backUp">Copies the node's data to a folder; it may block.</param>
     public async Task StartCommandsAsync(
-        PbmSettings pbm, RepairStartup repair, IActorRef ringKeeper, IActorRef journal, IActorRef? cluster,
+        PbmSettings pbm, RepairStartup repair, IActorRef gossiper, IActorRef journal, IActorRef? cluster,
         Func<string, Answer> backUp)
     {
         var refusals = CommandAccess.CreateCounter(node.Meter);
@@ -49,7 +49,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
             Settings = settings,
             Time = node.Time,
         }).Create();
-        var moves = new MoveSources(repair, ringKeeper, settings);
+        var moves = new MoveSources(repair, gossiper, settings);
         Command[] more =
         [
             .. new MemberCommands(moves).Create(), .. new MoveCommands(moves).Create(),

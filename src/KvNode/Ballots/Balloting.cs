@@ -11,10 +11,10 @@ namespace KvNode.Ballots;
 
 /// <summary>What the ballots of a node share. Read <see cref="BallotCoordinator"/> next.</summary>
 /// <param name="State">This node's entries.</param>
-/// <param name="RingKeeper">Raises the ring's level for the first conditional write.</param>
+/// <param name="RingGossiper">Raises the ring's level for the first conditional write.</param>
 internal sealed record Balloting(
     Replication Shared, BallotSettings Settings, BallotMetrics Metrics, IEntryState State, OpenPromises Promises,
-    IActorRef RingKeeper)
+    IActorRef RingGossiper)
 {
     public KeyTurns Turns { get; } = new();
 

@@ -33,7 +33,7 @@ internal sealed class LevelWait(Balloting node, TimeSpan timeout) : UntypedActor
         switch (message)
         {
             case RaiseLevel:
-                node.RingKeeper.Tell(message, Self);
+                node.RingGossiper.Tell(message, Self);
                 break;
             case LevelRefused { Obstacle: LevelObstacle.Unsettled } unsettled:
                 _reason = unsettled.Reason;

@@ -72,7 +72,7 @@ internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeou
         // Peers that are down deliver when they are back.
         _waitingFor.RemoveAll(peer => peer.State == HealthState.Open);
         foreach (var peer in _waitingFor)
-            node.Remoting.Resolve(peer.Member.Address, HintKeeper.Name).Tell(_please, Self);
+            node.Remoting.Resolve(peer.Member.Address, HandoffManager.Name).Tell(_please, Self);
         EndWhenAllHaveDelivered();
     }
 

@@ -4,7 +4,7 @@ using KvNode.Storage;
 
 namespace KvNode.Hints;
 
-/// <summary>What a <see cref="HintKeeper"/> knows of the hints for one peer.</summary>
+/// <summary>What a <see cref="HandoffManager"/> knows of the hints for one peer.</summary>
 internal sealed class HandoffState(Peer peer)
 {
     private static readonly TimeSpan LeastPause = TimeSpan.FromMilliseconds(200);

@@ -9,7 +9,7 @@ using KvNode.Settings;
 namespace KvNode.Hints;
 
 /// <summary>
-/// Starts hinted handoff, and hands over what it can when the node stops. Read <see cref="HintKeeper"/> next.
+/// Starts hinted handoff, and hands over what it can when the node stops. Read <see cref="HandoffManager"/> next.
 /// </summary>
 internal sealed class HintStartup(NodeContext node, HintSettings settings, Replication shared)
 {
@@ -36,7 +36,7 @@ internal sealed class HintStartup(NodeContext node, HintSettings settings, Repli
         };
         var store = buffer is null ? null : HintStore.Props(buffer, folder, limits, retention, settings.SyncInterval);
         _keeper = node.System.ActorOf(
-            Props.Create(() => new HintKeeper(shared, settings, _counters, store)), HintKeeper.Name);
+            Props.Create(() => new HandoffManager(shared, settings, _counters, store)), HandoffManager.Name);
         if (settings.Enabled)
             node.Stop.Add(StopPhase.HandOver, "hints", settings.HandOverTimeout + SyncTimeout, HandOverAsync);
         return buffer;

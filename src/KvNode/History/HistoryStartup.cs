@@ -80,7 +80,7 @@ internal sealed class HistoryStartup
     /// <summary>Declares a loss that the data shows, and starts the keeper. Call it before the node serves.</summary>
     /// <param name="interval">Between two saves.</param>
     /// <exception cref="IOException">The ring cannot be saved, or would purge restored values.</exception>
-    public async Task<RunningHistory> StartAsync(RepairContext repair, IActorRef ringKeeper, TimeSpan interval)
+    public async Task<RunningHistory> StartAsync(RepairContext repair, IActorRef gossiper, TimeSpan interval)
     {
         var (system, found) = (_node.System, Found);
         // Another incarnation than the history's is a loss already.
@@ -88,15 +88,15 @@ internal sealed class HistoryStartup
             && repair.Ring.State!.Find(_address) is { IsDead: false } self && self.Incarnation == _history.Incarnation)
         {
             system.Log.Error(HistoryEvents.RolledBack, reason);
-            await ringKeeper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
+            await gossiper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
         }
 
         var begun = found.Begin(_address, _node.Time.GetUtcNow().ToUnixTimeMilliseconds());
         var witness = new Witness(begun, found.Journal, () => repair.Ring.State!, repair.Self.Ordinal, Accuse);
         var live = new LiveHistory(repair, _stores, witness, RestoreCheckOf(repair.State));
         live.CheckRestore();
-        var props = Props.Create(() => new HistoryKeeper(_node, live, ringKeeper, interval));
-        var keeper = system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryKeeper.Name);
+        var props = Props.Create(() => new HistoryRecorder(_node, live, gossiper, interval));
+        var keeper = system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);
         var running = new RunningHistory(witness, live.Refusal, keeper);
         await running.LookAsync();
         return running;
@@ -124,17 +124,17 @@ internal sealed class HistoryStartup
     private void Accuse(string reason)
     {
         _node.System.Log.Error(HistoryEvents.RolledBack, reason);
-        _node.Status.Set(HistoryKeeper.Name, new Obstacle($"this node has lost data: {reason}"));
-        _node.System.ActorSelection($"/user/{HistoryKeeper.Name}").Tell(new HistoryKeeper.Look(), ActorRefs.NoSender);
+        _node.Status.Set(HistoryRecorder.Name, new Obstacle($"this node has lost data: {reason}"));
+        _node.System.ActorSelection($"/user/{HistoryRecorder.Name}").Tell(new HistoryRecorder.Look(), ActorRefs.NoSender);
     }
 }
 
 /// <summary>What the other parts of a node need of its history.</summary>
 /// <param name="Refusal">See <see cref="RingGuard.Refusal"/>.</param>
-/// <param name="Keeper">The <see cref="HistoryKeeper"/>.</param>
+/// <param name="Keeper">The <see cref="HistoryRecorder"/>.</param>
 internal sealed record RunningHistory(
     IWitness Witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Keeper)
 {
     /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
-    public Task LookAsync() => Keeper.Ask(new HistoryKeeper.Look(IsAsked: true), Timeout.InfiniteTimeSpan);
+    public Task LookAsync() => Keeper.Ask(new HistoryRecorder.Look(IsAsked: true), Timeout.InfiniteTimeSpan);
 }

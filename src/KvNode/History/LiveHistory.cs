@@ -6,8 +6,8 @@ using KvNode.Ring;
 namespace KvNode.History;
 
 /// <summary>
-/// The history of a running node. The <see cref="HistoryKeeper"/> checks and saves it; <see cref="Refusal"/> is for any
-/// thread.
+/// The history of a running node. The <see cref="HistoryRecorder"/> checks and saves it; <see cref="Refusal"/> is for
+/// any thread.
 /// </summary>
 internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Witness witness, RestoreCheck restore)
 {

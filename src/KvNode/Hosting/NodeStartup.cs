@@ -40,33 +40,33 @@ internal static class NodeStartup
         var grace = new RingGrace(settings.Repair.Grace);
         var past = new HistoryStartup(node, storage, grace);
         var (ring, opened) = await LoadRingAsync(node, settings, storage, past, grace);
-        var (peers, shared, ringKeeper) = FollowRing(node, settings, storage, ring, grace);
+        var (peers, shared, gossiper) = FollowRing(node, settings, storage, ring, grace);
 
         // The local data.
         var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
         var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         store = store with { Marks = marks.Of };
-        ringKeeper.Tell(Describe(store.State, grace, time));
+        gossiper.Tell(Describe(store.State, grace, time));
         var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);
-        await repair.AdmitDamageAsync(store, ringKeeper);
-        var history = await past.StartAsync(repair.Context, ringKeeper, settings.Peers.HistoryInterval);
+        await repair.AdmitDamageAsync(store, gossiper);
+        var history = await past.StartAsync(repair.Context, gossiper, settings.Peers.HistoryInterval);
         var replicas =
             ReplicaStartup.Start(node, settings.Storage, store, shared.Clock, shared.Lone, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
-        peers.Serve(ringKeeper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
+        peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
         var handoff = new HintStartup(node, settings.Hints, shared);
         var hints = handoff.Start(storage.OpenHints());
         shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };
-        var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, ringKeeper, replicas, marks.IsWhole);
+        var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
         var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
         await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
         await history.LookAsync();
         await handoff.CatchUpAsync();
-        await repair.StartAsync(ringKeeper, settings.Hints.CatchUpTimeout);
+        await repair.StartAsync(gossiper, settings.Hints.CatchUpTimeout);
         var cluster = ClusterStartup.Start(
-            node, settings.Membership, AkkaLayer.For(settings), peers.Table, repair.KeeperOf);
+            node, settings.Membership, AkkaLayer.For(settings), peers.Table, repair.SchedulerOf);
 
         // Clients and operators.
         TelemetryStartup.Start(
@@ -75,7 +75,7 @@ internal static class NodeStartup
         var front = http.StartFront(coordinators);
         var listener = await http.ListenAsync(front, reporter, traffic);
         var backup = new LiveBackup(node, settings, store.Table);
-        await admin.StartCommandsAsync(settings.Pbm, repair, ringKeeper, store.Journal, cluster, backup.Take);
+        await admin.StartCommandsAsync(settings.Pbm, repair, gossiper, store.Journal, cluster, backup.Take);
         http.Announce(listener);
         return new NodeHost(node, front, coordinators, listener, shared);
     }
@@ -118,7 +118,7 @@ internal static class NodeStartup
     }
 
     /// <summary>Starts the clock, the table of the peers, and the keeper that updates it as the ring changes.</summary>
-    private static (PeerStartup Peers, Replication Shared, IActorRef RingKeeper) FollowRing(
+    private static (PeerStartup Peers, Replication Shared, IActorRef RingGossiper) FollowRing(
         NodeContext node, NodeSettings settings, INodeStorage storage, RingStartup ring, RingGrace grace)
     {
         var clock = ClockStartup.Start(
@@ -128,8 +128,8 @@ internal static class NodeStartup
             node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
         var shared = new Replication(peers.Table, clock, settings.Replication, node.Time);
         var requests = new RequestDefaults(settings.Replication.ConfiguredCopies, settings.Replication.AskAgainAfter);
-        var ringKeeper = ring.Start(
+        var gossiper = ring.Start(
             node, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
-        return (peers, shared, ringKeeper);
+        return (peers, shared, gossiper);
     }
 }

@@ -10,32 +10,32 @@ namespace KvNode.Membership;
 
 /// <summary>
 /// Puts the node into an Akka.Cluster, and runs its partition keepers. Requests wait for neither. Read
-/// <see cref="ClusterKeeper"/> and <see cref="KeeperHost"/> next.
+/// <see cref="ClusterJoiner"/> and <see cref="SchedulerHost"/> next.
 /// </summary>
 internal static class ClusterStartup
 {
-    /// <returns>The <see cref="ClusterKeeper"/>; null when the node is to be in no cluster.</returns>
+    /// <returns>The <see cref="ClusterJoiner"/>; null when the node is to be in no cluster.</returns>
     /// <param name="akka">The configuration that the node's own actor system was made from.</param>
-    /// <param name="keeperOf">A partition's keeper, which gets <see cref="WakeKeeper"/>. Called on any thread.</param>
+    /// <param name="schedulerOf">Who gets a partition's <see cref="WakeScheduler"/>. Called on any thread.</param>
     public static IActorRef? Start(
-        NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, Func<int, Props> keeperOf)
+        NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, Func<int, Props> schedulerOf)
     {
         var host = node.System.ActorOf(
-            Props.Create<KeeperHost>(peers, settings.LookInterval, keeperOf), KeeperHost.Name);
+            Props.Create<SchedulerHost>(peers, settings.LookInterval, schedulerOf), SchedulerHost.Name);
         if (!settings.Enabled)
             return null;
-        var region = new KeeperRegion(host, peers, settings.MoveAtOnce, keeperOf);
+        var region = new SchedulerRegion(host, peers, settings.MoveAtOnce, schedulerOf);
         var keeper = node.System.ActorOf(
-            Props.Create(() => new ClusterKeeper(node, settings, akka, peers, host, region))
+            Props.Create(() => new ClusterJoiner(node, settings, akka, peers, host, region))
                 // Starting an actor system blocks, and requests need the pool's threads.
                 .WithDispatcher(StorageDispatchers.Blocking),
-            ClusterKeeper.Name);
+            ClusterJoiner.Name);
         // Leave while the requests in flight drain: the peers need not hear of it first.
         node.Stop.Add(
             StopPhase.Drain, "leave-cluster", settings.LeaveTimeout,
             // A node that has ended by itself has left already, and nobody answers.
             () => Task.WhenAny(
-                keeper.Ask<Done>(ClusterKeeper.Leave.Instance, Timeout.InfiniteTimeSpan), node.Stop.Ended));
+                keeper.Ask<Done>(ClusterJoiner.Leave.Instance, Timeout.InfiniteTimeSpan), node.Stop.Ended));
         return keeper;
     }
 }

@@ -3,7 +3,7 @@ using Akka.Cluster;
 
 namespace KvNode.Membership;
 
-/// <summary>What a <see cref="ClusterKeeper"/> says when it is asked for this node's cluster.</summary>
+/// <summary>What a <see cref="ClusterJoiner"/> says when it is asked for this node's cluster.</summary>
 /// <param name="Cluster">The extension of the node's <see cref="ClusterSystem"/>; null = none is running.</param>
 /// <param name="Missing">Why the node is in no cluster; null = it is in one.</param>
 internal sealed record ClusterView(Cluster? Cluster, string? Missing) : INoSerializationVerificationNeeded

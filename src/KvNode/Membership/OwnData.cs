@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Tells the <see cref="RingKeeper"/> that the node's data is open. Before that the ring stays readable for the
+/// Tells the <see cref="RingGossiper"/> that the node's data is open. Before that the ring stays readable for the
 /// release that wrote the folder, in case the start fails.
 /// </summary>
 /// <param name="HasEntries">Whether the node has ever stored an entry.</param>

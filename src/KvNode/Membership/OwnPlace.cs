@@ -4,7 +4,7 @@ using KvNode.Ring;
 
 namespace KvNode.Membership;
 
-/// <summary>The part of the <see cref="RingKeeper"/> that acts on this node's own place in the ring.</summary>
+/// <summary>The part of the <see cref="RingGossiper"/> that acts on this node's own place in the ring.</summary>
 internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdapter log)
 {
     private readonly RingMember _self = start.Self;

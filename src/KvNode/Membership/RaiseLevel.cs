@@ -4,7 +4,7 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Asks the <see cref="RingKeeper"/> to raise the ring to a level. The answer is <see cref="LevelReached"/> once this
+/// Asks the <see cref="RingGossiper"/> to raise the ring to a level. The answer is <see cref="LevelReached"/> once this
 /// node's ring allows it, or <see cref="LevelRefused"/>.
 /// </summary>
 internal sealed record RaiseLevel(RingLevel Level) : INoSerializationVerificationNeeded;

@@ -6,7 +6,7 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Asks a <see cref="RingKeeper"/> to change the ring. The answer is <see cref="RingChanged"/> once the change is
+/// Asks a <see cref="RingGossiper"/> to change the ring. The answer is <see cref="RingChanged"/> once the change is
 /// saved, or a <see cref="Status.Failure"/>, in which case no node uses it. The nodes then move the data
 /// by themselves.
 /// </summary>

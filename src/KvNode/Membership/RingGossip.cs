@@ -6,7 +6,7 @@ using KvNode.Ring;
 
 namespace KvNode.Membership;
 
-/// <summary>The part of the <see cref="RingKeeper"/> that sends the ring, or its version, to other keepers.</summary>
+/// <summary>The part of the <see cref="RingGossiper"/> that sends the ring, or its version, to other keepers.</summary>
 /// <param name="address">This node's.</param>
 /// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
 internal sealed class RingGossip(
@@ -30,7 +30,7 @@ internal sealed class RingGossip(
     {
         var others = peers.Others;
         for (var i = 0; i < Math.Min(count, others.Length); i++)
-            KeeperOf(others[(int)((uint)_turn++ % others.Length)].Member.Address).Tell(message, keeper);
+            SchedulerOf(others[(int)((uint)_turn++ % others.Length)].Member.Address).Tell(message, keeper);
     }
 
     public void TellAll(RingMessage message) => TellNext(peers.Others.Length, message);
@@ -44,7 +44,7 @@ internal sealed class RingGossip(
         if (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
             return;
         _told[peer] = node.Time.GetTimestamp();
-        KeeperOf(peer).Tell(News(ring), keeper);
+        SchedulerOf(peer).Tell(News(ring), keeper);
     }
 
     /// <summary>Answers a node whose ring has another version.</summary>
@@ -78,5 +78,5 @@ internal sealed class RingGossip(
             Grace = grace.Own,
         };
 
-    private IActorRef KeeperOf(string peer) => node.Remoting.Resolve(peer, RingKeeper.Name);
+    private IActorRef SchedulerOf(string peer) => node.Remoting.Resolve(peer, RingGossiper.Name);
 }

@@ -117,7 +117,7 @@ internal sealed class RingInquiry(
         _ringOfOne = news;
     }
 
-    private void Ask(string name) => node.Remoting.Resolve(name, RingKeeper.Name).Tell(_question, Self);
+    private void Ask(string name) => node.Remoting.Resolve(name, RingGossiper.Name).Tell(_question, Self);
 
     private void End(RingNews? news)
     {

@@ -10,7 +10,7 @@ namespace KvNode.Membership;
 
 /// <summary>
 /// The ring that a node begins with: the one in its data folder, else that of the configuration. Read
-/// <see cref="RingKeeper"/> next.
+/// <see cref="RingGossiper"/> next.
 /// </summary>
 /// <param name="state">The ring as saved in the store.</param>
 /// <param name="address">This node's address.</param>
@@ -55,7 +55,7 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
     /// <summary>Starts the actor that maintains the ring and keeps the peer table in step with it.</summary>
     /// <param name="configured">The first members that the configuration names.</param>
     /// <param name="backoff">The pauses between attempts to save the ring.</param>
-    /// <returns>The <see cref="RingKeeper"/>.</returns>
+    /// <returns>The <see cref="RingGossiper"/>.</returns>
     public IActorRef Start(
         NodeContext node, RingSettings settings, IReadOnlyList<string> configured, PeerTable peers,
         RingGrace grace, RequestDefaults requests, Backoff backoff)
@@ -65,8 +65,8 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
         new OwnPlace(node, this, node.System.Log).Follow(State);
         var keeper =
-            Props.Create(() => new RingKeeper(node, settings, this, peers, agreement, grace, requests, backoff));
-        return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingKeeper.Name);
+            Props.Create(() => new RingGossiper(node, settings, this, peers, agreement, grace, requests, backoff));
+        return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingGossiper.Name);
     }
 
     internal static RingState? Read(IRingStore store)
@@ -99,7 +99,7 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
     private static string Names(RingState ring) => string.Join(", ", AddressesOf(ring));
 }
 
-/// <summary>The settings of this node's requests that the <see cref="RingKeeper"/> needs.</summary>
+/// <summary>The settings of this node's requests that the <see cref="RingGossiper"/> needs.</summary>
 /// <param name="Copies"><c>kv.replication.default-from</c>, as in <see cref="RingCopies"/>.</param>
 /// <param name="AskAgainAfter">The pause before asking a replica with another ring version again.</param>
 internal sealed record RequestDefaults(int Copies, TimeSpan AskAgainAfter);

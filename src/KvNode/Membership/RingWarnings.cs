@@ -6,8 +6,8 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// The part of the <see cref="RingKeeper"/> that reports what disagrees with the ring: each finding when it is new, and
-/// then as a rare reminder.
+/// The part of the <see cref="RingGossiper"/> that reports what disagrees with the ring: each finding when it is new,
+/// and then as a rare reminder.
 /// </summary>
 /// <param name="defaultFrom">This node's <c>kv.replication.default-from</c>.</param>
 internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, int defaultFrom, ILoggingAdapter log)

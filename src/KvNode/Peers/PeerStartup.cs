@@ -41,7 +41,7 @@ internal sealed class PeerStartup
     public PeerTable Table { get; }
 
     /// <summary>Opens this node's replicas to questions.</summary>
-    /// <param name="ringKeeper">Is told of nodes that work with another ring.</param>
+    /// <param name="gossiper">Is told of nodes that work with another ring.</param>
     /// <param name="partitions">Finds the actor that answers for a partition.</param>
     /// <param name="pages">Answers for ranges.</param>
     /// <param name="trees">Answers for hash trees.</param>
@@ -49,11 +49,11 @@ internal sealed class PeerStartup
     /// <param name="witness">Knows which peers have been heard.</param>
     /// <param name="refusal">See <see cref="RingGuard.Refusal"/>.</param>
     public void Serve(
-        IActorRef ringKeeper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, IActorRef journal,
+        IActorRef gossiper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, IActorRef journal,
         IWitness witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
     {
         var askers = new HeardAskers(Table, witness);
-        _links.Serve(new RingGuard(Table, ringKeeper, MustWait, ServerOf) { Refusal = refusal });
+        _links.Serve(new RingGuard(Table, gossiper, MustWait, ServerOf) { Refusal = refusal });
 
         bool MustWait(Address asker) => _clock.IsApart || askers.MustWait(asker);
 

@@ -47,7 +47,7 @@ internal sealed class FirstContact(RepairContext repair, TaskCompletionSource se
     }
 
     /// <summary>No ring has the version 0, so the node answers with its own.</summary>
-    private void AskForRing(RingMember node) => repair.Node.Remoting.Resolve(node.Address, RingKeeper.Name)
+    private void AskForRing(RingMember node) => repair.Node.Remoting.Resolve(node.Address, RingGossiper.Name)
         .Tell(new RingDigest(repair.Self.Address, 0), Self);
 
     private bool CannotTell(RingMember node, object message) => message switch

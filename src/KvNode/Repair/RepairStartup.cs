@@ -28,30 +28,30 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
     /// <summary>The <see cref="Surveyor"/>.</summary>
     public IActorRef Surveys { get; } = repair.Node.System.ActorOf(Props.Create<Surveyor>(repair), Surveyor.Name);
 
-    public Props KeeperOf(int partition) => Props.Create<PartitionKeeper>(partition, Context, Rounds);
+    public Props SchedulerOf(int partition) => Props.Create<RepairScheduler>(partition, Context, Rounds);
 
     /// <summary>
     /// Treats a state that has lost rows to damage like a lost data folder, if other nodes hold copies. Call it before
     /// the node serves.
     /// </summary>
     /// <exception cref="IOException">The ring or the state cannot be written.</exception>
-    public async Task AdmitDamageAsync(LocalReplica store, IActorRef ringKeeper)
+    public async Task AdmitDamageAsync(LocalReplica store, IActorRef gossiper)
     {
         if (store.Damage.Lost == 0 || Context.Shared.Settings.ReplicasIn(Context.Ring) == 1)
             return;
-        await ringKeeper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
+        await gossiper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
         store.ForgetLost();
     }
 
     /// <summary>Starts the background work. Call it after greeting the peers.</summary>
     /// <param name="patience">How long to wait for a refill, so that a small store is whole when it serves.</param>
-    public async Task StartAsync(IActorRef ringKeeper, TimeSpan patience)
+    public async Task StartAsync(IActorRef gossiper, TimeSpan patience)
     {
         var system = Context.Node.System;
         if (Context.Settings.Grace is { } grace && Context.State.CanPurge)
             system.ActorOf(Props.Create<TombstoneCollector>(Context, grace), TombstoneCollector.Name);
         var mover = system.ActorOf(
-            Props.Create<Mover>(Context, ringKeeper).WithDispatcher(StorageDispatchers.Background), Mover.Name);
+            Props.Create<Mover>(Context, gossiper).WithDispatcher(StorageDispatchers.Background), Mover.Name);
         var over = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var timer = Context.Node.Time.CreateTimer(
             _ => over.TrySetResult(), null, patience, Timeout.InfiniteTimeSpan);

@@ -83,7 +83,8 @@ internal sealed class NamespaceCluster : IAsyncDisposable
 
     private async Task<string?> FindWrongKeepers(IReadOnlyList<int> members)
     {
-        var placement = new KeeperPlacement(HashRing.Of(All.Select(AddressOf)), members.Select(AddressOf).ToHashSet());
+        var placement =
+            new SchedulerPlacement(HashRing.Of(All.Select(AddressOf)), members.Select(AddressOf).ToHashSet());
         foreach (var i in members)
         {
             var own = $"This node: {placement.PartitionsOf(AddressOf(i)).Count()} sharded, 0 local";

@@ -14,12 +14,12 @@ internal static class Keepers
     public static async Task<RingState> Ring(this TestNode node)
     {
         // No ring has the version 0.
-        var news = await KeeperOf(node).Ask<RingNews>(new RingDigest("a test", Ring: 0), Patience);
+        var news = await SchedulerOf(node).Ask<RingNews>(new RingDigest("a test", Ring: 0), Patience);
         return RingText.Read(news.State);
     }
 
     public static async Task<ulong> Change(this TestNode node, RingChange change) =>
-        (await KeeperOf(node).Ask<RingChanged>(change, Patience)).Version;
+        (await SchedulerOf(node).Ask<RingChanged>(change, Patience)).Version;
 
     /// <summary>Returns when all of these work with the same ring, and this is so.</summary>
     public static async Task<RingState> Agree(
@@ -31,6 +31,6 @@ internal static class Keepers
         return rings[0];
     }
 
-    private static ActorSelection KeeperOf(TestNode node) =>
-        node.Host.System.ActorSelection($"/user/{RingKeeper.Name}");
+    private static ActorSelection SchedulerOf(TestNode node) =>
+        node.Host.System.ActorSelection($"/user/{RingGossiper.Name}");
 }

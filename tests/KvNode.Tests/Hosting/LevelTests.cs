@@ -133,7 +133,7 @@ public sealed class LevelTests : IDisposable
 
     private static string Join(NodeHost member) => $"kv.ring.join=[\"{AddressOf(member)}\"]";
 
-    private static Task<object> Raise(NodeHost node) => node.System.ActorSelection($"/user/{RingKeeper.Name}")
+    private static Task<object> Raise(NodeHost node) => node.System.ActorSelection($"/user/{RingGossiper.Name}")
         .Ask(new RaiseLevel(RingLevel.Conditions), Patience);
 
     private string FormatOf(string name) => File.ReadAllText(Path.Combine(_root, name, "format"));

@@ -115,7 +115,7 @@ public sealed class ClusterStartupTests : ActorTest
     {
         protected override void OnReceive(object message)
         {
-            if (message.Equals(new WakeKeeper(partition)))
+            if (message.Equals(new WakeScheduler(partition)))
                 woken[partition] = Context.System.Name;
         }
     }

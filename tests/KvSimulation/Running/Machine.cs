@@ -151,7 +151,7 @@ internal sealed class Machine
     /// <summary>Its node changes the ring, if it serves.</summary>
     public void Change(RingChange change) => _world.After(
         TimeSpan.Zero,
-        () => Node?.System.ActorSelection($"/user/{RingKeeper.Name}").Tell(change, ActorRefs.NoSender),
+        () => Node?.System.ActorSelection($"/user/{RingGossiper.Name}").Tell(change, ActorRefs.NoSender),
         Hardware.Process);
 
     /// <summary>Does it as soon as the node serves, at once if it does.</summary>

@@ -16,7 +16,7 @@ public sealed class CoreTests
         "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
         "MoveGuards", "MoveNotes", "MovePlan", "MarkRules", "ExchangeRules", "StampMerge", "TransferRules", "Horizon",
         "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
-        "RingMove", "FormerQuorums", "HandoverTally", "KeeperPlacement", "LossRules", "Pace", "StopRules",
+        "RingMove", "FormerQuorums", "HandoverTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",

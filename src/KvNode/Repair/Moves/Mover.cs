@@ -14,7 +14,7 @@ namespace KvNode.Repair.Moves;
 /// and sheds what it no longer owns. Nobody directs a move. Whichever member first sees that all have finished a stage
 /// ends it. It blocks on the disk, so it has its own thread.
 /// </summary>
-internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : UntypedActor, IWithTimers
+internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedActor, IWithTimers
 {
     public const string Name = "mover";
 
@@ -135,7 +135,7 @@ internal sealed class Mover(RepairContext repair, IActorRef ringKeeper) : Untype
             else if (repair.Shared.Clock.IsApart)
                 transfer.Meter.Wait("this node still uses provisional versions");
             else if (TransferRules.MayEndStage(ring, repair.Self))
-                ringKeeper.Tell(new EndStage(ring.Version), Self);
+                gossiper.Tell(new EndStage(ring.Version), Self);
         }
     }
 

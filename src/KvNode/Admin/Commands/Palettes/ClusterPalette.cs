@@ -11,7 +11,7 @@ using KvNode.Ring;
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>The palette <c>cluster</c>.</summary>
-/// <param name="keeper">The <see cref="ClusterKeeper"/>: only it knows which cluster the node is in now.</param>
+/// <param name="keeper">The <see cref="ClusterJoiner"/>: only it knows which cluster the node is in now.</param>
 /// <param name="peers">Shown instead of the members while the node is in no cluster.</param>
 internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
 {
@@ -67,8 +67,8 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
 
     private async Task<Answer> CountAsync(CancellationToken end)
     {
-        var own = await keeper.Ask<KeeperCount>(new KeeperCount.Get(), Patience, end);
-        return new Answer(await ClusterKeepers.ShowAsync(await ViewAsync(end), own, Patience / 2, end));
+        var own = await keeper.Ask<SchedulerCount>(new SchedulerCount.Get(), Patience, end);
+        return new Answer(await SchedulersCommand.ShowAsync(await ViewAsync(end), own, Patience / 2, end));
     }
 
     private async Task<Answer> JoinAsync(ParseResult given, CancellationToken end)

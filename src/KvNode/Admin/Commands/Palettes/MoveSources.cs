@@ -13,7 +13,7 @@ namespace KvNode.Admin.Commands.Palettes;
 /// The calls into the node that the commands about members, moves and refills make. Failures are
 /// <see cref="CommandFailedException"/>s.
 /// </summary>
-internal sealed class MoveSources(RepairStartup repair, IActorRef ringKeeper, AdminSettings settings)
+internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, AdminSettings settings)
 {
     public RepairContext Context => repair.Context;
 
@@ -58,7 +58,7 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef ringKeeper, Ad
     {
         try
         {
-            await ringKeeper.Ask<RingChanged>(change, Patience, end);
+            await gossiper.Ask<RingChanged>(change, Patience, end);
         }
         catch (AskTimeoutException)
         {

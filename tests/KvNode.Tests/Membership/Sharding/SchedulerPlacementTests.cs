@@ -4,7 +4,7 @@ using KvNode.Ring;
 
 namespace KvNode.Tests.Membership.Sharding;
 
-public sealed class KeeperPlacementTests
+public sealed class SchedulerPlacementTests
 {
     private static readonly HashRing Three = HashRing.Of("a:1", "b:1", "c:1");
 
@@ -24,5 +24,5 @@ public sealed class KeeperPlacementTests
     [Fact]
     public void A_keeper_with_nowhere_to_go_stays() => Assert.False(On("d:1").IsMisplaced(0, "d:1"));
 
-    private static KeeperPlacement On(params string[] nodes) => new(Three, nodes.ToHashSet());
+    private static SchedulerPlacement On(params string[] nodes) => new(Three, nodes.ToHashSet());
 }

@@ -3,4 +3,4 @@ using Akka.Actor;
 namespace KvNode.Membership.Sharding;
 
 /// <summary>Tells a partition's keeper to see whether work is due. It never leaves the process.</summary>
-internal sealed record WakeKeeper(int Partition) : INoSerializationVerificationNeeded;
+internal sealed record WakeScheduler(int Partition) : INoSerializationVerificationNeeded;

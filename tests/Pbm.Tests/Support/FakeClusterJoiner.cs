@@ -4,10 +4,10 @@ using KvNode.Membership;
 
 namespace Pbm.Tests.Support;
 
-/// <summary>Says of its own system what a node's <c>ClusterKeeper</c> says of the node's place in a cluster.</summary>
-internal sealed class FakeClusterKeeper : ReceiveActor
+/// <summary>Says of its own system what a node's <c>ClusterJoiner</c> says of the node's place in a cluster.</summary>
+internal sealed class FakeClusterJoiner : ReceiveActor
 {
-    public FakeClusterKeeper()
+    public FakeClusterJoiner()
     {
         var cluster = Cluster.Get(Context.System);
         Receive<ClusterView.Get>(_ => Sender.Tell(new ClusterView(

@@ -11,7 +11,7 @@ namespace KvNode.History;
 /// stops a node whose data must not be refilled. It blocks on the disk, so it has its own thread.
 /// </summary>
 /// <param name="interval">Between two saves.</param>
-internal sealed class HistoryKeeper(NodeContext node, LiveHistory history, IActorRef ringKeeper, TimeSpan interval)
+internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IActorRef gossiper, TimeSpan interval)
     : UntypedActor, IWithTimers
 {
     public const string Name = "history";
@@ -68,7 +68,7 @@ internal sealed class HistoryKeeper(NodeContext node, LiveHistory history, IActo
     {
         try
         {
-            await ringKeeper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
+            await gossiper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidOperationException)
         {

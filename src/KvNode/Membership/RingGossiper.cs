@@ -14,7 +14,7 @@ namespace KvNode.Membership;
 /// and merges what it hears. A new state is saved before the node uses or shares it. The ring never depends on which
 /// nodes are reachable.
 /// </summary>
-internal sealed class RingKeeper(
+internal sealed class RingGossiper(
     NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
     RingGrace grace, RequestDefaults requests, Backoff backoff) : UntypedActor
 {

@@ -12,7 +12,7 @@ using KvNode.Tests.Ring;
 namespace KvNode.Tests.Membership;
 
 /// <summary>The keeper of <c>a:1</c> in a ring of three; the test plays the others.</summary>
-public sealed class RingKeeperTests : ActorTest
+public sealed class RingGossiperTests : ActorTest
 {
     private static readonly RingState First = RingState.Of("a:1", "b:1", "c:1");
 
@@ -23,7 +23,7 @@ public sealed class RingKeeperTests : ActorTest
     private readonly TestProbe _b;
     private readonly TestProbe _c;
 
-    public RingKeeperTests()
+    public RingGossiperTests()
         : base(TestConfig.Local)
     {
         (_b, _c) = (CreateTestProbe(), CreateTestProbe());

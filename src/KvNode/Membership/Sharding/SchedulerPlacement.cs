@@ -5,7 +5,7 @@ namespace KvNode.Membership.Sharding;
 
 /// <summary>Where keepers belong: each on the first reachable node of its partition's preference list.</summary>
 /// <param name="Reachable">Ring addresses.</param>
-internal sealed record KeeperPlacement(HashRing Ring, IReadOnlySet<string> Reachable)
+internal sealed record SchedulerPlacement(HashRing Ring, IReadOnlySet<string> Reachable)
 {
     /// <summary>Null when no node of the list is reachable.</summary>
     public string? NodeOf(int partition)

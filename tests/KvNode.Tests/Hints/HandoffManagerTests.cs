@@ -10,7 +10,7 @@ using KvNode.Tests.Requests;
 namespace KvNode.Tests.Hints;
 
 /// <summary>The keeper with its store on real files, and a probe in place of the peer's replicas.</summary>
-public sealed class HintKeeperTests : ActorTest
+public sealed class HandoffManagerTests : ActorTest
 {
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -22,7 +22,7 @@ public sealed class HintKeeperTests : ActorTest
     private readonly Peer _peer;
     private readonly TestProbe _replica;
 
-    public HintKeeperTests()
+    public HandoffManagerTests()
         : base(TestConfig.Local)
     {
         _stage = new Stage(this);
@@ -167,7 +167,7 @@ public sealed class HintKeeperTests : ActorTest
         var retention = new HintRetention(settings.Window, TimeProvider.System, (_, _) => true);
         var store = HintStore.Props(_buffer, new HintFolder(_folder), limits, retention, settings.SyncInterval);
         var shared = _stage.Shared with { Settings = _stage.Shared.Settings with { Deadline = patience ?? Patience } };
-        return Sys.ActorOf(Props.Create(() => new HintKeeper(shared, settings, _counters, isOn ? store : null)));
+        return Sys.ActorOf(Props.Create(() => new HandoffManager(shared, settings, _counters, isOn ? store : null)));
     }
 
     private void Leave(params int[] numbers)

@@ -8,13 +8,13 @@ namespace KvNode.Repair.Rounds;
 /// may run while links are cut, and one may move at any time, so all that matters is in the node's marks.
 /// </summary>
 /// <param name="repairer">The node's <see cref="Repairer"/>.</param>
-internal sealed class PartitionKeeper(int partition, RepairContext repair, IActorRef repairer) : UntypedActor
+internal sealed class RepairScheduler(int partition, RepairContext repair, IActorRef repairer) : UntypedActor
 {
     private long? _askedAt;
 
     protected override void OnReceive(object message)
     {
-        if (message is not WakeKeeper)
+        if (message is not WakeScheduler)
         {
             Unhandled(message);
         }

@@ -7,8 +7,8 @@ using KvNode.Peers;
 
 namespace KvNode.Membership.Sharding;
 
-/// <summary>Has the shard coordinator follow the <see cref="KeeperPlacement"/>.</summary>
-internal sealed class KeeperAllocation(Cluster cluster, PeerTable peers, int moveAtOnce) : IShardAllocationStrategy
+/// <summary>Has the shard coordinator follow the <see cref="SchedulerPlacement"/>.</summary>
+internal sealed class SchedulerAllocation(Cluster cluster, PeerTable peers, int moveAtOnce) : IShardAllocationStrategy
 {
     public Task<IActorRef> AllocateShard(
         IActorRef requester, string shardId,
@@ -19,7 +19,7 @@ internal sealed class KeeperAllocation(Cluster cluster, PeerTable peers, int mov
         return Decide(any, () =>
         {
             var regions = ReachableByNode(currentShardAllocations.Keys);
-            return PlacementOn(regions).NodeOf(KeeperIds.PartitionOf(shardId)) is { } node ? regions[node] : any;
+            return PlacementOn(regions).NodeOf(SchedulerIds.PartitionOf(shardId)) is { } node ? regions[node] : any;
         });
     }
 
@@ -34,11 +34,11 @@ internal sealed class KeeperAllocation(Cluster cluster, PeerTable peers, int mov
         var regions = ReachableByNode(currentShardAllocations.Keys);
         var placement = PlacementOn(regions);
         var misplaced = regions.SelectMany(region => currentShardAllocations[region.Value]
-            .Where(shard => placement.IsMisplaced(KeeperIds.PartitionOf(shard), region.Key)));
+            .Where(shard => placement.IsMisplaced(SchedulerIds.PartitionOf(shard), region.Key)));
         return [.. misplaced.Except(rebalanceInProgress).Take(moveAtOnce - rebalanceInProgress.Count)];
     });
 
-    private KeeperPlacement PlacementOn(Dictionary<string, IActorRef> regions) =>
+    private SchedulerPlacement PlacementOn(Dictionary<string, IActorRef> regions) =>
         new(peers.Ring, regions.Keys.ToHashSet());
 
     private Dictionary<string, IActorRef> ReachableByNode(IEnumerable<IActorRef> regions)

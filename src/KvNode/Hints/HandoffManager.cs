@@ -13,7 +13,7 @@ namespace KvNode.Hints;
 /// each reachable peer that has some. A starting peer asks for its hints, and is told when it has them all.
 /// </summary>
 /// <param name="store">Makes the <see cref="HintStore"/>. Null = this node keeps no hints.</param>
-internal sealed class HintKeeper(Replication shared, HintSettings settings, HintCounters counters, Props? store)
+internal sealed class HandoffManager(Replication shared, HintSettings settings, HintCounters counters, Props? store)
     : UntypedActor
 {
     public const string Name = "hints";

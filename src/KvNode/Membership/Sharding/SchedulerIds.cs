@@ -4,7 +4,7 @@ using Akka.Cluster.Sharding;
 namespace KvNode.Membership.Sharding;
 
 /// <summary>Each partition is a shard with one entity, and its number is the id of both.</summary>
-internal sealed class KeeperIds : IMessageExtractor
+internal sealed class SchedulerIds : IMessageExtractor
 {
     public static string Of(int partition) => partition.ToString(CultureInfo.InvariantCulture);
 

@@ -16,10 +16,10 @@ namespace KvNode.Membership;
 /// waits for it. It finds the others through the ring, so no seed nodes are configured.
 /// </summary>
 /// <param name="akka">The configuration that the node's own actor system was made from.</param>
-/// <param name="keepers">The <see cref="KeeperHost"/>.</param>
-internal sealed class ClusterKeeper(
+/// <param name="keepers">The <see cref="SchedulerHost"/>.</param>
+internal sealed class ClusterJoiner(
     NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, IActorRef keepers,
-    KeeperRegion region) : UntypedActor, IWithTimers
+    SchedulerRegion region) : UntypedActor, IWithTimers
 {
     public const string Name = "cluster";
 
@@ -76,7 +76,7 @@ internal sealed class ClusterKeeper(
             case RegionStarted started:
                 Use(started);
                 break;
-            case KeeperCount.Get:
+            case SchedulerCount.Get:
                 keepers.Forward(message);
                 break;
             case ClusterView.Get:
@@ -140,7 +140,7 @@ internal sealed class ClusterKeeper(
         if (started.System.IsEnding)
             return;
         started.System.Region = started.Region;
-        keepers.Tell(new KeeperHost.RegionChanged(started.Region), Self);
+        keepers.Tell(new SchedulerHost.RegionChanged(started.Region), Self);
         if (started.Failure is { } failure)
             _log.Error(failure, ClusterEvents.KeepersNotPlaced, failure.Message);
     }
@@ -173,7 +173,7 @@ internal sealed class ClusterKeeper(
     private void Ended()
     {
         _system = null;
-        keepers.Tell(new KeeperHost.RegionChanged(null), Self);
+        keepers.Tell(new SchedulerHost.RegionChanged(null), Self);
         _leaver?.Tell(Done.Instance, Self);
         if (WantsCluster)
             _log.Info(ClusterEvents.ClusterRenewed);

@@ -8,11 +8,11 @@ using KvNode.Membership.Sharding;
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>The command <c>cluster keepers</c>.</summary>
-internal static class ClusterKeepers
+internal static class SchedulersCommand
 {
     /// <param name="patience">For the answers of the other members.</param>
     public static async Task<string> ShowAsync(
-        ClusterView view, KeeperCount own, TimeSpan patience, CancellationToken end)
+        ClusterView view, SchedulerCount own, TimeSpan patience, CancellationToken end)
     {
         var others = (view.Missing, own.Region) switch
         {

@@ -7,9 +7,9 @@ namespace KvNode.Membership.Sharding;
 /// <summary>
 /// Wakes the keepers of the partitions whose first reachable node is this one. Where sharding has not placed a keeper
 /// here, it asks for one and runs a local keeper meanwhile: sharding stands still while a cluster forms or a member is
-/// unreachable. Read <see cref="KeeperRegion"/> next.
+/// unreachable. Read <see cref="SchedulerRegion"/> next.
 /// </summary>
-internal sealed class KeeperHost(PeerTable peers, TimeSpan interval, Func<int, Props> keeperOf)
+internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int, Props> schedulerOf)
     : UntypedActor, IWithTimers
 {
     public const string Name = "keepers";
@@ -41,8 +41,8 @@ internal sealed class KeeperHost(PeerTable peers, TimeSpan interval, Func<int, P
                 if (stopped.Keeper.Equals(_sharded.GetValueOrDefault(stopped.Partition)))
                     _sharded.Remove(stopped.Partition);
                 break;
-            case KeeperCount.Get:
-                Sender.Tell(new KeeperCount(_sharded.Count, _local.Count, _region), Self);
+            case SchedulerCount.Get:
+                Sender.Tell(new SchedulerCount(_sharded.Count, _local.Count, _region), Self);
                 break;
             default:
                 Unhandled(message);
@@ -53,20 +53,20 @@ internal sealed class KeeperHost(PeerTable peers, TimeSpan interval, Func<int, P
     private void Wake()
     {
         var reachable = peers.Others.Where(peer => peer.State != HealthState.Open).Append(peers.Self);
-        var own = new KeeperPlacement(peers.Ring, reachable.Select(peer => peer.Member.Address).ToHashSet())
+        var own = new SchedulerPlacement(peers.Ring, reachable.Select(peer => peer.Member.Address).ToHashSet())
             .PartitionsOf(peers.Self.Member.Address).ToList();
         _local.Keys.Except(own).ToList().ForEach(StopLocal);
         foreach (var partition in own.Where(partition => !_sharded.ContainsKey(partition)))
         {
             // The number keeps the name apart from that of a keeper that is still stopping.
             if (!_local.ContainsKey(partition))
-                _local[partition] = Context.ActorOf(keeperOf(partition), $"keeper-{partition}-{_started++}");
+                _local[partition] = Context.ActorOf(schedulerOf(partition), $"keeper-{partition}-{_started++}");
             if (_region is not null)
-                KeeperRegion.Request(_region, partition);
+                SchedulerRegion.Request(_region, partition);
         }
 
         foreach (var partition in own)
-            (_sharded.GetValueOrDefault(partition) ?? _local[partition]).Tell(new WakeKeeper(partition), Self);
+            (_sharded.GetValueOrDefault(partition) ?? _local[partition]).Tell(new WakeScheduler(partition), Self);
     }
 
     private void StopLocal(int partition)
