@@ -7,7 +7,7 @@ namespace KvMessages.Wire;
 /// <summary>Encodes and checks the fields that several messages of a repair have.</summary>
 internal static class RepairFields
 {
-    private const int NumbersPerMark = 3;
+    private const int NumbersPerWatermark = 3;
 
     /// <summary>The number of a partition or a bucket.</summary>
     public static byte Number(long number) => number is >= 0 and <= byte.MaxValue
@@ -34,7 +34,7 @@ internal static class RepairFields
     public static List<long> WriteMarks(IReadOnlyList<RepairMark> marks, int count)
     {
         CheckLength("marks", marks.Count, count);
-        var numbers = new List<long>(NumbersPerMark * count);
+        var numbers = new List<long>(NumbersPerWatermark * count);
         var last = default(RepairMark);
         foreach (var mark in marks)
         {
@@ -49,15 +49,15 @@ internal static class RepairFields
 
     public static RepairMark[] ReadMarks(IReadOnlyList<long> numbers, int count)
     {
-        CheckLength("marks", numbers.Count, NumbersPerMark * count);
+        CheckLength("marks", numbers.Count, NumbersPerWatermark * count);
         var marks = new RepairMark[count];
         var last = default(RepairMark);
         for (var i = 0; i < count; i++)
         {
             marks[i] = last = new RepairMark(
-                last.RepairedAt + numbers[NumbersPerMark * i],
-                new Version(last.Floor.Value + (ulong)numbers[NumbersPerMark * i + 1]),
-                new Version(last.Settled.Value + (ulong)numbers[NumbersPerMark * i + 2]));
+                last.RepairedAt + numbers[NumbersPerWatermark * i],
+                new Version(last.Floor.Value + (ulong)numbers[NumbersPerWatermark * i + 1]),
+                new Version(last.Settled.Value + (ulong)numbers[NumbersPerWatermark * i + 2]));
         }
 
         return marks;

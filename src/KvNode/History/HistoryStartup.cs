@@ -84,7 +84,7 @@ internal sealed class HistoryStartup
     {
         var (system, found) = (_node.System, Found);
         // Another incarnation than the history's is a loss already.
-        if ((found.WhyLost ?? WhyMarksLost(repair)) is { } reason
+        if ((found.WhyLost ?? WhyWatermarksLost(repair)) is { } reason
             && repair.Ring.State!.Find(_address) is { IsDead: false } self && self.Incarnation == _history.Incarnation)
         {
             system.Log.Error(HistoryEvents.RolledBack, reason);
@@ -106,7 +106,7 @@ internal sealed class HistoryStartup
     /// A replica without its marks would let deleted values back in, and vouch for them. A refill brings the marks of
     /// the other replicas.
     /// </summary>
-    private string? WhyMarksLost(RepairContext repair) =>
+    private string? WhyWatermarksLost(RepairContext repair) =>
         LiveHistory.FloorOf(repair) < _history.Floor && repair.Shared.Settings.ReplicasIn(repair.Ring) > 1
             ? "its file 'repairs' was deleted, or is an older copy"
             : null;

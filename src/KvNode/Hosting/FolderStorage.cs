@@ -3,7 +3,7 @@ using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Hints;
 using KvNode.History;
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -65,7 +65,7 @@ internal sealed class FolderStorage : INodeStorage
 
     public IRingStore OpenRing() => new FolderRing(_folder, SchemaLock);
 
-    public IMarkStore OpenMarks() => new MarkFile(_folder.Files.Repairs);
+    public IMarkStore OpenMarks() => new WatermarkFile(_folder.Files.Repairs);
 
     public IEntryTable OpenTable()
     {

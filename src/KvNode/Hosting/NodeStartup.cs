@@ -12,7 +12,7 @@ using KvNode.Peers;
 using KvNode.Ranges;
 using KvNode.Remoting;
 using KvNode.Repair;
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 using KvNode.Replica;
 using KvNode.Requests;
 using KvNode.Ring;
@@ -44,7 +44,7 @@ internal static class NodeStartup
 
         // The local data.
         var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
-        var marks = new RepairMarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
+        var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         store = store with { Marks = marks.Of };
         gossiper.Tell(Describe(store.State, grace, time));
         var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);

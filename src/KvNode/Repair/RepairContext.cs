@@ -1,5 +1,5 @@
 using KvNode.Lifecycle;
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 using KvNode.Requests;
 using KvNode.Ring;
 using KvNode.Storage;
@@ -8,7 +8,7 @@ namespace KvNode.Repair;
 
 /// <summary>What the repairs, refills and moves of a node share.</summary>
 internal sealed record RepairContext(
-    NodeContext Node, RepairSettings Settings, Replication Shared, IEntryState State, RepairMarks Marks)
+    NodeContext Node, RepairSettings Settings, Replication Shared, IEntryState State, GcWatermarks Marks)
 {
     public RepairStatus Status { get; } = new();
 

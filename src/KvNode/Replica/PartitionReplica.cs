@@ -141,7 +141,7 @@ internal sealed class PartitionReplica : UntypedActor
         return request switch
         {
             RepairReplica => _store.TryFindUndamaged(request.Key, out held) || isDamaged,
-            WriteReplica { Entry: var entry } when !MarkRules.Concern(mark, entry.Version) =>
+            WriteReplica { Entry: var entry } when !WatermarkRules.Concern(mark, entry.Version) =>
                 _state.IsNewest(entry) || _store.State.TryFind(request.Key, entry.Version, out held),
             _ => _store.State.TryFind(request.Key, Version.None, out held),
         };

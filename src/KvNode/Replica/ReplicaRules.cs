@@ -100,7 +100,7 @@ internal sealed class ReplicaRules(ReplicaState state)
     private static Superseded Outbid(Version limit) => new(limit, MayHaveBeenShown: true) { IsPromised = true };
 
     private static ReplicaReply? ByMark(ReplicaRequest request, Entry entry, StoredKey stored) =>
-        MarkRules.Judge(stored.Mark, request, entry.Version, stored.Entry);
+        WatermarkRules.Judge(stored.Mark, request, entry.Version, stored.Entry);
 
     private ReplicaStep Store(ReplicaRequest request, Entry entry, bool isWriteBack, StoredKey stored)
     {

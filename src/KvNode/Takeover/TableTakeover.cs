@@ -42,7 +42,7 @@ internal sealed class TableTakeover(ActorSystem system, IEntryTable table, Stora
             writer.Mark(marks);
             writer.Sync();
             system.Log.Info(TakeoverEvents.JournalsTakenOver, table.Place, former.Entries);
-            return new MarkedTable(table, marks);
+            return new CheckpointedTable(table, marks);
         }
         finally
         {

@@ -29,7 +29,7 @@ internal static class RepairMutants
             "emptied-node-counts",
             "A node that has lost its data counts in quorums before it is refilled",
             new Edit(
-                "src/KvNode/Repair/Marks/RepairMarks.cs",
+                "src/KvNode/Repair/Watermarks/GcWatermarks.cs",
                 "when !IsWhole(ring, request.Key.Partition)",
                 "when ring is null"))
         {
@@ -65,7 +65,7 @@ internal static class RepairMutants
             "old-hint-brings-deleted-back",
             "A replica takes a hint below its floor",
             new Edit(
-                "src/KvNode/Replica/MarkRules.cs",
+                "src/KvNode/Replica/WatermarkRules.cs",
                 "_ => version < mark.Floor ?",
                 "_ => request.Ring != 0 && version < mark.Floor ?"))
         {

@@ -5,7 +5,7 @@ using KvMessages.Admin;
 using KvMessages.Replica;
 using KvNode.Admin;
 using KvNode.Repair;
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 using KvNode.Settings;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Requests;
@@ -114,7 +114,7 @@ public sealed class ReporterTests : ActorTest
     private IActorRef Start(AdminSettings settings)
     {
         var node = TestNode.In(Sys, new FakeRemoting(address => _reporters[address].Ref));
-        var (state, marks) = (new MemoryState(), new RepairMarks(store: null, 0, _stage.Peers.Self.Member));
+        var (state, marks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
         var repair = new RepairContext(node, new RepairSettings(), _stage.Shared, state, marks);
         var self = new NodeDescription(repair, TestStore.Of(state), hints: null);
         return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Shared, self)));

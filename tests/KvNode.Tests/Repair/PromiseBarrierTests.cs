@@ -3,7 +3,7 @@ using KvMessages;
 using KvMessages.Repair;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 using KvNode.Repair.Moves;
 using KvNode.Replica;
 using KvNode.Ring;
@@ -80,7 +80,7 @@ public sealed class PromiseBarrierTests : ActorTest
 
     private RepairContext ContextOf(IEntryState state) => new(
         TestNode.In(Sys), new RepairSettings(), _stage.Shared, state,
-        new RepairMarks(store: null, 0, _stage.Peers.Self.Member));
+        new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
 
     private Task<Survey> Survey(TransferStage stage) => PromiseBarrier.SurveyAsync(
         new Caller(ContextOf(new MemoryState()), _stage.Shared.Ring), stage, _stage.Shared.Ring.Members, Partitions);

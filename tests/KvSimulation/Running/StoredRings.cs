@@ -1,4 +1,4 @@
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 using KvNode.Ring;
 using KvSimulation.Storage;
 
@@ -46,6 +46,6 @@ internal sealed class StoredRings(IReadOnlyList<Machine> machines)
         && Of(machine)?.Find(machine.Address)?.Incarnation == node.Incarnation
         && (!node.HasLostData || MarksOf(machine, ring).Refilled.All(loss => loss == node.Incarnation));
 
-    private static MarkSheet MarksOf(Machine machine, RingState ring) =>
-        MarkSheet.Read(new SimulatedMarks(machine.Hardware.Disk).Value, ring.Id);
+    private static WatermarkSheet MarksOf(Machine machine, RingState ring) =>
+        WatermarkSheet.Read(new SimulatedMarks(machine.Hardware.Disk).Value, ring.Id);
 }

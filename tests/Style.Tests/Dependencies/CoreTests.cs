@@ -14,8 +14,8 @@ public sealed class CoreTests
     [
         "BoundedPlacement", "Entry", "HashRing", "Key", "LatencyEstimate", "PreferenceList", "Quorum", "ReadQuorum",
         "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
-        "MoveGuards", "MoveNotes", "MovePlan", "MarkRules", "ExchangeRules", "StampMerge", "TransferRules", "Horizon",
-        "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
+        "MoveGuards", "MoveNotes", "MovePlan", "WatermarkRules", "ExchangeRules", "StampMerge", "TransferRules",
+        "Horizon", "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
         "RingMove", "FormerQuorums", "HandoverTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause",

@@ -31,7 +31,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
     }
 
     /// <summary>Asks all nodes at once, so that one that hangs delays nothing.</summary>
-    public async Task<RingMark> IdentifyAsync()
+    public async Task<RingFingerprint> IdentifyAsync()
     {
         using var answered = new CancellationTokenSource();
         var identities = await Task.WhenAll(options.Nodes.Select(async node =>
@@ -52,7 +52,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
 
     private async Task<string?> IdentityOfAsync(Uri node, CancellationToken cancellation)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Get, $"{RingMark.Show(node)}/v0/cluster");
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"{RingFingerprint.Show(node)}/v0/cluster");
         if (options.ApiKey is { Length: > 0 } key)
             request.Headers.Authorization = new("Bearer", key);
         try
@@ -73,7 +73,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
     /// <summary>The URL comes from a state file, so it gets no API key.</summary>
     private async Task<string?> SilenceOfAsync(Uri node)
     {
-        var url = RingMark.Show(node);
+        var url = RingFingerprint.Show(node);
         try
         {
             using var answer = await _http.GetAsync($"{url}/health/live");

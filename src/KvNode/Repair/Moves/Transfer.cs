@@ -1,6 +1,6 @@
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
@@ -174,7 +174,7 @@ internal sealed class Transfer(
     /// A new copy turns old hints away from the start. One that is shed vouches for nothing, nor does one that is
     /// refilled: its marks may be from another history, and its rows from before the last shedding.
     /// </summary>
-    private MarkSheet Before(MarkSheet sheet, Job job)
+    private WatermarkSheet Before(WatermarkSheet sheet, Job job)
     {
         if (IsRefill)
             sheet = sheet with { ShedAt = 0 };
@@ -185,7 +185,7 @@ internal sealed class Transfer(
             : sheet;
     }
 
-    private MarkSheet After(MarkSheet sheet, Job job)
+    private WatermarkSheet After(WatermarkSheet sheet, Job job)
     {
         var (partition, parties, _) = job;
         if (parties.Any(party => party.Node == repair.Self && party.IsOwner))

@@ -14,7 +14,8 @@ namespace KvNode.Storage.Buffered;
 /// <param name="table">Used only for reading.</param>
 /// <param name="limit">The size limit of the buffers, in bytes.</param>
 internal sealed class BufferedState(
-    IEntryTable table, long limit, FlushMarks marks, TableFlush flush, RowCache rows, RowLoaders loaders) : IEntryState
+    IEntryTable table, long limit, FlushCheckpoints marks, TableFlush flush, RowCache rows, RowLoaders loaders)
+    : IEntryState
 {
     private readonly string _journal = $"journal-{table.Id}";
 

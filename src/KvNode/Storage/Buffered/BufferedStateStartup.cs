@@ -17,7 +17,7 @@ internal static class BufferedStateStartup
         ActorSystem system, IEntryTable table, KnownDamage damage, StorageSettings settings, Action syncJournal,
         CancellationToken stopping = default)
     {
-        var (marks, guarded) = (new FlushMarks(table), new GuardedTable(table, damage));
+        var (marks, guarded) = (new FlushCheckpoints(table), new GuardedTable(table, damage));
         return new BufferedState(
             guarded,
             settings.MemtableSize,

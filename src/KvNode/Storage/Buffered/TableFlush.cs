@@ -7,7 +7,8 @@ namespace KvNode.Storage.Buffered;
 /// is written once. Repeating a flush is safe.
 /// </summary>
 /// <param name="syncJournal">See <see cref="INodeStorage.SyncJournal"/>.</param>
-internal sealed class TableFlush(IEntryTable table, FlushMarks marks, StorageSettings settings, Action syncJournal)
+internal sealed class TableFlush(
+    IEntryTable table, FlushCheckpoints marks, StorageSettings settings, Action syncJournal)
 {
     /// <exception cref="EntryTableException">Any subset of the entries may have been written.</exception>
     public void Run(EntryBuffer buffer)

@@ -17,7 +17,7 @@ internal static class TestState
         IEntryTable table, IActorRef? loader = null, Action? syncJournal = null, long cache = 1 << 20,
         EntryCache? entries = null)
     {
-        var marks = new FlushMarks(table);
+        var marks = new FlushCheckpoints(table);
         return new BufferedState(
             table,
             Settings.MemtableSize,

@@ -35,7 +35,7 @@ internal sealed class StateHistory : IDisposable
         using (var writer = _table.OpenWriter())
         {
             Entry[] rows = [.. Keys.Order().Where(_ => _chance.Next(2) == 0).Select(NextEntry)];
-            writer.Mark(new FlushMarks(_table).Raised(rows));
+            writer.Mark(new FlushCheckpoints(_table).Raised(rows));
             writer.Merge(rows);
             writer.Sync();
         }
@@ -85,7 +85,7 @@ internal sealed class StateHistory : IDisposable
     {
         using (_table)
             _table = _open();
-        var marks = new FlushMarks(_table);
+        var marks = new FlushCheckpoints(_table);
         var flush = new TableFlush(_table, marks, Samples.Settings with { FlushBatch = 16 }, () => { });
         _cache = new RowCache(limit: 1 << 20);
         _state = _table is IDirectTable direct

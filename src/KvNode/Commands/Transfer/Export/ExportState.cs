@@ -8,7 +8,7 @@ internal sealed record ExportState(string Prefix, FileFormat Format)
 {
     /// <summary>Without nodes for a pipe, which is never resumed.</summary>
     [JsonRequired]
-    public RingMark Ring { get; init; } = new([]);
+    public RingFingerprint Ring { get; init; } = new([]);
 
     /// <summary>The last key that was written; null before the first.</summary>
     public string? After { get; init; }

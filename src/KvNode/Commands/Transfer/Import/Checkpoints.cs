@@ -67,14 +67,14 @@ internal sealed class Checkpoints(
     }
 
     /// <summary>The point after the records that were added so far.</summary>
-    public ImportMark Mark()
+    public ImportPosition Mark()
     {
         HashPending();
         return new(_records, Convert.ToHexString(_hash.GetCurrentHash()));
     }
 
     /// <summary>The ring has acknowledged everything before the mark.</summary>
-    public void Reach(ImportMark mark)
+    public void Reach(ImportPosition mark)
     {
         if (_state is not { } before)
             return;
@@ -115,7 +115,7 @@ internal sealed class Checkpoints(
     }
 
     /// <summary>A node that answers has worked off what it held, and one that has stopped has lost it.</summary>
-    private async Task CheckNodesAsync(RingMark earlier)
+    private async Task CheckNodesAsync(RingFingerprint earlier)
     {
         if (await probe.FindSilentAsync(earlier.Nodes) is [_, ..] silent)
         {
@@ -127,7 +127,7 @@ internal sealed class Checkpoints(
         }
     }
 
-    private void PassOver(IEnumerator<Item> items, ImportMark done)
+    private void PassOver(IEnumerator<Item> items, ImportPosition done)
     {
         while (_records < done.Records && items.MoveNext())
             Add(items.Current);

@@ -9,7 +9,7 @@ internal sealed class Importer(
 {
     private const int Window = 3;
 
-    private readonly Queue<(ImportBatch Batch, Task Writing, ImportMark Mark)> _running = new();
+    private readonly Queue<(ImportBatch Batch, Task Writing, ImportPosition Mark)> _running = new();
     private readonly Tally _tally = new();
     private readonly HashSet<string> _inDoubt = new(StringComparer.Ordinal);
     private bool _hasBegun;

@@ -5,7 +5,7 @@ using KvMessages.Replica;
 namespace KvNode.Replica;
 
 /// <summary>Keeps a late message from bringing back an entry whose tombstone may have been dropped.</summary>
-internal static class MarkRules
+internal static class WatermarkRules
 {
     /// <summary>Whether a rule may apply to this version, so that <see cref="Judge"/> needs the held entry.</summary>
     public static bool Concern(RepairMark mark, Version version) => version < mark.Floor || version < mark.Settled;

@@ -3,11 +3,11 @@ using KvMessages;
 namespace KvNode.Storage.Buffered;
 
 /// <summary>Caches the table's marks. A flush raises their ceilings; lookups read them from any thread.</summary>
-internal sealed class FlushMarks
+internal sealed class FlushCheckpoints
 {
     private readonly FlushMark[] _marks = new FlushMark[Key.Partitions];
 
-    public FlushMarks(IEntryTable table)
+    public FlushCheckpoints(IEntryTable table)
     {
         for (var partition = 0; partition < _marks.Length; partition++)
             _marks[partition] = new FlushMark(partition, FlushMark.TakenOver, Version.None);

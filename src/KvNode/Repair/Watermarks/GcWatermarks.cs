@@ -4,19 +4,19 @@ using KvMessages.Replica;
 using KvNode.Ring;
 using KvNode.Storage;
 
-namespace KvNode.Repair.Marks;
+namespace KvNode.Repair.Watermarks;
 
-/// <summary>This node's <see cref="MarkSheet"/>. A change counts once it is saved. Thread-safe.</summary>
+/// <summary>This node's <see cref="WatermarkSheet"/>. A change counts once it is saved. Thread-safe.</summary>
 /// <param name="store">Null = the marks last only for this run.</param>
-internal sealed class RepairMarks(IMarkStore? store, ulong ringId, RingMember self)
+internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember self)
 {
     private static readonly ReplicaFailed Refilling = new("has lost its data, and is being refilled");
     private static readonly ReplicaFailed Dead = new("was declared dead");
 
     private readonly Lock _saving = new();
-    private volatile MarkSheet _sheet = MarkSheet.Read(store?.Load(), ringId);
+    private volatile WatermarkSheet _sheet = WatermarkSheet.Read(store?.Load(), ringId);
 
-    public MarkSheet Sheet => _sheet;
+    public WatermarkSheet Sheet => _sheet;
 
     /// <summary>Without a store there is no floor, since the node would forget its promise.</summary>
     public RepairMark Of(int partition) => _sheet.Marks[partition] is var mark && store is null
@@ -42,7 +42,7 @@ internal sealed class RepairMarks(IMarkStore? store, ulong ringId, RingMember se
 
     /// <summary>Blocks until the change is on the disk.</summary>
     /// <exception cref="IOException">Nothing has changed.</exception>
-    public void Change(Func<MarkSheet, MarkSheet> change)
+    public void Change(Func<WatermarkSheet, WatermarkSheet> change)
     {
         lock (_saving)
         {

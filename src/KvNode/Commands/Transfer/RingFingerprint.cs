@@ -4,12 +4,12 @@ namespace KvNode.Commands.Transfer;
 
 /// <summary>What a transfer knows of its ring, so that it is not resumed with another one.</summary>
 /// <param name="Identity">Null if no node has told it.</param>
-internal sealed record RingMark(IReadOnlyList<Uri> Nodes, string? Identity = null)
+internal sealed record RingFingerprint(IReadOnlyList<Uri> Nodes, string? Identity = null)
 {
     /// <summary>Identities decide if both are known. Otherwise one shared URL has to do.</summary>
     /// <returns>The mark to keep from now on.</returns>
     /// <exception cref="CommandFailure">This is, or may be, another ring.</exception>
-    public RingMark Continue(RingMark earlier)
+    public RingFingerprint Continue(RingFingerprint earlier)
     {
         var urls = string.Join(',', earlier.Nodes.Select(Show));
         if (Identity is not null && earlier.Identity is not null)

@@ -1,21 +1,21 @@
 using KvMessages.Repair;
-using KvNode.Repair.Marks;
+using KvNode.Repair.Watermarks;
 
 namespace KvNode.Tests.Repair;
 
-public sealed class MarkSheetTests
+public sealed class WatermarkSheetTests
 {
     private static readonly RepairMark Mark = new(5, new Version(ulong.MaxValue), new Version(3));
 
-    private readonly MarkSheet _sheet = MarkSheet.Read(null, ring: 7).Raise(255, Mark) with { ShedAt = 4 };
+    private readonly WatermarkSheet _sheet = WatermarkSheet.Read(null, ring: 7).Raise(255, Mark) with { ShedAt = 4 };
 
     [Fact]
     public void A_sheet_is_read_as_it_was_written_but_not_in_another_ring()
     {
-        var read = MarkSheet.Read(_sheet.ToString(), ring: 7);
+        var read = WatermarkSheet.Read(_sheet.ToString(), ring: 7);
 
         Assert.Equal((4, Mark), (read.ShedAt, read.Marks[255]));
-        Assert.Equal(default, MarkSheet.Read(_sheet.ToString(), ring: 8).Marks[255]);
+        Assert.Equal(default, WatermarkSheet.Read(_sheet.ToString(), ring: 8).Marks[255]);
     }
 
     [Fact]
@@ -25,5 +25,5 @@ public sealed class MarkSheetTests
     [InlineData("0 0 0 0\n")]
     [InlineData("more\n")]
     public void What_a_later_release_adds_is_refused(string more) =>
-        Assert.Throws<IOException>(() => MarkSheet.Read(_sheet + more, ring: 7));
+        Assert.Throws<IOException>(() => WatermarkSheet.Read(_sheet + more, ring: 7));
 }

@@ -3,7 +3,7 @@ using KvNode.Commands.Transfer;
 
 namespace KvNode.Tests.Commands.Transfer;
 
-public sealed class RingMarkTests
+public sealed class RingFingerprintTests
 {
     [Theory]
     [InlineData("http://a", "1", "http://b", "1", "1")]
@@ -28,6 +28,6 @@ public sealed class RingMarkTests
             message,
             Assert.Throws<CommandFailure>(() => Mark(urls, identity).Continue(Mark("http://a", oldIdentity))).Message);
 
-    private static RingMark Mark(string urls, string? identity) =>
+    private static RingFingerprint Mark(string urls, string? identity) =>
         new([.. urls.Split(' ').Select(url => new Uri(url))], identity);
 }

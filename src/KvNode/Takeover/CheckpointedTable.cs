@@ -4,7 +4,7 @@ using KvNode.Storage.Trees;
 namespace KvNode.Takeover;
 
 /// <summary>Wraps a table to report the marks that were written after it was opened.</summary>
-internal sealed class MarkedTable(IEntryTable table, IReadOnlyList<FlushMark> marks) : IEntryTable
+internal sealed class CheckpointedTable(IEntryTable table, IReadOnlyList<FlushMark> marks) : IEntryTable
 {
     public string Id => table.Id;
 

@@ -5,7 +5,7 @@ using KvMessages;
 using KvMessages.Repair;
 using KvNode.Ring;
 
-namespace KvNode.Repair.Marks;
+namespace KvNode.Repair.Watermarks;
 
 /// <summary>
 /// What a node remembers of repairs and moves. As text, the first line names the ring and has <see cref="ShedAt"/>.
@@ -14,31 +14,31 @@ namespace KvNode.Repair.Marks;
 /// <param name="Ring">The ring's id.</param>
 /// <param name="ShedAt">The ring's <see cref="RingState.Changes"/> when the node last shed partitions.</param>
 /// <param name="Refilled">For each partition, <see cref="HashRing.LossOf"/> at its last refill.</param>
-internal sealed record MarkSheet(
+internal sealed record WatermarkSheet(
     ulong Ring, long ShedAt, ImmutableArray<RepairMark> Marks, ImmutableArray<long> Refilled)
 {
     private static readonly CultureInfo Plain = CultureInfo.InvariantCulture;
 
     /// <summary>Gives an empty sheet if there is no text, or if it was written in another ring.</summary>
     /// <exception cref="IOException">A later release has written it.</exception>
-    public static MarkSheet Read(string? text, ulong ring)
+    public static WatermarkSheet Read(string? text, ulong ring)
     {
         if (text?.StartsWith(Head(ring), StringComparison.Ordinal) != true)
-            return new MarkSheet(ring, 0, [.. new RepairMark[Key.Partitions]], [.. new long[Key.Partitions]]);
+            return new WatermarkSheet(ring, 0, [.. new RepairMark[Key.Partitions]], [.. new long[Key.Partitions]]);
         var lines = text[Head(ring).Length..].Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => line.Split(' ').Select(NumberIn).ToArray()).ToArray();
         if (lines is not [[var shedAt], .. { Length: Key.Partitions } rows] || rows.Any(row => row is not [_, _, _, _]))
             throw Unknown();
-        return new MarkSheet(
+        return new WatermarkSheet(
             ring,
             (long)shedAt,
             [.. rows.Select(row => new RepairMark((long)row[0], new Version(row[1]), new Version(row[2])))],
             [.. rows.Select(row => (long)row[3])]);
     }
 
-    public MarkSheet With(int partition, RepairMark mark) => this with { Marks = Marks.SetItem(partition, mark) };
+    public WatermarkSheet With(int partition, RepairMark mark) => this with { Marks = Marks.SetItem(partition, mark) };
 
-    public MarkSheet Raise(int partition, RepairMark mark) => With(partition, Marks[partition].Merge(mark));
+    public WatermarkSheet Raise(int partition, RepairMark mark) => With(partition, Marks[partition].Merge(mark));
 
     public override string ToString()
     {
