@@ -33,7 +33,7 @@ internal static class ForeignData
             return null;
         var oldest = (now - age + Horizon.Step(age)).ToUnixTimeMilliseconds();
         using var reader = table.OpenScanner();
-        using var rows = reader.Scan(StampIndex.FirstKey, to: null);
+        using var rows = reader.Scan(DigestIndex.FirstKey, to: null);
         while (rows.Next() is { } entry)
         {
             if (entry.Version.Milliseconds < oldest && entry.IsLiveAt(now.ToUnixTimeMilliseconds()))

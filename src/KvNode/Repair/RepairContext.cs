@@ -15,7 +15,7 @@ internal sealed record RepairContext(
     public HashRing Ring => Shared.Ring;
 
     /// <summary>Whether the node may still hold partitions that the last move has taken from it.</summary>
-    public bool MustShed(HashRing ring) =>
+    public bool NeedsCleanup(HashRing ring) =>
         !ring.IsMoving && State.CanPurge && ring.State!.Changes != Marks.Sheet.ShedAt;
 
     public RingMember Self => Shared.Peers.Self.Member;
@@ -27,7 +27,7 @@ internal sealed record RepairContext(
             return null;
         if (Marks.Lost(ring).Length > 0)
             return TransferStage.Refilling;
-        if (MustShed(ring))
+        if (NeedsCleanup(ring))
             return TransferStage.Shedding;
         if (!ring.IsMoving || !ring.Nodes.Contains(Self))
             return null;

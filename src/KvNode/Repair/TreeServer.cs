@@ -71,7 +71,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
 
     /// <summary>Whether the node has finished the present stage; after a move, that is shedding.</summary>
     private bool HasMoved(ulong version) => repair.Ring is { IsMoving: false } ring && ring.Version == version
-        ? !repair.MustShed(ring)
+        ? !repair.NeedsCleanup(ring)
         : repair.Status.MovedFor == version;
 
     /// <summary>Reads the root last: it has to include all that the marks vouch for.</summary>

@@ -44,7 +44,7 @@ internal static class ReplicaStartup
             Props.Create(() => new Journal(node, state, promises, settings, progress, recovered)), Journal.Name);
         await recovered.Task;
         var syncer = settings.Fsync ? null : StartSyncer(node, state, sync, progress, settings.SyncInterval);
-        var index = (StampIndex)state.Index;
+        var index = (DigestIndex)state.Index;
         damage.OnDamagedRow = index.Suspect;
         system.ActorOf(IndexBuilder.Props(index, settings), IndexBuilder.Name);
         return new LocalReplica

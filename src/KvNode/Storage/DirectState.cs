@@ -12,7 +12,7 @@ namespace KvNode.Storage;
 /// <param name="headStart">The share of those bytes by which the first flush comes sooner.</param>
 internal sealed class DirectState(IDirectTable table, long flushBytes, double headStart = 0) : IEntryState
 {
-    private readonly StampIndex _index = new(table.OpenStamps(), table);
+    private readonly DigestIndex _index = new(table.OpenDigests(), table);
     private long _applied = (long)(flushBytes * headStart);
 
     /// <summary>Ends <see cref="Reclaim"/>.</summary>

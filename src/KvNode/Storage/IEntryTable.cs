@@ -69,5 +69,5 @@ public interface IEntryTable : IDisposable
     }
 
     /// <summary>Called once, by the state. The table disposes the result.</summary>
-    internal IStampStore OpenStamps() => new MemoryStamps();
+    internal IDigestStore OpenDigests() => new MemoryDigests();
 }

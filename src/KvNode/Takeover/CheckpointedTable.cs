@@ -32,7 +32,7 @@ internal sealed class CheckpointedTable(IEntryTable table, IReadOnlyList<FlushMa
 
     public void Reclaim(CancellationToken stop) => table.Reclaim(stop);
 
-    public IStampStore OpenStamps() => table.OpenStamps();
+    public IDigestStore OpenDigests() => table.OpenDigests();
 
     public void Dispose() => table.Dispose();
 }

@@ -72,7 +72,7 @@ public sealed class ExchangeRulesTests
     [Fact]
     public void A_shedder_hands_over_what_the_owners_lack_and_looks_only_where_it_has_entries()
     {
-        Party[] parties = [A, B with { Role = Role.Shedder, IsOwner = false }];
+        Party[] parties = [A, B with { Role = Role.Cleanup, IsOwner = false }];
 
         Assert.Equal("b -> a, purge b", Judge(parties, Value(150), Value(200)));
         Assert.True(new ExchangeRules(parties).Differ([5, 5]));

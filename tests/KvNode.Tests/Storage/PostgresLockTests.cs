@@ -64,7 +64,7 @@ public sealed class PostgresLockTests : IDisposable
 
         Assert.Throws<TableStoppedException>(() => Open(journal));
         Assert.Throws<TableStoppedException>(_table.OpenWriter);
-        Assert.Throws<TableStoppedException>(() => ((IEntryTable)_table).OpenStamps().WritePosition(null));
+        Assert.Throws<TableStoppedException>(() => ((IEntryTable)_table).OpenDigests().WritePosition(null));
         Assert.Throws<TableStoppedException>(() => _lock.Renew());
     }
 

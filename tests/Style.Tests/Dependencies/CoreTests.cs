@@ -14,7 +14,7 @@ public sealed class CoreTests
     [
         "BoundedPlacement", "Entry", "HashRing", "Key", "LatencyEstimate", "PreferenceList", "Quorum", "ReadQuorum",
         "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
-        "MoveGuards", "MoveNotes", "MovePlan", "WatermarkRules", "ExchangeRules", "StampMerge", "TransferRules",
+        "MoveGuards", "MoveNotes", "MovePlan", "WatermarkRules", "ExchangeRules", "DigestMerge", "TransferRules",
         "Horizon", "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
         "RingMove", "FormerQuorums", "HandoverTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",

@@ -28,7 +28,7 @@ internal sealed class ExchangeRules
     /// <param name="hashes">Its hash for each party; 0 = empty.</param>
     public bool Differ(ulong[] hashes)
     {
-        if (Array.FindIndex(Parties, party => party.Role == Role.Shedder) is var shedder and >= 0)
+        if (Array.FindIndex(Parties, party => party.Role == Role.Cleanup) is var shedder and >= 0)
             return hashes[shedder] != 0;
         return _all.Any(one => Parties[one].Role != Role.Source && _all.Any(other => hashes[other] != hashes[one]
             && (hashes[one] != 0 || Parties[one].Role == Role.Target)
@@ -49,7 +49,7 @@ internal sealed class ExchangeRules
                 ? isNeeded && Parties[party].Role == Role.Target
                 : Parties[party].Role is Role.Target or Role.Stray));
         var purges = Array.FindAll(_all, party => held[party] is not null
-            && (Parties[party].Role == Role.Shedder || (isDeleted && MayDrop(party))));
+            && (Parties[party].Role == Role.Cleanup || (isDeleted && MayDrop(party))));
         if (receivers.Length + purges.Length == 0)
             return null;
         return new KeyRepair(

@@ -25,7 +25,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
         if (!rules.Differ(Array.ConvertAll(parties, party => party.Summary.Root.Hash)))
             return;
         var buckets = IsSmall(parties) ? AllBuckets : await DifferingAsync(partition, rules);
-        var merge = new StampMerge(parties.Length);
+        var merge = new DigestMerge(parties.Length);
         while (buckets.Length > 0 && merge.Dry is { Length: > 0 } dry)
         {
             var pages = await caller.AskAsync<Stamps>(dry.Select(party =>
@@ -50,7 +50,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
     private static bool IsSmall(Party[] parties) =>
         Array.TrueForAll(parties, party => party.Summary.Root.Entries <= EntryStamp.Buckets / 4);
 
-    private static bool IsSubject(Party party) => party.Role is Role.Target or Role.Shedder;
+    private static bool IsSubject(Party party) => party.Role is Role.Target or Role.Cleanup;
 
     private bool IsFull(int entries, long bytes)
     {

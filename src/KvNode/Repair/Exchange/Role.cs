@@ -13,5 +13,5 @@ internal enum Role
     Stray,
 
     /// <summary>Loses each entry that all targets hold.</summary>
-    Shedder,
+    Cleanup,
 }

@@ -21,7 +21,7 @@ internal static class TransferRules
         if (stage == TransferStage.Shedding)
         {
             return Array.FindAll(
-                survey.Parties(partition, node => node == self ? Role.Shedder : Role.Target),
+                survey.Parties(partition, node => node == self ? Role.Cleanup : Role.Target),
                 party => party.IsOwner || party.Node == self);
         }
 
@@ -50,7 +50,7 @@ internal static class TransferRules
     /// <summary>Estimates the bytes to fetch or shed.</summary>
     public static long Bytes(Party[] parties, RingMember self) => parties.First(party => party.Node == self) switch
     {
-        { Role: Role.Shedder } own => own.Summary.Root.Bytes,
+        { Role: Role.Cleanup } own => own.Summary.Root.Bytes,
         { Role: Role.Target } own => parties.Max(party => party.Summary.Root.Bytes) - own.Summary.Root.Bytes,
         _ => 0,
     };

@@ -34,7 +34,7 @@ internal sealed class BufferedState(
     /// </summary>
     private long _gathered;
 
-    private StampIndex? _index;
+    private DigestIndex? _index;
 
     /// <summary>A failed sync in <see cref="Reclaim"/>. No later flush may succeed and trim the journal.</summary>
     private TableStoppedException? _stopped;
@@ -67,7 +67,7 @@ internal sealed class BufferedState(
 
     private Buffers Buffers => Volatile.Read(ref _buffers);
 
-    private StampIndex Stamps => Volatile.Read(ref _index) ?? OpenIndex();
+    private DigestIndex Stamps => Volatile.Read(ref _index) ?? OpenIndex();
 
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
@@ -155,11 +155,11 @@ internal sealed class BufferedState(
         return above > ceiling || ceiling == Version.None || rows.TryFind(key, out entry);
     }
 
-    private StampIndex OpenIndex()
+    private DigestIndex OpenIndex()
     {
         var scanned = new BufferedTable((table as GuardedTable)?.Unguarded ?? table, () => Buffers);
         lock (_filling)
-            return _index ??= new StampIndex(table.OpenStamps(), scanned);
+            return _index ??= new DigestIndex(table.OpenDigests(), scanned);
     }
 
     /// <returns>The sequence number of the last event applied before the swap.</returns>

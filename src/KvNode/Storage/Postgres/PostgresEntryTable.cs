@@ -59,8 +59,8 @@ public sealed class PostgresEntryTable : IEntryTable
         return new PostgresEntryWriter(_settings, size => _size = size);
     }
 
-    IStampStore IEntryTable.OpenStamps() =>
-        _hasIndex ? new PostgresStamps(_indexLink = new PostgresLink(_settings)) : new MemoryStamps();
+    IDigestStore IEntryTable.OpenDigests() =>
+        _hasIndex ? new PostgresDigests(_indexLink = new PostgresLink(_settings)) : new MemoryDigests();
 
     /// <summary>Makes the space reusable. <c>VACUUM FULL</c> would shrink the files, but block all reads.</summary>
     public void Reclaim(CancellationToken stop)

@@ -19,14 +19,14 @@ internal sealed class RocksTable : IDirectTable
     private readonly Lock _writing = new();
 
     /// <summary>Null while the state has no index, as in a takeover or a backup. The build finds those rows.</summary>
-    private RocksStampQueue? _queue;
+    private RocksDigestQueue? _queue;
 
     private RocksTable(RocksDatabase database, bool isReadOnly)
     {
         _database = database;
         _meta = new RocksMeta(database);
         if (!isReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
-            _queue = new RocksStampQueue(database);
+            _queue = new RocksDigestQueue(database);
     }
 
     public string Id => _meta.Id;
@@ -113,10 +113,10 @@ internal sealed class RocksTable : IDirectTable
 
     public IEntryWriter OpenWriter() => new RocksWriter(this);
 
-    public IStampStore OpenStamps()
+    public IDigestStore OpenDigests()
     {
         lock (_writing)
-            return new RocksStamps(_database, _queue ??= new RocksStampQueue(_database));
+            return new RocksDigests(_database, _queue ??= new RocksDigestQueue(_database));
     }
 
     public void Dispose() => _database.Dispose();

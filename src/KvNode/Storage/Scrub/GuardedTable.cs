@@ -34,7 +34,7 @@ internal sealed class GuardedTable(IEntryTable table, KnownDamage damage) : IEnt
 
     public void Reclaim(CancellationToken stop) => table.Reclaim(stop);
 
-    public IStampStore OpenStamps() => table.OpenStamps();
+    public IDigestStore OpenDigests() => table.OpenDigests();
 
     public void Dispose() => table.Dispose();
 }

@@ -5,7 +5,7 @@ using KvNode.Settings;
 namespace KvNode.Storage.Trees;
 
 /// <summary>Completes an index page by page, and then stops. It blocks on the disk, so it has its own thread.</summary>
-internal sealed class IndexBuilder(StampIndex index, StorageSettings settings) : UntypedActor, IWithTimers
+internal sealed class IndexBuilder(DigestIndex index, StorageSettings settings) : UntypedActor, IWithTimers
 {
     public const string Name = "index-builder";
 
@@ -16,7 +16,7 @@ internal sealed class IndexBuilder(StampIndex index, StorageSettings settings) :
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(StampIndex index, StorageSettings settings) =>
+    public static Props Props(DigestIndex index, StorageSettings settings) =>
         Akka.Actor.Props.Create(() => new IndexBuilder(index, settings))
             .WithDispatcher(StorageDispatchers.Background);
 

@@ -52,7 +52,7 @@ internal sealed class TreeBranch(int number, byte[] row)
     {
         if (stamp.Version == Version.None)
             return;
-        this[EntryStamp.BucketOf(stamp.Key) % Leaves] ^= (long)StampRow.HashOf(stamp);
+        this[EntryStamp.BucketOf(stamp.Key) % Leaves] ^= (long)DigestRow.HashOf(stamp);
         this[Entries] += sign;
         this[Tombstones] += stamp.IsTombstone ? sign : 0;
         this[Bytes] += sign * ((long)stamp.Key.Utf8.Length + stamp.Size);

@@ -10,7 +10,7 @@ internal static class IndexCheck
 {
     public static int[] AllBuckets { get; } = [.. Enumerable.Range(0, EntryStamp.Buckets)];
 
-    public static StampIndex IndexOf(IEntryState state) => (StampIndex)state.Index;
+    public static DigestIndex IndexOf(IEntryState state) => (DigestIndex)state.Index;
 
     public static T Built<T>(T state)
         where T : IEntryState
@@ -35,7 +35,7 @@ internal static class IndexCheck
     private static void Has(IEntryIndex index, int partition, List<EntryStamp> stamps)
     {
         var leaves = new ulong[EntryStamp.Buckets];
-        stamps.ForEach(stamp => leaves[EntryStamp.BucketOf(stamp.Key)] ^= StampRow.HashOf(stamp));
+        stamps.ForEach(stamp => leaves[EntryStamp.BucketOf(stamp.Key)] ^= DigestRow.HashOf(stamp));
         var root = new TreeRoot(
             leaves.Aggregate((left, right) => left ^ right), stamps.Count, stamps.Count(stamp => stamp.IsTombstone),
             stamps.Sum(stamp => stamp.Key.Utf8.Length + stamp.Size));

@@ -54,8 +54,8 @@ public sealed class IndexPropertyTests
         var stamp = EntryStamp.Of(Samples.Tombstone("a", 1));
         var hashed = Convert.FromHexString($"{stamp.Key.Hash:x16}000000000010000001");
 
-        Assert.Equal(KvMessages.XxHash64.Hash(hashed), StampRow.HashOf(stamp));
-        Assert.NotEqual(StampRow.HashOf(stamp), StampRow.HashOf(stamp with { IsTombstone = false }));
+        Assert.Equal(KvMessages.XxHash64.Hash(hashed), DigestRow.HashOf(stamp));
+        Assert.NotEqual(DigestRow.HashOf(stamp), DigestRow.HashOf(stamp with { IsTombstone = false }));
     }
 
     private static void Run(int seed, Func<IEntryTable> open)

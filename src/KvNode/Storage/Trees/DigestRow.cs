@@ -5,7 +5,7 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Trees;
 
 /// <summary>A stamp's hash, and its stored form: 8 bytes of version and 4 of size, -1 for a tombstone.</summary>
-internal static class StampRow
+internal static class DigestRow
 {
     public const int Size = sizeof(ulong) + sizeof(int);
 

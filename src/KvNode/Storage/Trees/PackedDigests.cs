@@ -7,11 +7,11 @@ namespace KvNode.Storage.Trees;
 
 /// <summary>
 /// Stamps that wait for a fold. They are sorted as bytes, in buffers that are reused, so that the garbage collector
-/// sees only short-lived objects. Each is the key's length (2 bytes), the key and its <see cref="StampRow"/>.
+/// sees only short-lived objects. Each is the key's length (2 bytes), the key and its <see cref="DigestRow"/>.
 /// </summary>
-internal sealed class PackedStamps
+internal sealed class PackedDigests
 {
-    private const int Overhead = sizeof(ushort) + StampRow.Size;
+    private const int Overhead = sizeof(ushort) + DigestRow.Size;
 
     /// <summary>Holds the default flush of 50,000 entries with short keys, and fits a buffer of 2 MiB.</summary>
     private const int MaxBytes = 3 << 19;
@@ -26,7 +26,7 @@ internal sealed class PackedStamps
     public static void Pack(IReadOnlyList<Entry> entries, ArrayBufferWriter<byte> row)
     {
         for (var i = 0; i < entries.Count; i++)
-            Pack(StampRow.After(entries[i]), row);
+            Pack(DigestRow.After(entries[i]), row);
     }
 
     public void Clear()
@@ -66,7 +66,7 @@ internal sealed class PackedStamps
         var packed = row.GetSpan(Overhead + key.Length);
         BinaryPrimitives.WriteUInt16BigEndian(packed, (ushort)key.Length);
         key.CopyTo(packed[sizeof(ushort)..]);
-        StampRow.Write(stamp, packed[(sizeof(ushort) + key.Length)..]);
+        DigestRow.Write(stamp, packed[(sizeof(ushort) + key.Length)..]);
         row.Advance(Overhead + key.Length);
     }
 
@@ -85,7 +85,7 @@ internal sealed class PackedStamps
     private EntryStamp StampAt(int offset)
     {
         var key = KeyAt(offset);
-        return StampRow.Read(Key.FromUtf8(key), _bytes.WrittenSpan[(offset + sizeof(ushort) + key.Length)..]);
+        return DigestRow.Read(Key.FromUtf8(key), _bytes.WrittenSpan[(offset + sizeof(ushort) + key.Length)..]);
     }
 
     private ReadOnlySpan<byte> KeyAt(int offset)

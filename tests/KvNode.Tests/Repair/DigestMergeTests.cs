@@ -4,7 +4,7 @@ using KvNode.Repair.Exchange;
 
 namespace KvNode.Tests.Repair;
 
-public sealed class StampMergeTests
+public sealed class DigestMergeTests
 {
     [Theory]
     [InlineData(1)]
@@ -15,7 +15,7 @@ public sealed class StampMergeTests
         var chance = new Random(pageSize);
         var keys = Enumerable.Range(0, 200).Select(i => Key.Of($"k{i}")).Order(EntryStamp.Order).ToList();
         var held = Array.ConvertAll([0, 0.1, 0.5, 1], share => keys.FindAll(_ => chance.NextDouble() < share));
-        var (merge, rows) = (new StampMerge(held.Length), new List<EntryStamp?[]>());
+        var (merge, rows) = (new DigestMerge(held.Length), new List<EntryStamp?[]>());
 
         while (merge.Dry is [var party, ..])
         {

@@ -4,7 +4,7 @@ using KvMessages.Repair;
 namespace KvNode.Repair.Exchange;
 
 /// <summary>Lines up the parties' listings of the same buckets by key, page by page.</summary>
-internal sealed class StampMerge(int parties)
+internal sealed class DigestMerge(int parties)
 {
     private readonly Queue<EntryStamp>[] _pages =
         [.. Enumerable.Range(0, parties).Select(_ => new Queue<EntryStamp>())];

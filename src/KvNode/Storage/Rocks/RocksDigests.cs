@@ -6,7 +6,7 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>Keeps a state's index in a column family, which is flushed atomically with the entries.</summary>
-internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue) : IStampStore
+internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queue) : IDigestStore
 {
     /// <summary>Its value is the next key to scan, or empty once the index is complete.</summary>
     private static readonly byte[] PositionKey = "p"u8.ToArray();
@@ -14,7 +14,7 @@ internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue)
     private readonly IndexRows _branches = new(database, 'b');
     private readonly IndexRows _stamps = new(database, 's');
     private readonly byte[] _key = new byte[IndexRows.PrefixSize + Key.MaxBytes];
-    private StampLookup? _lookup;
+    private DigestLookup? _lookup;
 
     /// <summary>Small, because the journal's writes wait while a batch is written.</summary>
     public int BatchSize => 512;
@@ -32,7 +32,7 @@ internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue)
         database.ReadIndex(db => row = db.Get(PositionKey, database.Index));
         return row switch
         {
-            null => StampIndex.FirstKey,
+            null => DigestIndex.FirstKey,
             [] => null,
             _ => Key.FromUtf8(row),
         };
@@ -57,7 +57,7 @@ internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue)
     }
 
     public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps) =>
-        (_lookup ??= new StampLookup(database, _stamps)).Find(stamps);
+        (_lookup ??= new DigestLookup(database, _stamps)).Find(stamps);
 
     public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
     {
@@ -65,10 +65,10 @@ internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue)
         var family = database.Index;
         foreach (var branch in branches)
             batch.Put(_branches.KeyOf((ulong)branch.Number), branch.Row, family);
-        Span<byte> row = stackalloc byte[StampRow.Size];
+        Span<byte> row = stackalloc byte[DigestRow.Size];
         foreach (var stamp in stamps)
         {
-            StampRow.Write(stamp, row);
+            DigestRow.Write(stamp, row);
             if (stamp.Version == Version.None)
                 batch.Delete(KeyOf(stamp.Key), family);
             else
@@ -78,14 +78,14 @@ internal sealed class RocksStamps(RocksDatabase database, RocksStampQueue queue)
         database.Write(batch);
     }
 
-    public IReadOnlyList<EntryStamp> List(StampRange range, int limit)
+    public IReadOnlyList<EntryStamp> List(DigestRange range, int limit)
     {
         var page = new List<EntryStamp>();
         _stamps.Scan(range.First, range.Last, (_, utf8, row) =>
         {
             var key = Key.FromUtf8(utf8);
             if (range.Contains(key))
-                page.Add(StampRow.Read(key, row));
+                page.Add(DigestRow.Read(key, row));
             return page.Count < limit;
         });
         return page;

@@ -10,7 +10,7 @@ namespace KvNode.Storage.Trees;
 /// after a failure or a crash is safe.
 /// </summary>
 /// <param name="table">Scanned by the build. It has every entry before that is queued.</param>
-internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryIndex
+internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntryIndex
 {
     public static readonly Key FirstKey = Key.FromUtf8([0]);
 
@@ -40,12 +40,12 @@ internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryI
         Answer(() =>
         {
             var page = new List<EntryStamp>();
-            foreach (var range in StampRange.Of(partition, buckets, after).TakeWhile(_ => page.Count < limit))
+            foreach (var range in DigestRange.Of(partition, buckets, after).TakeWhile(_ => page.Count < limit))
                 page.AddRange(store.List(range, limit - page.Count));
             return page;
         });
 
-    /// <inheritdoc cref="IStampStore.Enqueue"/>
+    /// <inheritdoc cref="IDigestStore.Enqueue"/>
     public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
 
     /// <summary>Notes that a row was found damaged. If it still is at the next question, it counts as absent.</summary>
@@ -78,7 +78,7 @@ internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryI
                 return true;
             }
 
-            var (stamps, next) = StampScan.Read(table, from, rows);
+            var (stamps, next) = DigestScan.Read(table, from, rows);
             Fold(stamps);
             store.WritePosition(next);
             _isBuilding = next is not null;
@@ -105,7 +105,7 @@ internal sealed class StampIndex(IStampStore store, IEntryTable table) : IEntryI
     private void DropDamaged()
     {
         var keys = _suspects.Keys;
-        Fold(StampScan.Damaged(table, keys).Select(StampRow.Absent).ToArray());
+        Fold(DigestScan.Damaged(table, keys).Select(DigestRow.Absent).ToArray());
         foreach (var key in keys)
             _suspects.TryRemove(key, out _);
     }

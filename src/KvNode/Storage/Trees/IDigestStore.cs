@@ -4,11 +4,11 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Trees;
 
 /// <summary>
-/// Where a <see cref="StampIndex"/> keeps its stamps, its trees and its queue. A stamp with <see cref="Version.None"/>
+/// Where a <see cref="DigestIndex"/> keeps its stamps, its trees and its queue. A stamp with <see cref="Version.None"/>
 /// means that the key has no row. <see cref="Enqueue"/> may run beside the other members, which are called by one
 /// thread at a time and throw <see cref="EntryTableException"/>.
 /// </summary>
-internal interface IStampStore
+internal interface IDigestStore
 {
     /// <summary>The most stamps for one <see cref="Find"/> or <see cref="Write"/>.</summary>
     int BatchSize { get; }
@@ -34,5 +34,5 @@ internal interface IStampStore
     void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches);
 
     /// <summary>Lists the first stamps of a range in <see cref="EntryStamp.Order"/>.</summary>
-    IReadOnlyList<EntryStamp> List(StampRange range, int limit);
+    IReadOnlyList<EntryStamp> List(DigestRange range, int limit);
 }

@@ -10,7 +10,7 @@ namespace KvNode.Storage.Rocks;
 /// Looks up stamps with RocksDB's batched MultiGet, in which neighbouring keys share the work on each file's filter and
 /// index. The binding offers it only as a native call, so the arguments lie in pinned arrays.
 /// </summary>
-internal sealed class StampLookup(RocksDatabase database, IndexRows rows)
+internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
 {
     private const int Batch = 64;
 
@@ -20,9 +20,9 @@ internal sealed class StampLookup(RocksDatabase database, IndexRows rows)
     private readonly nint[] _keys = new nint[Batch];
     private readonly nuint[] _lengths = new nuint[Batch];
     private readonly nint[] _errors = new nint[Batch];
-    private readonly byte[] _row = new byte[StampRow.Size];
+    private readonly byte[] _row = new byte[DigestRow.Size];
 
-    /// <inheritdoc cref="IStampStore.Find"/>
+    /// <inheritdoc cref="IDigestStore.Find"/>
     public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps)
     {
         EntryStamp[] found = [.. stamps];
@@ -61,7 +61,7 @@ internal sealed class StampLookup(RocksDatabase database, IndexRows rows)
         RocksDbException? failure = null;
         for (var i = 0; i < batch.Length; i++)
         {
-            batch[i] = _values[i] == 0 ? StampRow.Absent(batch[i].Key) : Take(batch[i].Key, _values[i]);
+            batch[i] = _values[i] == 0 ? DigestRow.Absent(batch[i].Key) : Take(batch[i].Key, _values[i]);
             // The constructor frees the native message.
             if (_errors[i] != 0)
                 failure = new RocksDbException(_errors[i]);
@@ -75,6 +75,6 @@ internal sealed class StampLookup(RocksDatabase database, IndexRows rows)
     {
         Marshal.Copy(Native.Instance.rocksdb_pinnableslice_value(slice, out var length), _row, 0, (int)length);
         Native.Instance.rocksdb_pinnableslice_destroy(slice);
-        return StampRow.Read(key, _row);
+        return DigestRow.Read(key, _row);
     }
 }

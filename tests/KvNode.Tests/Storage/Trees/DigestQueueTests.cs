@@ -5,9 +5,9 @@ using KvNode.Storage.Trees;
 
 namespace KvNode.Tests.Storage.Trees;
 
-public sealed class StampQueueTests
+public sealed class DigestQueueTests
 {
-    private readonly StampQueue _queue = new();
+    private readonly DigestQueue _queue = new();
 
     [Fact]
     public void A_part_whose_fold_failed_comes_again_before_newer_stamps()
@@ -23,12 +23,12 @@ public sealed class StampQueueTests
     [Fact]
     public void Rewriting_a_key_does_not_grow_the_queue_without_bound()
     {
-        const int Writes = 2 * StampQueue.Many + 10;
+        const int Writes = 2 * DigestQueue.Many + 10;
         _queue.Enqueue([Put("once", 1)]);
         for (var version = 1; version <= Writes; version++)
             _queue.Enqueue([Put("often", version)]);
 
-        Assert.InRange(_queue.Count, 2, StampQueue.Many);
+        Assert.InRange(_queue.Count, 2, DigestQueue.Many);
         Assert.Equal(
             [EntryStamp.Of(Put("often", Writes)), EntryStamp.Of(Put("once", 1))],
             Drain().OrderBy(stamp => stamp.Key));

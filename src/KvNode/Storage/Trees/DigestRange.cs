@@ -7,12 +7,12 @@ namespace KvNode.Storage.Trees;
 /// <param name="First">The lowest hash.</param>
 /// <param name="After">If not null, a key with the lowest hash: the range begins after it.</param>
 /// <param name="Last">The highest hash.</param>
-internal readonly record struct StampRange(ulong First, Key? After, ulong Last)
+internal readonly record struct DigestRange(ulong First, Key? After, ulong Last)
 {
     private const int BitsInBucket = 48;
 
     /// <inheritdoc cref="IEntryIndex.List" path="/param"/>
-    public static IEnumerable<StampRange> Of(int partition, IReadOnlyList<int> buckets, Key? after)
+    public static IEnumerable<DigestRange> Of(int partition, IReadOnlyList<int> buckets, Key? after)
     {
         for (var i = 0; i < buckets.Count; i++)
         {
@@ -21,9 +21,9 @@ internal readonly record struct StampRange(ulong First, Key? After, ulong Last)
                 i++;
             var last = StartOf(partition, buckets[i]) | ((1UL << BitsInBucket) - 1);
             if (after is null || after.Hash < first)
-                yield return new StampRange(first, null, last);
+                yield return new DigestRange(first, null, last);
             else if (after.Hash <= last)
-                yield return new StampRange(after.Hash, after, last);
+                yield return new DigestRange(after.Hash, after, last);
         }
     }
 

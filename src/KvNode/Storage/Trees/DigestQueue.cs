@@ -4,35 +4,35 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Trees;
 
 /// <summary>A store's queue in memory. Every flush drains it, and a replay of the journal restores it.</summary>
-internal sealed class StampQueue
+internal sealed class DigestQueue
 {
     /// <summary>More stamps than gather between two flushes by default.</summary>
     internal const int Many = 250_000;
 
     private readonly Lock _gate = new();
-    private PackedStamps _filling = new();
+    private PackedDigests _filling = new();
 
     /// <summary>The part that is being folded, or whose fold has failed.</summary>
-    private PackedStamps _taken = new();
+    private PackedDigests _taken = new();
 
     private int _shrinkAt = Many;
 
     /// <summary>The stamps that wait, outside a fold. A key may have several.</summary>
     public int Count => _filling.Count;
 
-    /// <inheritdoc cref="IStampStore.Enqueue"/>
+    /// <inheritdoc cref="IDigestStore.Enqueue"/>
     public void Enqueue(IReadOnlyList<Entry> entries)
     {
         lock (_gate)
         {
             foreach (var entry in entries)
-                _filling.Add(StampRow.After(entry));
+                _filling.Add(DigestRow.After(entry));
             if (_filling.Count >= _shrinkAt)
                 Shrink();
         }
     }
 
-    /// <inheritdoc cref="IStampStore.Drain"/>
+    /// <inheritdoc cref="IDigestStore.Drain"/>
     public void Drain(Action<ArraySegment<EntryStamp>> fold, int batchSize)
     {
         FoldTaken(fold, batchSize);
@@ -44,7 +44,7 @@ internal sealed class StampQueue
     /// <summary>Keeps each key's last stamp, so that rewriting keys takes no more memory while flushes fail.</summary>
     private void Shrink()
     {
-        var last = new PackedStamps();
+        var last = new PackedDigests();
         foreach (var stamp in _filling.Sorted())
             last.Add(stamp);
         (_filling, _shrinkAt) = (last, Math.Max(Many, 2 * last.Count));

@@ -4,15 +4,15 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Trees;
 
 /// <summary>The store for a table that has none of its own. It holds every key, and is built at each start.</summary>
-internal sealed class MemoryStamps : IStampStore
+internal sealed class MemoryDigests : IDigestStore
 {
-    private readonly StampQueue _queue = new();
+    private readonly DigestQueue _queue = new();
     private readonly Dictionary<int, TreeBranch> _branches = [];
 
     /// <summary>By the number of their branch.</summary>
     private readonly Dictionary<int, SortedList<Key, EntryStamp>> _stamps = [];
 
-    private Key? _position = StampIndex.FirstKey;
+    private Key? _position = DigestIndex.FirstKey;
 
     public int BatchSize => 1_000;
 
@@ -27,7 +27,7 @@ internal sealed class MemoryStamps : IStampStore
     public IReadOnlyList<TreeBranch> ReadBranches() => [.. _branches.Values];
 
     public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps) =>
-        [.. stamps.Select(stamp => Around(stamp.Key).GetValueOrDefault(stamp.Key, StampRow.Absent(stamp.Key)))];
+        [.. stamps.Select(stamp => Around(stamp.Key).GetValueOrDefault(stamp.Key, DigestRow.Absent(stamp.Key)))];
 
     public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
     {
@@ -43,7 +43,7 @@ internal sealed class MemoryStamps : IStampStore
             _branches[branch.Number] = branch;
     }
 
-    public IReadOnlyList<EntryStamp> List(StampRange range, int limit)
+    public IReadOnlyList<EntryStamp> List(DigestRange range, int limit)
     {
         var (first, last) = (TreeBranch.NumberOf(range.First), TreeBranch.NumberOf(range.Last));
         var stamps = Enumerable.Range(first, last - first + 1)

@@ -4,7 +4,7 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Trees;
 
 /// <summary>Reads a table for its index. Damaged rows count as absent.</summary>
-internal static class StampScan
+internal static class DigestScan
 {
     /// <summary>A page is bounded in bytes too, because a flush or a stop may be waiting for it.</summary>
     private const long MaxBytes = 16 << 20;

@@ -10,11 +10,11 @@ namespace KvNode.Storage.Rocks;
 /// The stamps that wait for a fold: one row per event, written in the event's own batch. RocksDB may flush at any
 /// moment, and a start does not replay what it has flushed, so a queue in memory would lose stamps in a crash.
 /// </summary>
-internal sealed class RocksStampQueue(RocksDatabase database)
+internal sealed class RocksDigestQueue(RocksDatabase database)
 {
     private readonly IndexRows _rows = new(database, 'q');
     private readonly ArrayBufferWriter<byte> _packed = new();
-    private readonly PackedStamps _part = new();
+    private readonly PackedDigests _part = new();
     private readonly List<ulong> _numbers = [];
 
     /// <summary>All rows below this number are deleted.</summary>
@@ -32,14 +32,14 @@ internal sealed class RocksStampQueue(RocksDatabase database)
         if (entries.Count == 0)
             return;
         _packed.ResetWrittenCount();
-        PackedStamps.Pack(entries, _packed);
+        PackedDigests.Pack(entries, _packed);
         batch.Put(_rows.KeyOf(database.Writes).AsSpan(), _packed.WrittenSpan, database.Index);
     }
 
     /// <summary>Call it when a batch of <see cref="Add"/> is in the database.</summary>
     public void Written() => Interlocked.Increment(ref _written);
 
-    /// <inheritdoc cref="IStampStore.Drain"/>
+    /// <inheritdoc cref="IDigestStore.Drain"/>
     public void Drain(Action<ArraySegment<EntryStamp>> fold, int batchSize)
     {
         database.ThrowIfIndexIsDamaged();

@@ -12,7 +12,7 @@ namespace KvNode.Storage.Postgres;
 /// Keeps a state's index in the tables of <see cref="PostgresIndexSchema"/>. They may be ahead of the entry table or
 /// behind it, but only by events that the journal still has, and a start replays all of those.
 /// </summary>
-internal sealed class PostgresStamps(PostgresLink link) : IStampStore
+internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
 {
     private const string Replace =
         """
@@ -23,7 +23,7 @@ internal sealed class PostgresStamps(PostgresLink link) : IStampStore
         ON CONFLICT (number) DO UPDATE SET stored = excluded.stored
         """;
 
-    private readonly StampQueue _queue = new();
+    private readonly DigestQueue _queue = new();
 
     public int BatchSize => 2_000;
 
@@ -33,7 +33,7 @@ internal sealed class PostgresStamps(PostgresLink link) : IStampStore
 
     public Key? ReadPosition() => link.Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index'")) switch
     {
-        null => StampIndex.FirstKey,
+        null => DigestIndex.FirstKey,
         "" => null,
         var hex => Key.FromUtf8(Convert.FromHexString(hex)),
     };
@@ -58,7 +58,7 @@ internal sealed class PostgresStamps(PostgresLink link) : IStampStore
     public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps)
     {
         var found = Select("place = ANY($1)", PlacesOf(stamps)).ToDictionary(stamp => stamp.Key);
-        return [.. stamps.Select(stamp => found.GetValueOrDefault(stamp.Key, StampRow.Absent(stamp.Key)))];
+        return [.. stamps.Select(stamp => found.GetValueOrDefault(stamp.Key, DigestRow.Absent(stamp.Key)))];
     }
 
     public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
@@ -74,7 +74,7 @@ internal sealed class PostgresStamps(PostgresLink link) : IStampStore
     }
 
     /// <remarks>No UTF-8 contains the byte 0xFF, so that sorts after every key.</remarks>
-    public IReadOnlyList<EntryStamp> List(StampRange range, int limit) => Select(
+    public IReadOnlyList<EntryStamp> List(DigestRange range, int limit) => Select(
         "place > $1 AND place < $2 ORDER BY place LIMIT $3",
         Value(PlaceOf(range.First, range.After is { } after ? after.Utf8.Span : [])),
         Value(PlaceOf(range.Last, [0xFF])),
@@ -88,7 +88,7 @@ internal sealed class PostgresStamps(PostgresLink link) : IStampStore
         while (rows.Read())
         {
             var key = EntryRow.ReadKey(session.Place, rows.GetFieldValue<byte[]>(0).AsSpan(sizeof(ulong)));
-            stamps.Add(StampRow.Read(key, rows.GetFieldValue<byte[]>(1)));
+            stamps.Add(DigestRow.Read(key, rows.GetFieldValue<byte[]>(1)));
         }
 
         return stamps;
@@ -117,8 +117,8 @@ internal sealed class PostgresStamps(PostgresLink link) : IStampStore
 
     private static byte[] RowOf(EntryStamp stamp)
     {
-        var row = new byte[StampRow.Size];
-        StampRow.Write(stamp, row);
+        var row = new byte[DigestRow.Size];
+        DigestRow.Write(stamp, row);
         return row;
     }
 }
