@@ -86,7 +86,7 @@ public sealed class RingSpecs : IAsyncLifetime
     {
         await Agreed("all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
         var stale = _cluster[0];
-        var obstacle = Directory.CreateDirectory(Path.Combine(stale.DataFolder, "ring.new"));
+        var refusal = Directory.CreateDirectory(Path.Combine(stale.DataFolder, "ring.new"));
         var version = await _cluster[1].Change(Undone(_cluster[1].Address));
         await _cluster.Nodes.Skip(1).Agree("two know it", ring => ring.Version == version);
 
@@ -94,7 +94,7 @@ public sealed class RingSpecs : IAsyncLifetime
         Assert.Equal(504, (int?)(await stale.Client.Get("k", "timeout=300")).Status);
         Assert.True((await _cluster[1].Client.Put("k", "before")).IsSuccess);
         var (written, read) = (stale.Client.Put("l", "v", "timeout=20000"), stale.Client.Get("k", "timeout=20000"));
-        obstacle.Delete();
+        refusal.Delete();
 
         Assert.True((await written).IsSuccess, (await written).ToString());
         Assert.Equal("before", (await read).Body);

@@ -35,10 +35,10 @@ internal sealed class LevelWait(Balloting node, TimeSpan timeout) : UntypedActor
             case RaiseLevel:
                 node.RingGossiper.Tell(message, Self);
                 break;
-            case LevelRefused { Obstacle: LevelObstacle.Unsettled } unsettled:
+            case LevelRefused { Refusal: LevelRefusal.Unsettled } unsettled:
                 _reason = unsettled.Reason;
                 break;
-            case LevelRefused { Obstacle: LevelObstacle.Storage } storage:
+            case LevelRefused { Refusal: LevelRefusal.Storage } storage:
                 End(new Unsupported(storage.Reason));
                 break;
             case LevelRefused release:

@@ -124,7 +124,7 @@ internal sealed class HistoryStartup
     private void Accuse(string reason)
     {
         _node.System.Log.Error(HistoryEvents.RolledBack, reason);
-        _node.Status.Set(HistoryRecorder.Name, new Obstacle($"this node has lost data: {reason}"));
+        _node.Status.Set(HistoryRecorder.Name, new Refusal($"this node has lost data: {reason}"));
         _node.System.ActorSelection($"/user/{HistoryRecorder.Name}").Tell(new HistoryRecorder.Look(), ActorRefs.NoSender);
     }
 }

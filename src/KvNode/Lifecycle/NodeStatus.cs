@@ -17,7 +17,7 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     private volatile string _state = "starting";
     private volatile string? _url;
     private volatile string? _putRefusal;
-    private ImmutableSortedDictionary<string, Obstacle> _obstacles = ImmutableSortedDictionary<string, Obstacle>.Empty;
+    private ImmutableSortedDictionary<string, Refusal> _refusals = ImmutableSortedDictionary<string, Refusal>.Empty;
     private ImmutableList<Func<string?>> _checks = [];
 
     public DateTimeOffset StartedAt => startedAt;
@@ -54,10 +54,10 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     /// <summary>The reasons of all obstacles and failing checks; null when there are none.</summary>
     public string? Reason => string.Join("; ", Reasons) is { Length: > 0 } reasons ? reasons : null;
 
-    private IEnumerable<string> Reasons => Obstacles.Values.Select(obstacle => obstacle.Reason)
+    private IEnumerable<string> Reasons => Refusals.Values.Select(refusal => refusal.Reason)
         .Concat(Volatile.Read(ref _checks).Select(check => check()).OfType<string>());
 
-    private ImmutableSortedDictionary<string, Obstacle> Obstacles => Volatile.Read(ref _obstacles);
+    private ImmutableSortedDictionary<string, Refusal> Refusals => Volatile.Read(ref _refusals);
 
     public void Serve(string? url)
     {
@@ -69,10 +69,10 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     /// <summary>While an obstacle is set, the node is not ready and refuses the affected requests.</summary>
     /// <param name="subject">The reporting part; each has at most one obstacle.</param>
-    /// <param name="obstacle">Null clears the obstacle.</param>
-    public void Set(string subject, Obstacle? obstacle) => ImmutableInterlocked.Update(
-        ref _obstacles,
-        former => obstacle is null ? former.Remove(subject) : former.SetItem(subject, obstacle));
+    /// <param name="refusal">Null clears the obstacle.</param>
+    public void Set(string subject, Refusal? refusal) => ImmutableInterlocked.Update(
+        ref _refusals,
+        former => refusal is null ? former.Remove(subject) : former.SetItem(subject, refusal));
 
     /// <summary>While a check fails, the node is not ready, but carries out all requests.</summary>
     /// <param name="check">Gives the reason, or null. Called from any thread, so it is never out of date.</param>
@@ -83,12 +83,12 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     {
         if (_putRefusal is { } refusal && request is PutEntity)
             return refusal;
-        var obstacles = Obstacles;
+        var refusals = Refusals;
         if (IsJournalBehind && request is PutEntity { Value.Length: > MemoryBudget.SmallValue })
             return "values arrive faster than this node's journal can write them";
-        if (obstacles.Count == 0)
+        if (refusals.Count == 0)
             return null;
         var isWrite = request is PutEntity or DeleteEntity;
-        return obstacles.Values.FirstOrDefault(obstacle => isWrite || !obstacle.OnlyWrites)?.Reason;
+        return refusals.Values.FirstOrDefault(refusal => isWrite || !refusal.OnlyWrites)?.Reason;
     }
 }

@@ -29,7 +29,7 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
             { Status: RingStatus.Joining } => "this node's join was cancelled",
             _ => own.Ordinal == _self.Ordinal ? null : "this node restarts with another number in the ring",
         };
-        node.Status.Set("place", reason is null ? null : new Obstacle(reason));
+        node.Status.Set("place", reason is null ? null : new Refusal(reason));
         if (own is not null && own.Ordinal != _self.Ordinal && node.Status.HasStarted)
             Restart();
     }
@@ -78,7 +78,7 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
         if (data is null)
             return;
         if (isMember)
-            node.Status.Set("level", new Obstacle(RingGate.LacksTags));
+            node.Status.Set("level", new Refusal(RingGate.LacksTags));
         if (!_hasRefusedLevel)
             log.Error(MembershipEvents.LevelUnsupported, caller, RingGate.LacksTags);
         _hasRefusedLevel = true;
@@ -103,7 +103,7 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
 
     private void SetRejoining(string? caller) => node.Status.Set("rejoin", caller is null
         ? null
-        : new Obstacle($"this node has a new data folder, but is a member of the ring of {caller}: "
+        : new Refusal($"this node has a new data folder, but is a member of the ring of {caller}: "
             + (_whyDataStays ?? "it is about to rejoin that ring")));
 
     /// <summary>The clock stamps the ordinal with which the node started, so a new one needs a new run.</summary>

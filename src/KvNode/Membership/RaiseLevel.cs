@@ -12,9 +12,9 @@ internal sealed record RaiseLevel(RingLevel Level) : INoSerializationVerificatio
 internal sealed record LevelReached : INoSerializationVerificationNeeded;
 
 /// <param name="Reason">For a client: which node is in the way, and what to do.</param>
-internal sealed record LevelRefused(LevelObstacle Obstacle, string Reason) : INoSerializationVerificationNeeded;
+internal sealed record LevelRefused(LevelRefusal Refusal, string Reason) : INoSerializationVerificationNeeded;
 
-internal enum LevelObstacle
+internal enum LevelRefusal
 {
     /// <summary>Some node has not been heard, or has not agreed on the ring. That may soon be over.</summary>
     Unsettled,

@@ -85,21 +85,21 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         var nodes = CountedIn(ring);
         Review(ring, nodes);
         if (!Array.Exists(nodes, node => node.Address == self))
-            return new(LevelObstacle.Unsettled, $"{self} is no member of the ring any more. Use another node");
+            return new(LevelRefusal.Unsettled, $"{self} is no member of the ring any more. Use another node");
         if (Names(nodes, its => its > RingLevel.Initial && its < level) is { } withoutTags)
-            return new(LevelObstacle.Storage, $"the storage class of {withoutTags} {NoTags}, or remove such nodes");
+            return new(LevelRefusal.Storage, $"the storage class of {withoutTags} {NoTags}, or remove such nodes");
         if (Names(nodes, its => its == RingLevel.Initial) is { } outdated)
-            return new(LevelObstacle.Release, $"an earlier release runs on {outdated}. Upgrade all nodes");
+            return new(LevelRefusal.Release, $"an earlier release runs on {outdated}. Upgrade all nodes");
         if (Names(nodes, its => its is null) is { } unheard)
         {
             return new(
-                LevelObstacle.Unsettled,
+                LevelRefusal.Unsettled,
                 $"{self} does not know yet whether all nodes support conditional writes: it has not heard from "
                 + $"{unheard}. Try again; start a node that is down, or remove it from the ring");
         }
 
         return ring.Allows(RingLevel.Identified) ? null : new(
-            LevelObstacle.Unsettled,
+            LevelRefusal.Unsettled,
             "the ring has no identity yet. It gets one as soon as all its nodes are up together. Try again");
     }
 

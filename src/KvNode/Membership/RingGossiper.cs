@@ -237,7 +237,7 @@ internal sealed class RingGossiper(
         Save();
         return _ring.Allows(level)
             ? null
-            : new LevelRefused(LevelObstacle.Unsettled, $"{_address} cannot save the ring. Check its disk and its log");
+            : new LevelRefused(LevelRefusal.Unsettled, $"{_address} cannot save the ring. Check its disk and its log");
     }
 
     /// <summary>Saves what is known, together with the changes that all nodes have consented to.</summary>

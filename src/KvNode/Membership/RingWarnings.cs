@@ -19,7 +19,7 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
 
     /// <param name="reason">Why the ring keeps the node from serving; null when it does not.</param>
     public static void SetApart(NodeStatus status, string? reason) =>
-        status.Set("ring", reason is null ? null : new Obstacle(reason));
+        status.Set("ring", reason is null ? null : new Refusal(reason));
 
     /// <summary>Updates whether the node may serve.</summary>
     public void ReportApart(string? reason)

@@ -45,7 +45,7 @@ public sealed class Peer
     internal Histogram<double>? Answers { get; init; }
 
     /// <summary>Why the peer must not be asked, whatever its health; null = it may be.</summary>
-    internal Func<string?> Obstacle { get; init; } = static () => null;
+    internal Func<string?> Refusal { get; init; } = static () => null;
 
     /// <inheritdoc cref="ReadSpeed.Median"/>
     public TimeSpan ReadMedian => _speed.Median;
@@ -92,7 +92,7 @@ public sealed class Peer
     {
         lock (_lock)
         {
-            if ((refusal = Obstacle()) is not null
+            if ((refusal = Refusal()) is not null
                 || !(question.IsPoll ? _health.TryPoll(out refusal) : _health.TryBegin(out refusal, question.Bytes)))
                 return false;
             question.StartedAt = _time.GetTimestamp();

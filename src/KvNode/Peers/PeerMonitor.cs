@@ -28,7 +28,7 @@ internal sealed class PeerMonitor(
     private readonly PeerAlive _alive = new(node.Remoting.Address, node.Remoting.Run);
     private readonly ClockWatch _clocks = new(
         clock, node.Time, peers, settings.SilentAfter,
-        reason => node.Status.Set("clock", reason is null ? null : new Obstacle(reason, OnlyWrites: true)),
+        reason => node.Status.Set("clock", reason is null ? null : new Refusal(reason, OnlyWrites: true)),
         Context.GetLogger());
 
     private readonly SettingsWatch _settings = new(common, Context.GetLogger());

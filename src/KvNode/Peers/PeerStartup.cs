@@ -34,7 +34,7 @@ internal sealed class PeerStartup
         Table = new PeerTable(ring, self, member => new Peer(member, settings, node.Time, _links.ReplicasAt)
         {
             Answers = answers,
-            Obstacle = member == self ? static () => null : WhyApart,
+            Refusal = member == self ? static () => null : WhyApart,
         });
     }
 

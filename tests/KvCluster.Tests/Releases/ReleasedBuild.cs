@@ -14,7 +14,7 @@ internal static class ReleasedBuild
     public static string Pbm { get; } = Path.Combine(Folder, "Pbm", "Pbm.dll");
 
     /// <summary>Why the commit cannot be built here; null = it can, or is built.</summary>
-    public static async Task<string?> Obstacle()
+    public static async Task<string?> Refusal()
     {
         if (Directory.Exists(Folder))
             return null;

@@ -4,5 +4,5 @@ namespace KvCluster.Tests.Releases;
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class ReleasedBuildFactAttribute : FactAttribute
 {
-    public ReleasedBuildFactAttribute() => Skip = Task.Run(ReleasedBuild.Obstacle).GetAwaiter().GetResult();
+    public ReleasedBuildFactAttribute() => Skip = Task.Run(ReleasedBuild.Refusal).GetAwaiter().GetResult();
 }

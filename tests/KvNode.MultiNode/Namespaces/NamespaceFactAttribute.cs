@@ -7,13 +7,13 @@ namespace KvNode.MultiNode.Namespaces;
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class NamespaceFactAttribute : FactAttribute
 {
-    private static readonly Lazy<string?> Obstacle = new(() => Task.Run(Try).GetAwaiter().GetResult());
+    private static readonly Lazy<string?> Refusal = new(() => Task.Run(Try).GetAwaiter().GetResult());
 
     /// <param name="variable">An environment variable that must be set, too.</param>
     public NamespaceFactAttribute(string? variable = null) =>
         Skip = variable is not null && Environment.GetEnvironmentVariable(variable) is null
             ? $"takes minutes: set {variable}=all"
-            : Obstacle.Value;
+            : Refusal.Value;
 
     private static async Task<string?> Try()
     {

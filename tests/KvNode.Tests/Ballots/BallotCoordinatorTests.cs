@@ -186,7 +186,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Put(Condition.Absent);
 
         Keeper.ExpectMsg<RaiseLevel>();
-        Keeper.Reply(new LevelRefused(LevelObstacle.Unsettled, "c:1 was not heard"));
+        Keeper.Reply(new LevelRefused(LevelRefusal.Unsettled, "c:1 was not heard"));
         Keeper.ExpectMsg<RaiseLevel>();
         Assert.False(Stage.Replicas[0].HasMessages);
         Stage.Peers.Follow(HashRing.Of(Conditional));
@@ -196,15 +196,15 @@ public sealed class BallotCoordinatorTests : BallotTest
     }
 
     [Theory]
-    [InlineData(nameof(LevelObstacle.Release), typeof(Unavailable))]
-    [InlineData(nameof(LevelObstacle.Storage), typeof(Unsupported))]
-    public void A_ring_that_cannot_rise_refuses_with_the_reason(string obstacle, Type reply)
+    [InlineData(nameof(LevelRefusal.Release), typeof(Unavailable))]
+    [InlineData(nameof(LevelRefusal.Storage), typeof(Unsupported))]
+    public void A_ring_that_cannot_rise_refuses_with_the_reason(string cause, Type reply)
     {
         Stage.Peers.Follow(HashRing.Of(Stage.First));
         Put(Condition.Absent);
         Keeper.ExpectMsg<RaiseLevel>();
 
-        Keeper.Reply(new LevelRefused(Enum.Parse<LevelObstacle>(obstacle), "c:1 cannot"));
+        Keeper.Reply(new LevelRefused(Enum.Parse<LevelRefusal>(cause), "c:1 cannot"));
 
         var refusal = Stage.Client.ExpectMsg<ClientReply>();
         Assert.IsType(reply, refusal);

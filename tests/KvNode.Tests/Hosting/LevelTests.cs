@@ -53,7 +53,7 @@ public sealed class LevelTests : IDisposable
 
         Assert.Equal("v", await client.GetStringAsync("?id=k&timeout=30000"));
         var refusal = Assert.IsType<LevelRefused>(await Raise(first));
-        Assert.Equal(LevelObstacle.Storage, refusal.Obstacle);
+        Assert.Equal(LevelRefusal.Storage, refusal.Refusal);
         Assert.Contains(AddressOf(own), refusal.Reason);
         Assert.Equal("3", FormatOf("first"));
     }

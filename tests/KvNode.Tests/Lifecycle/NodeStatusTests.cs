@@ -27,7 +27,7 @@ public sealed class NodeStatusTests
     [Fact]
     public void An_obstacle_refuses_all_requests_until_it_is_gone()
     {
-        _status.Set("ring", new Obstacle("another ring"));
+        _status.Set("ring", new Refusal("another ring"));
 
         Assert.Equal(("not-ready", false, "another ring"), (_status.State, _status.IsReady, _status.Reason));
         Assert.All([Put, Delete, Get], (ClientRequest request) =>
@@ -42,7 +42,7 @@ public sealed class NodeStatusTests
     [Fact]
     public void An_obstacle_to_writes_lets_reads_pass()
     {
-        _status.Set("clock", new Obstacle("a wrong clock", OnlyWrites: true));
+        _status.Set("clock", new Refusal("a wrong clock", OnlyWrites: true));
 
         Assert.False(_status.IsReady);
         Assert.Equal("a wrong clock", _status.WhyRefused(Put));
@@ -67,8 +67,8 @@ public sealed class NodeStatusTests
     [Fact]
     public void Of_several_obstacles_each_is_named_and_the_last_one_to_go_frees_the_node()
     {
-        _status.Set("clock", new Obstacle("a wrong clock", OnlyWrites: true));
-        _status.Set("ring", new Obstacle("another ring"));
+        _status.Set("clock", new Refusal("a wrong clock", OnlyWrites: true));
+        _status.Set("ring", new Refusal("another ring"));
 
         Assert.Equal("a wrong clock; another ring", _status.Reason);
         Assert.Equal("another ring", _status.WhyRefused(Get));
@@ -82,7 +82,7 @@ public sealed class NodeStatusTests
     [Fact]
     public void A_node_that_stops_is_stopping_whatever_else_there_is()
     {
-        _status.Set("ring", new Obstacle("another ring"));
+        _status.Set("ring", new Refusal("another ring"));
         _status.Stop();
 
         Assert.Equal("stopping", _status.State);

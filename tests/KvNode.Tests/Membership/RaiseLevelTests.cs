@@ -44,7 +44,7 @@ public sealed class RaiseLevelTests : ActorTest
     {
         Open(keepsTags: true);
         _keeper.Tell(Raise, TestActor);
-        Assert.Equal(LevelObstacle.Unsettled, ExpectMsg<LevelRefused>().Obstacle);
+        Assert.Equal(LevelRefusal.Unsettled, ExpectMsg<LevelRefused>().Refusal);
 
         _keeper.Tell(News(Two), _b);
         _keeper.Tell(Raise, TestActor);

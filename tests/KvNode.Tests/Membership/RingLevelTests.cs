@@ -33,7 +33,7 @@ public sealed class RingLevelTests
     public void It_is_enough_to_have_heard_each_node_with_any_version_of_the_ring()
     {
         Hear("a:1", WithTags);
-        AssertRefused(LevelObstacle.Unsettled, "has not heard from c:1.", Three);
+        AssertRefused(LevelRefusal.Unsettled, "has not heard from c:1.", Three);
         Hear("c:1", WithTags);
 
         Assert.Null(WhyNot(Three));
@@ -44,12 +44,12 @@ public sealed class RingLevelTests
     [InlineData(WithoutTags, WithTags, "Storage", "the storage class of a:1 cannot keep the tags")]
     [InlineData(Former, WithoutTags, "Storage", "the storage class of c:1 cannot keep the tags")]
     [InlineData(WithTags, WithTags, "Unsettled", "the ring has no identity yet")]
-    public void The_worst_obstacle_is_named(int a, int c, string obstacle, string reason)
+    public void The_worst_obstacle_is_named(int a, int c, string refusal, string reason)
     {
         Hear("a:1", a);
         Hear("c:1", c);
 
-        AssertRefused(Enum.Parse<LevelObstacle>(obstacle), reason, Founded);
+        AssertRefused(Enum.Parse<LevelRefusal>(refusal), reason, Founded);
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class RingLevelTests
         Hear("c:1", WithTags);
         _gate.Open(keepsTags: false);
 
-        AssertRefused(LevelObstacle.Storage, "the storage class of b:1", Three);
+        AssertRefused(LevelRefusal.Storage, "the storage class of b:1", Three);
     }
 
     [Fact]
@@ -67,13 +67,13 @@ public sealed class RingLevelTests
     {
         Hear("a:1", WithTags);
         Hear("c:1", WithoutTags, from: 0);
-        AssertRefused(LevelObstacle.Unsettled, "c:1", Three);
+        AssertRefused(LevelRefusal.Unsettled, "c:1", Three);
         Hear("c:1", WithTags);
         Hear("c:1", WithoutTags, from: 0);
         Assert.Null(WhyNot(Three));
 
         Hear("c:1", WithoutTags);
-        AssertRefused(LevelObstacle.Storage, "c:1", Three);
+        AssertRefused(LevelRefusal.Storage, "c:1", Three);
     }
 
     [Theory]
@@ -85,7 +85,7 @@ public sealed class RingLevelTests
         Hear("c:1", level);
         Hear("c:1", WithoutTags, from: 0);
 
-        AssertRefused(LevelObstacle.Unsettled, "c:1", Three);
+        AssertRefused(LevelRefusal.Unsettled, "c:1", Three);
     }
 
     [Fact]
@@ -95,7 +95,7 @@ public sealed class RingLevelTests
         Hear("a:1", WithTags);
         Hear("d:1", WithoutTags);
 
-        AssertRefused(LevelObstacle.Storage, "d:1", joining);
+        AssertRefused(LevelRefusal.Storage, "d:1", joining);
         Assert.Null(WhyNot(joining.Copying(new CancelMove())));
     }
 
@@ -105,7 +105,7 @@ public sealed class RingLevelTests
         Hear("a:1", WithTags);
         Hear("c:1", WithTags);
 
-        AssertRefused(LevelObstacle.Unsettled, "b:1 is no member", Three.Copying(new DeclareDead("b:1")));
+        AssertRefused(LevelRefusal.Unsettled, "b:1 is no member", Three.Copying(new DeclareDead("b:1")));
     }
 
     [Fact]
@@ -115,7 +115,7 @@ public sealed class RingLevelTests
         Hear("c:1", WithTags);
         var left = _gate.Apply(Three.Moved(new TakeOut("c:1")), 3, identity: 9);
 
-        AssertRefused(LevelObstacle.Unsettled, "c:1", left.Copying(new TakeIn("c:1")));
+        AssertRefused(LevelRefusal.Unsettled, "c:1", left.Copying(new TakeIn("c:1")));
     }
 
     [Fact]
@@ -123,13 +123,13 @@ public sealed class RingLevelTests
     {
         var grown = Three.Copying(new TakeIn("d:1"));
         _gate.Record(new RingDigest("a:1", 0) { Level = 2, CommonLevel = 2, DefaultFrom = 3 }, Three.Version);
-        AssertRefused(LevelObstacle.Unsettled, "c:1, d:1", grown);
+        AssertRefused(LevelRefusal.Unsettled, "c:1, d:1", grown);
         Assert.Equal(RingLevel.Initial, _gate.CommonLevel(Three));
 
         Assert.Null(WhyNot(Three));
         Assert.Equal(RingLevel.Conditions, _gate.CommonLevel(Three));
         Hear("c:1", WithoutTags);
-        AssertRefused(LevelObstacle.Storage, "c:1", Three);
+        AssertRefused(LevelRefusal.Storage, "c:1", Three);
     }
 
     [Fact]
@@ -144,10 +144,10 @@ public sealed class RingLevelTests
 
     private LevelRefused? WhyNot(RingState ring) => _gate.WhyNot(ring, RingLevel.Conditions);
 
-    private void AssertRefused(LevelObstacle obstacle, string reason, RingState ring)
+    private void AssertRefused(LevelRefusal cause, string reason, RingState ring)
     {
         var refusal = Assert.IsType<LevelRefused>(WhyNot(ring));
         Assert.Contains(reason, refusal.Reason);
-        Assert.Equal(obstacle, refusal.Obstacle);
+        Assert.Equal(cause, refusal.Refusal);
     }
 }

@@ -64,7 +64,7 @@ public sealed class WatchHubTests : ActorTest
     {
         _hub.Tell(new WatchKey(Stage.Key, Version.Of(1, 0, 0), Stage.Deadline, Stage.Deadline), TestActor);
 
-        _node.Status.Set("place", new Obstacle("has left"));
+        _node.Status.Set("place", new Refusal("has left"));
 
         Assert.Equal("has left", ExpectMsg<Unavailable>().Detail);
     }
