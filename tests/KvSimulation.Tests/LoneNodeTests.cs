@@ -13,7 +13,7 @@ public sealed class LoneNodeTests
 {
     private const string Key = "hot0";
 
-    private static readonly PlanElement[] Lone =
+    private static readonly PlanElement[] Provisional =
     [
         Fault(-1, 1, 7, new Crash(0)),
         Put(0, 6, node: 1, new Quorum(2, 3)),
@@ -23,28 +23,29 @@ public sealed class LoneNodeTests
     ];
 
     [SimulatedFact]
-    public void What_a_lone_node_has_written_wins_over_what_it_had_missed() => Assert.Equal(1, LastWriter(Lone));
+    public void What_a_lone_node_has_written_wins_over_what_it_had_missed() => Assert.Equal(1, LastWriter(Provisional));
 
     [SimulatedFact]
     public void So_it_does_when_the_node_was_killed_before_it_heard_another_one() =>
-        Assert.Equal(1, LastWriter([.. Lone, Fault(-4, 15, 1, new Crash(0))]));
+        Assert.Equal(1, LastWriter([.. Provisional, Fault(-4, 15, 1, new Crash(0))]));
 
     [SimulatedFact]
     public void So_it_does_when_the_node_was_killed_as_soon_as_it_heard_another_one() =>
         Assert.All(Enumerable.Range(0, 8), step => Assert.Equal(
-            1, LastWriter([.. Lone, Fault(-4, 20.1 + step * 0.05, 1, new Crash(0))])));
+            1, LastWriter([.. Provisional, Fault(-4, 20.1 + step * 0.05, 1, new Crash(0))])));
 
     [SimulatedFact]
     public void With_a_clock_far_ahead_it_loses_to_what_others_write_later() => Assert.Equal(
         2,
         LastWriter(
         [
-            .. Lone, Fault(-4, 9, 8, new FarClock(0, TimeSpan.FromMinutes(2))), Put(2, 25, node: 1, new Quorum(2, 3)),
+            .. Provisional, Fault(-4, 9, 8, new FarClock(0, TimeSpan.FromMinutes(2))),
+            Put(2, 25, node: 1, new Quorum(2, 3)),
         ]));
 
     [SimulatedFact]
     public void With_a_clock_far_ahead_it_still_wins_over_what_it_had_missed() =>
-        Assert.Equal(1, LastWriter([.. Lone, Fault(-4, 9, 20, new FarClock(0, TimeSpan.FromMinutes(2)))]));
+        Assert.Equal(1, LastWriter([.. Provisional, Fault(-4, 9, 20, new FarClock(0, TimeSpan.FromMinutes(2)))]));
 
     /// <summary>The client whose value is read in the end, through every node.</summary>
     private static int LastWriter(IReadOnlyList<PlanElement> elements)

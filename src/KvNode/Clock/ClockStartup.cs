@@ -10,9 +10,10 @@ internal static class ClockStartup
     /// <exception cref="IOException">The ceiling cannot be read.</exception>
     /// <exception cref="InvalidDataException">A file of the clock is damaged.</exception>
     public static HybridClock Start(
-        NodeContext node, ClockSettings settings, ICeilingStore ceiling, ILoneStore lone, int ordinal, int members)
+        NodeContext node, ClockSettings settings, ICeilingStore ceiling, ILoneStore provisional, int ordinal,
+        int members)
     {
-        var clock = new HybridClock(node.Time, ceiling, ordinal, settings, lone);
+        var clock = new HybridClock(node.Time, ceiling, ordinal, settings, provisional);
         if (members == 1)
             clock.Comparison = ClockComparison.Alone;
         node.System.RegisterOnTermination(clock.Dispose);

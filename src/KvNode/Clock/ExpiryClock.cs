@@ -37,12 +37,12 @@ internal readonly struct ExpiryClock(HybridClock clock)
 
     /// <summary>How much too early the expiries of lone writes are, as the first comparison shows.</summary>
     public long LagBy(ClockComparison first) =>
-        Math.Max(0, StartBy(first) - (clock.Lone.WallClock(clock.Steady) ?? clock.WallClock()));
+        Math.Max(0, StartBy(first) - (clock.Provisional.WallClock(clock.Steady) ?? clock.WallClock()));
 
     /// <summary>The time from which a time to live counts.</summary>
     private long StartBy(ClockComparison comparison)
     {
-        var other = comparison.IsMade ? comparison.Utmost + clock.Steady : clock.Lone.WallClock(clock.Steady);
+        var other = comparison.IsMade ? comparison.Utmost + clock.Steady : clock.Provisional.WallClock(clock.Steady);
         return Math.Max(NowBy(comparison), other ?? 0);
     }
 

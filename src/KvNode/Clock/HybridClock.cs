@@ -9,7 +9,7 @@ namespace KvNode.Clock;
 /// drift of the <see cref="RingTime"/>; otherwise the ring's time is used. That time advances with a steady clock, so a
 /// jump of the wall clock shows in no version. The clock hands out no version that a majority would refuse as too far
 /// ahead; <see cref="Refusal"/> then says why, and for how long.</para>
-/// <para>Until a peer has answered, versions come from <see cref="LoneTime"/> instead of the wall clock.</para>
+/// <para>Until a peer has answered, versions come from <see cref="ProvisionalTime"/> instead of the wall clock.</para>
 /// </summary>
 public sealed class HybridClock : IDisposable
 {
@@ -27,7 +27,7 @@ public sealed class HybridClock : IDisposable
     private readonly long _maxDrift;
     private readonly long _window;
     private readonly ITimer _timer;
-    private readonly LoneTime _lone;
+    private readonly ProvisionalTime _provisional;
 
     /// <summary>Milliseconds and counter of the last version handed out or shown. Never decreases.</summary>
     private long _last;
@@ -48,8 +48,8 @@ public sealed class HybridClock : IDisposable
         _source = new TimeSource(time, _maxDrift);
         _ceiling = new Ceiling(store, Target);
         Restored = _ceiling.Value - _maxDrift;
-        _lone = new LoneTime(lone ?? new NoLoneStore(), node, _ceiling.Value);
-        _last = Math.Max(_ceiling.Value, _lone.End) << CounterBits;
+        _provisional = new ProvisionalTime(lone ?? new NoProvisionalStore(), node, _ceiling.Value);
+        _last = Math.Max(_ceiling.Value, _provisional.End) << CounterBits;
         _comparison = lone is null ? ClockComparison.Alone : ClockComparison.None;
         if (lone is null)
             _ceiling.TryExtend(Math.Max(_last >> CounterBits, Now + _window * 2 / 3));
@@ -88,7 +88,7 @@ public sealed class HybridClock : IDisposable
         set
         {
             if (value.IsMade && !_comparison.IsMade)
-                EndLoneTime(value);
+                EndProvisionalTime(value);
             else
                 _comparison = value;
         }
@@ -97,13 +97,13 @@ public sealed class HybridClock : IDisposable
     internal ExpiryClock Expiry => new(this);
 
     /// <summary>The provisional time used before a peer has answered, and its mapping to real time.</summary>
-    internal LoneTime Lone => _lone;
+    internal ProvisionalTime Provisional => _provisional;
 
     /// <summary>
     /// True until a peer has answered and all lone writes are restamped. Meanwhile the node exchanges no entries with
     /// its peers, because theirs would wrongly look newer.
     /// </summary>
-    internal bool IsApart => !_comparison.IsMade || _lone.IsPending;
+    internal bool IsApart => !_comparison.IsMade || _provisional.IsPending;
 
     /// <summary>Why the clock hands out no version at this moment; null = it does, unless there is a fault.</summary>
     internal ClockRefusal? Refusal
@@ -135,9 +135,9 @@ public sealed class HybridClock : IDisposable
             var (now, ringTime) = Read(comparison.AtLeast);
             var next = comparison.IsMade
                 ? Math.Max(last + 1, now << CounterBits)
-                : Math.Max(last + 1, _lone.Now(Steady) << CounterBits) | 1;
+                : Math.Max(last + 1, _provisional.Now(Steady) << CounterBits) | 1;
             if (comparison.Verdict == ClockVerdict.OddOneOut || next >> CounterBits > ringTime + _maxDrift
-                || !TryBeginLoneTime(comparison, out var hasBegun) || !_ceiling.TryExtend(next >> CounterBits))
+                || !TryBeginProvisionalTime(comparison, out var hasBegun) || !_ceiling.TryExtend(next >> CounterBits))
             {
                 version = Version.None;
                 return false;
@@ -187,18 +187,18 @@ public sealed class HybridClock : IDisposable
 
     /// <param name="hasBegun">True when lone time had not begun yet, so the caller must recompute its version.</param>
     /// <returns>False when the new span cannot be saved.</returns>
-    private bool TryBeginLoneTime(ClockComparison comparison, out bool hasBegun)
+    private bool TryBeginProvisionalTime(ClockComparison comparison, out bool hasBegun)
     {
-        hasBegun = !comparison.IsMade && !_lone.IsBegun;
+        hasBegun = !comparison.IsMade && !_provisional.IsBegun;
         return !hasBegun || _ceiling.TrySave(() =>
         {
-            if (!_comparison.IsMade && !_lone.IsBegun)
-                _lone.Begin(Volatile.Read(ref _last) >> CounterBits, WallClock(), Steady);
+            if (!_comparison.IsMade && !_provisional.IsBegun)
+                _provisional.Begin(Volatile.Read(ref _last) >> CounterBits, WallClock(), Steady);
         });
     }
 
     /// <summary>Settles the lone spans, and moves past both their provisional and their final versions.</summary>
-    private void EndLoneTime(ClockComparison first)
+    private void EndProvisionalTime(ClockComparison first)
     {
         lock (_ceiling.Saving)
         {
@@ -206,11 +206,11 @@ public sealed class HybridClock : IDisposable
             for (; ; )
             {
                 var last = Volatile.Read(ref _last);
-                var settled = _lone.Settled(last >> CounterBits, now, steady, _maxDrift, lag);
+                var settled = _provisional.Settled(last >> CounterBits, now, steady, _maxDrift, lag);
                 var next = Math.Max(last, settled.End << CounterBits);
                 if (Interlocked.CompareExchange(ref _last, next, last) != last)
                     continue;
-                _lone.Settle(settled);
+                _provisional.Settle(settled);
                 break;
             }
 
@@ -226,7 +226,7 @@ public sealed class HybridClock : IDisposable
         Math.Max(needed, Volatile.Read(ref _last) >> CounterBits) + RoomMilliseconds);
 
     /// <summary>The time that goes into new versions, in milliseconds.</summary>
-    private long StampTime => _comparison.IsMade ? Now : _lone.Now(Steady);
+    private long StampTime => _comparison.IsMade ? Now : _provisional.Now(Steady);
 
     /// <inheritdoc cref="TimeSource.Read"/>
     internal (long Now, long RingTime) Read(RingTime others) => _source.Read(others);

@@ -7,7 +7,7 @@ internal sealed record FolderFiles(string Folder)
     public const string EntriesName = "entries.db";
     public const string StateName = "state";
     public const string ClockName = "clock";
-    public const string LoneName = "lone";
+    public const string ProvisionalName = "lone";
     public const string RingName = "ring";
     public const string RepairsName = "repairs";
     public const string HistoryName = "history";
@@ -35,7 +35,7 @@ internal sealed record FolderFiles(string Folder)
     public string Clock => At(ClockName);
 
     /// <summary>Records the versions that the clock issued before the node had heard from another node.</summary>
-    public string Lone => At(LoneName);
+    public string Provisional => At(ProvisionalName);
 
     /// <summary>The members of the ring.</summary>
     public string Ring => At(RingName);

@@ -99,7 +99,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         for (var i = 0; i < page.Hints.Count; i++)
         {
             _unanswered.Add(i);
-            var entry = shared.Clock.Lone.Timed(page.Hints[i].Entry);
+            var entry = shared.Clock.Provisional.Timed(page.Hints[i].Entry);
             var request = new WriteReplica(entry, IsWriteBack: true) { RingId = ring.Name, Deadline = deadline };
             _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i) { Ring = ring }));
         }

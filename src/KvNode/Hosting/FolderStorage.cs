@@ -61,7 +61,7 @@ internal sealed class FolderStorage : INodeStorage
 
     public ICeilingStore OpenCeiling() => _ceiling = new CeilingFile(_folder.ClockFile);
 
-    public ILoneStore OpenLone() => new LoneFile(_folder.Files.Lone);
+    public ILoneStore OpenLone() => new ProvisionalFile(_folder.Files.Provisional);
 
     public IRingStore OpenRing() => new FolderRing(_folder, SchemaLock);
 

@@ -50,8 +50,8 @@ internal static class NodeStartup
         var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);
         await repair.AdmitDamageAsync(store, gossiper);
         var history = await past.StartAsync(repair.Context, gossiper, settings.Peers.HistoryInterval);
-        var replicas =
-            ReplicaStartup.Start(node, settings.Storage, store, shared.Clock, shared.Lone, settings.FlushTimeout);
+        var replicas = ReplicaStartup.Start(
+            node, settings.Storage, store, shared.Clock, shared.Provisional, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.

@@ -57,8 +57,8 @@ internal static class RingJoin
 
     /// <summary>Whether a member of the stored ring answers as a ring of one. It rejoins when it is called.</summary>
     private static bool IsEmptied(RingState answered, RingState stored) =>
-        answered.Nodes is [var lone] && stored.Nodes.Length > 1
-        && RingLineage.KnownMember(stored, lone.Address) is not null;
+        answered.Nodes is [var provisional] && stored.Nodes.Length > 1
+        && RingLineage.KnownMember(stored, provisional.Address) is not null;
 
     /// <summary>A command line that always has <c>--join</c> must not mix in a folder mounted by mistake.</summary>
     private static void CheckFolder(RingState stored, RingState ring, string address)

@@ -148,7 +148,7 @@ internal sealed class PartitionReplica : UntypedActor
     }
 
     private Entry? Timed(Entry? held) =>
-        held is not null && _clock.Lone.TimeOf(held.Version) is not null ? _clock.Lone.Timed(held) : null;
+        held is not null && _clock.Provisional.TimeOf(held.Version) is not null ? _clock.Provisional.Timed(held) : null;
 
     private void Take(ReplicaStep step, ReplicaRequest request, IActorRef asker)
     {

@@ -63,8 +63,8 @@ internal static class ReplicaStartup
     /// <param name="flushTimeout">How long the last flush may take when the node stops.</param>
     /// <returns>A function that returns the actor for a partition.</returns>
     public static Func<int, IActorRef> Start(
-        NodeContext node, StorageSettings settings, LocalReplica store, HybridClock clock, LoneWrites lone,
-        TimeSpan flushTimeout)
+        NodeContext node, StorageSettings settings, LocalReplica store, HybridClock clock,
+        ProvisionalWrites provisional, TimeSpan flushTimeout)
     {
         var (system, table, highest) = (node.System, store.State.Table, store.Highest);
         // The clock must not repeat a stored version or ballot, even if the file with its ceiling is lost.
@@ -78,7 +78,8 @@ internal static class ReplicaStartup
         Action<int, IActorRef> publish = (partition, replica) => Volatile.Write(ref partitions[partition], replica);
         var parent = system.ActorOf(Props.Create(() => new Replicas(clock, store, publish)), Replicas.Name);
         StartBlocking(Props.Create(() => new Sweeper(table, parent, settings, clock)), Sweeper.Name);
-        StartBlocking(Props.Create(() => new LoneRestamper(table, parent, clock, lone)), LoneRestamper.Name);
+        StartBlocking(
+            Props.Create(() => new ProvisionalRestamper(table, parent, clock, provisional)), ProvisionalRestamper.Name);
         if (settings.ScrubInterval is not null)
             system.ActorOf(Scrubber.Props(store.Table, store.Damage, settings, node.Time), Scrubber.Name);
         FlushOnStop.Register(node, store.Journal, flushTimeout);

@@ -24,7 +24,7 @@ public sealed record Replication(
     public ExtraAsks Extra { get; } = new(Settings.Reads, Time);
 
     /// <summary>Tracks the writes made before this node has heard from a peer.</summary>
-    internal LoneWrites Lone { get; } = new(Clock);
+    internal ProvisionalWrites Provisional { get; } = new(Clock);
 
     /// <summary>Takes the entries that replicas have missed; null = hints are off.</summary>
     public IHintSink? Hints { get; init; }

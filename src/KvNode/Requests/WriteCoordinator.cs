@@ -39,8 +39,8 @@ internal sealed class WriteCoordinator : UntypedActor
     /// <summary>A replica may have promised a ballot above the entry.</summary>
     private bool _hasMetPromise;
 
-    /// <summary>The entry will be restamped with its real time, see <see cref="Clock.LoneWrites"/>.</summary>
-    private bool _isLone;
+    /// <summary>The entry will be restamped with its real time, see <see cref="Clock.ProvisionalWrites"/>.</summary>
+    private bool _isProvisional;
 
     private RequestTimer? _deadline;
     private bool _answered;
@@ -117,8 +117,8 @@ internal sealed class WriteCoordinator : UntypedActor
         _asks.GiveUp();
         _deadline?.Cancel();
         _span?.Dispose();
-        if (_isLone)
-            _shared.Lone.End();
+        if (_isProvisional)
+            _shared.Provisional.End();
         if (_entry is null)
             return;
         if (_quorum.FinalAction() is { Count: > 0 } missed)
@@ -130,7 +130,7 @@ internal sealed class WriteCoordinator : UntypedActor
     /// <param name="above">The newest version that a quorum has reported; null = none has.</param>
     private void Stamp(Version? above)
     {
-        _isLone = _shared.Lone.TryBegin(_plan.Request.Key);
+        _isProvisional = _shared.Provisional.TryBegin(_plan.Request.Key);
         if (above is { } newest)
             _shared.Clock.TryObserve(newest);
         if (!_shared.Clock.TryNext(out var version))
@@ -273,7 +273,7 @@ internal sealed class WriteCoordinator : UntypedActor
     }
 
     /// <summary>A lone write's expiry is provisional, and would not be corrected under a final version.</summary>
-    private Entry Restamped(Version version) => _isLone && _quorum.Verdict == WriteVerdict.StampAnew
+    private Entry Restamped(Version version) => _isProvisional && _quorum.Verdict == WriteVerdict.StampAnew
         ? _shared.Stamp(_plan.Request, version)
         : _entry!.Restamp(version);
 

@@ -22,7 +22,7 @@ public interface INodeStorage : IDisposable
     /// Called once. If the store keeps nothing, writes may be ordered wrongly, but no entry is lost: see
     /// docs/clocks.md, 'A node alone'.
     /// </summary>
-    ILoneStore OpenLone() => new NoLoneStore();
+    ILoneStore OpenLone() => new NoProvisionalStore();
 
     /// <summary>Called once.</summary>
     IRingStore OpenRing();

@@ -42,12 +42,12 @@ public sealed class ReadTests
     [Fact]
     public void What_a_lone_node_was_told_may_be_newer_than_its_version()
     {
-        var lone = Delete(4, 5) with { Version = 1 << 10, Ack = 1 };
+        var provisional = Delete(4, 5) with { Version = 1 << 10, Ack = 1 };
         Operation[] known = [Put("b", 2, 3) with { Version = 5 << 20 }];
         Operation[] read = [Get(null, 9, 10)];
-        Assert.Empty(LostWrites.Objections([.. known, lone], read));
-        Assert.Single(LostWrites.Objections([.. known, lone with { Ack = 2 }], read));
-        Assert.Single(LostWrites.Objections([.. known, lone with { Version = 2 << 10 }], read));
+        Assert.Empty(LostWrites.Objections([.. known, provisional], read));
+        Assert.Single(LostWrites.Objections([.. known, provisional with { Ack = 2 }], read));
+        Assert.Single(LostWrites.Objections([.. known, provisional with { Version = 2 << 10 }], read));
     }
 
     [Fact]

@@ -19,7 +19,7 @@ internal static class ClockMutants
         new(
             "version-reused-after-a-restart",
             "After a restart the clock goes on from the wall clock, not from its ceiling",
-            new Edit(Clock, "_last = Math.Max(_ceiling.Value, _lone.End) << CounterBits;", "_last = 0;"))
+            new Edit(Clock, "_last = Math.Max(_ceiling.Value, _provisional.End) << CounterBits;", "_last = 0;"))
         {
             Options = Restarts,
             Limit = 40,

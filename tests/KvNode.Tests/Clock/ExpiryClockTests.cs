@@ -12,7 +12,7 @@ public sealed class ExpiryClockTests : IDisposable
 
     private readonly ManualTime _time = new();
     private readonly MemoryCeiling _ceiling = new();
-    private readonly MemoryLone _lone = new();
+    private readonly MemoryProvisional _provisional = new();
     private HybridClock _clock;
     private Holdover _holdover;
 
@@ -146,9 +146,9 @@ public sealed class ExpiryClockTests : IDisposable
         _time.Milliseconds += 5_000;
 
         Hear(3, 0, 0);
-        _clock.Lone.Save();
+        _clock.Provisional.Save();
 
-        Assert.InRange(_clock.Lone.Timed(entry).ExpiresAt!.Value, due, due + longer);
+        Assert.InRange(_clock.Provisional.Timed(entry).ExpiresAt!.Value, due, due + longer);
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class ExpiryClockTests : IDisposable
         Hear(3, 0, 0);
         Assert.Null(Swept);
 
-        _clock.Lone.Finish();
+        _clock.Provisional.Finish();
         Assert.Equal(0, Swept);
     }
 
@@ -172,11 +172,11 @@ public sealed class ExpiryClockTests : IDisposable
         _time.Milliseconds += 10_000;
         (_clock, _holdover) = Start();
         Hear(3, 0, 0);
-        _clock.Lone.Save();
+        _clock.Provisional.Save();
 
         (_clock, _holdover) = Start();
 
-        Assert.Equal(due, _clock.Lone.Timed(entry).ExpiresAt);
+        Assert.Equal(due, _clock.Provisional.Timed(entry).ExpiresAt);
     }
 
     [Fact]
@@ -184,7 +184,7 @@ public sealed class ExpiryClockTests : IDisposable
     {
         var entry = Entry.Put(Key.Of("k"), Version.Of(1_200, 1, 1), new byte[1], 5_000);
 
-        var timed = LoneSpans.Parse(1, "1001 1501 60000 Settled\n").Timed(entry);
+        var timed = ProvisionalSpans.Parse(1, "1001 1501 60000 Settled\n").Timed(entry);
 
         Assert.Equal((61_200, 5_000), (timed.Version.Milliseconds, timed.ExpiresAt));
     }
@@ -195,7 +195,8 @@ public sealed class ExpiryClockTests : IDisposable
     {
         _clock?.Dispose();
         var clock = new HybridClock(
-            _time, _ceiling, 1, new ClockSettings(TimeSpan.FromMilliseconds(Drift), TimeSpan.FromSeconds(3)), _lone);
+            _time, _ceiling, 1, new ClockSettings(TimeSpan.FromMilliseconds(Drift), TimeSpan.FromSeconds(3)),
+            _provisional);
         return (clock, new Holdover(clock.Restored));
     }
 

@@ -1,7 +1,7 @@
 namespace KvNode.Clock;
 
 /// <summary>For a storage without an <see cref="ILoneStore"/>. After a restart, lone writes look too old.</summary>
-internal sealed class NoLoneStore : ILoneStore
+internal sealed class NoProvisionalStore : ILoneStore
 {
     public string? Load() => null;
 

@@ -6,7 +6,7 @@ namespace KvNode.Clock;
 /// The keys that this node wrote before it heard from a peer. Their entries are later restamped with the real time of
 /// the write. Safe to use from all threads.
 /// </summary>
-internal sealed class LoneWrites(HybridClock clock)
+internal sealed class ProvisionalWrites(HybridClock clock)
 {
     /// <summary>With more keys, all entries are scanned instead, which takes no longer than those writes did.</summary>
     private const int MaxKeys = 16 * 1024;
@@ -26,7 +26,7 @@ internal sealed class LoneWrites(HybridClock clock)
     }
 
     /// <summary>Valid once <see cref="AreOver"/> is true. Null = not all keys are known.</summary>
-    public IReadOnlyCollection<Key>? Keys => clock.Lone.HasFormer || _keys.Count == MaxKeys ? null : _keys;
+    public IReadOnlyCollection<Key>? Keys => clock.Provisional.HasFormer || _keys.Count == MaxKeys ? null : _keys;
 
     /// <summary>Call this before stamping a write. True = it is a lone write, and <see cref="End"/> must
     /// follow.</summary>

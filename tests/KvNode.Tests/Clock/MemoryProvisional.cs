@@ -3,7 +3,7 @@ using KvNode.Clock;
 namespace KvNode.Tests.Clock;
 
 /// <summary>What a clock has stamped alone, as long as the test runs.</summary>
-internal sealed class MemoryLone : ILoneStore
+internal sealed class MemoryProvisional : ILoneStore
 {
     public string? Saved { get; private set; }
 

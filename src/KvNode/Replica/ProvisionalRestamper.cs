@@ -11,7 +11,8 @@ namespace KvNode.Replica;
 /// through the partitions' normal write path. It blocks on the disk, so it has its own thread.
 /// </summary>
 /// <param name="partitions">Passes requests on to the partitions.</param>
-internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, HybridClock clock, LoneWrites writes)
+internal sealed class ProvisionalRestamper(
+    IEntryTable table, IActorRef partitions, HybridClock clock, ProvisionalWrites writes)
     : UntypedActor, IWithTimers
 {
     public const string Name = "lone-timer";
@@ -26,7 +27,7 @@ internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, Hyb
     private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(10);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private LoneKeys? _keys;
+    private ProvisionalKeys? _keys;
     private int _unanswered;
     private int _timed;
     private string? _fault;
@@ -67,8 +68,8 @@ internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, Hyb
 
     private void Begin()
     {
-        clock.Lone.Save();
-        _keys = writes.Keys is { } known ? new LoneKeys(known) : new LoneKeys(table, clock.Lone);
+        clock.Provisional.Save();
+        _keys = writes.Keys is { } known ? new ProvisionalKeys(known) : new ProvisionalKeys(table, clock.Provisional);
         SetReceiveTimeout(AnswerTimeout);
         AskNext();
     }
@@ -97,7 +98,7 @@ internal sealed class LoneRestamper(IEntryTable table, IActorRef partitions, Hyb
 
     private void End()
     {
-        clock.Lone.Finish();
+        clock.Provisional.Finish();
         _log.Info(ReplicaEvents.LoneWritesTimed, _timed);
         Context.Stop(Self);
     }

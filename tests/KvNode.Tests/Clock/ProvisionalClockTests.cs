@@ -3,17 +3,17 @@ using KvNode.Clock;
 namespace KvNode.Tests.Clock;
 
 /// <summary>The versions of a node that was down for an hour, and has heard no other one since.</summary>
-public sealed class LoneClockTests : IDisposable
+public sealed class ProvisionalClockTests : IDisposable
 {
     private const long Hour = 3_600_000;
 
     private readonly ManualTime _time = new();
     private readonly MemoryCeiling _ceiling = new();
-    private readonly MemoryLone _lone = new();
+    private readonly MemoryProvisional _provisional = new();
     private readonly Version _last;
     private HybridClock _clock;
 
-    public LoneClockTests()
+    public ProvisionalClockTests()
     {
         _clock = Start();
         _clock.Comparison = ClockComparison.Alone;
@@ -49,10 +49,10 @@ public sealed class LoneClockTests : IDisposable
         _clock.Comparison = ClockComparison.Alone;
 
         Assert.True(_clock.IsApart);
-        _clock.Lone.Save();
-        Assert.Equal(written, _clock.Lone.TimeOf(first)?.Milliseconds);
-        Assert.True(Next() > _clock.Lone.TimeOf(first));
-        _clock.Lone.Finish();
+        _clock.Provisional.Save();
+        Assert.Equal(written, _clock.Provisional.TimeOf(first)?.Milliseconds);
+        Assert.True(Next() > _clock.Provisional.TimeOf(first));
+        _clock.Provisional.Finish();
         Assert.False(_clock.IsApart);
     }
 
@@ -65,9 +65,9 @@ public sealed class LoneClockTests : IDisposable
         _time.Milliseconds += 100;
 
         _clock.Comparison = ClockComparison.Alone;
-        _clock.Lone.Save();
+        _clock.Provisional.Save();
 
-        Assert.InRange(_clock.Lone.TimeOf(above)!.Value.Milliseconds, above.Milliseconds, _time.Milliseconds);
+        Assert.InRange(_clock.Provisional.TimeOf(above)!.Value.Milliseconds, above.Milliseconds, _time.Milliseconds);
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class LoneClockTests : IDisposable
         _clock.Comparison = ClockComparison.Alone;
 
         Assert.False(_clock.IsApart);
-        Assert.Null(_lone.Saved);
+        Assert.Null(_provisional.Saved);
         Assert.Equal(_time.Milliseconds, Next().Milliseconds);
     }
 
@@ -93,9 +93,10 @@ public sealed class LoneClockTests : IDisposable
             if (run % 3 > 0)
                 _clock.Comparison = ClockComparison.Alone;
             if (run % 3 > 1)
-                _clock.Lone.Save();
+                _clock.Provisional.Save();
             Assert.All(made, version => Assert.True(seen.Add(version)));
-            Assert.All(made, version => Assert.True(_clock.Lone.TimeOf(version) is not { } time || seen.Add(time)));
+            Assert.All(
+                made, version => Assert.True(_clock.Provisional.TimeOf(version) is not { } time || seen.Add(time)));
             Assert.True(seen.Add(Next()));
             _time.Milliseconds += run % 7 * 50;
         }
@@ -105,7 +106,8 @@ public sealed class LoneClockTests : IDisposable
     public void A_first_start_begins_in_the_past()
     {
         using var clock = new HybridClock(
-            _time, new MemoryCeiling(), 1, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)), _lone);
+            _time, new MemoryCeiling(), 1, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)),
+            _provisional);
 
         Assert.True(clock.TryNext(out var version));
 
@@ -118,7 +120,8 @@ public sealed class LoneClockTests : IDisposable
     {
         _clock?.Dispose();
         return new HybridClock(
-            _time, _ceiling, 1, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)), _lone);
+            _time, _ceiling, 1, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)),
+            _provisional);
     }
 
     private Version Next()

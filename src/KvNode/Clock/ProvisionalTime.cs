@@ -6,13 +6,13 @@ namespace KvNode.Clock;
 /// Stands in for the wall clock until a node has heard from a peer. It starts just above the newest known version and
 /// advances steadily, so no node refuses its versions, and their real times can be computed later.
 /// </summary>
-internal sealed class LoneTime
+internal sealed class ProvisionalTime
 {
     private readonly ILoneStore _store;
-    private volatile LoneSpans _spans;
+    private volatile ProvisionalSpans _spans;
 
     /// <summary>The spans as last saved with settled shifts. Only these may be visible to other nodes.</summary>
-    private volatile LoneSpans _known;
+    private volatile ProvisionalSpans _known;
 
     private long _from;
     private long _begunAt;
@@ -22,10 +22,10 @@ internal sealed class LoneTime
     /// <param name="ceiling">The ceiling of the previous run, in milliseconds.</param>
     /// <exception cref="IOException">The spans of earlier runs cannot be read.</exception>
     /// <exception cref="InvalidDataException">They are damaged.</exception>
-    public LoneTime(ILoneStore store, int node, long ceiling)
+    public ProvisionalTime(ILoneStore store, int node, long ceiling)
     {
         _store = store;
-        _known = _spans = LoneSpans.Parse(node, store.Load()).Close(ceiling);
+        _known = _spans = ProvisionalSpans.Parse(node, store.Load()).Close(ceiling);
     }
 
     public bool IsBegun => Volatile.Read(ref _from) > 0;
@@ -34,7 +34,7 @@ internal sealed class LoneTime
     public bool IsPending => _spans.IsPending;
 
     /// <summary>Entries of earlier runs have to be restamped too, and their keys are unknown.</summary>
-    public bool HasFormer => _spans.IsPendingBefore(IsBegun ? _from : LoneSpan.NoEnd);
+    public bool HasFormer => _spans.IsPendingBefore(IsBegun ? _from : ProvisionalSpan.NoEnd);
 
     /// <summary>All restamped versions are below this, in milliseconds.</summary>
     public long End => _spans.End;
@@ -63,12 +63,12 @@ internal sealed class LoneTime
 
     /// <summary>Computes the settled spans once the time is known, without adopting them.</summary>
     /// <param name="last">Milliseconds of the last version.</param>
-    /// <param name="lag">See <see cref="LoneSpan.Lag"/>.</param>
-    public LoneSpans Settled(long last, long now, long steady, long tolerance, long lag) =>
+    /// <param name="lag">See <see cref="ProvisionalSpan.Lag"/>.</param>
+    public ProvisionalSpans Settled(long last, long now, long steady, long tolerance, long lag) =>
         // The last version is ahead of lone time if it had to supersede an entry seen meanwhile.
         _spans.Settle(last, now - Math.Max(last, Now(steady)), now - steady, tolerance, lag);
 
-    public void Settle(LoneSpans settled) => _spans = settled;
+    public void Settle(ProvisionalSpans settled) => _spans = settled;
 
     /// <summary>Saves the settled spans, so that <see cref="TimeOf"/> and later runs give the same times.</summary>
     /// <exception cref="IOException">They cannot be saved.</exception>
@@ -88,9 +88,9 @@ internal sealed class LoneTime
         _known = _spans = finished;
     }
 
-    /// <inheritdoc cref="LoneSpans.TimeOf"/>
+    /// <inheritdoc cref="ProvisionalSpans.TimeOf"/>
     public Version? TimeOf(Version version) => _known.TimeOf(version);
 
-    /// <inheritdoc cref="LoneSpans.Timed"/>
+    /// <inheritdoc cref="ProvisionalSpans.Timed"/>
     public Entry Timed(Entry entry) => _known.Timed(entry);
 }

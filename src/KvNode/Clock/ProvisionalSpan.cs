@@ -9,7 +9,7 @@ namespace KvNode.Clock;
 /// <param name="From">The milliseconds of the first version.</param>
 /// <param name="To">The exclusive end, in milliseconds.</param>
 /// <param name="Shift">Milliseconds from a version to the time at which it was made.</param>
-internal sealed record LoneSpan(long From, long To, long Shift, LoneStage Stage)
+internal sealed record ProvisionalSpan(long From, long To, long Shift, ProvisionalStage Stage)
 {
     /// <summary>The <see cref="To"/> of a span that is still in use.</summary>
     public const long NoEnd = long.MaxValue;

@@ -10,17 +10,17 @@ using KvNode.Tests.Storage;
 namespace KvNode.Tests.Replica;
 
 /// <summary>The partitions are a probe.</summary>
-public sealed class LoneRestamperTests : ActorTest
+public sealed class ProvisionalRestamperTests : ActorTest
 {
     private readonly ManualTime _time = new();
     private readonly MemoryCeiling _ceiling = new();
-    private readonly MemoryLone _lone = new();
+    private readonly MemoryProvisional _provisional = new();
     private readonly MemoryTable _table = new();
     private readonly TestProbe _partitions;
     private HybridClock _clock;
-    private LoneWrites _writes;
+    private ProvisionalWrites _writes;
 
-    public LoneRestamperTests()
+    public ProvisionalRestamperTests()
         : base(TestConfig.Local)
     {
         _partitions = CreateTestProbe();
@@ -83,11 +83,11 @@ public sealed class LoneRestamperTests : ActorTest
         Assert.False(_clock.IsApart);
     }
 
-    private (HybridClock, LoneWrites) Begin()
+    private (HybridClock, ProvisionalWrites) Begin()
     {
         var clock = new HybridClock(
-            _time, _ceiling, 0, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)), _lone);
-        return (clock, new LoneWrites(clock));
+            _time, _ceiling, 0, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)), _provisional);
+        return (clock, new ProvisionalWrites(clock));
     }
 
     private void Store(string key)
@@ -101,7 +101,7 @@ public sealed class LoneRestamperTests : ActorTest
     private IActorRef Start()
     {
         var (table, partitions, clock, writes) = (_table, _partitions.Ref, _clock, _writes);
-        return Watch(Sys.ActorOf(Props.Create(() => new LoneRestamper(table, partitions, clock, writes))));
+        return Watch(Sys.ActorOf(Props.Create(() => new ProvisionalRestamper(table, partitions, clock, writes))));
     }
 
     private void Answer(params string[] keys)

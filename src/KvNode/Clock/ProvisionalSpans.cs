@@ -4,9 +4,9 @@ using KvMessages;
 
 namespace KvNode.Clock;
 
-/// <summary>The <see cref="LoneSpan"/>s of a node, oldest first. Immutable, and stored as text.</summary>
+/// <summary>The <see cref="ProvisionalSpan"/>s of a node, oldest first. Immutable, and stored as text.</summary>
 /// <param name="node">The node's ordinal in the ring.</param>
-internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
+internal sealed class ProvisionalSpans(int node, ImmutableArray<ProvisionalSpan> spans)
 {
     /// <summary>
     /// A node that keeps restarting forgets its oldest spans. Their entries keep their provisional versions, and look
@@ -15,18 +15,18 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
     private const int Capacity = 32;
 
     /// <summary>Some entries still have to be restamped.</summary>
-    public bool IsPending { get; } = spans.Any(span => span.Stage == LoneStage.Settled);
+    public bool IsPending { get; } = spans.Any(span => span.Stage == ProvisionalStage.Settled);
 
     /// <summary>Like <see cref="IsPending"/>, for the spans that began before this time in milliseconds.</summary>
     public bool IsPendingBefore(long from) =>
-        spans.Any(span => span.Stage == LoneStage.Settled && span.From < from);
+        spans.Any(span => span.Stage == ProvisionalStage.Settled && span.From < from);
 
     /// <summary>All restamped versions are below this, in milliseconds.</summary>
-    public long End => spans.Where(span => span.Stage != LoneStage.Open)
+    public long End => spans.Where(span => span.Stage != ProvisionalStage.Open)
         .Select(span => span.To + span.Shift).DefaultIfEmpty().Max();
 
     /// <exception cref="FormatException">The text is not a list of spans.</exception>
-    public static LoneSpans Parse(int node, string? text) => new(
+    public static ProvisionalSpans Parse(int node, string? text) => new(
         node,
         [
             .. (text ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => line.Split(' '))
@@ -44,16 +44,17 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
 
     /// <summary>Closes the span that was in use when the previous run ended.</summary>
     /// <param name="ceiling">No version was above this, in milliseconds.</param>
-    public LoneSpans Close(long ceiling) => With(spans.Select(span =>
-        span.To == LoneSpan.NoEnd ? span with { To = Math.Max(span.From, ceiling) + 1 } : span));
+    public ProvisionalSpans Close(long ceiling) => With(spans.Select(span =>
+        span.To == ProvisionalSpan.NoEnd ? span with { To = Math.Max(span.From, ceiling) + 1 } : span));
 
     /// <param name="shift">The shift according to the local wall clock.</param>
-    public LoneSpans Begin(long from, long shift)
+    public ProvisionalSpans Begin(long from, long shift)
     {
         var kept = spans;
         while (kept.Length >= Capacity)
-            kept = kept.Remove(kept.FirstOrDefault(span => span.Stage == LoneStage.Done) ?? kept[0]);
-        return new LoneSpans(node, kept.Add(new LoneSpan(from, LoneSpan.NoEnd, shift, LoneStage.Open)));
+            kept = kept.Remove(kept.FirstOrDefault(span => span.Stage == ProvisionalStage.Done) ?? kept[0]);
+        var open = new ProvisionalSpan(from, ProvisionalSpan.NoEnd, shift, ProvisionalStage.Open);
+        return new ProvisionalSpans(node, kept.Add(open));
     }
 
     /// <summary>
@@ -65,37 +66,38 @@ internal sealed class LoneSpans(int node, ImmutableArray<LoneSpan> spans)
     /// <param name="began">When this run began, by the ring's time.</param>
     /// <param name="tolerance">How much a wall clock may be wrong.</param>
     /// <param name="lag">How far the wall clock is behind. Earlier runs are taken to have had the same error.</param>
-    public LoneSpans Settle(long last, long shift, long began, long tolerance, long lag = 0)
+    public ProvisionalSpans Settle(long last, long shift, long began, long tolerance, long lag = 0)
     {
-        var settled = new List<LoneSpan>();
+        var settled = new List<ProvisionalSpan>();
         var limit = began;
         foreach (var span in spans.Reverse())
         {
-            var known = span.Stage != LoneStage.Open ? span
-                : span.To == LoneSpan.NoEnd ? span with { To = last + 1, Shift = shift, Stage = LoneStage.Settled }
+            var known = span.Stage != ProvisionalStage.Open ? span
+                : span.To == ProvisionalSpan.NoEnd
+                    ? span with { To = last + 1, Shift = shift, Stage = ProvisionalStage.Settled }
                 : span.To + span.Shift > limit + tolerance ? span with { Shift = 0 }
-                : span with { Shift = Math.Min(span.Shift, limit - span.To), Stage = LoneStage.Settled };
+                : span with { Shift = Math.Min(span.Shift, limit - span.To), Stage = ProvisionalStage.Settled };
             // Versions that are not behind their real time need no restamping.
             if (known.Shift <= 0)
                 continue;
-            settled.Add(span.Stage == LoneStage.Open ? known with { Lag = lag } : known);
+            settled.Add(span.Stage == ProvisionalStage.Open ? known with { Lag = lag } : known);
             limit = Math.Min(limit, known.From + known.Shift);
         }
 
         return With(settled.AsEnumerable().Reverse());
     }
 
-    public LoneSpans Finish() => With(spans.Select(span =>
-        span.Stage == LoneStage.Settled ? span with { Stage = LoneStage.Done } : span));
+    public ProvisionalSpans Finish() => With(spans.Select(span =>
+        span.Stage == ProvisionalStage.Settled ? span with { Stage = ProvisionalStage.Done } : span));
 
-    private LoneSpans With(IEnumerable<LoneSpan> changed) => new(node, [.. changed]);
+    private ProvisionalSpans With(IEnumerable<ProvisionalSpan> changed) => new(node, [.. changed]);
 
-    private LoneSpan? SettledSpanOf(Version version) => version.Node != node ? null
-        : spans.LastOrDefault(span => span.Stage != LoneStage.Open && span.Has(version));
+    private ProvisionalSpan? SettledSpanOf(Version version) => version.Node != node ? null
+        : spans.LastOrDefault(span => span.Stage != ProvisionalStage.Open && span.Has(version));
 
     /// <summary>Earlier releases write no lag, and skip it when they read.</summary>
-    private static LoneSpan SpanOf(string[] field) =>
-        new(Number(field[0]), Number(field[1]), Number(field[2]), Enum.Parse<LoneStage>(field[3]))
+    private static ProvisionalSpan SpanOf(string[] field) =>
+        new(Number(field[0]), Number(field[1]), Number(field[2]), Enum.Parse<ProvisionalStage>(field[3]))
         {
             Lag = field.Length > 4 ? Number(field[4]) : 0,
         };

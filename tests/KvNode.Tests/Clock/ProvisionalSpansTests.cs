@@ -4,11 +4,11 @@ using KvNode.Clock;
 namespace KvNode.Tests.Clock;
 
 /// <summary>Of a node with the ordinal 3, whose last known version had 1,000 ms.</summary>
-public sealed class LoneSpansTests
+public sealed class ProvisionalSpansTests
 {
     private const int Node = 3;
 
-    private static readonly LoneSpans None = LoneSpans.Parse(Node, null);
+    private static readonly ProvisionalSpans None = ProvisionalSpans.Parse(Node, null);
 
     [Fact]
     public void A_version_gets_the_time_at_which_it_was_made_and_keeps_its_order()
@@ -85,7 +85,7 @@ public sealed class LoneSpansTests
         var settled = None.Begin(1_001, shift: 0).Settle(last: 1_500, shift: 60_000, began: 61_000, tolerance: 0);
         var version = Version.Of(1_200, 1, Node);
 
-        var later = LoneSpans.Parse(Node, settled.ToString()).Close(ceiling: 9_000)
+        var later = ProvisionalSpans.Parse(Node, settled.ToString()).Close(ceiling: 9_000)
             .Settle(last: 9_000, shift: 0, began: 500_000, tolerance: 0);
 
         Assert.True(later.IsPending);

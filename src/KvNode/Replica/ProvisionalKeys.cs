@@ -5,17 +5,17 @@ using KvNode.Storage;
 namespace KvNode.Replica;
 
 /// <summary>The keys whose entries may need restamping, from a remembered list or from a table scan.</summary>
-internal sealed class LoneKeys : IDisposable
+internal sealed class ProvisionalKeys : IDisposable
 {
     private static readonly Key First = Key.FromUtf8([0]);
 
     private readonly IEntryReader? _reader;
     private readonly IEnumerator<Key> _keys;
 
-    public LoneKeys(IEnumerable<Key> known) => _keys = known.GetEnumerator();
+    public ProvisionalKeys(IEnumerable<Key> known) => _keys = known.GetEnumerator();
 
     /// <exception cref="EntryTableException">The table cannot be read.</exception>
-    public LoneKeys(IEntryTable table, LoneTime time)
+    public ProvisionalKeys(IEntryTable table, ProvisionalTime time)
     {
         _reader = table.OpenScanner();
         _keys = Find(_reader, time).GetEnumerator();
@@ -37,7 +37,7 @@ internal sealed class LoneKeys : IDisposable
         _reader?.Dispose();
     }
 
-    private static IEnumerable<Key> Find(IEntryReader reader, LoneTime time)
+    private static IEnumerable<Key> Find(IEntryReader reader, ProvisionalTime time)
     {
         using var rows = reader.Scan(First, null);
         while (TryNext(rows, out var entry))

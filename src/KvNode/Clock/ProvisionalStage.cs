@@ -1,7 +1,7 @@
 namespace KvNode.Clock;
 
-/// <summary>What has become of a <see cref="LoneSpan"/>.</summary>
-internal enum LoneStage
+/// <summary>What has become of a <see cref="ProvisionalSpan"/>.</summary>
+internal enum ProvisionalStage
 {
     /// <summary>No peer has answered yet, so the shift rests on the local wall clock.</summary>
     Open,
