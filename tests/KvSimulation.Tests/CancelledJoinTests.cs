@@ -36,7 +36,7 @@ public sealed class CancelledJoinTests : IDisposable
         MissTheLeave();
         Leaver.Kill(TimeSpan.Zero);
         Outsider.Hardware.Resume();
-        new RingOperator(_ring.World, _ring.Cluster, _ring.Options, new History()).Look();
+        new RingOperator(_ring.World, _ring.Cluster, _ring.Options, new History()).Poll();
 
         _ring.Await(() => _ring.Cluster.InUse.SequenceEqual([Heir]), "a machine outside the ring is in use");
     }

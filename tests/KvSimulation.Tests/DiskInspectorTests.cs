@@ -25,7 +25,7 @@ public sealed class DiskInspectorTests : IDisposable
         Machine.Start();
         Assert.True(_world.RunUntil(() => Machine.IsUp, TimeSpan.FromMinutes(1)));
         Put("old");
-        _inspector.LookAtAll();
+        _inspector.PollAll();
     }
 
     private Machine Machine => _cluster.Machines[0];
@@ -47,7 +47,7 @@ public sealed class DiskInspectorTests : IDisposable
         Assert.True(_world.RunUntil(() => State.Durable.Content.Rows.Count > 0, TimeSpan.FromMinutes(1)));
         // Its event is trimmed after that.
         _world.RunFor(TimeSpan.FromSeconds(1));
-        _inspector.LookAtAll();
+        _inspector.PollAll();
 
         Assert.Equal("old", Last.Value);
         Assert.Empty(ReplicaOrder.Objections(_inspector.Snapshots));
@@ -74,7 +74,7 @@ public sealed class DiskInspectorTests : IDisposable
 
         State.Write(state => state.Content = new StateContent(state.Content.Mark));
         State.Sync();
-        _inspector.LookAtAll();
+        _inspector.PollAll();
 
         Assert.Contains("and later nothing", Assert.Single(ReplicaOrder.Objections(_inspector.Snapshots)));
     }

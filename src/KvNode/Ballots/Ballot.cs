@@ -65,7 +65,7 @@ internal sealed class Ballot(
         request = request with { Ring = shared.VersionOf(ring), Deadline = until };
         foreach (var (position, node) in quorum.Acceptors.Nodes.Index())
         {
-            asks.AskWithoutHandover(new ReplicaQuestion(shared.Peers[node], request, round, position)
+            asks.AskWithoutHandover(new AskArguments(shared.Peers[node], request, round, position)
             {
                 Ring = ring,
                 Shared = shared,

@@ -71,7 +71,7 @@ internal sealed class BallotCoordinator : UntypedActor
     {
         if (message is ReplicaAnswer answer)
             Count(answer);
-        else if (message is ReplicaQuestion again)
+        else if (message is AskArguments again)
             _asks.AskByActor(again);
         else if (!_answered)
             Proceed(message);

@@ -37,7 +37,7 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
     {
         var self = Self;
         node.Promises.Opened += _wake = (_, _) => self.Tell(Wake.Instance, self);
-        Look();
+        Poll();
     }
 
     protected override void PostStop()
@@ -52,8 +52,8 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
         {
             case Wake when Timers.IsTimerActive(Name):
                 break;
-            case Wake or LookDue:
-                Look();
+            case Wake or PollDue:
+                Poll();
                 break;
             case ClientReply when _running.Remove(Sender):
                 break;
@@ -63,13 +63,13 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
         }
     }
 
-    private void Look()
+    private void Poll()
     {
         _watched = node.Promises.All.ToDictionary(promise => promise.Key, Watch);
         foreach (var watched in _watched.Values.Where(watched => watched.Due <= Now).OrderBy(watched => watched.Due))
             Close(watched);
         if (_watched.Count > 0)
-            Timers.StartSingleTimer(Name, LookDue.Instance, node.Settings.CloseAfter / 2);
+            Timers.StartSingleTimer(Name, PollDue.Instance, node.Settings.CloseAfter / 2);
     }
 
     private Watched Watch(OpenPromise promise) =>
@@ -115,8 +115,8 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
         public static Wake Instance { get; } = new();
     }
 
-    private sealed record LookDue : INoSerializationVerificationNeeded
+    private sealed record PollDue : INoSerializationVerificationNeeded
     {
-        public static LookDue Instance { get; } = new();
+        public static PollDue Instance { get; } = new();
     }
 }

@@ -8,7 +8,7 @@ namespace KvNode.Commands;
 /// </summary>
 internal sealed class NodeProcess : IDisposable
 {
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(50);
 
     /// <summary>After this many "not ready" responses, the node is assumed to need an operator.</summary>
     private const int MostRefusals = 100;
@@ -54,7 +54,7 @@ internal sealed class NodeProcess : IDisposable
     public async Task<bool> WaitUntilReadyAsync(TimeSpan limit)
     {
         using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = limit };
-        using var timer = new PeriodicTimer(LookEvery);
+        using var timer = new PeriodicTimer(PollEvery);
         using var deadline = new CancellationTokenSource(limit);
         var refusals = 0;
         try

@@ -18,7 +18,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
 {
     public const string Name = "hints";
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(100);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<Peer, HandoffState> _handoffs = [];
@@ -37,20 +37,20 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
             return;
         counters.BacklogBegan += Wake;
         _store = Context.ActorOf(store, HintStore.Name);
-        KeepLooking();
+        KeepPolling();
     }
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
-            case Look when _lastAsker is null:
-                LookAtAll();
+            case Poll when _lastAsker is null:
+                PollAll();
                 break;
-            case Look:
+            case Poll:
                 break;
             case Backlog:
-                KeepLooking();
+                KeepPolling();
                 break;
             case DeliveryEnded ended:
                 OnEnded(_handoffs[ended.Peer], ended);
@@ -78,10 +78,10 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
 
     private void Wake() => _self.Tell(new Backlog(), ActorRefs.NoSender);
 
-    private void KeepLooking() => _tick ??=
-        Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(LookEvery, LookEvery, Self, Look.Instance, Self);
+    private void KeepPolling() => _tick ??=
+        Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(PollEvery, PollEvery, Self, Poll.Instance, Self);
 
-    private void LookAtAll()
+    private void PollAll()
     {
         var handoffs = Handoffs();
         handoffs.ForEach(LookAt);
@@ -159,7 +159,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
         }
 
         handoff.Asker = Sender;
-        KeepLooking();
+        KeepPolling();
         handoff.Delivery?.Tell(new Hurry(), Self);
         if (_lastAsker is null)
             LookAt(handoff);
@@ -187,8 +187,8 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
 
     private sealed record Backlog : INoSerializationVerificationNeeded;
 
-    private sealed record Look : INoSerializationVerificationNeeded
+    private sealed record Poll : INoSerializationVerificationNeeded
     {
-        public static readonly Look Instance = new();
+        public static readonly Poll Instance = new();
     }
 }

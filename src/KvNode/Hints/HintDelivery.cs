@@ -101,7 +101,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
             _unanswered.Add(i);
             var entry = shared.Clock.Provisional.Timed(page.Hints[i].Entry);
             var request = new WriteReplica(entry, IsWriteBack: true) { RingId = ring.Name, Deadline = deadline };
-            _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(peer, request, _batch, i) { Ring = ring }));
+            _asks.Spawn(ReplicaAsk.Props(new AskArguments(peer, request, _batch, i) { Ring = ring }));
         }
     }
 

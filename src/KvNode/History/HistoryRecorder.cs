@@ -25,22 +25,22 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(RingChanged));
-        Timers.StartPeriodicTimer(Name, new Look(), interval);
+        Timers.StartPeriodicTimer(Name, new Poll(), interval);
     }
 
     protected override void OnReceive(object message)
     {
         if (_hasStopped)
             return;
-        if (message is Look or RingChanged)
-            RunTask(() => LookAsync(message is Look { IsAsked: true } ? Sender : ActorRefs.Nobody));
+        if (message is Poll or RingChanged)
+            RunTask(() => PollAsync(message is Poll { IsAsked: true } ? Sender : ActorRefs.Nobody));
         else
             Unhandled(message);
     }
 
     protected override void PostStop() => Save();
 
-    private async Task LookAsync(IActorRef asker)
+    private async Task PollAsync(IActorRef asker)
     {
         if (history.IsDoubted)
             await DeclareLossAsync();
@@ -114,5 +114,5 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
     }
 
     /// <param name="IsAsked">The sender gets an answer after one attempt at what is due.</param>
-    internal sealed record Look(bool IsAsked = false) : INoSerializationVerificationNeeded;
+    internal sealed record Poll(bool IsAsked = false) : INoSerializationVerificationNeeded;
 }

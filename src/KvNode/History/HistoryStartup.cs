@@ -98,7 +98,7 @@ internal sealed class HistoryStartup
         var props = Props.Create(() => new HistoryRecorder(_node, live, gossiper, interval));
         var keeper = system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);
         var running = new RunningHistory(witness, live.Refusal, keeper);
-        await running.LookAsync();
+        await running.PollAsync();
         return running;
     }
 
@@ -125,7 +125,8 @@ internal sealed class HistoryStartup
     {
         _node.System.Log.Error(HistoryEvents.RolledBack, reason);
         _node.Status.Set(HistoryRecorder.Name, new Refusal($"this node has lost data: {reason}"));
-        _node.System.ActorSelection($"/user/{HistoryRecorder.Name}").Tell(new HistoryRecorder.Look(), ActorRefs.NoSender);
+        _node.System.ActorSelection($"/user/{HistoryRecorder.Name}")
+            .Tell(new HistoryRecorder.Poll(), ActorRefs.NoSender);
     }
 }
 
@@ -136,5 +137,5 @@ internal sealed record RunningHistory(
     IWitness Witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Keeper)
 {
     /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
-    public Task LookAsync() => Keeper.Ask(new HistoryRecorder.Look(IsAsked: true), Timeout.InfiniteTimeSpan);
+    public Task PollAsync() => Keeper.Ask(new HistoryRecorder.Poll(IsAsked: true), Timeout.InfiniteTimeSpan);
 }

@@ -62,7 +62,7 @@ internal static class NodeStartup
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
         var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
         await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
-        await history.LookAsync();
+        await history.PollAsync();
         await handoff.CatchUpAsync();
         await repair.StartAsync(gossiper, settings.Hints.CatchUpTimeout);
         var cluster = ClusterStartup.Start(

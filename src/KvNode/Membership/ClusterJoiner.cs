@@ -25,11 +25,11 @@ internal sealed class ClusterJoiner(
 
     /// <summary>Forming a cluster waits until the peers have had time to answer. Abandoning one takes several checks in
     /// a row, because news of a change takes a moment.</summary>
-    private const int LooksToForm = 2;
-    private const int LooksToRejoin = 3;
+    private const int PollsToForm = 2;
+    private const int PollsToRejoin = 3;
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Dictionary<string, (PeerCluster Said, int Look)> _heard = [];
+    private readonly Dictionary<string, (PeerCluster Said, int Poll)> _heard = [];
     private readonly IActorRef _monitor = node.Remoting.Resolve(node.Remoting.Address, PeerMonitor.Name);
     private ClusterSystem? _system;
     private string? _joining;
@@ -54,7 +54,7 @@ internal sealed class ClusterJoiner(
             case Due:
                 _look++;
                 if (WantsCluster)
-                    Look();
+                    Poll();
                 else
                     _system?.Leave();
                 // Not periodic: checks that piled up behind a slow one would leave the peers no time to answer.
@@ -65,7 +65,7 @@ internal sealed class ClusterJoiner(
                 break;
             case ClusterEvent.ReachabilityEvent news:
                 foreach (var peer in news.Member.Roles)
-                    _monitor.Tell(new LookAtPeer(peer), Self);
+                    _monitor.Tell(new ProbePeer(peer), Self);
                 break;
             case ClusterEvent.IMemberEvent news:
                 Note(news);
@@ -99,18 +99,18 @@ internal sealed class ClusterJoiner(
 
     protected override void PostStop() => _system?.Abandon();
 
-    private void Look()
+    private void Poll()
     {
         _system ??= StartSystem();
         if (_system.IsEnding)
             return;
-        var own = _system.Look();
+        var own = _system.Poll();
         _alone = own.Own.Members == 0 ? _alone + 1 : 0;
         var step = Step(own);
         _doubts = step is Rejoin ? _doubts + 1 : 0;
-        if (step is Form && _alone > LooksToForm)
+        if (step is Form && _alone > PollsToForm)
             _system.Join(_system.Address);
-        else if (_doubts == LooksToRejoin)
+        else if (_doubts == PollsToRejoin)
             Rejoin(own);
         foreach (var peer in peers.Others.Select(peer => peer.Member))
         {
@@ -186,7 +186,7 @@ internal sealed class ClusterJoiner(
         _heard[said.Node] = (said, _look);
         if (_system is not { IsEnding: false })
             return;
-        var own = _system.Look();
+        var own = _system.Poll();
         if (said.WantsAnswer)
             Sender.Tell(Say(own, said.Node, wantsAnswer: false), Self);
         // Join an existing cluster at once. Forming a new one is left to the next check.
@@ -216,7 +216,7 @@ internal sealed class ClusterJoiner(
     }
 
     private ClusterStep Step(ClusterChoice own) =>
-        own.Next([.. _heard.Values.Where(heard => _look - heard.Look <= 1).Select(heard => heard.Said)]);
+        own.Next([.. _heard.Values.Where(heard => _look - heard.Poll <= 1).Select(heard => heard.Said)]);
 
     private bool IsWithUs(ClusterChoice own, string peer) =>
         _heard.TryGetValue(peer, out var heard) && own.IsWithUs(heard.Said);

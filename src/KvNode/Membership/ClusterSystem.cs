@@ -84,7 +84,7 @@ internal sealed class ClusterSystem
     }
 
     /// <summary>What this node knows of its cluster, to compare it with what others say.</summary>
-    public ClusterChoice Look()
+    public ClusterChoice Poll()
     {
         var state = Cluster.State;
         var addresses = state.Members.Select(member => member.Address.ToString()).ToHashSet();

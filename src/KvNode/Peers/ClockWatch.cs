@@ -36,7 +36,7 @@ internal sealed class ClockWatch
         (_clock, _time, _peers, _silentAfter) = (clock, time, peers, silentAfter);
         (_setRefusal, _log) = (setRefusal, log);
         _holdover = new Holdover(clock.Restored);
-        Look();
+        Poll();
     }
 
     public PeerHello Ask(PeerHello hello) => hello with { AskedAt = _clock.Steady };
@@ -67,11 +67,11 @@ internal sealed class ClockWatch
         }
 
         if (isNews)
-            Look();
+            Poll();
     }
 
     /// <summary>Compares the clocks as they are now.</summary>
-    public void Look()
+    public void Poll()
     {
         var ring = _peers.Ring;
         var voters = _peers.Others.Where(peer => IsVoter(peer, ring)).ToList();

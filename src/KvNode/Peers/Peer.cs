@@ -88,7 +88,7 @@ public sealed class Peer
     /// Opens a question, or says why it must not be asked. When the peer is lost, the asker is told
     /// <see cref="PeerLost"/>.
     /// </summary>
-    internal bool TryBegin(OpenQuestion question, out string? refusal)
+    internal bool TryBegin(PendingRequest question, out string? refusal)
     {
         lock (_lock)
         {
@@ -105,7 +105,7 @@ public sealed class Peer
 
     /// <summary>The question was answered.</summary>
     /// <param name="wasRead">Whether its latency says something about reads.</param>
-    internal void Answered(OpenQuestion question, bool wasRead)
+    internal void Answered(PendingRequest question, bool wasRead)
     {
         var now = _time.GetTimestamp();
         Volatile.Write(ref _heardAt, now);
@@ -125,7 +125,7 @@ public sealed class Peer
     internal void Listen() => Volatile.Write(ref _heardAt, _time.GetTimestamp());
 
     /// <summary>Nobody waits for the answer any more.</summary>
-    internal void GivenUp(OpenQuestion question)
+    internal void GivenUp(PendingRequest question)
     {
         lock (_lock)
             Remove(question);
@@ -195,7 +195,7 @@ public sealed class Peer
         }
     }
 
-    private bool Remove(OpenQuestion question)
+    private bool Remove(PendingRequest question)
     {
         if (!ListOf(question).Remove(question))
             return false;
@@ -205,7 +205,7 @@ public sealed class Peer
         return true;
     }
 
-    private OpenQuestions ListOf(OpenQuestion question) => question.IsOfRead ? _reads : _others;
+    private OpenQuestions ListOf(PendingRequest question) => question.IsOfRead ? _reads : _others;
 
     private void CountSlow(OpenQuestions open, TimeSpan slowAfter)
     {

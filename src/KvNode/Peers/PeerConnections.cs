@@ -16,7 +16,7 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     /// Call this at a steady pace, before checking the peers. If this process was paused, it could hear nobody, so the
     /// wait restarts for every peer.
     /// </summary>
-    public void BeginLook()
+    public void BeginPoll()
     {
         if (time.GetElapsedTime(_lookedAt) > patience / 2)
             _changes.Clear();

@@ -76,13 +76,13 @@ internal sealed class PeerMonitor(
                 Hear(alive);
                 break;
             case Tick:
-                Look();
+                Poll();
                 break;
             case HelloTimeout:
                 _unsettled.Clear();
                 Settle();
                 break;
-            case LookAtPeer look:
+            case ProbePeer look:
                 if (peers.FindOther(look.Node) is { } peer)
                     Probe(peer);
                 break;
@@ -182,10 +182,10 @@ internal sealed class PeerMonitor(
             _log.Info(PeerEvents.PeerBack, address);
     }
 
-    private void Look()
+    private void Poll()
     {
         peers.Self.FadeReads();
-        _connections.BeginLook();
+        _connections.BeginPoll();
         foreach (var peer in peers.Others)
         {
             var schedule = ScheduleOf(peer);
@@ -200,7 +200,7 @@ internal sealed class PeerMonitor(
                 Probe(peer);
         }
 
-        _clocks.Look();
+        _clocks.Poll();
     }
 
     private void Lost(Address address, string reason)

@@ -82,7 +82,7 @@ internal sealed class PeerStartup
             () => new PeerMonitor(_node, settings, common, Table, _clock, witness, slowAfter, greeted));
         _node.System.ActorOf(monitor, PeerMonitor.Name);
         await greeted.Task;
-        releases.Tell(ReleaseWatch.Look.Instance);
+        releases.Tell(ReleaseWatch.Poll.Instance);
         await looked.Task;
     }
 

@@ -12,8 +12,8 @@ namespace KvNode.Peers;
 /// not ready, because the two releases would form separate rings that both take writes.
 /// </summary>
 /// <param name="interval">The time between two checks, and the timeout of each.</param>
-/// <param name="firstLook">Completes when the node's status has the result of the first check.</param>
-internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan interval, TaskCompletionSource firstLook)
+/// <param name="firstPoll">Completes when the node's status has the result of the first check.</param>
+internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan interval, TaskCompletionSource firstPoll)
     : UntypedActor, IWithTimers
 {
     public const string Name = "releases";
@@ -42,7 +42,7 @@ internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan i
                 break;
             case AssociationEvent:
                 break;
-            case Look:
+            case Poll:
                 SeeAsync([.. _suspects.Where(suspect => suspect.State != HealthState.Closed).Union(_former)])
                     .PipeTo(Self);
                 _suspects.Clear();
@@ -72,14 +72,14 @@ internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan i
         node.Status.Set("release", _former.FirstOrDefault() is { } former
             ? new Refusal($"{former.Member.Address} runs a former release, which does not understand this one")
             : null);
-        firstLook.TrySetResult();
-        Timers.StartSingleTimer(Name, Look.Instance, interval);
+        firstPoll.TrySetResult();
+        Timers.StartSingleTimer(Name, Poll.Instance, interval);
     }
 
     /// <summary>Starts the checks. Send it once, after the peers have been greeted.</summary>
-    internal sealed class Look : INoSerializationVerificationNeeded
+    internal sealed class Poll : INoSerializationVerificationNeeded
     {
-        public static readonly Look Instance = new();
+        public static readonly Poll Instance = new();
     }
 
     private sealed record Seen((Peer Peer, bool IsFormer)[] Peers) : INoSerializationVerificationNeeded;

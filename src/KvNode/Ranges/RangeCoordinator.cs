@@ -156,7 +156,7 @@ internal sealed class RangeCoordinator : UntypedActor
             Deadline = _pagesUntil,
         };
         _asks[source] = Context.ActorOf(ReplicaAsk.Props(
-            new ReplicaQuestion(_plan.Sources[source], page, _round, source)
+            new AskArguments(_plan.Sources[source], page, _round, source)
             {
                 Ring = _plan.Ring,
                 Shared = _plan.Shared,

@@ -30,7 +30,7 @@ internal sealed class FirstContact(RepairContext repair, TaskCompletionSource se
     {
         Context.System.EventStream.Subscribe(Self, typeof(RingChanged));
         Context.System.EventStream.Subscribe(Self, typeof(AssociationErrorEvent));
-        Timers.StartPeriodicTimer(Name, new Look(), TimeSpan.Zero, repair.Settings.LookInterval);
+        Timers.StartPeriodicTimer(Name, new Poll(), TimeSpan.Zero, repair.Settings.LookInterval);
     }
 
     protected override void OnReceive(object message)
@@ -42,7 +42,7 @@ internal sealed class FirstContact(RepairContext repair, TaskCompletionSource se
             settled.TrySetResult();
         if (left.Length == 0)
             Context.Stop(Self);
-        else if (message is Look)
+        else if (message is Poll)
             Array.ForEach(left, AskForRing);
     }
 
@@ -74,5 +74,5 @@ internal sealed class FirstContact(RepairContext repair, TaskCompletionSource se
         }
     }
 
-    private sealed record Look : INoSerializationVerificationNeeded;
+    private sealed record Poll : INoSerializationVerificationNeeded;
 }

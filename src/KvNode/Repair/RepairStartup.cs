@@ -58,7 +58,7 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
         await Task.WhenAny(_contact, over.Task);
         if (Context.Marks.Lost(Context.Ring).Length == 0)
             return;
-        mover.Tell(new Mover.Look(over), ActorRefs.NoSender);
+        mover.Tell(new Mover.Poll(over), ActorRefs.NoSender);
         await over.Task;
     }
 

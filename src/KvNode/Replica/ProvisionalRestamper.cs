@@ -19,7 +19,7 @@ internal sealed class ProvisionalRestamper(
 
     private const int Batch = 256;
 
-    private static readonly TimeSpan LookEvery = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(20);
 
     private static readonly TimeSpan TryAgainEvery = TimeSpan.FromSeconds(1);
 
@@ -35,19 +35,19 @@ internal sealed class ProvisionalRestamper(
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    protected override void PreStart() => LookAgain(LookEvery);
+    protected override void PreStart() => PollAgain(PollEvery);
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
-            case Look when clock.Comparison.IsMade && !clock.IsApart:
+            case Poll when clock.Comparison.IsMade && !clock.IsApart:
                 Context.Stop(Self);
                 break;
-            case Look when _keys is null && writes.AreOver:
+            case Poll when _keys is null && writes.AreOver:
                 Try(Begin);
                 break;
-            case Look:
+            case Poll:
                 break;
             case ReplicaReply reply when _unanswered > 0:
                 OnAnswer(reply);
@@ -124,14 +124,14 @@ internal sealed class ProvisionalRestamper(
         _keys?.Dispose();
         (_keys, _unanswered, _fault) = (null, 0, null);
         SetReceiveTimeout(null);
-        LookAgain(TryAgainEvery);
+        PollAgain(TryAgainEvery);
     }
 
-    private void LookAgain(TimeSpan interval) =>
-        Timers.StartPeriodicTimer(Name, Look.Instance, interval, interval);
+    private void PollAgain(TimeSpan interval) =>
+        Timers.StartPeriodicTimer(Name, Poll.Instance, interval, interval);
 
-    private sealed record Look : INoSerializationVerificationNeeded, INotInfluenceReceiveTimeout
+    private sealed record Poll : INoSerializationVerificationNeeded, INotInfluenceReceiveTimeout
     {
-        public static readonly Look Instance = new();
+        public static readonly Poll Instance = new();
     }
 }

@@ -21,7 +21,7 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
 
     private readonly Quorum _quorum = shared.Settings.QuorumOf(request, ring);
     private readonly RequestParent _asks = new(Context);
-    private readonly List<ReplicaQuestion> _heldBack = [];
+    private readonly List<AskArguments> _heldBack = [];
     private readonly Dictionary<RingMember, Entry?> _read = [];
     private HandoverTally _tally = null!;
     private PreferenceList _asked;
@@ -40,7 +40,7 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
 
     protected override void OnReceive(object message)
     {
-        if (message is ReplicaQuestion question)
+        if (message is AskArguments question)
             _heldBack.Add(question);
         else if (message is ReplicaAnswer answer && answer.Round == _step)
             Count(answer);
@@ -96,7 +96,7 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
     private void Ask(int replica, ReplicaRequest question)
     {
         question = question with { Ring = shared.VersionOf(ring), Deadline = deadline };
-        _asks.Spawn(ReplicaAsk.Props(new ReplicaQuestion(shared.Peers[_asked[replica]], question, _step, replica)
+        _asks.Spawn(ReplicaAsk.Props(new AskArguments(shared.Peers[_asked[replica]], question, _step, replica)
         {
             Ring = ring,
             Shared = shared,

@@ -12,16 +12,16 @@ namespace KvNode.Requests;
 /// </summary>
 internal sealed class OwnAsk : MinimalActorRef
 {
-    private readonly ReplicaQuestion _question;
+    private readonly AskArguments _question;
     private readonly IActorRef _coordinator;
-    private readonly OpenQuestion _open;
+    private readonly PendingRequest _open;
     private readonly Activity? _span;
 
-    public OwnAsk(ReplicaQuestion question, IActorRef coordinator)
+    public OwnAsk(AskArguments question, IActorRef coordinator)
     {
         _question = question;
         _coordinator = coordinator;
-        _open = new OpenQuestion(this, question.IsOfRead);
+        _open = new PendingRequest(this, question.IsOfRead);
         _span = question.BeginSpan();
     }
 

@@ -72,7 +72,7 @@ internal sealed class ReadCoordinator : UntypedActor
             case HedgeDue:
                 Hedge();
                 break;
-            case ReplicaQuestion again:
+            case AskArguments again:
                 _asks.AskByActor(again);
                 return;
             case Deadline:
@@ -197,7 +197,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Ask(int replica, ReplicaRequest request)
     {
         if (replica < _plan.Replicas.Length)
-            _asks.Ask(new ReplicaQuestion(_plan.Replicas[replica], request, _round, replica)
+            _asks.Ask(new AskArguments(_plan.Replicas[replica], request, _round, replica)
             {
                 Ring = _plan.Ring,
                 Shared = _shared,

@@ -14,16 +14,16 @@ namespace KvNode.Requests;
 /// </summary>
 internal sealed class ReplicaAsk : UntypedActor
 {
-    private readonly ReplicaQuestion _question;
-    private readonly OpenQuestion _open;
+    private readonly AskArguments _question;
+    private readonly PendingRequest _open;
     private readonly Activity? _span;
     private TimeSpan _pause;
     private ICancelable? _again;
 
-    internal ReplicaAsk(ReplicaQuestion question)
+    internal ReplicaAsk(AskArguments question)
     {
         _question = question;
-        _open = new OpenQuestion(Self, question.IsOfRead)
+        _open = new PendingRequest(Self, question.IsOfRead)
         {
             Bytes = question.Bytes,
             IsPoll = question.Request is ReadChanges,
@@ -31,7 +31,7 @@ internal sealed class ReplicaAsk : UntypedActor
         _span = question.BeginSpan();
     }
 
-    public static Props Props(ReplicaQuestion question) => Akka.Actor.Props.CreateBy(question);
+    public static Props Props(AskArguments question) => Akka.Actor.Props.CreateBy(question);
 
     protected override void PreStart() => Ask(_question.Request);
 

@@ -13,7 +13,7 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
     private readonly List<OwnAsk> _own = [];
     private (HashRing Ring, IActorRef Actor)? _handover;
 
-    public void Ask(ReplicaQuestion question)
+    public void Ask(AskArguments question)
     {
         if (question.Ring is { Former: not null } switched && HasMoved(switched))
             HandoverIn(switched, question.Request.Deadline).Tell(question, _coordinator);
@@ -22,7 +22,7 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
     }
 
     /// <summary>For a coordinator that asks the former owners itself.</summary>
-    public void AskWithoutHandover(ReplicaQuestion question)
+    public void AskWithoutHandover(AskArguments question)
     {
         if (question.Peer != shared.Peers.Self)
         {
@@ -35,7 +35,7 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
         ask.Begin();
     }
 
-    public void AskByActor(ReplicaQuestion question) => _actors.Spawn(ReplicaAsk.Props(question));
+    public void AskByActor(AskArguments question) => _actors.Spawn(ReplicaAsk.Props(question));
 
     /// <summary>Starts an actor that asks on the coordinator's behalf, and is stopped with it.</summary>
     public void Spawn(Props props) => _actors.Spawn(props);

@@ -31,7 +31,7 @@ internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActo
 
     protected override void OnReceive(object message)
     {
-        if (message is ReplicaQuestion again)
+        if (message is AskArguments again)
             _asks.AskByActor(again);
         else if (message is ReplicaAnswer answer)
             Count(answer);

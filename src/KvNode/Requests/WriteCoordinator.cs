@@ -86,7 +86,7 @@ internal sealed class WriteCoordinator : UntypedActor
             case ReplicaAnswer answer:
                 Count(answer);
                 break;
-            case ReplicaQuestion again:
+            case AskArguments again:
                 _asks.AskByActor(again);
                 return;
             case ProbedVersion probed:

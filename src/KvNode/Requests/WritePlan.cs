@@ -56,7 +56,7 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
             return;
         }
 
-        asks.Ask(new ReplicaQuestion(Shared.Peers[Replicas[replica]], question, round, replica)
+        asks.Ask(new AskArguments(Shared.Peers[Replicas[replica]], question, round, replica)
         {
             Ring = Ring,
             Shared = Shared,

@@ -75,11 +75,11 @@ internal sealed class MovingCluster : IDisposable
     }
 
     public Task Moves() =>
-        Eventually.Holds(() => Look(Running[0]), seen => seen?.IsMoving == true, "a move", Limit, LookMs);
+        Eventually.Holds(() => Poll(Running[0]), seen => seen?.IsMoving == true, "a move", Limit, LookMs);
 
     /// <summary>Whether a node sees a move or a refill; one that does not listen yet has that before it.</summary>
     public async Task<bool> IsMoving() =>
-        (await Task.WhenAll(Look(Running[0]), Look(Running[^1]))).Any(seen => seen is not { IsMoving: false });
+        (await Task.WhenAll(Poll(Running[0]), Poll(Running[^1]))).Any(seen => seen is not { IsMoving: false });
 
     public bool HasLeft(Node node) => Leaving.Contains(node) && !node.IsRunning;
 
@@ -95,11 +95,11 @@ internal sealed class MovingCluster : IDisposable
     private static string LogOf(Node node) => string.Join('\n', node.Process.Output.Split('\n').TakeLast(40));
 
     private async Task Sees(Node node, (bool IsMoving, int Members) expected) => await Eventually.Holds(
-        () => Look(node), seen => seen == expected || HasLeft(node), $"{AddressOf(node)} sees {expected}", Limit,
+        () => Poll(node), seen => seen == expected || HasLeft(node), $"{AddressOf(node)} sees {expected}", Limit,
         LookMs);
 
     /// <summary>Null while the node does not listen.</summary>
-    private async Task<(bool IsMoving, int Members)?> Look(Node node)
+    private async Task<(bool IsMoving, int Members)?> Poll(Node node)
     {
         Assert.True(node.IsRunning || HasLeft(node), $"{AddressOf(node)} has ended");
         try

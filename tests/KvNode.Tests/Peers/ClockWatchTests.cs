@@ -33,13 +33,13 @@ public sealed class ClockWatchTests : ActorTest
             Answer("b:1", ahead: -66_000);
             Assert.Equal(ClockVerdict.Differs, _clock.Comparison.Verdict);
             Answer("c:1", ahead: -66_000);
-            _watch.Look();
+            _watch.Poll();
         });
         Assert.False(_clock.TryNext(out _));
         Assert.Equal(_clock.Hindrance, _refusal);
 
         _time.Set(-66_000);
-        EventFilter.Info(contains: "hinders no write any more").ExpectOne(_watch.Look);
+        EventFilter.Info(contains: "hinders no write any more").ExpectOne(_watch.Poll);
         Assert.True(_clock.TryNext(out _));
         Assert.Null(_refusal);
     }
@@ -61,7 +61,7 @@ public sealed class ClockWatchTests : ActorTest
         EventFilter.Warning(contains: "of this node and of b:1 are 66 s apart").ExpectOne(() =>
         {
             Answer("b:1", ahead: 66_000);
-            _watch.Look();
+            _watch.Poll();
         });
 
         Assert.True(_clock.TryNext(out _));
@@ -97,7 +97,7 @@ public sealed class ClockWatchTests : ActorTest
     public void An_answer_to_a_former_run_leaves_the_clock_unchecked()
     {
         _watch.Hear(new PeerAlive("b:1", 1) { AskedAt = _clock.Steady + 1, Time = _time.Milliseconds });
-        _watch.Look();
+        _watch.Poll();
 
         Assert.False(_clock.Comparison.IsMade);
     }

@@ -52,7 +52,7 @@ public sealed class PeerConnectionsTests
         for (var second = 0; second < seconds; second++)
         {
             happen?.Invoke(second);
-            _connections.BeginLook();
+            _connections.BeginPoll();
             if (_connections.TryBeginRedial(_peer))
                 stale.Add(second);
             _time.Milliseconds += 1_000;

@@ -134,7 +134,7 @@ public sealed class PeerMonitorTests : ActorTest
         var monitor = Start();
         monitor.Tell(new PeerAlive("b:1", 1));
         AwaitCondition(() => _peer.Silence < TimeSpan.FromSeconds(1));
-        Assert.True(_peer.TryBegin(new OpenQuestion(TestActor), out _));
+        Assert.True(_peer.TryBegin(new PendingRequest(TestActor), out _));
 
         monitor.Tell(new PeerHello("b:1", 2));
 
@@ -170,8 +170,8 @@ public sealed class PeerMonitorTests : ActorTest
         var monitor = Start(probeInterval: Stage.Deadline);
         _b.ExpectMsg<PeerHello>();
 
-        monitor.Tell(new LookAtPeer("b:1"));
-        monitor.Tell(new LookAtPeer("z:1"));
+        monitor.Tell(new ProbePeer("b:1"));
+        monitor.Tell(new ProbePeer("z:1"));
 
         _b.ExpectMsg<PeerHello>();
         Assert.Equal(HealthState.Closed, _peer.State);

@@ -53,7 +53,7 @@ public sealed class PeerTests : ActorTest
             Begin(TestActor);
         _time.Milliseconds += 1_000;
         _peer.CountSlow(TimeSpan.FromSeconds(1));
-        var poll = new OpenQuestion(TestActor) { IsPoll = true };
+        var poll = new PendingRequest(TestActor) { IsPoll = true };
         Assert.False(_peer.TryBegin(poll, out _));
         _peer.RecordProbe();
 
@@ -61,7 +61,7 @@ public sealed class PeerTests : ActorTest
         _peer.Answered(poll, wasRead: false);
 
         Assert.Equal(HealthState.HalfOpen, _peer.State);
-        Assert.True(_peer.TryBegin(new OpenQuestion(TestActor), out _));
+        Assert.True(_peer.TryBegin(new PendingRequest(TestActor), out _));
     }
 
     [Fact]
@@ -80,7 +80,7 @@ public sealed class PeerTests : ActorTest
     public void Questions_end_in_any_order()
     {
         var questions = Enumerable.Range(0, 10).Select(_ => Begin(TestActor)).ToList();
-        Assert.False(_peer.TryBegin(new OpenQuestion(TestActor), out _));
+        Assert.False(_peer.TryBegin(new PendingRequest(TestActor), out _));
 
         foreach (var i in new[] { 5, 0, 9, 4, 1, 8, 2, 3, 7, 6 })
             _peer.GivenUp(questions[i]);
@@ -88,7 +88,7 @@ public sealed class PeerTests : ActorTest
 
         for (var i = 0; i < 10; i++)
             Begin(TestActor);
-        Assert.False(_peer.TryBegin(new OpenQuestion(TestActor), out _));
+        Assert.False(_peer.TryBegin(new PendingRequest(TestActor), out _));
     }
 
     [Fact]
@@ -162,9 +162,9 @@ public sealed class PeerTests : ActorTest
         Assert.Equal(TimeSpan.Zero, _peer.ExpectedRead);
     }
 
-    private OpenQuestion Begin(Akka.Actor.IActorRef asker, bool isOfRead = false)
+    private PendingRequest Begin(Akka.Actor.IActorRef asker, bool isOfRead = false)
     {
-        var question = new OpenQuestion(asker, isOfRead);
+        var question = new PendingRequest(asker, isOfRead);
         Assert.True(_peer.TryBegin(question, out var refusal), refusal);
         return question;
     }

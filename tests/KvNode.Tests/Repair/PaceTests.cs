@@ -21,32 +21,32 @@ public sealed class PaceTests
     [Fact]
     public void A_transfer_begins_slowly_and_takes_all_as_soon_as_the_ring_is_seen_idle()
     {
-        Look(requests: 0);
+        Poll(requests: 0);
         Assert.True(Now.Share < 0.5);
 
-        Look(requests: 0);
+        Poll(requests: 0);
         Assert.Equal((Fastest, Pace.MaxBatchSize), (Now, _pace.BatchSize));
     }
 
     [Fact]
     public void Under_a_load_that_stays_fast_it_speeds_up_step_by_step()
     {
-        Look(requests: 100, slow: 1, times: 5);
+        Poll(requests: 100, slow: 1, times: 5);
         Assert.InRange(Now.Share, 0.5, 0.7);
 
-        Look(requests: 100, slow: 1, times: 6);
+        Poll(requests: 100, slow: 1, times: 6);
         Assert.Equal(Fastest, Now);
     }
 
     [Fact]
     public void Slow_requests_on_a_source_halve_the_effort_down_to_the_pace_of_a_repair()
     {
-        Look(requests: 0, times: 2);
+        Poll(requests: 0, times: 2);
 
-        Look(requests: 100, slow: 2);
+        Poll(requests: 100, slow: 2);
         Assert.Equal(0.625, Now.Share);
 
-        Look(requests: 100, slow: 100, times: 60);
+        Poll(requests: 100, slow: 100, times: 60);
         Assert.Equal((Slowest, 512 << 10), (Now, _pace.BatchSize));
     }
 
@@ -65,10 +65,10 @@ public sealed class PaceTests
     [Fact]
     public void The_counts_of_a_node_that_has_restarted_are_no_sign_of_slow_requests()
     {
-        Look(requests: 1000, times: 11);
+        Poll(requests: 1000, times: 11);
         _source = default;
 
-        Look(requests: 10);
+        Poll(requests: 10);
 
         Assert.Equal(Fastest, Now);
     }
@@ -83,7 +83,7 @@ public sealed class PaceTests
         _pace = PaceWith(setting);
         Assert.Equal((leastShare, leastBatch), Now);
 
-        Look(requests: 0, times: 2);
+        Poll(requests: 0, times: 2);
 
         Assert.Equal((mostShare, mostBatch), Now);
     }
@@ -93,7 +93,7 @@ public sealed class PaceTests
     {
         _pace = new Pace(new RepairSettings { TimeShare = 0.5, Batch = 7, BatchSize = 1000 });
 
-        Look(requests: 0, times: 2);
+        Poll(requests: 0, times: 2);
 
         Assert.Equal(((0.5, 7), 1000), (Now, _pace.BatchSize));
     }
@@ -101,7 +101,7 @@ public sealed class PaceTests
     private static Pace PaceWith(params string[] settings) =>
         new(NodeSettings.Read(ConfigLayers.Load([], settings)).Repair);
 
-    private void Look(int requests, int slow = 0, int times = 1)
+    private void Poll(int requests, int slow = 0, int times = 1)
     {
         for (var i = 0; i < times; i++)
         {

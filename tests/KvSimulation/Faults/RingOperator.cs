@@ -51,7 +51,7 @@ internal sealed class RingOperator
     private bool MayShrink => Wanted.Count() > _fewest;
 
     /// <summary>Looks after the ring from now on.</summary>
-    public void Look()
+    public void Poll()
     {
         if (++_looks % LooksPerBackup == 0)
             _losses.BackUpAll();
@@ -61,7 +61,7 @@ internal sealed class RingOperator
             LookAfter(machine);
         if (_rings.Merged.Members.Length is var size && size != _size)
             _cluster.Reached.Add($"ring {(size > _size ? "grown" : "shrunk")} to {_size = size}");
-        _world.After(LookInterval, Look);
+        _world.After(LookInterval, Poll);
     }
 
     /// <param name="length">How long a node that loses its data stays down, or a mistake goes unnoticed.</param>

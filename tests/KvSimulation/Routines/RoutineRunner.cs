@@ -28,13 +28,13 @@ internal sealed class RoutineRunner(SimulationWorld world, Func<MemberChange, Ti
     {
         _due.Add((change, length, world.Now + Patience));
         if (!_isLooking)
-            Look();
+            Poll();
     }
 
     /// <summary>Gives up those that have not begun.</summary>
     public void Clear() => _due.Clear();
 
-    private void Look()
+    private void Poll()
     {
         _due.RemoveAll(due => due.Until < world.Now);
         for (var i = 0; _routine is null && i < _due.Count; i++)
@@ -49,6 +49,6 @@ internal sealed class RoutineRunner(SimulationWorld world, Func<MemberChange, Ti
             (_routine, Running) = (null, null);
         _isLooking = _routine is not null || _due.Count > 0;
         if (_isLooking)
-            world.After(Interval, Look);
+            world.After(Interval, Poll);
     }
 }

@@ -23,7 +23,7 @@ internal sealed class DiskInspector
         _cluster = cluster;
         _moments = world.Random("looks at disks");
         foreach (var machine in cluster.Machines)
-            machine.Starting += () => Look(machine);
+            machine.Starting += () => Poll(machine);
     }
 
     public IReadOnlyList<ReplicaSnapshot> Snapshots => _snapshots;
@@ -32,13 +32,13 @@ internal sealed class DiskInspector
     public void Begin(TimeSpan length)
     {
         for (var at = NextPause(); at < length; at += NextPause())
-            _world.After(at, LookAtAll);
+            _world.After(at, PollAll);
     }
 
-    public void LookAtAll()
+    public void PollAll()
     {
         foreach (var machine in _cluster.Machines)
-            Look(machine);
+            Poll(machine);
     }
 
     public ReplicaSnapshot SnapshotOf(Machine machine) => new(
@@ -68,5 +68,5 @@ internal sealed class DiskInspector
 
     private TimeSpan NextPause() => _moments.Between(TimeSpan.Zero, LongestPause);
 
-    private void Look(Machine machine) => _snapshots.Add(SnapshotOf(machine));
+    private void Poll(Machine machine) => _snapshots.Add(SnapshotOf(machine));
 }

@@ -82,7 +82,7 @@ internal sealed class SimulationRun
     {
         Start();
         var injector = new FaultInjector(_world, _cluster, _history, _operator);
-        _operator?.Look();
+        _operator?.Poll();
         injector.Plan(_plan.Faults);
         PlanRequests();
         _disks.Begin(_plan.Options.Length);
@@ -103,7 +103,7 @@ internal sealed class SimulationRun
         _watchers.Await();
         var last = new LastRequests(_plan.Options, _cluster.Members.Count());
         Perform(last.Reads(Keys), "the last reads");
-        _disks.LookAtAll();
+        _disks.PollAll();
         var replicas = new ReplicaInspector(_world, _cluster).Read(Keys);
         _watchers.CatchUp();
         _watchers.Await();

@@ -18,9 +18,9 @@ internal sealed class SwitchWatch(SimulationWorld world, Cluster cluster, Action
     /// <param name="operations">By time. Each waits for the first catch-up after its time, or never begins.</param>
     /// <param name="length">Of the load, from now on.</param>
     public void Plan(IEnumerable<PlannedOperation> operations, TimeSpan length) =>
-        Look(new Queue<PlannedOperation>(operations), world.Now, length);
+        Poll(new Queue<PlannedOperation>(operations), world.Now, length);
 
-    private void Look(Queue<PlannedOperation> waiting, TimeSpan start, TimeSpan length)
+    private void Poll(Queue<PlannedOperation> waiting, TimeSpan start, TimeSpan length)
     {
         var now = world.Now - start;
         if (waiting.Count == 0 || now + Spread >= length)
@@ -34,6 +34,6 @@ internal sealed class SwitchWatch(SimulationWorld world, Cluster cluster, Action
             }
         }
 
-        world.After(Interval, () => Look(waiting, start, length));
+        world.After(Interval, () => Poll(waiting, start, length));
     }
 }

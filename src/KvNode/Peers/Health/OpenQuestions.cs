@@ -3,11 +3,11 @@ namespace KvNode.Peers.Health;
 /// <summary>The questions open at one peer, the oldest first. Not safe to use from several threads at once.</summary>
 internal sealed class OpenQuestions
 {
-    private OpenQuestion? _newest;
+    private PendingRequest? _newest;
 
-    public OpenQuestion? Oldest { get; private set; }
+    public PendingRequest? Oldest { get; private set; }
 
-    public void Add(OpenQuestion question)
+    public void Add(PendingRequest question)
     {
         question.IsOpen = true;
         question.Older = _newest;
@@ -19,7 +19,7 @@ internal sealed class OpenQuestions
     }
 
     /// <summary>False when the question is not in the list.</summary>
-    public bool Remove(OpenQuestion question)
+    public bool Remove(PendingRequest question)
     {
         if (!question.IsOpen)
             return false;

@@ -47,7 +47,7 @@ internal sealed class ReadSpeed(LatencyEstimate latencies, HealthSettings settin
     }
 
     /// <param name="oldest">The oldest question that a read waits for; null = there is none.</param>
-    public void Wait(OpenQuestion? oldest) => Volatile.Write(ref _oldest, oldest?.StartedAt ?? None);
+    public void Wait(PendingRequest? oldest) => Volatile.Write(ref _oldest, oldest?.StartedAt ?? None);
 
     public void Add(TimeSpan latency)
     {

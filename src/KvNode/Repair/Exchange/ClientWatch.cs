@@ -16,7 +16,7 @@ internal sealed class ClientWatch(RepairContext repair, HashRing ring)
     public Pace Pace { get; } = new(repair.Settings);
 
     /// <summary>Takes the answers that have come and asks again, at most once in a look interval.</summary>
-    public void Look()
+    public void Poll()
     {
         if (_lookedAt is { } last && repair.Node.Time.GetElapsedTime(last) < repair.Settings.LookInterval)
             return;

@@ -30,17 +30,17 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(RingChanged));
-        LookAgain();
+        PollAgain();
     }
 
     protected override void OnReceive(object message)
     {
         if (message is Status.Failure notSaved)
             Wait(notSaved.Cause.Message);
-        else if (message is Look look)
-            RunTask(() => LookAsync(look));
+        else if (message is Poll look)
+            RunTask(() => PollAsync(look));
         else if (message is RingChanged)
-            LookSoon();
+            PollSoon();
         else
             Unhandled(message);
     }
@@ -49,11 +49,11 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     /// Each write after a switch makes one more tree differ from its sealed copy. The short wait lets the other nodes
     /// learn of the change.
     /// </summary>
-    private void LookSoon() => Timers.StartSingleTimer(Name, new Look(), repair.Settings.LookInterval / 8);
+    private void PollSoon() => Timers.StartSingleTimer(Name, new Poll(), repair.Settings.LookInterval / 8);
 
-    private void LookAgain() => Timers.StartSingleTimer(Name, new Look(), repair.Settings.LookInterval);
+    private void PollAgain() => Timers.StartSingleTimer(Name, new Poll(), repair.Settings.LookInterval);
 
-    private async Task LookAsync(Look look)
+    private async Task PollAsync(Poll look)
     {
         var hasWork = true;
         try
@@ -65,7 +65,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
             else
             {
                 await transfer.RunAsync();
-                if (!transfer.NeedsSecondLook)
+                if (!transfer.NeedsSecondPoll)
                     await EndAsync(transfer);
                 _toldAt = repair.Node.Time.GetTimestamp();
             }
@@ -84,7 +84,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         look.Done?.TrySetResult();
         // Only a change of the ring brings new work.
         if (hasWork)
-            LookAgain();
+            PollAgain();
     }
 
     private Transfer? Choose(HashRing ring)
@@ -149,5 +149,5 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     }
 
     /// <param name="Done">Completes after one attempt at the work that is due.</param>
-    internal sealed record Look(TaskCompletionSource? Done = null) : INoSerializationVerificationNeeded;
+    internal sealed record Poll(TaskCompletionSource? Done = null) : INoSerializationVerificationNeeded;
 }

@@ -27,7 +27,7 @@ internal sealed class Transfer(
     /// <summary>
     /// One more run is due. A hint, or the tombstone of an expired value, may have been committed after the purge.
     /// </summary>
-    public bool NeedsSecondLook => _shed is { Count: > 0 };
+    public bool NeedsSecondPoll => _shed is { Count: > 0 };
 
     public HashRing Ring => ring;
 

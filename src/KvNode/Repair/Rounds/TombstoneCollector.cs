@@ -16,7 +16,7 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    protected override void PreStart() => LookAgain();
+    protected override void PreStart() => PollAgain();
 
     protected override void OnReceive(object message) => RunTask(async () =>
     {
@@ -29,11 +29,11 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
             _log.Warning(RepairEvents.TombstonesStay, e.Message);
         }
 
-        LookAgain();
+        PollAgain();
     });
 
-    private void LookAgain() => Timers.StartSingleTimer(
-        Name, new Look(), TimeSpan.FromTicks(Math.Min(Horizon.Step(grace).Ticks, repair.Settings.RetryAfter.Ticks)));
+    private void PollAgain() => Timers.StartSingleTimer(
+        Name, new Poll(), TimeSpan.FromTicks(Math.Min(Horizon.Step(grace).Ticks, repair.Settings.RetryAfter.Ticks)));
 
     /// <summary>A value that expires leaves a tombstone of its own age, so time alone makes a partition due.</summary>
     private bool IsDue(int partition)
@@ -72,5 +72,5 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         }
     }
 
-    private sealed record Look : INoSerializationVerificationNeeded;
+    private sealed record Poll : INoSerializationVerificationNeeded;
 }

@@ -91,5 +91,5 @@ public sealed class ReadSpeedTests
     }
 
     private void Wait() =>
-        _speed.Wait(new OpenQuestion(ActorRefs.Nobody, isOfRead: true) { StartedAt = _time.GetTimestamp() });
+        _speed.Wait(new PendingRequest(ActorRefs.Nobody, isOfRead: true) { StartedAt = _time.GetTimestamp() });
 }

@@ -14,7 +14,7 @@ public sealed class RowCacheTests
     public void It_keeps_as_many_rows_as_it_has_room_for_the_last_ones()
     {
         for (var i = 0; i < 1_000; i++)
-            Look(Put($"k{i}", 1, size: 500));
+            Poll(Put($"k{i}", 1, size: 500));
 
         Assert.InRange(_cache.Count, 10, Limit / 500);
         Assert.True(_cache.TryFind(Key.Of("k999"), out var last));
@@ -25,11 +25,11 @@ public sealed class RowCacheTests
     [Fact]
     public void A_row_that_is_used_stays()
     {
-        Look(Put("hot", 1));
+        Poll(Put("hot", 1));
         for (var i = 0; i < 1_000; i++)
         {
             Assert.True(_cache.TryFind(Key.Of("hot"), out _), $"gone after {i} others");
-            Look(Put($"k{i}", 1, size: 500));
+            Poll(Put($"k{i}", 1, size: 500));
         }
     }
 
@@ -56,7 +56,7 @@ public sealed class RowCacheTests
     public void Rows_that_grow_with_a_flush_make_others_leave()
     {
         for (var i = 0; i < 20; i++)
-            Look(Put($"k{i}", 1, size: 10));
+            Poll(Put($"k{i}", 1, size: 10));
         Assert.Equal(20, _cache.Count);
         var flushed = new EntryBuffer();
         flushed.Put([.. Enumerable.Range(0, 20).Select(i => Put($"k{i}", 2, size: 5_000))]);
@@ -70,7 +70,7 @@ public sealed class RowCacheTests
         _cache, new KvMessages.Replica.ReadReplica(Key.Of(key)),
         Akka.Actor.ActorRefs.Nobody, Akka.Actor.ActorRefs.Nobody);
 
-    private void Look(Entry row)
+    private void Poll(Entry row)
     {
         using var request = Request(row.Key.ToString());
         request.Return(row);

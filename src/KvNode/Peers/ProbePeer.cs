@@ -4,4 +4,4 @@ namespace KvNode.Peers;
 
 /// <summary>Asks the <see cref="PeerMonitor"/> to probe a peer now. Only its own answer counts, not hearsay.</summary>
 /// <param name="Node">Its name in the ring.</param>
-internal sealed record LookAtPeer(string Node) : INoSerializationVerificationNeeded;
+internal sealed record ProbePeer(string Node) : INoSerializationVerificationNeeded;

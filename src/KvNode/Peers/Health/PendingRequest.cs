@@ -7,7 +7,7 @@ namespace KvNode.Peers.Health;
 /// </summary>
 /// <param name="asker">Who is told when the peer is lost.</param>
 /// <param name="isOfRead">Whether a client's read waits for it, as for a replica read or a write-back.</param>
-internal sealed class OpenQuestion(IActorRef asker, bool isOfRead = false)
+internal sealed class PendingRequest(IActorRef asker, bool isOfRead = false)
 {
     public IActorRef Asker { get; } = asker;
 
@@ -28,7 +28,7 @@ internal sealed class OpenQuestion(IActorRef asker, bool isOfRead = false)
     /// <summary>True once it was counted as slow.</summary>
     public bool IsSlow { get; set; }
 
-    public OpenQuestion? Older { get; set; }
+    public PendingRequest? Older { get; set; }
 
-    public OpenQuestion? Newer { get; set; }
+    public PendingRequest? Newer { get; set; }
 }

@@ -8,7 +8,7 @@ using KvNode.Ring;
 namespace KvNode.Requests;
 
 /// <summary>The arguments of a <see cref="ReplicaAsk"/> or an <see cref="OwnAsk"/>.</summary>
-internal sealed class ReplicaQuestion(Peer peer, ReplicaRequest request, int round, int replica)
+internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round, int replica)
     : IActorProducer<ReplicaAsk>
 {
     public Peer Peer { get; } = peer;
