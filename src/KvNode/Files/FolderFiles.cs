@@ -17,7 +17,7 @@ internal sealed record FolderFiles(string Folder)
     public const string ReserveName = "reserve";
     public const string BallastName = "ballast";
     public const string HintsName = "hints";
-    public const string TakeoverName = "takeover";
+    public const string MigrationName = "takeover";
 
     /// <summary>Whether a node has stored data in the folder.</summary>
     public bool HasData => new[] { Journal, Entries, State, Clock }.Any(Path.Exists);
@@ -65,7 +65,7 @@ internal sealed record FolderFiles(string Folder)
     public string Hints => At(HintsName);
 
     /// <summary>Records how much of the previous release's data has been copied to <see cref="State"/>.</summary>
-    public string Takeover => At(TakeoverName);
+    public string Migration => At(MigrationName);
 
     public string At(string name) => Path.Combine(Folder, name);
 }

@@ -9,7 +9,7 @@ using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
-using KvNode.Takeover;
+using KvNode.Migration;
 
 namespace KvNode.Hosting;
 

@@ -12,7 +12,7 @@ using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Space;
-using KvNode.Takeover;
+using KvNode.Migration;
 
 namespace KvNode.Hosting;
 
@@ -66,7 +66,7 @@ internal static class NodeStorage
         NodeContext node, StorageSettings settings, INodeStorage storage, RingState ring)
     {
         if (storage is not FolderStorage files)
-            return await TakeoverStartup.OpenTableAsync(node, settings, storage, folder: null, hasFormerFiles: false);
+            return await MigrationStartup.OpenTableAsync(node, settings, storage, folder: null, hasFormerFiles: false);
 
         files.Log = node.System.Log;
         if (files.Folder.IsFormer)
@@ -80,7 +80,7 @@ internal static class NodeStorage
             Persistence.Instance.Apply(node.System).JournalFor(null);
         }
 
-        var table = await TakeoverStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
+        var table = await MigrationStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
         if (files.SchemaLock is { } schema)
             node.System.ActorOf(PostgresWatcher.Props(node, schema), PostgresWatcher.Name);
         return table;

@@ -14,7 +14,7 @@ namespace KvNode.Remoting;
 internal static class RemotingStartup
 {
     /// <summary>Long enough for a busy peer to answer, since a takeover cannot be undone.</summary>
-    private static readonly TimeSpan TakeoverPatience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MigrationPatience = TimeSpan.FromSeconds(5);
 
     /// <param name="access">Null without <c>--secure</c>.</param>
     /// <returns>
@@ -62,7 +62,7 @@ internal static class RemotingStartup
     /// <exception cref="IOException">A peer runs the former release.</exception>
     public static async Task RefuseFormerPeersAsync(ActorSystem system, IEnumerable<string> peers, TimeProvider time)
     {
-        var isFormer = LookForFormer(system, TakeoverPatience, time);
+        var isFormer = LookForFormer(system, MigrationPatience, time);
         await Task.WhenAll(peers.Select(async peer =>
         {
             if (await isFormer(peer))

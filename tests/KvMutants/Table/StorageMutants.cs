@@ -56,7 +56,7 @@ internal static class StorageMutants
             "takeover-forgets-what-was-in-memory",
             "What the release before had not flushed is taken for taken over, and is not",
             new Edit(
-                "src/KvNode/Takeover/FormerJournals.cs",
+                "src/KvNode/Migration/FormerJournals.cs",
                 "mark = Write(events, mark, target, settings);",
                 "mark = mark with { SequenceNr = events.Last };"))
         {

@@ -1,6 +1,6 @@
 using System.Net;
 using KvNode.Settings;
-using KvNode.Takeover;
+using KvNode.Migration;
 using Microsoft.Extensions.Logging.Abstractions;
 using Released;
 

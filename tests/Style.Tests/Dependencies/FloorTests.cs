@@ -30,7 +30,7 @@ public sealed class FloorTests
         (2, "Peers", ["Remoting"]),
         (2, "Remoting", []),
 
-        (1, "Takeover", ["Replica", "Storage"]),
+        (1, "Migration", ["Replica", "Storage"]),
         (1, "Replica", ["Storage"]),
         (1, "Storage", []),
 

@@ -1,6 +1,6 @@
 using KvNode.Storage;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// Checks that a partition's journal belongs to the entry table and holds every event that the table lacks.

@@ -4,7 +4,7 @@ using KvMessages;
 using KvMessages.Replica;
 using KvNode.Storage;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// Reads a partition's journal from the previous release, which had one persistent actor per partition and one event

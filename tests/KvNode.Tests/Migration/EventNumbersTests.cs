@@ -1,6 +1,6 @@
-using KvNode.Takeover;
+using KvNode.Migration;
 
-namespace KvNode.Tests.Takeover;
+namespace KvNode.Tests.Migration;
 
 public sealed class EventNumbersTests
 {

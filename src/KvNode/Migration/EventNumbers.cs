@@ -1,4 +1,4 @@
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// Finds lost events in a partition's journal. Sequence numbers count up from 1 and skip only events that the journal

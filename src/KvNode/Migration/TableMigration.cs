@@ -4,14 +4,14 @@ using KvNode.Files;
 using KvNode.Settings;
 using KvNode.Storage;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// Migrates a node whose entry table keeps its format (PostgreSQL or a custom provider), so only the journals change.
 /// It writes the old journals' entries to the table as a last flush of the previous release would. That release can
 /// still use the data until the takeover is complete.
 /// </summary>
-internal sealed class TableTakeover(ActorSystem system, IEntryTable table, StorageSettings settings)
+internal sealed class TableMigration(ActorSystem system, IEntryTable table, StorageSettings settings)
 {
     /// <param name="folder">The node's data folder; null with a custom storage provider.</param>
     /// <returns>The table, holding all of the old data.</returns>
@@ -41,7 +41,7 @@ internal sealed class TableTakeover(ActorSystem system, IEntryTable table, Stora
                 return table;
             writer.Mark(marks);
             writer.Sync();
-            system.Log.Info(TakeoverEvents.JournalsTakenOver, table.Place, former.Entries);
+            system.Log.Info(MigrationEvents.JournalsTakenOver, table.Place, former.Entries);
             return new CheckpointedTable(table, marks);
         }
         finally

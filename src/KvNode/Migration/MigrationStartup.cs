@@ -3,13 +3,13 @@ using KvNode.Lifecycle;
 using KvNode.Settings;
 using KvNode.Storage;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// Opens a node's entry table, first migrating any data of the previous release (commit 14a8683, format 2), which had
-/// 256 journals and a different kind of table. Read <see cref="FileTakeover"/> next.
+/// 256 journals and a different kind of table. Read <see cref="FileMigration"/> next.
 /// </summary>
-internal static class TakeoverStartup
+internal static class MigrationStartup
 {
     /// <param name="folder">The node's data folder; null with a custom storage provider.</param>
     /// <param name="hasFormerFiles">Whether the entries are in that folder, in format 2.</param>
@@ -20,7 +20,7 @@ internal static class TakeoverStartup
         var system = node.System;
         if (folder is not null && hasFormerFiles)
         {
-            return await new FileTakeover(folder, settings, node.Time, system.Log)
+            return await new FileMigration(folder, settings, node.Time, system.Log)
                 .RunAsync(storage.OpenTable, system.Settings.Config);
         }
 
@@ -29,7 +29,7 @@ internal static class TakeoverStartup
         {
             return table is IDirectTable
                 ? table
-                : await new TableTakeover(system, table, settings).RunAsync(folder);
+                : await new TableMigration(system, table, settings).RunAsync(folder);
         }
         catch
         {

@@ -11,7 +11,7 @@ namespace KvCluster.Tests;
 /// A node that is killed while it takes over what commit 14a8683 has stored goes on at the next start, and has all of
 /// it in the end. <c>KV_TAKEOVER_KILLS</c> makes a long run, <c>KV_TAKEOVER_SEED</c> repeats its moments.
 /// </summary>
-public sealed class TakeoverTests(ITestOutputHelper output) : IDisposable
+public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
 {
     private static readonly int Kills = Number("KV_TAKEOVER_KILLS", 6);
 

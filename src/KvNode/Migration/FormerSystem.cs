@@ -5,7 +5,7 @@ using KvNode.Settings;
 using KvNode.Storage;
 using Microsoft.Data.Sqlite;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// A temporary actor system that reads the previous release's journals from SQLite or PostgreSQL. It has a snapshot

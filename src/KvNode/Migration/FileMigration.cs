@@ -4,14 +4,14 @@ using KvNode.Files;
 using KvNode.Settings;
 using KvNode.Storage;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// Migrates a format 2 data folder. It copies all rows of the entry table into the state, then the events that only the
 /// journals hold. The old files stay untouched until everything is durable in the state; then the folder gets the new
 /// format and they are deleted.
 /// </summary>
-internal sealed class FileTakeover(
+internal sealed class FileMigration(
     DataFolder folder, StorageSettings settings, TimeProvider time, ILoggingAdapter log)
 {
     private static readonly TimeSpan ReportInterval = TimeSpan.FromSeconds(5);
@@ -25,7 +25,7 @@ internal sealed class FileTakeover(
     /// <exception cref="IOException">The old data is damaged, or the disk is full; the data is unchanged.</exception>
     public async Task<IEntryTable> RunAsync(Func<IEntryTable> open, Config node)
     {
-        log.Info(TakeoverEvents.TakeoverBegins, folder.Path, FormerFiles.SizeOf(_files));
+        log.Info(MigrationEvents.TakeoverBegins, folder.Path, FormerFiles.SizeOf(_files));
         var state = await FillAsync(open, node);
         try
         {
@@ -46,8 +46,8 @@ internal sealed class FileTakeover(
         using var table = new FormerTable(_files.Entries, settings.CheckBelow);
         using var journal = FormerFiles.OpenJournal(_files);
         var lastEvent = FormerFiles.LastEvent(journal);
-        var position = TakeoverPosition.ResumeOrReset(_files, $"{table.Id} {table.Flushes} {lastEvent}");
-        var space = new TakeoverSpace(_files);
+        var position = MigrationPosition.ResumeOrReset(_files, $"{table.Id} {table.Flushes} {lastEvent}");
+        var space = new MigrationSpace(_files);
         space.Check();
         IEntryTable? state = null;
         try
@@ -59,7 +59,7 @@ internal sealed class FileTakeover(
                 ? 0
                 : await CopyEventsAsync(table, writer, node);
             writer.Sync();
-            log.Info(TakeoverEvents.TakeoverDone, table.Rows, events);
+            log.Info(MigrationEvents.TakeoverDone, table.Rows, events);
             return state;
         }
         catch (Exception e)
@@ -71,7 +71,7 @@ internal sealed class FileTakeover(
         }
     }
 
-    private void CopyRows(FormerTable table, IEntryWriter writer, TakeoverPosition position)
+    private void CopyRows(FormerTable table, IEntryWriter writer, MigrationPosition position)
     {
         var batches = new EntryBatches(writer, settings);
         var bytes = 0L;
@@ -111,6 +111,6 @@ internal sealed class FileTakeover(
         if (time.GetElapsedTime(_reportedAt) < ReportInterval)
             return;
         _reportedAt = time.GetTimestamp();
-        log.Info(TakeoverEvents.TakeoverProgress, row, rows);
+        log.Info(MigrationEvents.TakeoverProgress, row, rows);
     }
 }

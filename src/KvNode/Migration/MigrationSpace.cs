@@ -1,10 +1,10 @@
 using System.Globalization;
 using KvNode.Files;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>Checks that the disk has room for the new state next to the old files.</summary>
-internal sealed class TakeoverSpace(FolderFiles files)
+internal sealed class MigrationSpace(FolderFiles files)
 {
     /// <exception cref="IOException">There is not enough free space.</exception>
     public void Check()

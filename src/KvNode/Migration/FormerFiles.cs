@@ -1,7 +1,7 @@
 using KvNode.Files;
 using KvNode.Storage.Sqlite;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>The files that exist only in a format 2 folder, or have different contents there.</summary>
 internal static class FormerFiles
@@ -21,7 +21,7 @@ internal static class FormerFiles
             return;
         foreach (var part in PartsOf(files.Journal))
             File.Delete(part);
-        File.Delete(files.Takeover);
+        File.Delete(files.Migration);
         DiskSync.SyncFolder(files.Folder);
         foreach (var part in PartsOf(files.Entries).Reverse())
             File.Delete(part);

@@ -1,11 +1,11 @@
 using KvNode.Logging;
 
-[assembly: LogsEvents(typeof(KvNode.Takeover.TakeoverEvents))]
+[assembly: LogsEvents(typeof(KvNode.Migration.MigrationEvents))]
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
-internal static class TakeoverEvents
+internal static class MigrationEvents
 {
     [LogEvent(2451, "folder", "bytes")]
     public const string TakeoverBegins =

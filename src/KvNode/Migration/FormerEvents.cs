@@ -1,6 +1,6 @@
 using KvMessages;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>The contents of one partition's journal.</summary>
 /// <param name="Newest">The newest entry of each key, in the order of keys.</param>

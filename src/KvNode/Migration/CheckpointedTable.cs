@@ -1,7 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Trees;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>Wraps a table to report the marks that were written after it was opened.</summary>
 internal sealed class CheckpointedTable(IEntryTable table, IReadOnlyList<FlushMark> marks) : IEntryTable

@@ -3,7 +3,7 @@ using KvMessages;
 using KvNode.Settings;
 using KvNode.Storage;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>Copies into a table the entries that only the previous release's journals hold.</summary>
 /// <param name="system">Has the plugins for these journals and their snapshots.</param>

@@ -1,14 +1,14 @@
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Sqlite;
-using KvNode.Takeover;
+using KvNode.Migration;
 using KvNode.Tests.Storage;
 using Released;
 using TestPostgres;
 
-namespace KvNode.Tests.Takeover;
+namespace KvNode.Tests.Migration;
 
 /// <summary>The rows of <see cref="ReleasedFolder"/>, in the PostgreSQL tables that commit 14a8683 made.</summary>
-public sealed class PostgresTakeoverTests : IDisposable
+public sealed class PostgresMigrationTests : IDisposable
 {
     private const string Journal =
         """

@@ -3,7 +3,7 @@ using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>
 /// Reads <c>entries.db</c>, the entry table of a format 2 folder. It has one row per key; rows are numbered

@@ -6,14 +6,14 @@ using KvNode.Tests.Remoting;
 using Microsoft.Extensions.Logging.Abstractions;
 using Released;
 
-namespace KvNode.Tests.Takeover;
+namespace KvNode.Tests.Migration;
 
 /// <summary>What commit 14a8683 has stored is there, or is refused with the reason and stays as it was.</summary>
-public sealed class TakeoverTests : IDisposable
+public sealed class MigrationTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kv-takeover-").FullName;
 
-    public TakeoverTests() => ReleasedFolder.Extract(_data);
+    public MigrationTests() => ReleasedFolder.Extract(_data);
 
     private string Format => File.ReadAllText(Path.Combine(_data, "format"));
 

@@ -2,28 +2,28 @@ using System.Globalization;
 using System.Text;
 using KvNode.Files;
 
-namespace KvNode.Takeover;
+namespace KvNode.Migration;
 
 /// <summary>Records the progress of a takeover, so that it can resume after an interruption.</summary>
 /// <param name="source">A fingerprint of the old data. If it changes, the takeover starts over.</param>
-internal sealed class TakeoverPosition(FolderFiles files, string source)
+internal sealed class MigrationPosition(FolderFiles files, string source)
 {
     /// <summary>The number of the last row that is durable in the state.</summary>
     public long Row { get; private set; }
 
     /// <summary>Loads the saved position. If there is none for this source, deletes any partial state.</summary>
-    public static TakeoverPosition ResumeOrReset(FolderFiles files, string source)
+    public static MigrationPosition ResumeOrReset(FolderFiles files, string source)
     {
-        var position = new TakeoverPosition(files, source);
-        if (File.Exists(files.Takeover) && Directory.Exists(files.State)
-            && File.ReadAllLines(files.Takeover) is [var known, var row] && known == source)
+        var position = new MigrationPosition(files, source);
+        if (File.Exists(files.Migration) && Directory.Exists(files.State)
+            && File.ReadAllLines(files.Migration) is [var known, var row] && known == source)
         {
             position.Row = long.Parse(row, CultureInfo.InvariantCulture);
             return position;
         }
 
         // Write nothing here, because the disk may be full.
-        File.Delete(files.Takeover);
+        File.Delete(files.Migration);
         if (Directory.Exists(files.State))
             Directory.Delete(files.State, recursive: true);
         DiskSync.SyncFolder(files.Folder);
@@ -33,7 +33,7 @@ internal sealed class TakeoverPosition(FolderFiles files, string source)
     public void Save(long row)
     {
         var lines = string.Create(CultureInfo.InvariantCulture, $"{source}\n{row}\n");
-        DiskSync.Replace(files.Takeover, Encoding.ASCII.GetBytes(lines));
+        DiskSync.Replace(files.Migration, Encoding.ASCII.GetBytes(lines));
         Row = row;
     }
 }
