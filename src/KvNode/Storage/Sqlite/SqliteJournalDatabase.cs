@@ -9,7 +9,7 @@ namespace KvNode.Storage.Sqlite;
 /// <summary>A journal in a SQLite file.</summary>
 internal sealed class SqliteJournalDatabase : IJournalDatabase
 {
-    /// <summary>Four times SQLite's default. A checkpoint copies each page once, however often it was written.</summary>
+    /// <summary>SQLite's default is 1,000. A checkpoint copies each page once, however often it changed.</summary>
     private const int CheckpointPages = 4000;
 
     private readonly ConditionalWeakTable<object, string> _prepared = [];
