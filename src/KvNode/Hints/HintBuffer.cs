@@ -9,32 +9,42 @@ namespace KvNode.Hints;
 /// Hints on their way from the coordinators to the disk. Coordinators never wait: a full buffer drops new hints and
 /// counts them. Safe to use from all threads.
 /// </summary>
-/// <param name="capacity">In bytes of memory. A single hint may be larger.</param>
-public sealed class HintBuffer(long capacity, HintCounters counters, TimeProvider time) : IHintSink
+public sealed class HintBuffer : IHintSink
 {
     /// <summary>Bytes that a hint's objects take in addition to its record size.</summary>
     private const int Overhead = 250;
 
     private readonly Lock _lock = new();
+    private readonly long _capacity;
+    private readonly TimeProvider _time;
+    private readonly Func<int, int> _storedFrom;
     private List<(string Peer, Hint Hint)> _hints = [];
     private long _bytes;
     private IActorRef _store = ActorRefs.Nobody;
 
-    public HintCounters Counters => counters;
+    /// <summary>A buffer whose hints keep their write's <c>from</c>, whatever the ring's number of copies.</summary>
+    /// <param name="capacity">In bytes of memory. A single hint may be larger.</param>
+    public HintBuffer(long capacity, HintCounters counters, TimeProvider time)
+        : this(capacity, counters, time, static from => from)
+    {
+    }
 
-    /// <summary>Gives the <see cref="Hint.From"/> for a write's <c>from</c>.</summary>
-    internal Func<int, int> StoredFrom { get; init; } = static from => from;
+    /// <param name="storedFrom">Gives the <see cref="Hint.From"/> for a write's <c>from</c>.</param>
+    internal HintBuffer(long capacity, HintCounters counters, TimeProvider time, Func<int, int> storedFrom) =>
+        (_capacity, Counters, _time, _storedFrom) = (capacity, counters, time, storedFrom);
+
+    public HintCounters Counters { get; }
 
     public void Add(RingMember replica, Entry entry, int from)
     {
         var size = HintCodec.SizeOf(entry) + Overhead;
-        var hint = new Hint(entry, time.GetUtcNow().ToUnixTimeMilliseconds(), StoredFrom(from));
+        var hint = new Hint(entry, _time.GetUtcNow().ToUnixTimeMilliseconds(), _storedFrom(from));
         bool isFirst;
         lock (_lock)
         {
-            if (_bytes + size > capacity && _hints.Count > 0)
+            if (_bytes + size > _capacity && _hints.Count > 0)
             {
-                counters.Add(HintOutcome.DiskSlow);
+                Counters.Add(HintOutcome.DiskSlow);
                 return;
             }
 

@@ -13,12 +13,13 @@ internal sealed class Coordinators : ICoordinators
     private readonly Replication _shared;
     private readonly Balloting _ballots;
     private readonly RangeSource _ranges;
+    private readonly Action<UnfinishedWrite> _finishByBallot;
 
     /// <summary>Null until the first request.</summary>
     private volatile RequestParent? _parent;
 
     public Coordinators(Balloting ballots, RangeSource ranges) =>
-        (_shared, _ballots, _ranges) = (ballots.Shared with { FinishByBallot = Finish }, ballots, ranges);
+        (_shared, _ballots, _ranges, _finishByBallot) = (ballots.Shared, ballots, ranges, FinishByBallot);
 
     public int Count => _parent?.Count ?? 0;
 
@@ -31,7 +32,7 @@ internal sealed class Coordinators : ICoordinators
         if (request is GetEntity get)
             parent.Spawn(ReadCoordinator.Props(get, replyTo, _shared), held: request.Memory?.Share());
         else if (request.Condition is null)
-            StartWrite(request, WriteCoordinator.Props(request, replyTo, _shared));
+            StartWrite(request, WriteCoordinator.Props(request, replyTo, _shared, _finishByBallot));
         else
             StartWrite(request, new BallotPlan(request, replyTo, _ballots).ToProps());
     }
@@ -41,7 +42,7 @@ internal sealed class Coordinators : ICoordinators
     public Props OfRange(RangeEntities range, IActorRef replyTo) =>
         RangeCoordinator.Props(range, replyTo, _shared, _ranges);
 
-    private void Finish(UnfinishedWrite write) => StartWrite(
+    private void FinishByBallot(UnfinishedWrite write) => StartWrite(
         write.Request, new BallotPlan(write.Request, write.ReplyTo, _ballots) { Unfinished = write }.ToProps());
 
     /// <summary>The clock may have to save its ceiling before it stamps, which blocks.</summary>

@@ -40,27 +40,26 @@ internal static class NodeStartup
         var grace = new RingGrace(settings.Repair.Grace);
         var past = new HistoryStartup(node, storage, grace);
         var (ring, opened) = await LoadRingAsync(node, settings, storage, past, grace);
-        var (peers, shared, gossiper) = FollowRing(node, settings, storage, ring, grace);
+        var (clock, peers, gossiper) = FollowRing(node, settings, storage, ring, grace);
 
         // The local data.
         var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
         var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
-        store = store with { Marks = marks.Of };
+        var handoff = new HintStartup(node, settings.Hints, peers.Table, clock);
+        var shared = ReplicationOf(node, settings, peers.Table, clock, handoff.Buffer, store.State);
         gossiper.Tell(Describe(store.State, grace, time));
         var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);
         await repair.AdmitDamageAsync(store, gossiper);
         var history = await past.StartAsync(repair.Context, gossiper, settings.Peers.HistoryInterval);
         var replicas = ReplicaStartup.Start(
-            node, settings.Storage, store, shared.Clock, shared.Provisional, settings.FlushTimeout);
+            node, settings.Storage, store, marks.Of, clock, shared.Provisional, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
 
         // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
         peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
-        var handoff = new HintStartup(node, settings.Hints, shared);
-        var hints = handoff.Start(storage.OpenHints());
-        shared = shared with { Hints = hints, CachedVersion = store.State.CachedVersion };
+        handoff.Start(shared, storage.OpenHints());
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
-        var reporter = admin.StartReporter(repair.Context, store, hints?.Counters);
+        var reporter = admin.StartReporter(repair.Context, store, handoff.Counters);
         await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
         await history.PollAsync();
         await handoff.CatchUpAsync();
@@ -70,7 +69,7 @@ internal static class NodeStartup
 
         // Clients and operators.
         TelemetryStartup.Start(
-            node, settings.Telemetry, repair.Context, store, hints?.Counters, settings.Storage.MemtableSize);
+            node, settings.Telemetry, repair.Context, store, handoff.Counters, settings.Storage.MemtableSize);
         var (http, coordinators) = (new HttpStartup(node, settings, shared), new Coordinators(ballots, ranges.Source));
         var front = http.StartFront(coordinators);
         var listener = await http.ListenAsync(front, reporter, traffic);
@@ -91,12 +90,17 @@ internal static class NodeStartup
         };
     }
 
+    private static Replication ReplicationOf(
+        NodeContext node, NodeSettings settings, PeerTable peers, HybridClock clock, IHintSink? hints,
+        IEntryState state) =>
+        new(peers, clock, settings.Replication, node.Time) { Hints = hints, CachedVersion = state.CachedVersion };
+
     private static OwnData Describe(IEntryState state, RingGrace grace, TimeProvider time) => new(
         () => state.Highest > Version.None,
         () => ForeignData.Check(state.Table, grace.Shortest, time.GetUtcNow()),
         state.Table.KeepsTags);
 
-    /// <returns>The ring, and the local data if a join had to look at it.</returns>
+    /// <returns>The ring, and the local data if a join had to check it.</returns>
     private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
         NodeContext node, NodeSettings settings, INodeStorage storage, HistoryStartup past, RingGrace grace)
     {
@@ -117,8 +121,8 @@ internal static class NodeStartup
             ForeignData.Check((await OpenAsync(other)).State.Table, grace.Shortest, node.Time.GetUtcNow());
     }
 
-    /// <summary>Starts the clock, the table of the peers, and the keeper that updates it as the ring changes.</summary>
-    private static (PeerStartup Peers, Replication Shared, IActorRef RingGossiper) FollowRing(
+    /// <summary>Starts the clock, the table of the peers, and the gossiper that keeps its ring current.</summary>
+    private static (HybridClock Clock, PeerStartup Peers, IActorRef Gossiper) FollowRing(
         NodeContext node, NodeSettings settings, INodeStorage storage, RingStartup ring, RingGrace grace)
     {
         var clock = ClockStartup.Start(
@@ -126,10 +130,9 @@ internal static class NodeStartup
             ring.Ring.Members.Union([ring.Self]).Count());
         var peers = new PeerStartup(
             node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
-        var shared = new Replication(peers.Table, clock, settings.Replication, node.Time);
         var requests = new RequestDefaults(settings.Replication.ConfiguredCopies, settings.Replication.AskAgainAfter);
         var gossiper = ring.Start(
             node, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
-        return (peers, shared, gossiper);
+        return (clock, peers, gossiper);
     }
 }

@@ -23,7 +23,7 @@ internal static class NodeStorage
     public static INodeStorage Open(NodeSettings settings) =>
         settings.Database.Class is { } type ? Make(type, settings) : new FolderStorage(settings);
 
-    /// <summary>Takes over what a former release has stored, opens the entry table, and replays the journal.</summary>
+    /// <summary>Migrates the data of a former release, opens the entry table, and replays the journal.</summary>
     /// <exception cref="IOException">The data is unusable, a peer still runs that release, or the table cannot keep
     /// what the ring needs.</exception>
     public static async Task<LocalReplica> RecoverAsync(

@@ -27,8 +27,16 @@ public sealed class Peer
     private long _heardAt;
     private int _breaks;
 
+    /// <summary>A peer that only its health keeps from being asked.</summary>
     /// <param name="resolve">Finds <see cref="Replicas"/> by the address, when it is first needed.</param>
     public Peer(RingMember member, HealthSettings settings, TimeProvider time, Func<string, IActorRef> resolve)
+        : this(member, settings, time, resolve, refusal: static () => null)
+    {
+    }
+
+    internal Peer(
+        RingMember member, HealthSettings settings, TimeProvider time, Func<string, IActorRef> resolve,
+        Func<string?> refusal)
     {
         Member = member;
         _tag = new KeyValuePair<string, object?>("peer", member.Address);
@@ -36,6 +44,7 @@ public sealed class Peer
         _health = new ReplicaHealth(settings);
         _speed = new ReadSpeed(_health.Reads, settings, time);
         _resolve = resolve;
+        Refusal = refusal;
         _heardAt = time.GetTimestamp();
     }
 
@@ -45,7 +54,7 @@ public sealed class Peer
     internal Histogram<double>? Answers { get; init; }
 
     /// <summary>Why the peer must not be asked, whatever its health; null = it may be.</summary>
-    internal Func<string?> Refusal { get; init; } = static () => null;
+    internal Func<string?> Refusal { get; }
 
     /// <inheritdoc cref="ReadSpeed.Median"/>
     public TimeSpan ReadMedian => _speed.Median;

@@ -31,10 +31,10 @@ internal sealed class PeerStartup
             () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : formerFrame);
         var answers = Durations.Histogram(
             node.Meter, "kv.replica.request.duration", "Time from a question to a replica to its answer, by its node.");
-        Table = new PeerTable(ring, self, member => new Peer(member, settings, node.Time, _links.ReplicasAt)
+        Table = new PeerTable(ring, self, member => new Peer(
+            member, settings, node.Time, _links.ReplicasAt, refusal: member == self ? static () => null : WhyApart)
         {
             Answers = answers,
-            Refusal = member == self ? static () => null : WhyApart,
         });
     }
 

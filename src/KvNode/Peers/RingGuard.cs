@@ -18,7 +18,7 @@ internal sealed class RingGuard(
     private static readonly ReplicaFailed TooEarly = new("has just started, and serves no other node yet");
 
     /// <summary>Why this node must not count in the quorum that asks; null = it may.</summary>
-    public Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; } = static (_, _) => null;
+    public required Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; }
 
     public override ActorPath Path { get; } = keeper.Path / "guard";
 

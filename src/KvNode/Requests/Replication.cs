@@ -26,11 +26,11 @@ public sealed record Replication(
     /// <summary>Tracks the writes made before this node has heard from a peer.</summary>
     internal ProvisionalWrites Provisional { get; } = new(Clock);
 
-    /// <summary>Takes the entries that replicas have missed; null = hints are off.</summary>
+    /// <summary>
+    /// Takes the entries that replicas have missed; null = hints are off. Only <see cref="WriteHints"/> adds to it:
+    /// reads, repairs and hint deliveries leave no hints.
+    /// </summary>
     public IHintSink? Hints { get; init; }
-
-    /// <summary>Takes over the writes that only a ballot can finish; null = they fail.</summary>
-    internal Action<UnfinishedWrite>? FinishByBallot { get; init; }
 
     /// <inheritdoc cref="Storage.IEntryState.CachedVersion"/>
     internal Func<Key, Version> CachedVersion { get; init; } = static _ => Version.None;

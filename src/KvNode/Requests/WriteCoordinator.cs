@@ -54,8 +54,9 @@ internal sealed class WriteCoordinator : UntypedActor
         _span = Spans.BeginUnder(plan.Request.Span, "kv.write", ActivityKind.Internal);
     }
 
-    public static Props Props(ClientRequest request, IActorRef replyTo, Replication shared) =>
-        Akka.Actor.Props.CreateBy(new WritePlan(request, replyTo, shared, shared.Ring));
+    public static Props Props(
+        ClientRequest request, IActorRef replyTo, Replication shared, Action<UnfinishedWrite> finishByBallot) =>
+        Akka.Actor.Props.CreateBy(new WritePlan(request, replyTo, shared, shared.Ring, finishByBallot));
 
     protected override void PreStart()
     {
@@ -243,10 +244,10 @@ internal sealed class WriteCoordinator : UntypedActor
     /// <summary>After an unanswered replacement two versions may surface, and a ballot can judge only one.</summary>
     private bool TryFinishByBallot()
     {
-        if (!_hasMetPromise || _quorum.IsReplacing || !_plan.SuitsBallot || _shared.FinishByBallot is not { } finish)
+        if (!_hasMetPromise || _quorum.IsReplacing || !_plan.SuitsBallot)
             return false;
         var sentIn = _keepsVersion ? null : _plan.Ring;
-        finish(new UnfinishedWrite(_plan.Request, _plan.ReplyTo, _entry!.Version, sentIn, _until));
+        _plan.FinishByBallot(new UnfinishedWrite(_plan.Request, _plan.ReplyTo, _entry!.Version, sentIn, _until));
         // It leaves no hints, which would count as shown.
         (_answered, _entry) = (true, null);
         Context.Stop(Self);

@@ -9,7 +9,8 @@ using KvNode.Ring;
 namespace KvNode.Requests;
 
 /// <summary>The arguments of a <see cref="WriteCoordinator"/>.</summary>
-internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replication shared, HashRing ring)
+internal sealed class WritePlan(
+    ClientRequest request, IActorRef replyTo, Replication shared, HashRing ring, Action<UnfinishedWrite> finishByBallot)
     : IActorProducer<WriteCoordinator>
 {
     public ClientRequest Request { get; } = request;
@@ -20,6 +21,9 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
 
     /// <summary>The ring from which the replicas were chosen.</summary>
     public HashRing Ring { get; } = ring;
+
+    /// <summary>Takes over a write that only a ballot can finish.</summary>
+    public Action<UnfinishedWrite> FinishByBallot { get; } = finishByBallot;
 
     public Quorum Quorum { get; } = shared.Settings.QuorumOf(request, ring);
 
@@ -65,7 +69,7 @@ internal sealed class WritePlan(ClientRequest request, IActorRef replyTo, Replic
     }
 
     /// <summary>The same request on the current ring.</summary>
-    public WritePlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring);
+    public WritePlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring, FinishByBallot);
 
     public ActorBase Produce() => new WriteCoordinator(this);
 }

@@ -214,13 +214,10 @@ public sealed class BallotCoordinatorTests : BallotTest
     [Fact]
     public void A_plain_write_that_a_ballot_has_built_on_is_finished_under_its_first_version()
     {
-        var shared = Stage.Shared with
-        {
-            FinishByBallot = write =>
-                Sys.ActorOf(new BallotPlan(write.Request, write.ReplyTo, Node) { Unfinished = write }.ToProps()),
-        };
+        Action<UnfinishedWrite> finish = write =>
+            Sys.ActorOf(new BallotPlan(write.Request, write.ReplyTo, Node) { Unfinished = write }.ToProps());
         var delete = new DeleteEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline);
-        Sys.ActorOf(WriteCoordinator.Props(delete, Stage.Client.Ref, shared));
+        Sys.ActorOf(WriteCoordinator.Props(delete, Stage.Client.Ref, Stage.Shared, finish));
         var sent = Answer<WriteReplica>().Entry;
         var lifted = sent.Lift(new Version(sent.Version.Value + 1));
         foreach (var replica in Stage.Replicas[..2])

@@ -122,7 +122,7 @@ public sealed class HintQueueTests : IDisposable
     private HintQueue Open(IHintFolder? folder = null) => new(
         "b:1", folder ?? new HintFolder(_folder),
         new HintLogLimits(MaxSize: 4_000, SegmentSize: 1_000),
-        new HintRetention(Window, _time, (_, hint) => !_moved.Contains(hint.Entry.Key.ToString())),
+        new HintRetention(Window, _time, (_, hint) => !_moved.Contains(hint.Entry.Key.ToString()), isGone: _ => false),
         _counters, _ => { });
 
     /// <summary>All that there is; the versions that the peer gets.</summary>

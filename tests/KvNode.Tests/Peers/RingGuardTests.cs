@@ -17,7 +17,7 @@ public sealed class RingGuardTests : ActorTest
     public void Only_who_names_another_ring_is_turned_away_and_the_keeper_hears_of_it(ulong ring, bool isTurnedAway)
     {
         var (asker, keeper) = (CreateTestProbe(), CreateTestProbe());
-        var guard = new RingGuard(new Stage(this).Peers, keeper.Ref, _ => false, _ => TestActor);
+        var guard = Guard(keeper.Ref, _ => false);
 
         guard.Tell(Read with { Ring = ring }, asker.Ref);
         guard.Tell(Read with { Ring = Stage.First.Version }, asker.Ref);
@@ -37,7 +37,7 @@ public sealed class RingGuardTests : ActorTest
     [Fact]
     public void A_hint_is_taken_from_any_version_of_the_own_ring_and_from_no_other_ring()
     {
-        var guard = new RingGuard(new Stage(this).Peers, CreateTestProbe().Ref, _ => false, _ => TestActor);
+        var guard = Guard(CreateTestProbe().Ref, _ => false);
         var asker = CreateTestProbe();
         var hint = new WriteReplica(Entry.Tombstone(Read.Key, new Version(1)), IsWriteBack: true);
 
@@ -53,7 +53,7 @@ public sealed class RingGuardTests : ActorTest
     {
         var (keeper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
         var isApart = true;
-        var guard = new RingGuard(new Stage(this).Peers, keeper.Ref, _ => isApart, _ => TestActor);
+        var guard = Guard(keeper.Ref, _ => isApart);
         var read = Read with { Ring = Stage.First.Version };
 
         guard.Tell(read, other);
@@ -67,6 +67,9 @@ public sealed class RingGuardTests : ActorTest
         ExpectMsgFrom(other, read);
         keeper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
     }
+
+    private RingGuard Guard(IActorRef keeper, Func<Address, bool> mustWait) =>
+        new(new Stage(this).Peers, keeper, mustWait, _ => TestActor) { Refusal = (_, _) => null };
 
     /// <summary>On another node.</summary>
     private sealed class FarAsker(TestProbe probe) : MinimalActorRef

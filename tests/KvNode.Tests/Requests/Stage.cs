@@ -88,13 +88,16 @@ internal sealed class Stage
 
     public IActorRef Put(Quorum quorum, string value = "v", TimeSpan? timeout = null) => Start(WriteCoordinator.Props(
         new PutEntity(Key, quorum, timeout ?? Deadline, System.Text.Encoding.UTF8.GetBytes(value), null),
-        Client.Ref, Shared));
+        Client.Ref, Shared, NoBallot));
 
     public IActorRef Delete(Quorum quorum) =>
-        Start(WriteCoordinator.Props(new DeleteEntity(Key, quorum, Deadline), Client.Ref, Shared));
+        Start(WriteCoordinator.Props(new DeleteEntity(Key, quorum, Deadline), Client.Ref, Shared, NoBallot));
 
     public IActorRef Get(Quorum quorum, TimeSpan? timeout = null) =>
         Start(ReadCoordinator.Props(new GetEntity(Key, quorum, timeout ?? Deadline), Client.Ref, Shared));
+
+    private static void NoBallot(UnfinishedWrite write) =>
+        throw new InvalidOperationException("the write needs a ballot, and the test has none");
 
     private IActorRef Start(Props props)
     {

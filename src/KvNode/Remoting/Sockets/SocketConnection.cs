@@ -59,7 +59,7 @@ internal sealed class SocketConnection : AssociationHandle
     public ByteString? Greeting { get; init; }
 
     /// <summary>Of an outbound connection: whether the answer to its handshake comes from the dialled node.</summary>
-    public Func<Handshake?, bool>? Verify { get; init; }
+    public required Func<Handshake?, bool>? Verify { get; init; }
 
     private Stream Stream => Tls?.Stream ?? _stream;
 

@@ -36,7 +36,10 @@ public sealed class PeerLinkTests : ActorTest
         {
             _mayGoOn.Wait(TimeSpan.FromSeconds(20));
             return _replica;
-        });
+        })
+        {
+            Refusal = (_, _) => null,
+        };
         var maxFrame = () => MaxParcel + PeerLink.Overhead;
         _link = Sys.ActorOf(
             Props.Create(() => new PeerLink(remoting, "b:1", MaxOnTheWay, maxFrame, replicas, _memory)));
