@@ -194,18 +194,8 @@ internal sealed class ReadCoordinator : UntypedActor
         Deadline = _until,
     });
 
-    private void Ask(int replica, ReplicaRequest request)
-    {
-        if (replica < _plan.Replicas.Length)
-            _asks.Ask(new AskArguments(_plan.Replicas[replica], request, _round, replica)
-            {
-                Ring = _plan.Ring,
-                Shared = _shared,
-                Span = _span,
-            });
-        else
-            Self.Tell(new ReplicaAnswer(_round, replica, NotAsked.NoSuchNode), Self);
-    }
+    private void Ask(int replica, ReplicaRequest request) => _asks.Ask(
+        replica < _plan.Replicas.Length ? _plan.Replicas[replica] : null, _plan.Ring, request, _round, replica, _span);
 
     /// <summary>One timer: for the next hedge while there is somebody left to ask, then for the deadline.</summary>
     private void ScheduleHedge()

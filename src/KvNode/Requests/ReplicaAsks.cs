@@ -1,5 +1,8 @@
+using System.Diagnostics;
 using Akka.Actor;
 using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Peers;
 using KvNode.Ring;
 
 namespace KvNode.Requests;
@@ -13,10 +16,19 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
     private readonly List<OwnAsk> _own = [];
     private (HashRing Ring, IActorRef Actor)? _handover;
 
-    public void Ask(AskArguments question)
+    /// <param name="peer">Null if the ring has no node for this replica.</param>
+    /// <param name="ring">The ring from which the replica was chosen.</param>
+    public void Ask(Peer? peer, HashRing ring, ReplicaRequest message, int round, int replica, Activity? span)
     {
-        if (question.Ring is { Former: not null } switched && HasMoved(switched))
-            HandoverIn(switched, question.Request.Deadline).Tell(question, _coordinator);
+        if (peer is null)
+        {
+            _coordinator.Tell(new ReplicaAnswer(round, replica, NotAsked.NoSuchNode), _coordinator);
+            return;
+        }
+
+        var question = new AskArguments(peer, message, round, replica) { Ring = ring, Shared = shared, Span = span };
+        if (ring.Former is not null && HasMoved(ring))
+            HandoverIn(ring, message.Deadline).Tell(question, _coordinator);
         else
             AskWithoutHandover(question);
     }
@@ -39,10 +51,6 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
 
     /// <summary>Starts an actor that asks on the coordinator's behalf, and is stopped with it.</summary>
     public void Spawn(Props props) => _actors.Spawn(props);
-
-    /// <summary>Answers a question for which there is no replica.</summary>
-    public void Skip(int round, int replica) =>
-        _coordinator.Tell(new ReplicaAnswer(round, replica, NotAsked.NoSuchNode), _coordinator);
 
     /// <summary>Abandons the open questions when the coordinator stops.</summary>
     public void GiveUp()
