@@ -27,3 +27,8 @@ internal readonly record struct HintPace(double Rate, HintPaceLimits Limits)
     /// <summary>How long after the beginning of a batch the next one may begin.</summary>
     public TimeSpan Until(int count) => TimeSpan.FromSeconds(count / Rate);
 }
+
+/// <param name="Least">The lowest rate, in hints a second, so that a backlog always shrinks.</param>
+/// <param name="Most">Hints a second at most.</param>
+/// <param name="Latency">A batch that takes longer is a sign that the peer has too much to do.</param>
+internal sealed record HintPaceLimits(double Least, double Most, TimeSpan Latency);

@@ -229,3 +229,6 @@ public sealed class Peer
         }
     }
 }
+
+/// <summary>Tells an asker that the peer's answer will not come.</summary>
+internal sealed record PeerLost(string Reason) : INoSerializationVerificationNeeded;

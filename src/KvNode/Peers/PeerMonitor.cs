@@ -263,3 +263,7 @@ internal sealed class PeerMonitor(
         public static readonly HelloTimeout Instance = new();
     }
 }
+
+/// <summary>Asks the <see cref="PeerMonitor"/> to probe a peer now. Only its own answer counts, not hearsay.</summary>
+/// <param name="Node">Its name in the ring.</param>
+internal sealed record ProbePeer(string Node) : INoSerializationVerificationNeeded;

@@ -57,3 +57,6 @@ internal sealed class RingGuard(
     private static bool IsForeignHint(ReplicaRequest request, HashRing ring) =>
         request is WriteReplica { RingId: not 0 and var id } && id != ring.Name;
 }
+
+/// <summary>A request has shown that the node at this address works with another ring.</summary>
+internal sealed record MetOtherRing(Address Address) : INoSerializationVerificationNeeded;
