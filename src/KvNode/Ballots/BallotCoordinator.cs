@@ -132,7 +132,7 @@ internal sealed class BallotCoordinator : UntypedActor
         if (_sighting?.Refuses(_turn!.Number, condition) == true)
             Answer(_sighting.State);
         else if (_shared.Clock.IsApart)
-            Refuse("this node has not heard from another one since its start, or is still catching up with their time");
+            Refuse("no peer has answered this node since it started, or it is still restamping provisional writes");
         else if (!_plan.IsClosing && _plan.Node.IsContended(Key) && Now < (_yieldsUntil ??= Now + Settings.Patience))
             _alarm.Set(BallotPause.Shortest, Begin);
         else if (condition is not null)
@@ -237,10 +237,10 @@ internal sealed class BallotCoordinator : UntypedActor
                 BeginAgain(BallotPause.After(quorum.Ballot, _conflicts++, Settings.MaxPause));
                 break;
             case BallotStep.Undecided:
-                Fail("the key was written again, and too few replicas can tell whether this write came before that");
+                Fail("the key was overwritten, and too few replicas can tell whether this write was applied first");
                 break;
             case BallotStep.Failed:
-                Fail(quorum.Explain("not waited for"));
+                Fail(quorum.Explain("no answer yet"));
                 break;
         }
     }
@@ -261,8 +261,8 @@ internal sealed class BallotCoordinator : UntypedActor
     {
         var silence = Deadline.Explain(_plan.Request.Timeout);
         if (_conflicts > 0)
-            return $"{silence}: other writes of the key were in the way {_conflicts} times";
-        return _isVoting ? _ballot!.Quorum.Explain(silence) : $"{silence}: waited for other requests for the key";
+            return $"{silence}: conflicted with other writes to the key {_conflicts} times";
+        return _isVoting ? _ballot!.Quorum.Explain(silence) : $"{silence}: queued behind other requests for the key";
     }
 
     /// <summary>Answers 503, which says that nothing was written, unless something may have been.</summary>

@@ -18,18 +18,18 @@ internal sealed class BallotMetrics
     public BallotMetrics(Meter meter, OpenPromises promises)
     {
         meter.CreateObservableCounter(
-            "kv.ballots", () => Volatile.Read(ref _ballots), "{ballot}", "Ballots that this node has begun.");
+            "kv.ballots", () => Volatile.Read(ref _ballots), "{ballot}", "Ballots started by this node.");
         meter.CreateObservableCounter(
             "kv.ballot.conflicts", () => Volatile.Read(ref _conflicts), "{ballot}",
-            "Ballots that another ballot or a newer write has stopped.");
+            "Ballots preempted by another ballot or a newer write.");
         meter.CreateObservableCounter(
             "kv.ballot.writes", ByOutcome, "{request}",
-            "Conditional writes, and plain ones that needed a ballot, by outcome.");
+            "Conditional writes, and plain writes that needed a ballot, by outcome.");
         meter.CreateObservableCounter(
             "kv.promises.overdue", () => Volatile.Read(ref _overdue), "{promise}",
-            "Promises that this node had to close for their coordinator.");
+            "Promises abandoned by their coordinator and closed by this node.");
         meter.CreateObservableGauge(
-            "kv.promises.open", () => promises.Count, "{promise}", "Keys that have an open promise on this node.");
+            "kv.promises.open", () => promises.Count, "{promise}", "Keys with an open promise on this node.");
     }
 
     public void CountBallot() => Interlocked.Increment(ref _ballots);

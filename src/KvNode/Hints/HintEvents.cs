@@ -4,30 +4,32 @@ using KvNode.Logging;
 
 namespace KvNode.Hints;
 
-/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>The log events of this folder. docs/events.md says what each event means, and what to do.</summary>
 internal static class HintEvents
 {
     [LogEvent(2501, "peer", "delivered", "counters")]
-    public const string HintsDrained = "hints for {0}: drained, {1} delivered; in all {2}";
+    public const string HintsDrained = "hinted handoff to {0} finished: {1} hints delivered (totals: {2})";
 
     [LogEvent(2502, "peer", "delivered", "pending", "reason")]
-    public const string HintsInterrupted = "hints for {0}: {1} delivered, {2} left: {3}";
+    public const string HintsInterrupted = "hinted handoff to {0} interrupted with {1} hints delivered, {2} pending: {3}";
 
     [LogEvent(2503, "count", "peer")]
-    public const string HintsStay = "{0} hints for {1} are not handed over: they stay here";
+    public const string HintsStay = "{0} hints for {1} were not delivered; they stay on disk for this node's next start";
 
     [LogEvent(2504, "counters")]
-    public const string HintsAtStop = "hints: {0}";
+    public const string HintsAtStop = "hint totals at shutdown: {0}";
 
     [LogEvent(2505, "reason")]
-    public const string HintsNotKept = "the disk fails, and hints may be lost: {0}";
+    public const string HintsNotKept =
+        "hints may be lost to a disk error; anti-entropy or read repair will restore the missed writes: {0}";
 
     [LogEvent(2506, "reason")]
-    public const string HintsDamaged = "damaged hints: {0}";
+    public const string HintsDamaged =
+        "damaged hint log: {0}; anti-entropy or read repair will restore the missed writes";
 
     [LogEvent(2511, "count", "milliseconds")]
-    public const string CaughtUp = "{0} hints have come from the peers within {1} ms";
+    public const string CaughtUp = "received {0} hints from peers in {1} ms";
 
     [LogEvent(2512, "peers")]
-    public const string CatchUpTimedOut = "not waiting any longer for the hints of {0}";
+    public const string CatchUpTimedOut = "timed out waiting for hints from {0}; they will arrive in the background";
 }

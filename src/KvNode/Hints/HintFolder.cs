@@ -28,7 +28,7 @@ internal sealed class HintFolder(string path) : IHintFolder
         }
         catch (UnauthorizedAccessException e)
         {
-            throw new IOException($"the folder of hints {path} cannot be used: {e.Message}", e);
+            throw new IOException($"cannot use the hint folder {path}: {e.Message}", e);
         }
     }
 }

@@ -189,7 +189,7 @@ internal sealed class HintLog : IDisposable
     private void Adopt(HintSegment segment, bool isDelivered, long offset, Action<string> warn, Action<Hint> found)
     {
         if (!isDelivered && segment.Scan(offset, found) is var lost and > 0)
-            warn($"{lost} bytes at the end of {NameOf(segment.Number)} are no whole hints: they are left out");
+            warn($"skipped {lost} bytes at the end of {NameOf(segment.Number)} (incomplete or damaged)");
         segment.Dispose();
         if (segment.Count == 0)
         {

@@ -113,7 +113,7 @@ internal sealed class HintStore(
 
     private object Read(ReadHints read)
     {
-        object answer = new Status.Failure(new IOException("the hints cannot be read"));
+        object answer = new Status.Failure(new IOException("the hint log cannot be read"));
         Guard(() => answer = QueueFor(read.Peer).Read(read.MaxCount, read.MaxBytes));
         return answer;
     }

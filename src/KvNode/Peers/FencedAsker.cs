@@ -10,7 +10,10 @@ namespace KvNode.Peers;
 /// </summary>
 internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing admitted) : MinimalActorRef
 {
-    /// <summary>Replaces the answer. A write may have been stored.</summary>
+    /// <summary>
+    /// Replaces the answer. A write may have been stored. Nodes of all releases recognize it by its text, which
+    /// therefore must not change.
+    /// </summary>
     public static readonly ReplicaFailed Overtaken = new("the ring has changed meanwhile");
 
     /// <summary>

@@ -225,7 +225,7 @@ public sealed class Peer
             if (question.IsSlow || question.IsPoll)
                 continue;
             question.IsSlow = true;
-            _health.TimedOut($"does not answer within {slowAfter.TotalMilliseconds} ms");
+            _health.TimedOut($"too slow: requests took more than {slowAfter.TotalMilliseconds} ms");
         }
     }
 }

@@ -93,7 +93,7 @@ internal sealed class PeerMonitor(
                 Lost(error.RemoteAddress, $"cannot be reached: {error.Cause.Message}");
                 break;
             case QuarantinedEvent quarantined:
-                Lost(quarantined.Address, "is in quarantine");
+                Lost(quarantined.Address, "quarantined by Akka.Remote");
                 break;
             case ThisActorSystemQuarantinedEvent refused:
                 // The quarantine lasts until one of the two nodes restarts. The peer is healthy, so this node stops.
@@ -164,7 +164,7 @@ internal sealed class PeerMonitor(
             _incarnations[peer] = message.Incarnation;
             // Questions to the peer's previous run will never be answered.
             if (isKnown)
-                peer.Lost("was restarted");
+                peer.Lost("restarted before answering");
             peer.Restored();
             // Measure the peer's clock before anything is written to it.
             if (!isAnswer)
@@ -190,7 +190,7 @@ internal sealed class PeerMonitor(
         {
             var schedule = ScheduleOf(peer);
             if (schedule.IsSilent(Now, peer.Silence))
-                MarkDown(peer, $"was not heard for {settings.SilentAfter.TotalMilliseconds} ms");
+                MarkDown(peer, $"no response for {settings.SilentAfter.TotalMilliseconds} ms");
             else
                 peer.CountSlow(slowAfter);
             peer.FadeReads();

@@ -30,7 +30,7 @@ internal sealed class PeerStartup
             node, settings.MaxBytesInFlight,
             () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : formerFrame);
         var answers = Durations.Histogram(
-            node.Meter, "kv.replica.request.duration", "Time from a question to a replica to its answer, by its node.");
+            node.Meter, "kv.replica.request.duration", "Duration of a request to a replica, by peer.");
         Table = new PeerTable(ring, self, member => new Peer(
             member, settings, node.Time, _links.ReplicasAt, refusal: member == self ? static () => null : WhyApart)
         {
@@ -88,6 +88,6 @@ internal sealed class PeerStartup
 
     /// <summary>Why this node must not ask even healthy peers yet; null when it may.</summary>
     private string? WhyApart() => !_clock.IsApart ? null
-        : _clock.Comparison.IsMade ? "what this node has written alone has to get its time first"
+        : _clock.Comparison.IsMade ? "the coordinator is still restamping provisional writes"
         : Peer.NobodyHeard;
 }

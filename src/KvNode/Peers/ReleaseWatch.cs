@@ -70,7 +70,7 @@ internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan i
         }
 
         node.Status.Set("release", _former.FirstOrDefault() is { } former
-            ? new Refusal($"{former.Member.Address} runs a former release, which does not understand this one")
+            ? new Refusal($"{former.Member.Address} runs an older, incompatible release")
             : null);
         firstPoll.TrySetResult();
         Timers.StartSingleTimer(Name, Poll.Instance, interval);

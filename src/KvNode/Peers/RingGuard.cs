@@ -15,7 +15,7 @@ internal sealed class RingGuard(
     PeerTable peers, IActorRef keeper, Func<Address, bool> mustWait, Func<ReplicaRequest, IActorRef> serverOf)
     : MinimalActorRef
 {
-    private static readonly ReplicaFailed TooEarly = new("has just started, and serves no other node yet");
+    private static readonly ReplicaFailed TooEarly = new("still starting, not serving peers yet");
 
     /// <summary>Why this node must not count in the quorum that asks; null = it may.</summary>
     public required Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; }

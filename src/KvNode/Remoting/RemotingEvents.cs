@@ -4,14 +4,14 @@ using KvNode.Logging;
 
 namespace KvNode.Remoting;
 
-/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>The log events of this folder. docs/events.md says what each event means, and what to do.</summary>
 internal static class RemotingEvents
 {
     [LogEvent(2107, "peer", "subject", "reasons")]
-    public const string CertificateRefused = "the certificate of {0} is refused ({1}): {2}";
+    public const string CertificateRefused = "refused the certificate of {0} ({1}): {2}";
 
     [LogEvent(2110, "reason")]
-    public const string ConnectionNotTaken = "a peer's connection could not be taken: {0}";
+    public const string ConnectionNotTaken = "cannot accept a connection from a peer: {0}";
 
     [LogEvent(2151, "host", "reason")]
     public const string NameUnresolved = "{0} does not resolve: {1}";

@@ -68,8 +68,8 @@ internal static class RemotingStartup
             if (await isFormer(peer))
             {
                 throw new IOException(
-                    $"{peer} still runs the former release, which does not understand this one: stop "
-                    + "all nodes, then start them. The data of this node is as it was");
+                    $"{peer} still runs an older, incompatible release: stop all nodes, "
+                    + "then start them with this release. This node's data is unchanged");
             }
         }));
     }
@@ -105,7 +105,7 @@ internal static class RemotingStartup
 
         return names.Allow(access.Credentials.Certificate)
             ? new FolderTrust(() => access.Credentials, names)
-            : throw new ConfigurationException($"{PeerNames.Key} allows no name of this node's own certificate");
+            : throw new ConfigurationException($"{PeerNames.Key} matches no name in this node's own certificate");
     }
 
     private static bool UsesSockets(Config config) => config.GetString(TlsKeys.TransportClass, "") is var transport

@@ -70,7 +70,7 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
         // If the move has ended meanwhile, the request needs no former replicas any more.
         _failure = answer.IsMoved || shared.Ring.Former is null
             ? NotAsked.Moved
-            : new NotAsked($"the key is moving, and {_asked[answer.Replica]}: {answer.Fault}");
+            : new NotAsked($"the key is moving, and its handover failed at {_asked[answer.Replica]}: {answer.Fault}");
     }
 
     private void Write(Entry? newest)

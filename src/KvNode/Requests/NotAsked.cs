@@ -8,7 +8,7 @@ namespace KvNode.Requests;
 public sealed record NotAsked(string Reason) : ReplicaReply
 {
     /// <summary>The ring has shrunk, and has no node for this replica.</summary>
-    public static readonly NotAsked NoSuchNode = new("the ring has fewer nodes by now");
+    public static readonly NotAsked NoSuchNode = new("the ring now has fewer nodes than the request needs");
 
     /// <summary>The key may have other replicas in the current ring, so the request must start over.</summary>
     public static readonly NotAsked Moved = new("the ring has changed");

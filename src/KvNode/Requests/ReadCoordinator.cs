@@ -228,7 +228,7 @@ internal sealed class ReadCoordinator : UntypedActor
     }
 
     private string NameOf(int replica) =>
-        replica < _plan.Replicas.Length ? _plan.Replicas[replica].Member.Address : "nobody";
+        replica < _plan.Replicas.Length ? _plan.Replicas[replica].Member.Address : "missing replica";
 
     private sealed class HedgeDue : INoSerializationVerificationNeeded
     {

@@ -93,7 +93,7 @@ internal sealed class ReplicaAsk : UntypedActor
 
         if (_question.Shared is not { } shared)
         {
-            Finish(new NotAsked("does not have the same state of the ring yet"));
+            Finish(new NotAsked("has a different version of the ring"));
             return;
         }
 

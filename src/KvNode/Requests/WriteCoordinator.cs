@@ -96,7 +96,7 @@ internal sealed class WriteCoordinator : UntypedActor
             case Deadline when _entry is null:
                 Refuse(new NotEnoughReplicas(
                     _plan.Quorum.Ack, 0, _plan.Quorum.From, OutcomeUnknown: false,
-                    $"asked for the key's version, with {Deadline.Explain(_plan.Request.Timeout)}"));
+                    $"the lookup of the key's version got {Deadline.Explain(_plan.Request.Timeout)}"));
                 return;
             case Deadline:
                 _hasMetPromise = false;
@@ -228,7 +228,7 @@ internal sealed class WriteCoordinator : UntypedActor
     private void Restamp()
     {
         if (!TryStamp(out var entry))
-            Fail(_quorum.GiveUp("not waited for"));
+            Fail(_quorum.GiveUp("no answer yet"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)
             Begin(entry);
         else
@@ -292,5 +292,6 @@ internal sealed class WriteCoordinator : UntypedActor
         _plan.ReplyTo.Tell(reply, Self);
     }
 
-    private string NameOf(int replica) => replica < _plan.Replicas.Count ? _plan.Replicas[replica].Address : "nobody";
+    private string NameOf(int replica) =>
+        replica < _plan.Replicas.Count ? _plan.Replicas[replica].Address : "missing replica";
 }

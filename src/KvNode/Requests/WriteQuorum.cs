@@ -256,7 +256,7 @@ public readonly struct WriteQuorum
         ReplicaFailed failed => failed.Reason,
         NotAsked notAsked => notAsked.Reason,
         Superseded superseded => $"holds the newer version {superseded.Version}",
-        NotReplaced => "holds the entry, and a read may have seen it",
+        NotReplaced => "holds the entry, which a read may have returned",
         _ => null,
     };
 

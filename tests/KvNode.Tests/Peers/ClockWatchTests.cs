@@ -39,7 +39,7 @@ public sealed class ClockWatchTests : ActorTest
         Assert.Equal(_clock.Hindrance, _refusal);
 
         _time.Set(-66_000);
-        EventFilter.Info(contains: "hinders no write any more").ExpectOne(_watch.Poll);
+        EventFilter.Info(contains: "clock recovered; accepting writes").ExpectOne(_watch.Poll);
         Assert.True(_clock.TryNext(out _));
         Assert.Null(_refusal);
     }

@@ -138,7 +138,7 @@ public sealed class PeerMonitorTests : ActorTest
 
         monitor.Tell(new PeerHello("b:1", 2));
 
-        Assert.Equal("was restarted", ((PeerLost)FishForMessage(message => message is PeerLost)).Reason);
+        Assert.Equal("restarted before answering", ((PeerLost)FishForMessage(message => message is PeerLost)).Reason);
         AwaitCondition(() => _peer.State == HealthState.Closed);
     }
 
@@ -204,7 +204,7 @@ public sealed class PeerMonitorTests : ActorTest
     {
         var monitor = Start();
 
-        EventFilter.Warning(contains: "z:1 says hello, but is not in this node's ring").ExpectOne(() =>
+        EventFilter.Warning(contains: "a hello from z:1, which is not in this node's ring").ExpectOne(() =>
         {
             for (var i = 0; i < 3; i++)
                 monitor.Tell(new PeerHello("z:1", 1), TestActor);

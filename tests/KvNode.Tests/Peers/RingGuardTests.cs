@@ -59,7 +59,7 @@ public sealed class RingGuardTests : ActorTest
         guard.Tell(read, other);
         Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), other.Probe.ExpectMsg<OtherRing>());
         guard.Tell(Read, other);
-        Assert.Contains("just started", other.Probe.ExpectMsg<ReplicaFailed>().Reason);
+        Assert.Contains("still starting", other.Probe.ExpectMsg<ReplicaFailed>().Reason);
         guard.Tell(read, TestActor);
         ExpectMsgFrom(TestActor, read);
         isApart = false;

@@ -50,7 +50,7 @@ public sealed class FolderTrustTests : TlsTransportTest
         Logged("the peer does not use TLS", "TLS is required");
 
         await Refused(Trust(Node(Root)), null);
-        Logged("the peer uses TLS and this node does not", "or run without TLS");
+        Logged("the peer uses TLS and this node does not", "or running without TLS");
     }
 
     [Theory]

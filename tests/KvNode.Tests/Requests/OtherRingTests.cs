@@ -70,7 +70,7 @@ public sealed class OtherRingTests : ActorTest
     }
 
     [Theory]
-    [InlineData(0ul, "does not have the same state of the ring yet")]
+    [InlineData(0ul, "has a different version of the ring")]
     [InlineData(1ul, "belongs to another ring")]
     public void A_refused_hint_tells_a_member_that_knows_more_from_a_stranger(ulong strangeness, string reason)
     {
@@ -162,9 +162,9 @@ public sealed class OtherRingTests : ActorTest
         _stage.Peers.Follow(HashRing.Of(Stage.First.Moved(new TakeOut("c:1"))));
 
         _stage.Put(new Quorum(3, 3));
-        Assert.Contains("the ring has fewer nodes by now", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
+        Assert.Contains("the ring now has fewer nodes", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
         _stage.Get(new Quorum(3, 3));
-        Assert.Contains("the ring has fewer nodes by now", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
+        Assert.Contains("the ring now has fewer nodes", _stage.Client.ExpectMsg<NotEnoughReplicas>().Detail);
     }
 
     private static OtherRing OtherRing(ulong version) => new(version, Stage.First.Id);

@@ -107,7 +107,7 @@ public sealed class WriteCoordinatorTests : ActorTest
 
         var failure = _stage.Client.ExpectMsg<NotEnoughReplicas>();
         Assert.True(failure.OutcomeUnknown);
-        Assert.Contains("a read may have seen it", failure.Detail);
+        Assert.Contains("which a read may have returned", failure.Detail);
         ExpectTerminated(coordinator);
     }
 

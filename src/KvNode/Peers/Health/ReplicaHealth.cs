@@ -111,9 +111,9 @@ public sealed class ReplicaHealth(HealthSettings settings)
         if (State == HealthState.HalfOpen && !_mayTry)
             return Reason;
         if (InFlight >= settings.MaxInFlight)
-            return $"has {InFlight} questions open, the most allowed";
+            return $"too many requests in flight (limit {settings.MaxInFlight})";
         return bytes > 0 && BytesInFlight > 0 && BytesInFlight + bytes > settings.MaxBytesInFlight
-            ? $"has {BytesInFlight} bytes of values to take, of {settings.MaxBytesInFlight} that are allowed"
+            ? $"too much data in flight ({BytesInFlight} bytes, limit {settings.MaxBytesInFlight})"
             : null;
     }
 

@@ -20,7 +20,7 @@ internal sealed class LinkFlow(long most)
     /// <summary>Why no value may be sent now; null when one may.</summary>
     public string? Refusal => _sent - _takenThere <= (ulong)most
         ? null
-        : $"{_sent - _takenThere} bytes of answers are on their way already, of {most} that are allowed";
+        : $"too many replies in flight ({_sent - _takenThere} bytes, limit {most})";
 
     /// <summary>The peer may be waiting for an acknowledgement.</summary>
     public bool IsDue => Taken - _told > (ulong)most / 4;

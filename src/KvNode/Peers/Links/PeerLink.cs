@@ -51,9 +51,9 @@ internal sealed class PeerLink(
 
     private int MaxParcel => maxFrame() - Overhead;
 
-    private string TooLarge => $"a message of more than {MaxParcel} bytes is not sent: " + (
+    private string TooLarge => $"the message exceeds the limit of {MaxParcel} bytes: " + (
         maxFrame() < remoting.MaxFrame
-            ? "raise kv.http.max-value-size on all nodes, or have all of them run this release"
+            ? "raise kv.http.max-value-size on all nodes, or upgrade all of them to this release"
             : $"raise or remove {FrameSize.Key} on all nodes");
 
     protected override void OnReceive(object message)
@@ -93,7 +93,7 @@ internal sealed class PeerLink(
         _expiry?.Cancel();
         _received.ReleaseExpired(TimeSpan.MaxValue);
         foreach (var ask in _open.Values)
-            ask.Asker.Tell(new ReplicaFailed("the link to its node has stopped"), ActorRefs.NoSender);
+            ask.Asker.Tell(new ReplicaFailed("the link to this peer stopped"), ActorRefs.NoSender);
     }
 
     private void Ask(ReplicaRequest question, IActorRef asker)

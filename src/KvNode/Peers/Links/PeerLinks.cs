@@ -16,7 +16,7 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay, Func<int> ma
     private readonly ConcurrentDictionary<string, Lazy<IActorRef>> _links = new(StringComparer.OrdinalIgnoreCase);
     private IActorRef? _replicas;
 
-    private IActorRef Own => _replicas ?? throw new InvalidOperationException("this node's replicas do not serve yet");
+    private IActorRef Own => _replicas ?? throw new InvalidOperationException("this node's replicas are not started");
 
     /// <summary>Starts answering other nodes. Call it before asking any question.</summary>
     /// <param name="replicas">Takes the questions to this node.</param>

@@ -231,7 +231,7 @@ internal sealed class SocketConnection : AssociationHandle
         if (length < 0 && TlsMismatchException.Of(length) is { } refusal)
             throw refusal;
         if (length < 0 || length > limit)
-            throw new InvalidDataException($"a frame of {length} bytes, where {limit} are the most");
+            throw new InvalidDataException($"a frame of {length} bytes exceeds the limit of {limit}");
         if (reader.Remaining < length)
             return false;
         payload = UnsafeByteOperations.UnsafeWrap(reader.UnreadSequence.Slice(0, length).ToArray());

@@ -80,7 +80,7 @@ internal sealed class SocketTransport : Transport, IDisposable
             var advice = e.SocketErrorCode is SocketError.AddressAlreadyInUse or SocketError.AccessDenied
                 ? ""
                 : ". If that is not an address of this machine, listen on another with --bind-host";
-            throw new IOException($"other nodes cannot be listened to at {_settings.Name}: {e.Message}{advice}", e);
+            throw new IOException($"cannot listen for peers on {_settings.Name}: {e.Message}{advice}", e);
         }
 
         _local = _settings.AddressOf(SchemeIdentifier, System.Name, ((IPEndPoint)_listener.LocalEndPoint!).Port);

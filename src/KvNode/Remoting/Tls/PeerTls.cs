@@ -113,7 +113,7 @@ internal sealed class PeerTls(IPeerTrust trust) : Setup
         catch (Exception e) when (e is AuthenticationException or IOException or CryptographicException)
         {
             var reason = e is IOException
-                ? "the peer closed the connection during the handshake; it may be stopping, or run without TLS"
+                ? "the peer closed the connection during the handshake; it may be stopping, or running without TLS"
                 : e.GetBaseException().Message;
             if (isAnonymous)
                 LogRefusal(peer.Log, peer.Address, null, TlsNotice.NoCertificate);

@@ -55,7 +55,7 @@ internal sealed class PfxFiles
         catch (CryptographicException) when (File.ReadAllText(path).Contains("-----BEGIN ", StringComparison.Ordinal))
         {
             throw new ConfigurationException(
-                $"{TlsKeys.Path}: {path} is PEM, and has to be PKCS#12: "
+                $"{TlsKeys.Path}: {path} is PEM, but PKCS#12 is required. Convert it: "
                 + $"openssl pkcs12 -export -in {path} -out node.pfx");
         }
         catch (Exception e) when (e is CryptographicException or IOException or UnauthorizedAccessException)

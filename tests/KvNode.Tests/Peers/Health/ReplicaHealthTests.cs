@@ -68,7 +68,7 @@ public sealed class ReplicaHealthTests
             Assert.True(health.TryBegin(out _));
 
         Assert.False(health.TryBegin(out var refusal));
-        Assert.Equal("has 4 questions open, the most allowed", refusal);
+        Assert.Equal("too many requests in flight (limit 4)", refusal);
 
         health.End();
         Assert.True(health.TryBegin(out _));
@@ -91,7 +91,7 @@ public sealed class ReplicaHealthTests
         var health = new ReplicaHealth(Stage.Health with { MaxBytesInFlight = 100 });
         Assert.True(health.TryBegin(out _, bytes: 300));
         Assert.False(health.TryBegin(out var refusal, bytes: 1));
-        Assert.Equal("has 300 bytes of values to take, of 100 that are allowed", refusal);
+        Assert.Equal("too much data in flight (300 bytes, limit 100)", refusal);
 
         Assert.True(health.TryBegin(out _));
 
