@@ -36,7 +36,7 @@ internal sealed class Acceptors
         var positions = Array.ConvertAll(former, node => Array.IndexOf(all, node));
         return new Acceptors(all, present, (positions, OfLiving(former)));
 
-        // What only the dead had is lost, and the move goes on without them.
+        // Entries that only dead nodes held are lost, and the move goes on without them.
         int OfLiving(RingMember[] group) =>
             Math.Min(Quorum.Majority(group.Length).Ack, group.Count(node => !ring.IsDead(node)));
 

@@ -6,9 +6,9 @@ using KvNode.Ring;
 
 namespace KvNode.Ballots;
 
-/// <summary>Sends the questions of one ballot, and gives their answers to its <see cref="BallotQuorum"/>.</summary>
+/// <summary>Sends the requests of one ballot, and gives their answers to its <see cref="BallotQuorum"/>.</summary>
 /// <param name="number">Counts the request's ballots from 1.</param>
-/// <param name="until">The deadline of every question.</param>
+/// <param name="until">The deadline of every request.</param>
 internal sealed class Ballot(
     int number, BallotQuorum quorum, HashRing ring, Replication shared, ReplicaAsks asks, TimeSpan until)
 {

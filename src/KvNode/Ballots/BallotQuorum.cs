@@ -50,7 +50,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// <summary>Whether a majority has taken the written or lifted entry.</summary>
     public bool IsAccepted => acceptors.IsMajority(position => _acceptances[position] is Journaled);
 
-    /// <summary>True when every replica has answered its last question.</summary>
+    /// <summary>True when every replica has answered its last request.</summary>
     public bool IsComplete => Array.IndexOf(Answers, null) < 0;
 
     /// <summary>The present owners that have done their part in the step that decided.</summary>

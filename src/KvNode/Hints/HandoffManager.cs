@@ -84,7 +84,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
     private void PollAll()
     {
         var handoffs = Handoffs();
-        handoffs.ForEach(LookAt);
+        handoffs.ForEach(Check);
         if (counters.Pending.Count > 0 || handoffs.Exists(handoff => handoff.Asker is not null))
             return;
         _tick?.Cancel();
@@ -107,7 +107,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
         return handoffs;
     }
 
-    private void LookAt(HandoffState handoff)
+    private void Check(HandoffState handoff)
     {
         if (handoff.Delivery is not null)
             return;
@@ -162,7 +162,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
         KeepPolling();
         handoff.Delivery?.Tell(new Hurry(), Self);
         if (_lastAsker is null)
-            LookAt(handoff);
+            Check(handoff);
     }
 
     private void BeginHandOver()

@@ -7,10 +7,10 @@ namespace KvNode.Hints;
 /// <summary>What a <see cref="HandoffManager"/> knows of the hints for one peer.</summary>
 internal sealed class HandoffState(Peer peer)
 {
-    private static readonly TimeSpan LeastPause = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(10);
 
-    private readonly Backoff _backoff = new(LeastPause, LongestPause);
+    private readonly Backoff _backoff = new(MinPause, MaxPause);
 
     public Peer Peer { get; } = peer;
 

@@ -48,11 +48,11 @@ internal static class HintCodec
 
     /// <summary>The length of a record according to its header; 0 when that length is impossible.</summary>
     /// <param name="header"><see cref="HeaderSize"/> bytes or more.</param>
-    /// <param name="most">The greatest possible length.</param>
-    public static long LengthIn(ReadOnlySpan<byte> header, long most)
+    /// <param name="max">The greatest possible length.</param>
+    public static long LengthIn(ReadOnlySpan<byte> header, long max)
     {
         var body = BinaryPrimitives.ReadUInt32BigEndian(header);
-        return body > FixedSize && body <= most - HeaderSize ? HeaderSize + body : 0;
+        return body > FixedSize && body <= max - HeaderSize ? HeaderSize + body : 0;
     }
 
     /// <summary>

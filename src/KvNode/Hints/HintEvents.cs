@@ -11,10 +11,11 @@ internal static class HintEvents
     public const string HintsDrained = "hinted handoff to {0} finished: {1} hints delivered (totals: {2})";
 
     [LogEvent(2502, "peer", "delivered", "pending", "reason")]
-    public const string HintsInterrupted = "hinted handoff to {0} interrupted with {1} hints delivered, {2} pending: {3}";
+    public const string HintsInterrupted =
+        "hinted handoff to {0} interrupted with {1} hints delivered, {2} pending: {3}";
 
     [LogEvent(2503, "count", "peer")]
-    public const string HintsStay = "{0} hints for {1} were not delivered; they stay on disk for this node's next start";
+    public const string HintsStay = "{0} hints for {1} were not delivered; they stay on disk until the next start";
 
     [LogEvent(2504, "counters")]
     public const string HintsAtStop = "hint totals at shutdown: {0}";

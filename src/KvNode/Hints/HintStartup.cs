@@ -15,7 +15,7 @@ namespace KvNode.Hints;
 internal sealed class HintStartup
 {
     /// <summary>Expired hints are dropped a whole segment at a time, so a log needs several segments.</summary>
-    private const long LargestSegment = 16 * 1024 * 1024;
+    private const long MaxSegmentSize = 16 * 1024 * 1024;
 
     private static readonly TimeSpan SyncTimeout = TimeSpan.FromSeconds(1);
 
@@ -24,7 +24,7 @@ internal sealed class HintStartup
     private readonly PeerTable _peers;
     private readonly RingTimeProvider _time;
     private readonly HintCounters _counters = new();
-    private IActorRef _keeper = ActorRefs.Nobody;
+    private IActorRef _manager = ActorRefs.Nobody;
 
     public HintStartup(NodeContext node, HintSettings settings, PeerTable peers, HybridClock clock)
     {
@@ -41,12 +41,12 @@ internal sealed class HintStartup
     /// <summary>Call this before the first write, and before greeting the peers, which ask for their hints.</summary>
     public void Start(Replication shared, IHintFolder folder)
     {
-        var limits = new HintLogLimits(_settings.MaxSize, Math.Min(LargestSegment, _settings.MaxSize / 4));
+        var limits = new HintLogLimits(_settings.MaxSize, Math.Min(MaxSegmentSize, _settings.MaxSize / 4));
         var retention = new HintRetention(
             _settings.Window, _time, (peer, hint) => IsReplica(_peers.Ring, shared.Settings, peer, hint),
             peer => peer != _peers.Self.Member.Address && _peers.FindOther(peer) is null);
         var store = Buffer is null ? null : HintStore.Props(Buffer, folder, limits, retention, _settings.SyncInterval);
-        _keeper = _node.System.ActorOf(
+        _manager = _node.System.ActorOf(
             Props.Create(() => new HandoffManager(shared, _settings, _counters, store)), HandoffManager.Name);
         if (_settings.Enabled)
             _node.Stop.Add(StopPhase.HandOver, "hints", _settings.HandOverTimeout + SyncTimeout, HandOverAsync);
@@ -64,8 +64,9 @@ internal sealed class HintStartup
     }
 
     /// <summary>
-    /// A hint for an owner follows the ring's number of copies: after a decrease it would land on a node that has shed
-    /// the key, and stay there. A ring that holds no number may still go back to a release that needs one in each hint.
+    /// A hint for an owner follows the ring's number of copies: after a decrease it would land on a node that has
+    /// cleaned the key up, and stay there. A ring without a number may still go back to a release that needs one in
+    /// each hint.
     /// </summary>
     private int StoredFrom(int from) =>
         _peers.Ring is var ring && (from <= ring.Copies || from <= ring.Next?.Copies || from <= ring.Former?.Copies)
@@ -94,12 +95,12 @@ internal sealed class HintStartup
     }
 
     /// <summary>Waits up to the limit; undelivered hints stay on disk.</summary>
-    private async Task AskAsync<T>(object question, TimeSpan limit)
+    private async Task AskAsync<T>(object message, TimeSpan limit)
     {
         using var patience = new CancellationTokenSource(limit, _node.Time);
         try
         {
-            await _keeper.Ask<T>(question, patience.Token);
+            await _manager.Ask<T>(message, patience.Token);
         }
         catch (OperationCanceledException)
         {

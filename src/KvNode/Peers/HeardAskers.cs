@@ -9,7 +9,7 @@ namespace KvNode.Peers;
 /// </summary>
 internal sealed class HeardAskers(PeerTable peers, IWitness witness)
 {
-    /// <summary>Spares each question the formatting of its sender's address.</summary>
+    /// <summary>Spares each request the formatting of its sender's address.</summary>
     private readonly ConcurrentDictionary<Address, bool> _heard = [];
 
     public bool MustWait(Address asker)

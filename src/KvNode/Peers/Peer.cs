@@ -7,20 +7,20 @@ using KvNode.Ring;
 namespace KvNode.Peers;
 
 /// <summary>
-/// One node of the ring, this one included, as the coordinators see it: its health, the questions open at it, and its
+/// One node of the ring, this one included, as the coordinators see it: its health, the requests open at it, and its
 /// replicas. Safe to use from all threads: coordinators ask, the <c>PeerMonitor</c> tells what it learns.
 /// </summary>
 public sealed class Peer
 {
     /// <summary>Why no other node is asked at first, see <see cref="Clock.HybridClock.IsApart"/>.</summary>
-    internal const string NobodyHeard = "no other node has answered since this one started";
+    internal const string NoPeerHeard = "no other node has answered since this one started";
 
     private readonly Lock _lock = new();
     private readonly TimeProvider _time;
     private readonly ReplicaHealth _health;
     private readonly ReadSpeed _speed;
-    private readonly OpenQuestions _reads = new();
-    private readonly OpenQuestions _others = new();
+    private readonly PendingRequests _reads = new();
+    private readonly PendingRequests _others = new();
     private readonly Func<string, IActorRef> _resolve;
     private readonly KeyValuePair<string, object?> _tag;
     private IActorRef? _replicas;
@@ -50,7 +50,7 @@ public sealed class Peer
 
     public RingMember Member { get; }
 
-    /// <summary>Records the seconds from each question to its answer; null = not measured.</summary>
+    /// <summary>Records the seconds from each request to its answer; null = not measured.</summary>
     internal Histogram<double>? Answers { get; init; }
 
     /// <summary>Why the peer must not be asked, whatever its health; null = it may be.</summary>
@@ -74,7 +74,7 @@ public sealed class Peer
         }
     }
 
-    /// <summary>A consistent snapshot: the breaker's state, why it is not closed, and the open questions.</summary>
+    /// <summary>A consistent snapshot: the breaker's state, why it is not closed, and the open requests.</summary>
     internal (HealthState State, string? Reason, int InFlight) Condition
     {
         get
@@ -90,57 +90,57 @@ public sealed class Peer
     /// <summary>How long nothing was heard from the peer.</summary>
     public TimeSpan Silence => _time.GetElapsedTime(Volatile.Read(ref _heardAt));
 
-    /// <summary>Takes questions for the peer: its link, or this node's <see cref="RingGuard"/>.</summary>
+    /// <summary>Takes requests for the peer: its link, or this node's <see cref="RingGuard"/>.</summary>
     public IActorRef Replicas => _replicas ??= _resolve(Member.Address);
 
     /// <summary>
-    /// Opens a question, or says why it must not be asked. When the peer is lost, the asker is told
+    /// Opens a request, or says why it must not be asked. When the peer is lost, the asker is told
     /// <see cref="PeerLost"/>.
     /// </summary>
-    internal bool TryBegin(PendingRequest question, out string? refusal)
+    internal bool TryBegin(PendingRequest request, out string? refusal)
     {
         lock (_lock)
         {
             if ((refusal = Refusal()) is not null
-                || !(question.IsPoll ? _health.TryPoll(out refusal) : _health.TryBegin(out refusal, question.Bytes)))
+                || !(request.IsPoll ? _health.TryPoll(out refusal) : _health.TryBegin(out refusal, request.Bytes)))
                 return false;
-            question.StartedAt = _time.GetTimestamp();
-            ListOf(question).Add(question);
-            if (question.IsOfRead)
+            request.StartedAt = _time.GetTimestamp();
+            ListOf(request).Add(request);
+            if (request.IsOfRead)
                 _speed.Wait(_reads.Oldest);
             return true;
         }
     }
 
-    /// <summary>The question was answered.</summary>
+    /// <summary>The request was answered.</summary>
     /// <param name="wasRead">Whether its latency says something about reads.</param>
-    internal void Answered(PendingRequest question, bool wasRead)
+    internal void Answered(PendingRequest request, bool wasRead)
     {
         var now = _time.GetTimestamp();
         Volatile.Write(ref _heardAt, now);
         lock (_lock)
         {
-            if (!Remove(question) || question.IsPoll)
+            if (!Remove(request) || request.IsPoll)
                 return;
             _health.Answered();
             if (wasRead)
-                _speed.Add(_time.GetElapsedTime(question.StartedAt, now));
+                _speed.Add(_time.GetElapsedTime(request.StartedAt, now));
         }
 
-        Answers?.Record(_time.GetElapsedTime(question.StartedAt, now).TotalSeconds, _tag);
+        Answers?.Record(_time.GetElapsedTime(request.StartedAt, now).TotalSeconds, _tag);
     }
 
     /// <summary>Starts measuring <see cref="Silence"/> from now.</summary>
     internal void Listen() => Volatile.Write(ref _heardAt, _time.GetTimestamp());
 
     /// <summary>Nobody waits for the answer any more.</summary>
-    internal void GivenUp(PendingRequest question)
+    internal void GivenUp(PendingRequest request)
     {
         lock (_lock)
-            Remove(question);
+            Remove(request);
     }
 
-    /// <summary>Counts questions that have been open for too long, each once.</summary>
+    /// <summary>Counts requests that have been open for too long, each once.</summary>
     internal void CountSlow(TimeSpan slowAfter)
     {
         lock (_lock)
@@ -167,10 +167,10 @@ public sealed class Peer
             news = _health.State != HealthState.Open;
             _health.Lost(reason);
             _breaks++;
-            while ((_reads.Oldest ?? _others.Oldest) is { } question)
+            while ((_reads.Oldest ?? _others.Oldest) is { } request)
             {
-                Remove(question);
-                askers.Add(question.Asker);
+                Remove(request);
+                askers.Add(request.Asker);
             }
         }
 
@@ -204,27 +204,27 @@ public sealed class Peer
         }
     }
 
-    private bool Remove(PendingRequest question)
+    private bool Remove(PendingRequest request)
     {
-        if (!ListOf(question).Remove(question))
+        if (!ListOf(request).Remove(request))
             return false;
-        _health.End(question.Bytes);
-        if (question.IsOfRead)
+        _health.End(request.Bytes);
+        if (request.IsOfRead)
             _speed.Wait(_reads.Oldest);
         return true;
     }
 
-    private OpenQuestions ListOf(PendingRequest question) => question.IsOfRead ? _reads : _others;
+    private PendingRequests ListOf(PendingRequest request) => request.IsOfRead ? _reads : _others;
 
-    private void CountSlow(OpenQuestions open, TimeSpan slowAfter)
+    private void CountSlow(PendingRequests open, TimeSpan slowAfter)
     {
-        for (var question = open.Oldest; question is not null; question = question.Newer)
+        for (var request = open.Oldest; request is not null; request = request.Newer)
         {
-            if (_time.GetElapsedTime(question.StartedAt) < slowAfter)
+            if (_time.GetElapsedTime(request.StartedAt) < slowAfter)
                 return;
-            if (question.IsSlow || question.IsPoll)
+            if (request.IsSlow || request.IsPoll)
                 continue;
-            question.IsSlow = true;
+            request.IsSlow = true;
             _health.TimedOut($"too slow: requests took more than {slowAfter.TotalMilliseconds} ms");
         }
     }

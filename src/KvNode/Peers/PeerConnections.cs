@@ -8,7 +8,7 @@ namespace KvNode.Peers;
 internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
 {
     private readonly Dictionary<Peer, long> _changes = [];
-    private long _lookedAt = time.GetTimestamp();
+    private long _polledAt = time.GetTimestamp();
 
     public TimeSpan RedialAfter => patience;
 
@@ -18,9 +18,9 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     /// </summary>
     public void BeginPoll()
     {
-        if (time.GetElapsedTime(_lookedAt) > patience / 2)
+        if (time.GetElapsedTime(_polledAt) > patience / 2)
             _changes.Clear();
-        _lookedAt = time.GetTimestamp();
+        _polledAt = time.GetTimestamp();
     }
 
     /// <summary>A connection with the peer was made, refused or closed.</summary>

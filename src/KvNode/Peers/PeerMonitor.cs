@@ -15,7 +15,7 @@ namespace KvNode.Peers;
 /// <see cref="Peer"/>s, which the coordinators read.
 /// </summary>
 /// <param name="common">The settings that should be the same on all nodes.</param>
-/// <param name="slowAfter">A question that is open this long counts as slow.</param>
+/// <param name="slowAfter">A request that is open this long counts as slow.</param>
 /// <param name="settled">Done when each peer has answered the first hello or is down, or at its timeout.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
@@ -82,8 +82,8 @@ internal sealed class PeerMonitor(
                 _unsettled.Clear();
                 Settle();
                 break;
-            case ProbePeer look:
-                if (peers.FindOther(look.Node) is { } peer)
+            case ProbePeer probe:
+                if (peers.FindOther(probe.Node) is { } peer)
                     Probe(peer);
                 break;
             case DisassociatedEvent broken:
@@ -139,7 +139,7 @@ internal sealed class PeerMonitor(
     }
 
     /// <param name="isAnswer">
-    /// Only an answer proves that the peer hears this node. If the link works one way only, every question times out.
+    /// Only an answer proves that the peer hears this node. If the link works one way only, every request times out.
     /// </param>
     private void Heard(PeerMessage message, bool isAnswer)
     {
@@ -162,7 +162,7 @@ internal sealed class PeerMonitor(
         {
             _log.Info(PeerEvents.PeerUp, message.Node);
             _incarnations[peer] = message.Incarnation;
-            // Questions to the peer's previous run will never be answered.
+            // Requests to the peer's previous run will never be answered.
             if (isKnown)
                 peer.Lost("restarted before answering");
             peer.Restored();

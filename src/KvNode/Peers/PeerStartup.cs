@@ -40,7 +40,7 @@ internal sealed class PeerStartup
 
     public PeerTable Table { get; }
 
-    /// <summary>Opens this node's replicas to questions.</summary>
+    /// <summary>Opens this node's replicas to requests.</summary>
     /// <param name="gossiper">Is told of nodes that work with another ring.</param>
     /// <param name="partitions">Finds the actor that answers for a partition.</param>
     /// <param name="pages">Answers for ranges.</param>
@@ -57,37 +57,37 @@ internal sealed class PeerStartup
 
         bool MustWait(Address asker) => _clock.IsApart || askers.MustWait(asker);
 
-        IActorRef ServerOf(ReplicaRequest question) => question switch
+        IActorRef ServerOf(ReplicaRequest request) => request switch
         {
             ScanPage => pages,
             TreeRequest => trees,
             ReadChanges => journal,
-            _ => partitions(question.Key.Partition),
+            _ => partitions(request.Key.Partition),
         };
     }
 
     /// <summary>
     /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.
     /// </summary>
-    /// <param name="slowAfter">A question that is open this long counts as slow.</param>
+    /// <param name="slowAfter">A request that is open this long counts as slow.</param>
     /// <param name="common">The settings that should be the same on all nodes.</param>
     public async Task GreetAsync(
         PeerSettings settings, IReadOnlyDictionary<string, string> common, TimeSpan slowAfter, IWitness witness)
     {
-        var looked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var polled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var releases = _node.System.ActorOf(
-            Props.Create(() => new ReleaseWatch(_node, Table, settings.SilentAfter, looked)), ReleaseWatch.Name);
+            Props.Create(() => new ReleaseWatch(_node, Table, settings.SilentAfter, polled)), ReleaseWatch.Name);
         var monitor = Props.Create(
             () => new PeerMonitor(_node, settings, common, Table, _clock, witness, slowAfter, greeted));
         _node.System.ActorOf(monitor, PeerMonitor.Name);
         await greeted.Task;
         releases.Tell(ReleaseWatch.Poll.Instance);
-        await looked.Task;
+        await polled.Task;
     }
 
     /// <summary>Why this node must not ask even healthy peers yet; null when it may.</summary>
     private string? WhyApart() => !_clock.IsApart ? null
         : _clock.Comparison.IsMade ? "the coordinator is still restamping provisional writes"
-        : Peer.NobodyHeard;
+        : Peer.NoPeerHeard;
 }

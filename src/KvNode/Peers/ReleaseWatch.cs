@@ -20,7 +20,7 @@ internal sealed class ReleaseWatch(NodeContext node, PeerTable peers, TimeSpan i
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Func<string, Task<bool>> _isFormer =
-        RemotingStartup.LookForFormer(node.System, interval, node.Time);
+        RemotingStartup.ProbeForFormer(node.System, interval, node.Time);
 
     private readonly HashSet<Peer> _former = [];
 

@@ -5,14 +5,14 @@ using KvNode.Ring;
 namespace KvNode.Peers;
 
 /// <summary>
-/// The door to this node's replicas: questions from other nodes and from its own coordinators all pass here. It turns
+/// The door to this node's replicas: requests from other nodes and from its own coordinators all pass here. It turns
 /// away whoever works with another ring, since their quorums might not overlap. It runs on the sender's thread.
 /// </summary>
-/// <param name="keeper">Is told which node has another ring, so that the two exchange what they know.</param>
+/// <param name="gossiper">Is told which node has another ring, so that the two exchange what they know.</param>
 /// <param name="mustWait">Whether it is too early in this node's run to serve that other node.</param>
-/// <param name="serverOf">Finds the actor that answers a question.</param>
+/// <param name="serverOf">Finds the actor that answers a request.</param>
 internal sealed class RingGuard(
-    PeerTable peers, IActorRef keeper, Func<Address, bool> mustWait, Func<ReplicaRequest, IActorRef> serverOf)
+    PeerTable peers, IActorRef gossiper, Func<Address, bool> mustWait, Func<ReplicaRequest, IActorRef> serverOf)
     : MinimalActorRef
 {
     private static readonly ReplicaFailed TooEarly = new("still starting, not serving peers yet");
@@ -20,9 +20,9 @@ internal sealed class RingGuard(
     /// <summary>Why this node must not count in the quorum that asks; null = it may.</summary>
     public required Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; }
 
-    public override ActorPath Path { get; } = keeper.Path / "guard";
+    public override ActorPath Path { get; } = gossiper.Path / "guard";
 
-    public override IActorRefProvider Provider => ((IInternalActorRef)keeper).Provider;
+    public override IActorRefProvider Provider => ((IInternalActorRef)gossiper).Provider;
 
     protected override void TellInternal(object message, IActorRef? sender)
     {
@@ -46,7 +46,7 @@ internal sealed class RingGuard(
         else
         {
             asker.Tell(Describe(ring), this);
-            keeper.Tell(new MetOtherRing(asker.Path.Address), this);
+            gossiper.Tell(new MetOtherRing(asker.Path.Address), this);
         }
     }
 

@@ -22,7 +22,7 @@ internal sealed class FormerRelease(PeerTls? tls, TimeSpan patience, TimeProvide
     private const int LengthBytes = 4;
 
     /// <summary>A hello frame: the magic bytes, and a protocol version that no release used.</summary>
-    private static readonly byte[] Question = [6, 0, 0, 0, Hello, (byte)'A', (byte)'K', (byte)'K', (byte)'V', 0];
+    private static readonly byte[] Probe = [6, 0, 0, 0, Hello, (byte)'A', (byte)'K', (byte)'K', (byte)'V', 0];
 
     private readonly NameResolver _names = new(Dns.GetHostAddresses, NoLogger.Instance);
     private readonly Dialer _dialer = new(tls, NoLogger.Instance);
@@ -37,7 +37,7 @@ internal sealed class FormerRelease(PeerTls? tls, TimeSpan patience, TimeProvide
             var addresses = await _names.ResolveAsync(uri.DnsSafeHost, limit.Token);
             await using var dialed = await _dialer.DialAsync(uri.DnsSafeHost, addresses, uri.Port, limit.Token);
             var connection = dialed.Stream;
-            await connection.WriteAsync(Question, limit.Token);
+            await connection.WriteAsync(Probe, limit.Token);
             var answer = new byte[LengthBytes + 2];
             await connection.ReadExactlyAsync(answer, limit.Token);
             return answer[LengthBytes..] is [Refusal, WrongVersion]

@@ -13,7 +13,7 @@ namespace KvNode.Remoting;
 /// </summary>
 internal static class RemotingStartup
 {
-    /// <summary>Long enough for a busy peer to answer, since a takeover cannot be undone.</summary>
+    /// <summary>Long enough for a busy peer to answer, since a migration cannot be undone.</summary>
     private static readonly TimeSpan MigrationPatience = TimeSpan.FromSeconds(5);
 
     /// <param name="access">Null without <c>--secure</c>.</param>
@@ -56,13 +56,13 @@ internal static class RemotingStartup
     }
 
     /// <summary>
-    /// Call before taking over the former release's data, which cannot be undone. Peers that are down delay the check
+    /// Call before migrating the former release's data, which cannot be undone. Peers that are down delay the check
     /// by a few seconds at most.
     /// </summary>
     /// <exception cref="IOException">A peer runs the former release.</exception>
     public static async Task RefuseFormerPeersAsync(ActorSystem system, IEnumerable<string> peers, TimeProvider time)
     {
-        var isFormer = LookForFormer(system, MigrationPatience, time);
+        var isFormer = ProbeForFormer(system, MigrationPatience, time);
         await Task.WhenAll(peers.Select(async peer =>
         {
             if (await isFormer(peer))
@@ -75,7 +75,7 @@ internal static class RemotingStartup
     }
 
     /// <summary>Returns a probe for the former release, which ran over real sockets only.</summary>
-    public static Func<string, Task<bool>> LookForFormer(ActorSystem system, TimeSpan patience, TimeProvider time)
+    public static Func<string, Task<bool>> ProbeForFormer(ActorSystem system, TimeSpan patience, TimeProvider time)
     {
         var config = system.Settings.Config;
         return UsesSockets(config)

@@ -50,7 +50,7 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     /// <summary>Position of the replica, as the coordinator counts.</summary>
     public int Replica { get; } = replica;
 
-    /// <summary>The span of the question; null = the request is not traced.</summary>
+    /// <summary>The span of this ask; null = the client's request is not traced.</summary>
     public Activity? BeginSpan()
     {
         var span = Spans.BeginUnder(Span, "kv.ask", ActivityKind.Client);

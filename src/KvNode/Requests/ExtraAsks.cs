@@ -3,20 +3,20 @@ using KvNode.Settings;
 namespace KvNode.Requests;
 
 /// <summary>
-/// A node's budget for the optional questions of reads: hedges and background comparisons. Without it, every read on an
-/// overloaded node would hedge and add to the load. Each required question earns a fraction of an extra one, a few a
+/// A node's budget for the optional requests of reads: hedges and background comparisons. Without it, every read on an
+/// overloaded node would hedge and add to the load. Each required request earns a fraction of an extra one, a few a
 /// second are free, and some can be saved up (as in the retry budget of Twitter's Finagle). Hedges may spend the whole
 /// budget; comparisons leave half of it for hedges. Safe to use from all threads.
 /// </summary>
 public sealed class ExtraAsks
 {
-    /// <summary>The most questions that can be saved up; the budget starts full.</summary>
+    /// <summary>The most requests that can be saved up; the budget starts full.</summary>
     public const int Most = 100;
 
     /// <summary>Without them, a node with few requests would never hedge.</summary>
     public const int FreePerSecond = 10;
 
-    /// <summary>One question, in the unit of <see cref="_saved"/>.</summary>
+    /// <summary>One request, in the unit of <see cref="_saved"/>.</summary>
     private const long One = 1_000_000;
 
     /// <summary>

@@ -2,7 +2,7 @@ using KvMessages;
 
 namespace KvNode.Requests;
 
-/// <summary>Counts the answers to one question by position, as in a <see cref="KeyHandover"/>.</summary>
+/// <summary>Counts the answers to one request by position, as in a <see cref="KeyHandover"/>.</summary>
 /// <param name="needed">All of these must be reached; the widest is last.</param>
 internal sealed class HandoverTally(params Quorum[] needed)
 {

@@ -9,7 +9,7 @@ namespace KvNode.Requests;
 /// <summary>
 /// Moves one key ahead of the others, for a request that comes while the new owners catch up: reads a quorum of the
 /// former replicas, and writes the newest entry to a quorum of the present ones. It holds back its coordinator's
-/// questions meanwhile, and then returns them to be asked, or answers them with its failure. The reads wait for open
+/// requests meanwhile, and then returns them to be asked, or answers them with its failure. The reads wait for open
 /// promises, which the new owners have not made.
 /// </summary>
 internal sealed class KeyHandover(Replication shared, ClientRequest request, HashRing ring, TimeSpan deadline)
@@ -40,8 +40,8 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
 
     protected override void OnReceive(object message)
     {
-        if (message is AskArguments question)
-            _heldBack.Add(question);
+        if (message is AskArguments ask)
+            _heldBack.Add(ask);
         else if (message is ReplicaAnswer answer && answer.Round == _step)
             Count(answer);
 
@@ -93,10 +93,10 @@ internal sealed class KeyHandover(Replication shared, ClientRequest request, Has
         _asked = placement.Owners(request.Key.Partition, _tally.Replicas);
     }
 
-    private void Ask(int replica, ReplicaRequest question)
+    private void Ask(int replica, ReplicaRequest message)
     {
-        question = question with { Ring = shared.VersionOf(ring), Deadline = deadline };
-        _asks.Spawn(ReplicaAsk.Props(new AskArguments(shared.Peers[_asked[replica]], question, _step, replica)
+        message = message with { Ring = shared.VersionOf(ring), Deadline = deadline };
+        _asks.Spawn(ReplicaAsk.Props(new AskArguments(shared.Peers[_asked[replica]], message, _step, replica)
         {
             Ring = ring,
             Shared = shared,

@@ -3,7 +3,7 @@ using KvMessages.Replica;
 namespace KvNode.Requests;
 
 /// <summary>
-/// Stands for the answer of a replica that was never sent the question: it has certainly not done what was asked.
+/// Stands for the answer of a replica that was never sent the request: it has certainly not done what was asked.
 /// </summary>
 public sealed record NotAsked(string Reason) : ReplicaReply
 {

@@ -7,22 +7,22 @@ using KvNode.Peers.Health;
 namespace KvNode.Requests;
 
 /// <summary>
-/// One question to this node's own replica: the local counterpart of <see cref="ReplicaAsk"/>. It is not an actor,
+/// One request to this node's own replica: the local counterpart of <see cref="ReplicaAsk"/>. It is not an actor,
 /// because starting and stopping one costs more than the answer.
 /// </summary>
 internal sealed class OwnAsk : MinimalActorRef
 {
-    private readonly AskArguments _question;
+    private readonly AskArguments _arguments;
     private readonly IActorRef _coordinator;
     private readonly PendingRequest _open;
     private readonly Activity? _span;
 
-    public OwnAsk(AskArguments question, IActorRef coordinator)
+    public OwnAsk(AskArguments arguments, IActorRef coordinator)
     {
-        _question = question;
+        _arguments = arguments;
         _coordinator = coordinator;
-        _open = new PendingRequest(this, question.IsOfRead);
-        _span = question.BeginSpan();
+        _open = new PendingRequest(this, arguments.IsOfRead);
+        _span = arguments.BeginSpan();
     }
 
     public override ActorPath Path => _coordinator.Path;
@@ -31,9 +31,9 @@ internal sealed class OwnAsk : MinimalActorRef
 
     public void Begin()
     {
-        var request = _question.Request;
-        if (_question.Peer.TryBegin(_open, out var refusal))
-            _question.Target.Tell(_span is null ? request : request with { Trace = _span.Id }, this);
+        var request = _arguments.Request;
+        if (_arguments.Peer.TryBegin(_open, out var refusal))
+            _arguments.Target.Tell(_span is null ? request : request with { Trace = _span.Id }, this);
         else
             Finish(new NotAsked(refusal!));
     }
@@ -41,7 +41,7 @@ internal sealed class OwnAsk : MinimalActorRef
     /// <summary>Nobody waits for the answer any more.</summary>
     public void GiveUp()
     {
-        _question.Peer.GivenUp(_open);
+        _arguments.Peer.GivenUp(_open);
         _span?.Dispose();
     }
 
@@ -53,10 +53,10 @@ internal sealed class OwnAsk : MinimalActorRef
             return;
         }
 
-        _question.Peer.Answered(_open, wasRead: message is Held);
+        _arguments.Peer.Answered(_open, wasRead: message is Held);
         if (message is OtherRing)
             // The coordinator retries through a ReplicaAsk, which has timers.
-            _coordinator.Tell(_question, this);
+            _coordinator.Tell(_arguments, this);
         else
             Finish((ReplicaReply)message);
     }
@@ -65,6 +65,6 @@ internal sealed class OwnAsk : MinimalActorRef
     {
         _span?.SetTag("kv.answer", reply.GetType().Name);
         _span?.Dispose();
-        _coordinator.Tell(new ReplicaAnswer(_question.Round, _question.Replica, reply), this);
+        _coordinator.Tell(new ReplicaAnswer(_arguments.Round, _arguments.Replica, reply), this);
     }
 }

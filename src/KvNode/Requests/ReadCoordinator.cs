@@ -20,7 +20,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private readonly Activity? _span;
     private readonly ReplicaAsks _asks;
     private ReadQuorum _quorum;
-    private ReadReplica? _question;
+    private ReadReplica? _read;
 
     /// <summary>A new round begins only when the ring's members change.</summary>
     private int _round = 1;
@@ -47,7 +47,7 @@ internal sealed class ReadCoordinator : UntypedActor
     protected override void PreStart()
     {
         _shared.Extra.Earn(_plan.Quorum.Ack);
-        _question = new ReadReplica(_plan.Request.Key) { Ring = _plan.Ring.Version, Deadline = _until };
+        _read = new ReadReplica(_plan.Request.Key) { Ring = _plan.Ring.Version, Deadline = _until };
         Proceed(ExpectedHere());
         ScheduleHedge();
     }
@@ -114,7 +114,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Move()
     {
         _plan = _plan.Renewed();
-        _question = _question! with { Ring = _plan.Ring.Version };
+        _read = _read! with { Ring = _plan.Ring.Version };
         _quorum = new ReadQuorum(_plan.Quorum);
         _round++;
     }
@@ -132,7 +132,7 @@ internal sealed class ReadCoordinator : UntypedActor
         ? _shared.CachedVersion(_plan.Request.Key)
         : Version.None;
 
-    /// <param name="expected">Only for the first questions, since the value may never come.</param>
+    /// <param name="expected">Only for the first requests, since the value may never come.</param>
     private void Proceed(Version expected = default)
     {
         for (; ; )
@@ -185,7 +185,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Read(int replica, Version expected)
     {
         var known = _quorum.Newest is { IsTombstone: false } value ? value.Version : expected;
-        Ask(replica, known == Version.None ? _question! : _question! with { Known = known });
+        Ask(replica, known == Version.None ? _read! : _read! with { Known = known });
     }
 
     private void WriteBack(int replica, Entry newest) => Ask(replica, new WriteReplica(newest, IsWriteBack: true)

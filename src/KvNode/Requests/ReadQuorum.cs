@@ -37,7 +37,7 @@ public readonly struct ReadQuorum
     /// <summary>True when the client can be told something that no further answer changes.</summary>
     public bool Enough => IsHopeless || (Acks >= Quorum.Ack && (!Quorum.IsMajority || HoldersOf(Newest) >= Quorum.Ack));
 
-    /// <summary>True when no question is open.</summary>
+    /// <summary>True when no request is open.</summary>
     public bool IsComplete =>
         _replicas.First(ReadSlot.Stage.Asked) < 0 && _replicas.First(ReadSlot.Stage.WritingBack) < 0;
 
@@ -77,7 +77,7 @@ public readonly struct ReadQuorum
         return (this, ReadAction.None, -1);
     }
 
-    /// <summary>True when a question to this replica is open.</summary>
+    /// <summary>True when a request to this replica is open.</summary>
     public bool IsOutstanding(int replica) => _replicas[replica].IsOutstanding;
 
     /// <summary>True when this replica has said what it holds, so that <see cref="Newest"/> is no older.</summary>
@@ -103,7 +103,7 @@ public readonly struct ReadQuorum
             With(replica, ReadSlot.Failed(failed.Reason)).Settled(),
         (ReadSlot.Stage.Asked or ReadSlot.Stage.WritingBack, NotAsked failed) =>
             With(replica, ReadSlot.Failed(failed.Reason)).Settled(),
-        // A duplicate, or a reply that does not match the open question.
+        // A duplicate, or a reply that does not match the open request.
         _ => this,
     };
 

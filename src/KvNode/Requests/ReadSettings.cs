@@ -13,13 +13,13 @@ public sealed record ReadSettings
 
     public required TimeSpan HedgeAfterMax { get; init; }
 
-    /// <summary>Extra questions allowed, as a share of the required ones; 0 = none.</summary>
+    /// <summary>Extra replica requests allowed, as a share of the required ones; 0 = none.</summary>
     public required double Budget { get; init; }
 
     /// <summary>The share of reads after which the other replicas are compared; 0 = none.</summary>
     public required double CompareShare { get; init; }
 
-    /// <summary>Questions a second that comparisons may ask, however many reads there are.</summary>
+    /// <summary>Replica requests a second that comparisons may send, however many reads there are.</summary>
     public int CompareRate { get; init; } = 100;
 
     /// <summary>A node skips comparisons while the median latency of its own reads is above this.</summary>
@@ -39,12 +39,12 @@ public sealed record ReadSettings
             CompareRate = reader.Number("kv.replication.background-read-repair-rate", 0, 1_000_000),
             BusyAfter = reader.Duration("kv.replication.busy-after", TimeSpan.Zero),
         };
-        var (least, most) = (settings.HedgeAfterMin, settings.HedgeAfterMax);
-        if (most < least)
+        var (min, max) = (settings.HedgeAfterMin, settings.HedgeAfterMax);
+        if (max < min)
         {
             reader.Fault(
                 "kv.replication.hedge-after-max",
-                $"kv.replication.hedge-after-max = {most}: must be at least hedge-after-min = {least}");
+                $"kv.replication.hedge-after-max = {max}: must be at least hedge-after-min = {min}");
         }
 
         return settings;

@@ -8,49 +8,49 @@ using KvNode.Peers.Health;
 namespace KvNode.Requests;
 
 /// <summary>
-/// Asks one replica one question, and sends the parent one answer: the reply, or why there is none. It has no timeout:
+/// Sends one replica one request, and its parent one answer: the reply, or why there is none. It has no timeout:
 /// the coordinator stops it at the deadline, and the <see cref="Peer"/> tells it when the node is lost. If the replica
 /// has another ring version, it asks again after a pause.
 /// </summary>
 internal sealed class ReplicaAsk : UntypedActor
 {
-    private readonly AskArguments _question;
+    private readonly AskArguments _arguments;
     private readonly PendingRequest _open;
     private readonly Activity? _span;
     private TimeSpan _pause;
     private ICancelable? _again;
 
-    internal ReplicaAsk(AskArguments question)
+    internal ReplicaAsk(AskArguments arguments)
     {
-        _question = question;
-        _open = new PendingRequest(Self, question.IsOfRead)
+        _arguments = arguments;
+        _open = new PendingRequest(Self, arguments.IsOfRead)
         {
-            Bytes = question.Bytes,
-            IsPoll = question.Request is ReadChanges,
+            Bytes = arguments.Bytes,
+            IsPoll = arguments.Request is ReadChanges,
         };
-        _span = question.BeginSpan();
+        _span = arguments.BeginSpan();
     }
 
-    public static Props Props(AskArguments question) => Akka.Actor.Props.CreateBy(question);
+    public static Props Props(AskArguments arguments) => Akka.Actor.Props.CreateBy(arguments);
 
-    protected override void PreStart() => Ask(_question.Request);
+    protected override void PreStart() => Ask(_arguments.Request);
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
-            // A duplicate reply: a second retry would open the question twice.
+            // A duplicate reply: a second retry would open the request twice.
             case OtherRing when _again is not null:
                 break;
             case OtherRing other:
-                _question.Peer.Answered(_open, wasRead: false);
+                _arguments.Peer.Answered(_open, wasRead: false);
                 OnOtherRing(other);
                 break;
             case ReplicaReply reply:
-                _question.Peer.Answered(_open, wasRead: reply is Held or Confirmed);
+                _arguments.Peer.Answered(_open, wasRead: reply is Held or Confirmed);
                 Finish(reply);
                 break;
-            case AskAgain when _question.Renewed is { } request:
+            case AskAgain when _arguments.Renewed is { } request:
                 _again = null;
                 Ask(request);
                 break;
@@ -69,15 +69,15 @@ internal sealed class ReplicaAsk : UntypedActor
     protected override void PostStop()
     {
         _again?.Cancel();
-        _question.Peer.GivenUp(_open);
+        _arguments.Peer.GivenUp(_open);
         _span?.Dispose();
     }
 
     private void Ask(ReplicaRequest request)
     {
-        // Register the question before sending it, so that this actor is told if the peer is lost in between.
-        if (_question.Peer.TryBegin(_open, out var refusal))
-            _question.Target.Tell(_span is null ? request : request with { Trace = _span.Id }, Self);
+        // Register the request before sending it, so that this actor is told if the peer is lost in between.
+        if (_arguments.Peer.TryBegin(_open, out var refusal))
+            _arguments.Target.Tell(_span is null ? request : request with { Trace = _span.Id }, Self);
         else
             Finish(new NotAsked(refusal!));
     }
@@ -85,13 +85,13 @@ internal sealed class ReplicaAsk : UntypedActor
     /// <summary>Schedules a retry; meanwhile the two nodes exchange their ring states.</summary>
     private void OnOtherRing(OtherRing other)
     {
-        if (_question.Ring is not { } ring || IsForeign(other, ring))
+        if (_arguments.Ring is not { } ring || IsForeign(other, ring))
         {
             Finish(new NotAsked("belongs to another ring, see docs/ring.md"));
             return;
         }
 
-        if (_question.Shared is not { } shared)
+        if (_arguments.Shared is not { } shared)
         {
             Finish(new NotAsked("has a different version of the ring"));
             return;
@@ -108,7 +108,7 @@ internal sealed class ReplicaAsk : UntypedActor
     private void Finish(ReplicaReply reply)
     {
         _span?.SetTag("kv.answer", reply.GetType().Name);
-        Context.Parent.Tell(new ReplicaAnswer(_question.Round, _question.Replica, reply), Self);
+        Context.Parent.Tell(new ReplicaAnswer(_arguments.Round, _arguments.Replica, reply), Self);
         Context.Stop(Self);
     }
 

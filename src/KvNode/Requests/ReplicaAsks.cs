@@ -7,7 +7,7 @@ using KvNode.Ring;
 
 namespace KvNode.Requests;
 
-/// <summary>The questions of one coordinator; each is answered by a <see cref="ReplicaAnswer"/>.</summary>
+/// <summary>The replica requests of one coordinator; each is answered by a <see cref="ReplicaAnswer"/>.</summary>
 /// <param name="context">The coordinator's context.</param>
 internal sealed class ReplicaAsks(IActorContext context, Replication shared, ClientRequest request)
 {
@@ -26,33 +26,33 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
             return;
         }
 
-        var question = new AskArguments(peer, message, round, replica) { Ring = ring, Shared = shared, Span = span };
+        var arguments = new AskArguments(peer, message, round, replica) { Ring = ring, Shared = shared, Span = span };
         if (ring.Former is not null && HasMoved(ring))
-            HandoverIn(ring, message.Deadline).Tell(question, _coordinator);
+            HandoverIn(ring, message.Deadline).Tell(arguments, _coordinator);
         else
-            AskWithoutHandover(question);
+            AskWithoutHandover(arguments);
     }
 
     /// <summary>For a coordinator that asks the former owners itself.</summary>
-    public void AskWithoutHandover(AskArguments question)
+    public void AskWithoutHandover(AskArguments arguments)
     {
-        if (question.Peer != shared.Peers.Self)
+        if (arguments.Peer != shared.Peers.Self)
         {
-            AskByActor(question);
+            AskByActor(arguments);
             return;
         }
 
-        var ask = new OwnAsk(question, _coordinator);
+        var ask = new OwnAsk(arguments, _coordinator);
         _own.Add(ask);
         ask.Begin();
     }
 
-    public void AskByActor(AskArguments question) => _actors.Spawn(ReplicaAsk.Props(question));
+    public void AskByActor(AskArguments arguments) => _actors.Spawn(ReplicaAsk.Props(arguments));
 
     /// <summary>Starts an actor that asks on the coordinator's behalf, and is stopped with it.</summary>
     public void Spawn(Props props) => _actors.Spawn(props);
 
-    /// <summary>Abandons the open questions when the coordinator stops.</summary>
+    /// <summary>Abandons the open requests when the coordinator stops.</summary>
     public void GiveUp()
     {
         _actors.Stop();

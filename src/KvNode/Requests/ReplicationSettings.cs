@@ -5,7 +5,7 @@ using KvNode.Coordination;
 namespace KvNode.Settings;
 
 /// <param name="DefaultFrom">Null = every node of the ring.</param>
-/// <param name="SlowAfter">A question that is open this long counts as slow.</param>
+/// <param name="SlowAfter">A request that is open this long counts as slow.</param>
 /// <param name="RetryAfter">How long a client should wait when this node cannot serve it now.</param>
 public sealed record ReplicationSettings(
     int? DefaultFrom,

@@ -8,7 +8,7 @@ namespace KvNode.Requests;
 /// A write above that version is newer than all that ended before it began. So whatever overwrites it on a replica
 /// counts as later, and it needs no restamping.
 /// </summary>
-/// <param name="until">The deadline of the questions. The parent stops this actor then.</param>
+/// <param name="until">The deadline of the requests. The parent stops this actor then.</param>
 internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActor
 {
     private readonly ReplicaAsks _asks = new(Context, plan.Shared, plan.Request);

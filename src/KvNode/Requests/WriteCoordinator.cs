@@ -24,7 +24,7 @@ internal sealed class WriteCoordinator : UntypedActor
     /// <summary>The restamped entry that a replica was asked to store instead of the old version.</summary>
     private Entry? _replacement;
 
-    /// <summary>The deadline of every question to a replica, even after the client has its answer.</summary>
+    /// <summary>The deadline of every request to a replica, even after the client has its answer.</summary>
     private TimeSpan _until;
 
     /// <summary>The entry may be on replicas of a former ring: nobody can say that its version is dead.</summary>
@@ -64,7 +64,7 @@ internal sealed class WriteCoordinator : UntypedActor
         if (ack > 1 && !_shared.Clock.Comparison.IsMade)
         {
             // Nobody else can be asked yet, and this node alone is not enough.
-            Refuse(new NotEnoughReplicas(ack, 0, from, OutcomeUnknown: false, Peer.NobodyHeard));
+            Refuse(new NotEnoughReplicas(ack, 0, from, OutcomeUnknown: false, Peer.NoPeerHeard));
             return;
         }
 
@@ -273,7 +273,7 @@ internal sealed class WriteCoordinator : UntypedActor
         return entry is not null;
     }
 
-    /// <summary>A lone write's expiry is provisional, and would not be corrected under a final version.</summary>
+    /// <summary>A provisional write's expiry would not be corrected under a final version.</summary>
     private Entry Restamped(Version version) => _isProvisional && _quorum.Verdict == WriteVerdict.StampAnew
         ? _shared.Stamp(_plan.Request, version)
         : _entry!.Restamp(version);

@@ -52,8 +52,8 @@ internal sealed class WritePlan(
         Quorum == Quorum.Majority(Shared.Settings.ReplicasIn(Ring)) && Shared.Ring.Allows(RingLevel.Conditions);
 
     /// <param name="replica">A position in <see cref="Replicas"/>, or beyond.</param>
-    public void Ask(ReplicaAsks asks, ReplicaRequest question, int round, int replica, Activity? span) => asks.Ask(
-        replica < Replicas.Count ? Shared.Peers[Replicas[replica]] : null, Ring, question, round, replica, span);
+    public void Ask(ReplicaAsks asks, ReplicaRequest message, int round, int replica, Activity? span) => asks.Ask(
+        replica < Replicas.Count ? Shared.Peers[Replicas[replica]] : null, Ring, message, round, replica, span);
 
     /// <summary>The same request on the current ring.</summary>
     public WritePlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring, FinishByBallot);

@@ -45,7 +45,7 @@ public sealed class AttemptTests
     [InlineData(2, 0, nameof(Fate.Dead))]
     [InlineData(2, 1, nameof(Fate.Undecided))]
     [InlineData(3, 0, nameof(Fate.Applied))]
-    public void Five_owners_need_three(int shown, int silent, string fate) => Assert.Equal(
+    public void An_attempt_needs_three_of_five_owners(int shown, int silent, string fate) => Assert.Equal(
         fate, Judge([.. Enumerable.Range(0, 5).Select(i => i < shown ? Shown(5) : i < 5 - silent ? Shown() : null)])
             .ToString());
 

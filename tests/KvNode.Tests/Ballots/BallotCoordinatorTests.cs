@@ -19,7 +19,7 @@ public sealed class BallotCoordinatorTests : BallotTest
     private static readonly ReplicaFailed Down = new("no disk");
 
     [Fact]
-    public void A_write_takes_two_rounds_has_its_ballot_as_tag_and_leaves_a_hint_for_who_missed_it()
+    public void A_write_takes_two_rounds_has_its_ballot_as_tag_and_leaves_hints_for_missed_replicas()
     {
         Watch(Put(Condition.Absent));
 
@@ -152,7 +152,7 @@ public sealed class BallotCoordinatorTests : BallotTest
     }
 
     [Fact]
-    public void It_does_not_wait_for_long()
+    public void A_ballot_waits_only_briefly_for_that_of_another_node()
     {
         Node = Node with { Settings = Node.Settings with { Patience = Moment } };
         Promises.Record([Entry.Promise(Stage.Key, Version.Of(5, 0, node: 1))], 1);
@@ -185,12 +185,12 @@ public sealed class BallotCoordinatorTests : BallotTest
         Node = Node with { Settings = Node.Settings with { Patience = TimeSpan.FromMilliseconds(1) } };
         Put(Condition.Absent);
 
-        Keeper.ExpectMsg<RaiseLevel>();
-        Keeper.Reply(new LevelRefused(LevelRefusal.Unsettled, "c:1 was not heard"));
-        Keeper.ExpectMsg<RaiseLevel>();
+        Gossiper.ExpectMsg<RaiseLevel>();
+        Gossiper.Reply(new LevelRefused(LevelRefusal.Unsettled, "c:1 was not heard"));
+        Gossiper.ExpectMsg<RaiseLevel>();
         Assert.False(Stage.Replicas[0].HasMessages);
         Stage.Peers.Follow(HashRing.Of(Conditional));
-        Keeper.Reply(new LevelReached());
+        Gossiper.Reply(new LevelReached());
 
         Assert.Equal(Conditional.Version, Answer<PrepareReplica>().Ring);
     }
@@ -198,13 +198,13 @@ public sealed class BallotCoordinatorTests : BallotTest
     [Theory]
     [InlineData(nameof(LevelRefusal.Release), typeof(Unavailable))]
     [InlineData(nameof(LevelRefusal.Storage), typeof(Unsupported))]
-    public void A_ring_that_cannot_rise_refuses_with_the_reason(string cause, Type reply)
+    public void A_ring_whose_level_cannot_be_raised_refuses_with_the_reason(string cause, Type reply)
     {
         Stage.Peers.Follow(HashRing.Of(Stage.First));
         Put(Condition.Absent);
-        Keeper.ExpectMsg<RaiseLevel>();
+        Gossiper.ExpectMsg<RaiseLevel>();
 
-        Keeper.Reply(new LevelRefused(Enum.Parse<LevelRefusal>(cause), "c:1 cannot"));
+        Gossiper.Reply(new LevelRefused(Enum.Parse<LevelRefusal>(cause), "c:1 cannot"));
 
         var refusal = Stage.Client.ExpectMsg<ClientReply>();
         Assert.IsType(reply, refusal);

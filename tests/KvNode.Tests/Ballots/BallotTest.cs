@@ -11,22 +11,22 @@ using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Ballots;
 
-/// <summary>The ballots of a node whose ring allows them, with probes for the replicas and the ring's keeper.</summary>
+/// <summary>The ballots of a node whose ring allows them, with probes for the replicas and the gossiper.</summary>
 public abstract class BallotTest : ActorTest
 {
     protected BallotTest()
     {
         Stage = new Stage(this);
         Stage.Peers.Follow(HashRing.Of(BallotSamples.Conditional));
-        Keeper = CreateTestProbe();
+        Gossiper = CreateTestProbe();
         var settings = new BallotSettings { CloseAfter = TimeSpan.FromMilliseconds(20), Patience = Stage.Deadline };
         var metrics = new BallotMetrics(TestNode.In(Sys).Meter, Promises);
-        Node = new Balloting(Stage.Shared, settings, metrics, State, Promises, Keeper.Ref);
+        Node = new Balloting(Stage.Shared, settings, metrics, State, Promises, Gossiper.Ref);
     }
 
     protected static TimeSpan Moment { get; } = TimeSpan.FromMilliseconds(100);
 
-    protected TestProbe Keeper { get; }
+    protected TestProbe Gossiper { get; }
 
     internal Stage Stage { get; }
 
@@ -42,14 +42,14 @@ public abstract class BallotTest : ActorTest
         return Sys.ActorOf(new BallotPlan(put with { Condition = condition }, Stage.Client.Ref, Node).ToProps());
     }
 
-    /// <summary>Takes one question at each replica, and gives the answers by position; null = none.</summary>
+    /// <summary>Takes one request at each replica, and gives the answers by position; null = none.</summary>
     internal T Answer<T>(params ReplicaReply?[] answers)
         where T : ReplicaRequest
     {
         var replicas = Stage.Replicas;
-        var questions = Array.ConvertAll(replicas, replica => replica.ExpectMsg<T>());
+        var requests = Array.ConvertAll(replicas, replica => replica.ExpectMsg<T>());
         foreach (var (replica, answer) in Enumerable.Zip(replicas, answers).Where(one => one.Second is not null))
             replica.Reply(answer!);
-        return questions[0];
+        return requests[0];
     }
 }

@@ -38,7 +38,7 @@ public sealed class CatchUpTests : ActorTest
     }
 
     [Fact]
-    public void It_does_not_wait_for_peers_that_are_down_or_go_down()
+    public void A_starting_node_does_not_wait_for_peers_that_are_down_or_go_down()
     {
         _stage.Peers.FindOther("b:1")!.Lost("connection refused");
         Start(Patience);
@@ -50,7 +50,7 @@ public sealed class CatchUpTests : ActorTest
     }
 
     [Fact]
-    public void Nor_for_longer_than_it_is_told_to()
+    public void A_starting_node_waits_no_longer_than_the_timeout()
     {
         Start(TimeSpan.FromMilliseconds(100));
 

@@ -9,7 +9,7 @@ using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Hints;
 
-/// <summary>The keeper with its store on real files, and a probe in place of the peer's replicas.</summary>
+/// <summary>The manager with its store on real files, and a probe in place of the peer's replicas.</summary>
 public sealed class HandoffManagerTests : ActorTest
 {
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(200);
@@ -32,7 +32,7 @@ public sealed class HandoffManagerTests : ActorTest
     }
 
     [Fact]
-    public void What_a_peer_has_missed_is_delivered_as_a_write_back_when_it_is_back()
+    public void A_missed_write_is_delivered_as_a_write_back_when_the_peer_returns()
     {
         _peer.Lost("connection refused");
         Start();
@@ -47,7 +47,7 @@ public sealed class HandoffManagerTests : ActorTest
     }
 
     [Fact]
-    public void A_hint_is_delivered_after_a_time_without_any()
+    public void A_hint_is_delivered_after_an_idle_period()
     {
         Start();
         _replica.ExpectNoMsg(2 * Moment);
@@ -97,7 +97,7 @@ public sealed class HandoffManagerTests : ActorTest
     }
 
     [Fact]
-    public async Task What_is_left_is_delivered_by_the_next_run_of_the_node()
+    public async Task Pending_hints_are_delivered_after_a_restart()
     {
         _peer.Lost("connection refused");
         var first = Start();
@@ -115,11 +115,11 @@ public sealed class HandoffManagerTests : ActorTest
     public void A_peer_that_asks_is_told_when_it_has_got_everything()
     {
         _peer.Lost("connection refused");
-        var keeper = Start();
+        var manager = Start();
         Leave(1, 2);
         AwaitStored(2);
         _peer.Restored();
-        keeper.Tell(new HintsPlease("b:1"), TestActor);
+        manager.Tell(new HintsPlease("b:1"), TestActor);
         Take();
         ExpectNoMsg(Moment);
 
@@ -139,13 +139,13 @@ public sealed class HandoffManagerTests : ActorTest
     }
 
     [Fact]
-    public void At_a_stop_what_was_left_a_moment_ago_is_handed_over_to_those_that_can_be_reached()
+    public void At_shutdown_the_latest_hints_are_delivered_to_reachable_peers()
     {
         _stage.Peers.FindOther("c:1")!.Lost("connection refused");
-        var keeper = Start();
+        var manager = Start();
         _buffer.Add(_stage.Peers.FindOther("c:1")!.Member, HintSamples.Hint(5).Entry, from: 3);
         Leave(1);
-        keeper.Tell(new HandOver(), TestActor);
+        manager.Tell(new HandOver(), TestActor);
         ExpectNoMsg(Moment);
 
         Take();

@@ -38,7 +38,7 @@ public sealed class HintBufferTests : ActorTest
     }
 
     [Fact]
-    public void The_store_is_told_once_each_time_that_there_is_something_again()
+    public void The_store_is_notified_once_when_the_empty_buffer_gets_a_hint()
     {
         var box = new HintBuffer(capacity: 3_000, _counters, TimeProvider.System);
         box.Attach(TestActor);

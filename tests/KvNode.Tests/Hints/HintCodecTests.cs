@@ -21,7 +21,7 @@ public class HintCodecTests
 
     [Theory]
     [MemberData(nameof(Shapes))]
-    public void A_record_with_any_flipped_bit_is_no_such_record(string shape)
+    public void A_record_with_any_flipped_bit_is_detected(string shape)
     {
         var record = HintCodec.ToBytes(HintOf(shape));
         for (var bit = 0; bit < 8 * record.Length; bit++)

@@ -32,7 +32,7 @@ public sealed class HintLogTests : IDisposable
 
     /// <summary>A former release kept the address as it was typed.</summary>
     [Fact]
-    public void The_log_of_a_peer_whose_address_was_written_in_another_way_goes_on()
+    public void A_log_under_another_spelling_of_the_peers_address_is_continued()
     {
         Append(0, 5);
         _log.Dispose();
@@ -65,7 +65,7 @@ public sealed class HintLogTests : IDisposable
     }
 
     [Fact]
-    public void What_is_appended_after_all_was_delivered_and_a_restart_is_not_taken_for_delivered()
+    public void A_hint_appended_to_a_drained_log_after_a_restart_is_still_pending()
     {
         for (var round = 0; round < 3; round++)
         {
@@ -82,7 +82,7 @@ public sealed class HintLogTests : IDisposable
     }
 
     [Fact]
-    public void A_position_of_nonsense_has_hints_delivered_twice_and_none_lost()
+    public void A_damaged_position_repeats_hints_and_loses_none()
     {
         Append(0, 5);
         _log.Advance(_log.Read(2, long.MaxValue, _warnings.Add));
@@ -143,7 +143,7 @@ public sealed class HintLogTests : IDisposable
     }
 
     [Fact]
-    public void It_says_when_it_is_full_and_has_room_again_after_a_delivery()
+    public void A_full_log_has_room_again_after_a_delivery()
     {
         var size = HintCodec.SizeOf(HintSamples.Hint(100).Entry);
         for (var i = 100; _log.HasRoomFor(size); i++)

@@ -27,7 +27,7 @@ public sealed class HintQueueTests : IDisposable
     }
 
     [Fact]
-    public void It_is_so_after_a_restart_too()
+    public void Overwritten_hints_are_skipped_after_a_restart_too()
     {
         _queue.Append([HintOf("k", 1), HintOf("l", 2), HintOf("k", 3)]);
         _queue.Sync();
@@ -39,7 +39,7 @@ public sealed class HintQueueTests : IDisposable
     }
 
     [Fact]
-    public void What_could_not_be_delivered_is_kept_with_its_time()
+    public void An_undelivered_hint_keeps_its_creation_time()
     {
         _queue.Append([HintOf("k", 1), HintOf("l", 2)]);
         var page = _queue.Read(10, 1_000);
@@ -53,7 +53,7 @@ public sealed class HintQueueTests : IDisposable
     }
 
     [Fact]
-    public void What_is_older_than_the_window_is_dropped_and_counted_whether_somebody_comes_for_it_or_not()
+    public void Hints_older_than_the_window_are_dropped_and_counted_even_without_a_delivery()
     {
         _queue.Append([HintOf("k", 1)]);
         _time.Milliseconds += (long)Window.TotalMilliseconds / 2;

@@ -26,7 +26,7 @@ public sealed class ClockWatchTests : ActorTest
     }
 
     [Fact]
-    public void A_clock_that_both_others_contradict_is_told_once_and_so_is_its_end()
+    public void An_outvoted_clock_and_its_recovery_are_each_logged_once()
     {
         EventFilter.Error(contains: "66 s ahead of those of b:1 and c:1").ExpectOne(() =>
         {
@@ -45,7 +45,7 @@ public sealed class ClockWatchTests : ActorTest
     }
 
     [Fact]
-    public void A_clock_that_was_not_read_for_long_has_no_voice()
+    public void A_clock_that_was_not_read_for_long_has_no_vote()
     {
         Answer("b:1", ahead: 66_000);
         _time.Milliseconds += 2 * (long)SilentAfter.TotalMilliseconds;
@@ -56,7 +56,7 @@ public sealed class ClockWatchTests : ActorTest
     }
 
     [Fact]
-    public void When_nobody_can_tell_who_is_right_the_difference_is_logged_once_and_nobody_stops()
+    public void Without_a_majority_a_clock_difference_is_logged_once_and_writes_continue()
     {
         EventFilter.Warning(contains: "of this node and of b:1 are 66 s apart").ExpectOne(() =>
         {

@@ -20,7 +20,7 @@ public sealed class PeerConnectionsTests
     }
 
     [Fact]
-    public void A_peer_that_answers_nothing_over_one_connection_needs_a_new_one_each_time_that_patience_ends()
+    public void A_silent_peer_is_redialled_after_each_timeout()
     {
         Assert.Equal([7, 14], StaleAt(seconds: 20));
     }
@@ -30,7 +30,7 @@ public sealed class PeerConnectionsTests
         Assert.Empty(StaleAt(seconds: 20, _ => _peer.RecordProbe()));
 
     [Fact]
-    public void While_remoting_makes_connections_by_itself_nothing_is_to_be_done() =>
+    public void A_peer_is_not_redialled_while_remoting_reconnects() =>
         Assert.Empty(StaleAt(seconds: 20, second =>
         {
             if (second % 5 == 0)
@@ -38,14 +38,14 @@ public sealed class PeerConnectionsTests
         }));
 
     [Fact]
-    public void A_node_that_was_stopped_gives_its_peers_their_time_again()
+    public void A_pause_of_this_node_restarts_the_wait_for_its_peers()
     {
         Assert.Empty(StaleAt(seconds: 5));
         _time.Milliseconds += 60_000;
         Assert.Equal([7], StaleAt(seconds: 10));
     }
 
-    /// <summary>Looks once a second.</summary>
+    /// <summary>Polls once a second.</summary>
     private List<int> StaleAt(int seconds, Action<int>? happen = null)
     {
         var stale = new List<int>();

@@ -188,7 +188,7 @@ public sealed class PeerMonitorTests : ActorTest
     }
 
     [Fact]
-    public void Who_is_not_in_the_ring_changes_nothing()
+    public void A_node_outside_the_ring_changes_nothing()
     {
         var monitor = Start();
 

@@ -14,7 +14,7 @@ public sealed class PeerTests : ActorTest
         new RingMember("b:1", 1), Stage.Health with { MaxInFlight = 10 }, _time, _ => TestActor);
 
     [Fact]
-    public void Who_waits_for_a_lost_peer_is_told_and_who_has_ended_is_not()
+    public void Only_askers_with_pending_requests_are_told_of_a_lost_peer()
     {
         var (waiting, answered, givenUp) = (CreateTestProbe(), CreateTestProbe(), CreateTestProbe());
         Begin(waiting.Ref);
@@ -30,7 +30,7 @@ public sealed class PeerTests : ActorTest
     }
 
     [Fact]
-    public void Each_question_counts_as_slow_once()
+    public void Each_request_counts_as_slow_once()
     {
         for (var i = 0; i < 2; i++)
             Begin(TestActor);
@@ -65,7 +65,7 @@ public sealed class PeerTests : ActorTest
     }
 
     [Fact]
-    public void Young_questions_are_not_slow()
+    public void Young_requests_are_not_slow()
     {
         for (var i = 0; i < 9; i++)
             Begin(TestActor);
@@ -77,14 +77,14 @@ public sealed class PeerTests : ActorTest
     }
 
     [Fact]
-    public void Questions_end_in_any_order()
+    public void Requests_end_in_any_order()
     {
-        var questions = Enumerable.Range(0, 10).Select(_ => Begin(TestActor)).ToList();
+        var requests = Enumerable.Range(0, 10).Select(_ => Begin(TestActor)).ToList();
         Assert.False(_peer.TryBegin(new PendingRequest(TestActor), out _));
 
         foreach (var i in new[] { 5, 0, 9, 4, 1, 8, 2, 3, 7, 6 })
-            _peer.GivenUp(questions[i]);
-        _peer.GivenUp(questions[3]);
+            _peer.GivenUp(requests[i]);
+        _peer.GivenUp(requests[3]);
 
         for (var i = 0; i < 10; i++)
             Begin(TestActor);
@@ -94,11 +94,11 @@ public sealed class PeerTests : ActorTest
     [Fact]
     public void An_answer_breaks_the_silence()
     {
-        var question = Begin(TestActor);
+        var request = Begin(TestActor);
         _time.Milliseconds += 700;
         Assert.Equal(TimeSpan.FromMilliseconds(700), _peer.Silence);
 
-        _peer.Answered(question, wasRead: false);
+        _peer.Answered(request, wasRead: false);
 
         Assert.Equal(TimeSpan.Zero, _peer.Silence);
     }
@@ -108,9 +108,9 @@ public sealed class PeerTests : ActorTest
     {
         for (var i = 0; i < 32; i++)
         {
-            var question = Begin(TestActor, isOfRead: true);
+            var request = Begin(TestActor, isOfRead: true);
             _time.Milliseconds += 10;
-            _peer.Answered(question, wasRead: true);
+            _peer.Answered(request, wasRead: true);
         }
 
         Assert.InRange(_peer.ReadMedian.TotalMilliseconds, 10, 12.5);
@@ -136,7 +136,7 @@ public sealed class PeerTests : ActorTest
     }
 
     [Fact]
-    public void What_does_not_say_what_is_held_says_nothing_of_the_latency_of_reads()
+    public void Only_answers_to_reads_count_for_the_read_latency()
     {
         _peer.Answered(Begin(TestActor), wasRead: false);
         _peer.Answered(Begin(TestActor, isOfRead: true), wasRead: false);
@@ -164,8 +164,8 @@ public sealed class PeerTests : ActorTest
 
     private PendingRequest Begin(Akka.Actor.IActorRef asker, bool isOfRead = false)
     {
-        var question = new PendingRequest(asker, isOfRead);
-        Assert.True(_peer.TryBegin(question, out var refusal), refusal);
-        return question;
+        var request = new PendingRequest(asker, isOfRead);
+        Assert.True(_peer.TryBegin(request, out var refusal), refusal);
+        return request;
     }
 }

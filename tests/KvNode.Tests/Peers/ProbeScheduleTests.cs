@@ -13,7 +13,7 @@ public sealed class ProbeScheduleTests
     private readonly ProbeSchedule _schedule = new(new PeerSettings(Ms(100), Ms(1000), Ms(1000)));
 
     [Fact]
-    public void An_idle_peer_is_probed_at_every_fourth_look() =>
+    public void An_idle_peer_is_probed_at_every_fourth_poll() =>
         Assert.Equal([0, 400, 800, 1200], ProbesUntil(1500, heardAt: (_, probed) => probed));
 
     [Fact]
@@ -21,20 +21,20 @@ public sealed class ProbeScheduleTests
         Assert.Equal([0, 500, 1000, 1500], ProbesUntil(1500, heardAt: (now, _) => now));
 
     [Fact]
-    public void An_unanswered_probe_is_repeated_at_every_look() =>
+    public void An_unanswered_probe_is_repeated_at_every_poll() =>
         Assert.Equal([0, 400, 500, 600, 700], ProbesUntil(700, heardAt: (_, _) => 0));
 
     [Theory]
     [InlineData(HealthState.Open)]
     [InlineData(HealthState.HalfOpen)]
-    public void A_peer_that_is_not_healthy_is_probed_at_every_look(HealthState state)
+    public void A_peer_that_is_not_healthy_is_probed_at_every_poll(HealthState state)
     {
         _schedule.Sent(Ms(0), Ms(0), Progress);
         Assert.True(_schedule.IsDue(Ms(100), Ms(0), state, Progress));
     }
 
     [Fact]
-    public void A_commit_is_reported_at_the_next_look()
+    public void A_commit_is_reported_at_the_next_poll()
     {
         _schedule.Sent(Ms(0), Ms(0), Progress);
         Assert.False(_schedule.IsDue(Ms(100), Ms(0), HealthState.Closed, Progress));

@@ -14,10 +14,10 @@ public sealed class RingGuardTests : ActorTest
     [Theory]
     [InlineData(0, false)]
     [InlineData(5, true)]
-    public void Only_who_names_another_ring_is_turned_away_and_the_keeper_hears_of_it(ulong ring, bool isTurnedAway)
+    public void Only_a_request_for_another_ring_is_refused_and_reported_to_the_gossiper(ulong ring, bool isTurnedAway)
     {
-        var (asker, keeper) = (CreateTestProbe(), CreateTestProbe());
-        var guard = Guard(keeper.Ref, _ => false);
+        var (asker, gossiper) = (CreateTestProbe(), CreateTestProbe());
+        var guard = Guard(gossiper.Ref, _ => false);
 
         guard.Tell(Read with { Ring = ring }, asker.Ref);
         guard.Tell(Read with { Ring = Stage.First.Version }, asker.Ref);
@@ -28,7 +28,7 @@ public sealed class RingGuardTests : ActorTest
         if (isTurnedAway)
         {
             Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), asker.ExpectMsg<OtherRing>());
-            Assert.Equal(asker.Ref.Path.Address, keeper.ExpectMsg<MetOtherRing>().Address);
+            Assert.Equal(asker.Ref.Path.Address, gossiper.ExpectMsg<MetOtherRing>().Address);
         }
 
         asker.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
@@ -49,11 +49,11 @@ public sealed class RingGuardTests : ActorTest
     }
 
     [Fact]
-    public void As_long_as_the_node_stands_apart_it_serves_itself_and_asks_others_to_come_again()
+    public void An_isolated_node_serves_itself_and_tells_peers_to_retry()
     {
-        var (keeper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
+        var (gossiper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
         var isApart = true;
-        var guard = Guard(keeper.Ref, _ => isApart);
+        var guard = Guard(gossiper.Ref, _ => isApart);
         var read = Read with { Ring = Stage.First.Version };
 
         guard.Tell(read, other);
@@ -65,11 +65,11 @@ public sealed class RingGuardTests : ActorTest
         isApart = false;
         guard.Tell(read, other);
         ExpectMsgFrom(other, read);
-        keeper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
+        gossiper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
     }
 
-    private RingGuard Guard(IActorRef keeper, Func<Address, bool> mustWait) =>
-        new(new Stage(this).Peers, keeper, mustWait, _ => TestActor) { Refusal = (_, _) => null };
+    private RingGuard Guard(IActorRef gossiper, Func<Address, bool> mustWait) =>
+        new(new Stage(this).Peers, gossiper, mustWait, _ => TestActor) { Refusal = (_, _) => null };
 
     /// <summary>On another node.</summary>
     private sealed class FarAsker(TestProbe probe) : MinimalActorRef

@@ -15,7 +15,7 @@ public sealed class FormerReleaseTests
     }
 
     [Fact]
-    public async Task A_node_that_is_down_is_none()
+    public async Task A_node_that_is_down_is_not_of_the_former_release()
     {
         string address;
         using (var node = new FormerNode())
@@ -25,17 +25,17 @@ public sealed class FormerReleaseTests
     }
 
     [Fact]
-    public async Task A_node_that_says_nothing_is_none() => Assert.False(await AskOneThat(_ => { }));
+    public async Task A_silent_node_is_not_of_the_former_release() => Assert.False(await AskOneThat(_ => { }));
 
     [Fact]
-    public async Task A_node_that_closes_the_connection_is_none() =>
+    public async Task A_node_that_closes_the_connection_is_not_of_the_former_release() =>
         Assert.False(await AskOneThat(client => client.Dispose()));
 
     [Theory]
     [InlineData("a TLS alert", new byte[] { 0x15, 3, 3, 0, 2, 2, 10 })]
     [InlineData("a frame of another kind", new byte[] { 4, 0, 0, 0, 2, 6, 0, 0 })]
     [InlineData("a refusal of a length that cannot be", new byte[] { 0, 0, 0, 0x7f, 3, 6, 0 })]
-    public async Task A_node_that_answers_something_else_is_none(string what, byte[] answer) =>
+    public async Task A_node_with_another_answer_is_not_of_the_former_release(string what, byte[] answer) =>
         Assert.False(await AskOneThat(client => client.GetStream().Write(answer)), what);
 
     private static async Task<bool> AskOneThat(Action<TcpClient> answers)

@@ -28,8 +28,8 @@ public sealed class ReaderThreadTests
     }
 
     [Theory]
-    [InlineData(ReaderThread.MostWaiting, true)]
-    [InlineData(ReaderThread.MostWaiting + 1, false)]
+    [InlineData(ReaderThread.MaxWaiting, true)]
+    [InlineData(ReaderThread.MaxWaiting + 1, false)]
     public async Task Work_stays_together_on_the_reader_or_in_the_pool(int items, bool isOnReader)
     {
         List<Task<bool>> places = [];
@@ -46,7 +46,7 @@ public sealed class ReaderThreadTests
 
         await OnReader(() =>
         {
-            QueueProbes(ReaderThread.MostWaiting + 1);
+            QueueProbes(ReaderThread.MaxWaiting + 1);
             for (var turn = 0; turn <= ReaderThread.Rest; turn++)
             {
                 places.AddRange(QueueProbes(1));
@@ -66,7 +66,7 @@ public sealed class ReaderThreadTests
         await OnReader(Step);
 
         await moved.Task.WaitAsync(Limit);
-        Assert.Equal(1 + ReaderThread.MostInTurn, onReader);
+        Assert.Equal(1 + ReaderThread.MaxInTurn, onReader);
 
         void Step()
         {

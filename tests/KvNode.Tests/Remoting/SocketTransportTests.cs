@@ -103,7 +103,7 @@ public sealed class SocketTransportTests : ActorTest
     [Theory]
     [InlineData("GET / HTTP/1.1\r\n\r\n")]
     [InlineData("\0\0\u0002\0 a first frame of 128 KiB is no handshake")]
-    public async Task Who_sends_something_else_is_cut_off_and_others_are_served(string sent)
+    public async Task A_caller_with_another_protocol_is_cut_off_and_others_are_served(string sent)
     {
         var (address, incoming) = await _far.Listen();
         var connections = new Events<InboundAssociation>();
@@ -120,7 +120,7 @@ public sealed class SocketTransportTests : ActorTest
     }
 
     [Fact]
-    public async Task The_question_for_the_former_release_does_not_reach_remoting()
+    public async Task The_request_for_the_former_release_does_not_reach_remoting()
     {
         var (address, incoming) = await _far.Listen();
         var connections = new Events<InboundAssociation>();

@@ -9,7 +9,7 @@ public sealed class ExtraAsksTests
     private readonly ManualTime _time = new();
 
     [Fact]
-    public void What_is_saved_is_there_at_once_and_then_a_tenth_of_what_is_needed()
+    public void The_budget_starts_full_and_earns_a_tenth_of_the_required_asks()
     {
         var extra = Of(budget: 0.1);
         Assert.Equal(ExtraAsks.Most, Hedges(extra, tries: 1_000));
@@ -75,7 +75,7 @@ public sealed class ExtraAsksTests
     }
 
     [Fact]
-    public void A_share_of_the_reads_compares_and_it_is_not_always_the_same_place_in_a_rhythm()
+    public void The_reads_sampled_for_comparison_follow_no_fixed_period()
     {
         var extra = Of(budget: 1, compareShare: 0.1);
         var places = new int[10];

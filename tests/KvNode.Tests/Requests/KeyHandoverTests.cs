@@ -55,7 +55,7 @@ public sealed class KeyHandoverTests : ActorTest
     }
 
     [Fact]
-    public void A_request_that_ends_during_the_handover_leaves_no_question_open()
+    public void A_request_that_ends_during_the_handover_leaves_no_request_open()
     {
         var coordinator = _stage.Get(new Quorum(2, 3));
         _stage.ProbeOf("c:1").ExpectMsg<ReadReplica>();
@@ -98,8 +98,8 @@ public sealed class KeyHandoverTests : ActorTest
 
     private T Answer<T>(string node, ReplicaReply reply)
     {
-        var question = _stage.ProbeOf(node).ExpectMsg<T>();
+        var request = _stage.ProbeOf(node).ExpectMsg<T>();
         _stage.ProbeOf(node).Reply(reply);
-        return question;
+        return request;
     }
 }

@@ -43,7 +43,7 @@ public sealed class OtherRingTests : ActorTest
         Assert.Equal(first.Entry.Version, _stage.Client.ExpectMsg<Written>().Version);
     }
 
-    /// <summary>A question that was open twice made its peer's list of them a circle.</summary>
+    /// <summary>A request that was open twice made its peer's list of them a circle.</summary>
     [Fact]
     public void An_answer_of_another_ring_that_arrives_twice_has_the_replica_asked_again_once()
     {

@@ -194,7 +194,7 @@ public sealed class ReadCoordinatorTests : ActorTest
     }
 
     [Fact]
-    public void What_replicas_are_asked_has_the_deadline_of_the_request()
+    public void Replica_requests_carry_the_deadline_of_the_read()
     {
         var start = Sys.Scheduler.MonotonicClock;
         _stage.Get(TwoOfThree, timeout: TimeSpan.FromSeconds(11));

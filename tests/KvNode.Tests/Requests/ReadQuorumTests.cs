@@ -103,7 +103,7 @@ public sealed class ReadQuorumTests
         Assert.False(reply.OutcomeUnknown);
     }
 
-    /// <summary>Replicas only ever move to newer versions; questions are answered in any order, some fail.</summary>
+    /// <summary>Replicas only ever move to newer versions; requests are answered in any order, some fail.</summary>
     [Fact]
     public void What_a_majority_read_returns_is_held_by_enough_replicas_and_nothing_newer_was_answered()
     {
@@ -159,7 +159,7 @@ public sealed class ReadQuorumTests
 
         public List<string> Actions { get; } = [];
 
-        /// <summary>Open questions: the replica, and the version being written back to it or null for a read.</summary>
+        /// <summary>Open requests: the replica, and the version being written back to it or null for a read.</summary>
         public List<(int Replica, int? Written)> Outstanding { get; } = [];
 
         public int? Returned { get; private set; }
@@ -178,7 +178,7 @@ public sealed class ReadQuorumTests
             else
             {
                 var replica = happening[0] - '0';
-                Outstanding.RemoveAll(question => question.Replica == replica);
+                Outstanding.RemoveAll(request => request.Replica == replica);
                 _quorum = _quorum.Add(replica, Answer(happening[2..]));
             }
 

@@ -105,8 +105,8 @@ public sealed class VersionProbeTests : ActorTest
 
     private T Answer<T>(string address, ReplicaReply reply)
     {
-        var question = _stage.ProbeOf(address).ExpectMsg<T>();
+        var request = _stage.ProbeOf(address).ExpectMsg<T>();
         _stage.ProbeOf(address).Reply(reply);
-        return question;
+        return request;
     }
 }

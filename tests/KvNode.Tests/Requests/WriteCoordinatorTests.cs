@@ -95,7 +95,7 @@ public sealed class WriteCoordinatorTests : ActorTest
     }
 
     [Fact]
-    public void When_that_one_has_shown_it_the_outcome_is_unknown()
+    public void The_outcome_is_unknown_if_the_replacing_replica_has_shown_the_old_version()
     {
         var coordinator = _stage.Put(TwoOfThree, "mine");
         var first = Journal(0);

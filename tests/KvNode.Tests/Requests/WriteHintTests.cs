@@ -36,7 +36,7 @@ public sealed class WriteHintTests : ActorTest
     }
 
     [Fact]
-    public void One_that_has_not_answered_by_the_deadline_gets_a_hint()
+    public void A_replica_that_has_not_answered_by_the_deadline_gets_a_hint()
     {
         var coordinator = _stage.Put(TwoOfThree, timeout: TimeSpan.FromSeconds(2));
         Journal(0);
@@ -47,7 +47,7 @@ public sealed class WriteHintTests : ActorTest
     }
 
     [Fact]
-    public void So_does_one_that_is_waited_for_when_the_node_stops()
+    public void A_replica_that_has_not_answered_at_shutdown_gets_a_hint()
     {
         var coordinator = _stage.Put(TwoOfThree);
         Journal(0);
@@ -61,7 +61,7 @@ public sealed class WriteHintTests : ActorTest
     }
 
     [Fact]
-    public void A_coordinator_that_stops_leaves_no_question_open_at_any_peer()
+    public void A_coordinator_that_stops_leaves_no_request_open_at_any_peer()
     {
         var coordinator = _stage.Put(TwoOfThree);
         Array.ForEach(_stage.Replicas, replica => replica.ExpectMsg<WriteReplica>());

@@ -128,7 +128,7 @@ public sealed class WriteQuorumTests
     [InlineData("FSN", "0 2")]
     [InlineData("NNN", "")]
     [InlineData("NSN", "")]
-    public void Who_failed_must_get_the_entry_in_another_way(string answers, string expected) =>
+    public void A_failed_replica_needs_a_hint(string answers, string expected) =>
         Assert.Equal(expected, string.Join(' ', Count(new Quorum(2, 3), answers).FinalAction()));
 
     [Fact]
@@ -173,7 +173,7 @@ public sealed class WriteQuorumTests
     }
 
     [Fact]
-    public void At_the_deadline_who_has_not_answered_has_failed()
+    public void At_the_deadline_silent_replicas_count_as_failed()
     {
         var quorum = Count(new Quorum(2, 3), "J--").GiveUp("no answer within 2 s");
 
@@ -197,7 +197,7 @@ public sealed class WriteQuorumTests
     }
 
     [Fact]
-    public void Adding_leaves_the_value_before_as_it_was()
+    public void Adding_an_answer_leaves_the_original_quorum_unchanged()
     {
         var before = new WriteQuorum(new Quorum(1, 1));
 

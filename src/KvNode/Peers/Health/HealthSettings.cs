@@ -1,7 +1,7 @@
 namespace KvNode.Coordination;
 
-/// <param name="MaxInFlight">Questions that may be open at one peer; more fail at once.</param>
-/// <param name="TimeoutsToOpen">The breaker opens after this many slow questions with no answer in between.</param>
+/// <param name="MaxInFlight">Requests that may be open at one peer; more fail at once.</param>
+/// <param name="TimeoutsToOpen">The breaker opens after this many slow requests with no answer in between.</param>
 /// <param name="SuspectAfter">A peer that keeps a read waiting longer than this, and longer than usual, is asked after
 /// the others.</param>
 /// <param name="ForgetAfter">The peer's latency is forgotten when it answers no read for this long.</param>

@@ -11,7 +11,7 @@ public sealed class LatencyEstimate
     private const int Memory = 512;
 
     /// <summary>Fewer samples are not halved: too little would be left to tell a percentile.</summary>
-    private const int Least = 16;
+    private const int MinSamples = 16;
 
     private const int StepsPerOctave = 4;
     private const int Buckets = 25 * StepsPerOctave;
@@ -48,7 +48,7 @@ public sealed class LatencyEstimate
     /// <summary>Halves the weight of the samples so far.</summary>
     public void Fade()
     {
-        if (_total > Least)
+        if (_total > MinSamples)
             Halve();
     }
 

@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace KvNode.Peers.Health;
 
 /// <summary>
-/// An unanswered question, linked into its peer's <see cref="OpenQuestions"/>. Only that peer changes it.
+/// An unanswered request, linked into its peer's <see cref="PendingRequests"/>. Only that peer changes it.
 /// </summary>
 /// <param name="asker">Who is told when the peer is lost.</param>
 /// <param name="isOfRead">Whether a client's read waits for it, as for a replica read or a write-back.</param>

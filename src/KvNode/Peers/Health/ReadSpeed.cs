@@ -4,7 +4,7 @@ namespace KvNode.Peers.Health;
 
 /// <summary>
 /// How fast a peer answers reads. Running percentiles reveal a stalled peer only after many answers, or never, so the
-/// age of the oldest question that a read waits for counts too. That includes write-backs: a peer with a slow disk
+/// age of the oldest request that a read waits for counts too. That includes write-backs: a peer with a slow disk
 /// reads as fast as ever, but lacks the latest writes. Changed under the peer's lock, read from all threads.
 /// </summary>
 /// <param name="latencies">The latencies of the answers so far.</param>
@@ -31,7 +31,7 @@ internal sealed class ReadSpeed(LatencyEstimate latencies, HealthSettings settin
     public TimeSpan Percentile95 => TimeSpan.FromTicks(Volatile.Read(ref _percentile95));
 
     /// <summary>
-    /// The expected latency of a new read: the median or, when the peer seems stuck, the age of the oldest question
+    /// The expected latency of a new read: the median or, when the peer seems stuck, the age of the oldest request
     /// that a read waits for.
     /// </summary>
     public TimeSpan Expected
@@ -46,7 +46,7 @@ internal sealed class ReadSpeed(LatencyEstimate latencies, HealthSettings settin
         }
     }
 
-    /// <param name="oldest">The oldest question that a read waits for; null = there is none.</param>
+    /// <param name="oldest">The oldest request that a read waits for; null = there is none.</param>
     public void Wait(PendingRequest? oldest) => Volatile.Write(ref _oldest, oldest?.StartedAt ?? None);
 
     public void Add(TimeSpan latency)

@@ -3,7 +3,7 @@ using KvNode.Coordination;
 namespace KvNode.Peers.Health;
 
 /// <summary>
-/// What a node knows of one peer: a circuit breaker, a bound on the questions in flight, and how fast reads are
+/// What a node knows of one peer: a circuit breaker, a bound on the requests in flight, and how fast reads are
 /// answered. Not safe to use from several threads at once. Has no clock: the shell says what happened.
 /// </summary>
 public sealed class ReplicaHealth(HealthSettings settings)
@@ -12,14 +12,14 @@ public sealed class ReplicaHealth(HealthSettings settings)
     private int _timeouts;
     private bool _wasSlow;
 
-    /// <summary>Half-open only: whether one question may go out until the next probe is answered.</summary>
+    /// <summary>Half-open only: whether one request may go out until the next probe is answered.</summary>
     private bool _mayTry;
 
     public HealthState State { get; private set; }
 
     public int InFlight { get; private set; }
 
-    /// <summary>The total size of the values in the open questions.</summary>
+    /// <summary>The total size of the values in the open requests.</summary>
     public long BytesInFlight { get; private set; }
 
     /// <summary>Why the breaker is not closed; null when it is.</summary>
@@ -28,7 +28,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
     public LatencyEstimate Reads => _reads;
 
     /// <summary>
-    /// Admits a question, which the caller must finish with <see cref="End"/>. On false, <paramref name="refusal"/>
+    /// Admits a request, which the caller must finish with <see cref="End"/>. On false, <paramref name="refusal"/>
     /// says why the peer must not be asked.
     /// </summary>
     /// <param name="bytes">The size of the value sent to the peer.</param>
@@ -52,14 +52,14 @@ public sealed class ReplicaHealth(HealthSettings settings)
         return refusal is null;
     }
 
-    /// <summary>A question was answered, or given up.</summary>
+    /// <summary>A request was answered, or given up.</summary>
     public void End(int bytes = 0)
     {
         InFlight--;
         BytesInFlight -= bytes;
     }
 
-    /// <summary>The peer has answered a question, whatever it said.</summary>
+    /// <summary>The peer has answered a request, whatever it said.</summary>
     public void Answered()
     {
         _timeouts = 0;
@@ -67,7 +67,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
             Close();
     }
 
-    /// <summary>A question has been open for so long that the peer counts as slow.</summary>
+    /// <summary>A request has been open for so long that the peer counts as slow.</summary>
     public void TimedOut(string reason)
     {
         _timeouts++;
@@ -80,8 +80,8 @@ public sealed class ReplicaHealth(HealthSettings settings)
     public void Lost(string reason) => Open(reason, wasSlow: false);
 
     /// <summary>
-    /// A sign of life: an answered probe. A peer that was gone is back; one that answered probes but not questions must
-    /// answer one question first.
+    /// A sign of life: an answered probe. A peer that was gone is back; one that answered probes but not requests must
+    /// answer a request first.
     /// </summary>
     public void Probed()
     {

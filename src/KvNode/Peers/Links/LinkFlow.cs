@@ -4,8 +4,8 @@ namespace KvNode.Peers.Links;
 /// Flow control for a <see cref="PeerLink"/>. Each parcel carries the total bytes that its sender has sent and
 /// received, so the next parcel makes up for a lost one.
 /// </summary>
-/// <param name="most">Above this many unacknowledged bytes, answers with values are refused.</param>
-internal sealed class LinkFlow(long most)
+/// <param name="limit">Above this many unacknowledged bytes, answers with values are refused.</param>
+internal sealed class LinkFlow(long limit)
 {
     private ulong _sent;
     private ulong _takenThere;
@@ -18,12 +18,12 @@ internal sealed class LinkFlow(long most)
     public long Unacknowledged => (long)(_sent - _takenThere);
 
     /// <summary>Why no value may be sent now; null when one may.</summary>
-    public string? Refusal => _sent - _takenThere <= (ulong)most
+    public string? Refusal => _sent - _takenThere <= (ulong)limit
         ? null
-        : $"too many replies in flight ({_sent - _takenThere} bytes, limit {most})";
+        : $"too many replies in flight ({_sent - _takenThere} bytes, limit {limit})";
 
     /// <summary>The peer may be waiting for an acknowledgement.</summary>
-    public bool IsDue => Taken - _told > (ulong)most / 4;
+    public bool IsDue => Taken - _told > (ulong)limit / 4;
 
     /// <returns>The total bytes sent, this parcel included.</returns>
     public ulong Send(int size)

@@ -21,8 +21,8 @@ internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, 
     }
 }
 
-/// <summary>A replica's answer, on its way back over the link by which the question has come.</summary>
-/// <param name="Number">The number of the question.</param>
+/// <summary>A replica's answer, on its way back over the link by which the request has come.</summary>
+/// <param name="Number">The number of the request.</param>
 /// <param name="AskedBy">The run id of the peer that asked.</param>
 /// <param name="Reply">The answer.</param>
 /// <param name="Memory">Pays for a large value while it waits for the link.</param>

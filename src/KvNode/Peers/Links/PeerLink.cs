@@ -11,13 +11,13 @@ using KvNode.Remoting;
 namespace KvNode.Peers.Links;
 
 /// <summary>
-/// Carries all replica questions and answers between this node and one peer. It batches the messages in its mailbox
-/// into one <see cref="Parcel"/>, but never waits for more, so a single question goes out at once.
+/// Carries all replica requests and answers between this node and one peer. It batches the messages in its mailbox
+/// into one <see cref="Parcel"/>, but never waits for more, so a single request goes out at once.
 /// </summary>
 /// <param name="peer">The other node, as <c>host:port</c>.</param>
 /// <param name="maxOnTheWay">The most bytes of values that may be in flight to the peer as answers.</param>
 /// <param name="maxFrame">The largest message that the peer is known to take now, in bytes.</param>
-/// <param name="replicas">Receives the peer's questions.</param>
+/// <param name="replicas">Receives the peer's requests.</param>
 internal sealed class PeerLink(
     IRemoting remoting, string peer, long maxOnTheWay, Func<int> maxFrame, IActorRef replicas, MemoryBudget memory)
     : UntypedActor
@@ -30,7 +30,7 @@ internal sealed class PeerLink(
     /// <summary>Bytes of a remote message reserved for the envelope around the parcel.</summary>
     internal const int Overhead = 4 * 1024;
 
-    private static readonly TimeSpan LookInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly IScheduler _clock = Context.System.Scheduler;
@@ -45,7 +45,7 @@ internal sealed class PeerLink(
     /// <summary>The peer's run id, from its last parcel; 0 before the first one.</summary>
     private uint _otherRun;
 
-    private TimeSpan _lookedAt;
+    private TimeSpan _polledAt;
     private bool _isDue;
     private ICancelable? _expiry;
 
@@ -60,8 +60,8 @@ internal sealed class PeerLink(
     {
         switch (message)
         {
-            case ReplicaRequest question:
-                Ask(question, Sender);
+            case ReplicaRequest request:
+                Ask(request, Sender);
                 break;
             case LinkAnswer answer:
                 _received.Release(answer.AskedBy, answer.Number);
@@ -87,7 +87,7 @@ internal sealed class PeerLink(
         }
     }
 
-    /// <summary>Fails the open questions. Also runs before a restart, which would forget their askers.</summary>
+    /// <summary>Fails the open requests. Also runs before a restart, which would forget their askers.</summary>
     protected override void PostStop()
     {
         _expiry?.Cancel();
@@ -96,23 +96,23 @@ internal sealed class PeerLink(
             ask.Asker.Tell(new ReplicaFailed("the link to this peer stopped"), ActorRefs.NoSender);
     }
 
-    private void Ask(ReplicaRequest question, IActorRef asker)
+    private void Ask(ReplicaRequest request, IActorRef asker)
     {
-        // The question expired in the mailbox, and its asker has timed out too.
-        if (question.Deadline <= _clock.MonotonicClock)
+        // The request expired in the mailbox, and its asker has timed out too.
+        if (request.Deadline <= _clock.MonotonicClock)
             return;
-        if (IsBackedUp(question, memory.Limit / 2))
+        if (IsBackedUp(request, memory.Limit / 2))
         {
             asker.Tell(LinkMemory.Refused, ActorRefs.NoSender);
             // The parcels may have been lost. Only the answer to a later one can tell.
-            Pack(++_last, new ReadReplica(question.Key) { IsOfVersion = true, Deadline = question.Deadline });
+            Pack(++_last, new ReadReplica(request.Key) { IsOfVersion = true, Deadline = request.Deadline });
             return;
         }
 
-        if (Pack(++_last, question) is { } refusal)
+        if (Pack(++_last, request) is { } refusal)
             asker.Tell(new ReplicaFailed(refusal), ActorRefs.NoSender);
         else
-            _open[_last] = new OpenAsk(asker, question.Deadline);
+            _open[_last] = new OpenAsk(asker, request.Deadline);
     }
 
     private void Answer(uint number, object reply)
@@ -196,7 +196,7 @@ internal sealed class PeerLink(
         }
     }
 
-    /// <summary>A damaged message fails only its own question, not the rest of the parcel.</summary>
+    /// <summary>A damaged message fails only its own request, not the rest of the parcel.</summary>
     private static object MessageOf(ParcelReader reader)
     {
         try
@@ -209,36 +209,36 @@ internal sealed class PeerLink(
         }
     }
 
-    private void Deliver(uint number, bool isQuestion, object message, bool isOwn)
+    private void Deliver(uint number, bool isRequest, object message, bool isOwn)
     {
-        if (message is ReplicaRequest question)
-            Serve(number, question);
-        else if (isQuestion)
+        if (message is ReplicaRequest request)
+            Serve(number, request);
+        else if (isRequest)
             Answer(number, message);
         else if (isOwn && _open.Remove(number, out var ask))
             ask.Asker.Tell(message, ActorRefs.NoSender);
     }
 
-    private void Serve(uint number, ReplicaRequest question)
+    private void Serve(uint number, ReplicaRequest request)
     {
-        if (LinkMemory.ChargeOf(question) > 0)
+        if (LinkMemory.ChargeOf(request) > 0)
             _expiry ??= ScheduleExpiry();
-        if (_received.TryHold(_otherRun, number, question))
-            replicas.Tell(question, new LinkedAsker(Self, _other, number, _otherRun, memory));
+        if (_received.TryHold(_otherRun, number, request))
+            replicas.Tell(request, new LinkedAsker(Self, _other, number, _otherRun, memory));
         else
             Answer(number, LinkMemory.Refused);
     }
 
     private ICancelable ScheduleExpiry() =>
-        _clock.ScheduleTellOnceCancelable(LookInterval, Self, new ExpiryDue(), Self);
+        _clock.ScheduleTellOnceCancelable(PollInterval, Self, new ExpiryDue(), Self);
 
-    /// <summary>Forgets expired questions, which replicas drop without an answer.</summary>
+    /// <summary>Forgets expired requests, which replicas drop without an answer.</summary>
     private void ForgetLate()
     {
         var now = _clock.MonotonicClock;
-        if (now - _lookedAt < LookInterval)
+        if (now - _polledAt < PollInterval)
             return;
-        _lookedAt = now;
+        _polledAt = now;
         foreach (var (number, ask) in _open)
         {
             if (ask.Until < now)

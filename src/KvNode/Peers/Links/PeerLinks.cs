@@ -18,15 +18,15 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay, Func<int> ma
 
     private IActorRef Own => _replicas ?? throw new InvalidOperationException("this node's replicas are not started");
 
-    /// <summary>Starts answering other nodes. Call it before asking any question.</summary>
-    /// <param name="replicas">Takes the questions to this node.</param>
+    /// <summary>Starts answering other nodes. Call it before sending any request.</summary>
+    /// <param name="replicas">Takes the requests to this node.</param>
     public void Serve(IActorRef replicas)
     {
         _replicas = replicas;
         node.System.ActorOf(Props.Create(() => new ParcelRouter(To)).WithDispatcher(Dispatcher), ParcelRouter.Name);
     }
 
-    /// <summary>The actor that takes questions for a node's replicas.</summary>
+    /// <summary>The actor that takes requests for a node's replicas.</summary>
     public IActorRef ReplicasAt(string address) => address == node.Remoting.Address ? Own : To(address);
 
     private IActorRef To(string peer) => _links.GetOrAdd(peer, name => new Lazy<IActorRef>(() => Start(name))).Value;

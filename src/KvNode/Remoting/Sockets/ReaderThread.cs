@@ -2,16 +2,16 @@ namespace KvNode.Remoting.Sockets;
 
 /// <summary>
 /// A thread that reads one peer's connection, and runs the work that follows from a few messages itself: waking a pool
-/// thread costs more than answering a question. If there is more work, the pool gets all of it. The work must not
+/// thread costs more than answering a request. If there is more work, the pool gets all of it. The work must not
 /// block, since nothing is read meanwhile.
 /// </summary>
 internal sealed class ReaderThread
 {
     /// <summary>The most work items that wait for this thread.</summary>
-    internal const int MostWaiting = 8;
+    internal const int MaxWaiting = 8;
 
     /// <summary>The most work items between two reads. An actor that always has mail would never end.</summary>
-    internal const int MostInTurn = 64;
+    internal const int MaxInTurn = 64;
 
     /// <summary>After too much work, so many turns leave all to the pool, where a busy node's answers gather.</summary>
     internal const int Rest = 16;
@@ -19,7 +19,7 @@ internal sealed class ReaderThread
     [ThreadStatic]
     private static ReaderThread? _current;
 
-    private readonly Queue<IThreadPoolWorkItem> _waiting = new(MostWaiting);
+    private readonly Queue<IThreadPoolWorkItem> _waiting = new(MaxWaiting);
 
     /// <summary>Each item begins without the ambient state of the former one, as on the pool.</summary>
     private ExecutionContext? _clean;
@@ -76,7 +76,7 @@ internal sealed class ReaderThread
     {
         if (_resting > 0)
             return false;
-        if (_taken < MostInTurn && _waiting.Count < MostWaiting)
+        if (_taken < MaxInTurn && _waiting.Count < MaxWaiting)
         {
             _taken++;
             _waiting.Enqueue(work);

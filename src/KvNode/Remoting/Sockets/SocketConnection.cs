@@ -13,7 +13,7 @@ namespace KvNode.Remoting.Sockets;
 internal sealed class SocketConnection : AssociationHandle
 {
     /// <summary>Above this many unsent bytes, remoting buffers its writes and retries later.</summary>
-    private const int MostUnsent = 4 << 20;
+    private const int MaxUnsent = 4 << 20;
 
     private const int SegmentSize = 32 * 1024;
 
@@ -26,7 +26,7 @@ internal sealed class SocketConnection : AssociationHandle
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Pipe _unsent = new(new PipeOptions(
-        pauseWriterThreshold: MostUnsent, resumeWriterThreshold: MostUnsent / 2, minimumSegmentSize: SegmentSize,
+        pauseWriterThreshold: MaxUnsent, resumeWriterThreshold: MaxUnsent / 2, minimumSegmentSize: SegmentSize,
         readerScheduler: ReaderScheduler.Instance, useSynchronizationContext: false));
 
     private readonly Lock _writing = new();

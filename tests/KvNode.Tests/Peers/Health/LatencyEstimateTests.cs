@@ -61,7 +61,7 @@ public sealed class LatencyEstimateTests
         Assert.Equal(TimeSpan.FromMicroseconds(5), Of(TimeSpan.FromSeconds(-1)).Quantile(0.5));
 
     [Fact]
-    public void What_is_forgotten_is_unknown()
+    public void Forgetting_discards_all_samples()
     {
         var estimate = Of(TimeSpan.FromSeconds(1));
 

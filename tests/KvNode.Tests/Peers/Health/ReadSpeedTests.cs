@@ -52,7 +52,7 @@ public sealed class ReadSpeedTests
     }
 
     [Fact]
-    public void A_peer_that_is_well_again_is_known_to_be_within_half_a_second()
+    public void A_recovered_peer_counts_as_fast_within_half_a_second()
     {
         for (var tick = 0; tick < 20; tick++)
             Tick(answers: 20, milliseconds: 200);

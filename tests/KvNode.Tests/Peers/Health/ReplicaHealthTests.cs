@@ -28,7 +28,7 @@ public sealed class ReplicaHealthTests
     [InlineData("TTTPATT", HealthState.Closed)]
     [InlineData("TTRT", HealthState.Closed)]
     [InlineData("P", HealthState.Closed)]
-    public void The_breaker(string happenings, HealthState expected)
+    public void The_breaker_changes_state_with_each_event(string happenings, HealthState expected)
     {
         var health = After(happenings);
 
@@ -44,7 +44,7 @@ public sealed class ReplicaHealthTests
     }
 
     [Fact]
-    public void A_half_open_breaker_lets_one_question_through_for_each_answered_probe()
+    public void A_half_open_breaker_lets_one_request_through_for_each_answered_probe()
     {
         var health = After("TTTP");
 
@@ -61,7 +61,7 @@ public sealed class ReplicaHealthTests
     }
 
     [Fact]
-    public void The_questions_in_flight_are_bounded()
+    public void The_requests_in_flight_are_bounded()
     {
         var health = After("");
         for (var i = 0; i < 4; i++)

@@ -19,7 +19,7 @@ public sealed class PeerLinkTests : ActorTest
     private const uint OtherRun = 9;
 
     private static readonly Key Key = Key.Of("key");
-    private static readonly ReadReplica Question = new(Key);
+    private static readonly ReadReplica Request = new(Key);
 
     private readonly TestProbe _other;
     private readonly TestProbe _replica;
@@ -46,11 +46,11 @@ public sealed class PeerLinkTests : ActorTest
     }
 
     [Fact]
-    public void A_lone_question_goes_at_once_and_its_asker_gets_the_answer()
+    public void A_single_request_goes_at_once_and_its_asker_gets_the_answer()
     {
-        _link.Tell(Question, _asker);
+        _link.Tell(Request, _asker);
         var (number, asked) = Assert.Single(Next());
-        Assert.Equal(Question, asked);
+        Assert.Equal(Request, asked);
 
         _link.Tell(Parcel(OtherRun, askedBy: Run, (number, new Held(null))));
 
@@ -58,12 +58,12 @@ public sealed class PeerLinkTests : ActorTest
     }
 
     [Fact]
-    public void What_has_gathered_meanwhile_goes_as_one_parcel()
+    public void Queued_messages_go_as_one_parcel()
     {
         _mayGoOn.Reset();
-        _link.Tell(Parcel(OtherRun, askedBy: 0, (1u, Question)));
+        _link.Tell(Parcel(OtherRun, askedBy: 0, (1u, Request)));
         for (var i = 0; i < 100; i++)
-            _link.Tell(Question, _asker);
+            _link.Tell(Request, _asker);
         _mayGoOn.Set();
 
         Assert.Equal(100, Next().Count);
@@ -71,10 +71,10 @@ public sealed class PeerLinkTests : ActorTest
     }
 
     [Fact]
-    public void A_question_of_the_other_node_gets_the_answer_of_this_ones_replica()
+    public void A_request_of_the_other_node_gets_the_answer_of_this_ones_replica()
     {
-        _link.Tell(Parcel(OtherRun, askedBy: 0, (5u, Question)));
-        _replica.ExpectMsg(Question);
+        _link.Tell(Parcel(OtherRun, askedBy: 0, (5u, Request)));
+        _replica.ExpectMsg(Request);
         Assert.Equal(_other.Ref.Path, _replica.Sender.Path);
 
         _replica.Reply(new Held(null));
@@ -85,11 +85,11 @@ public sealed class PeerLinkTests : ActorTest
     [Fact]
     public void A_node_that_was_restarted_gets_no_answer_to_what_it_asked_before()
     {
-        _link.Tell(Parcel(OtherRun, askedBy: 0, (5u, Question)));
-        _replica.ExpectMsg(Question);
+        _link.Tell(Parcel(OtherRun, askedBy: 0, (5u, Request)));
+        _replica.ExpectMsg(Request);
         var before = _replica.Sender;
-        _link.Tell(Parcel(OtherRun + 1, askedBy: 0, (5u, Question)));
-        _replica.ExpectMsg(Question);
+        _link.Tell(Parcel(OtherRun + 1, askedBy: 0, (5u, Request)));
+        _replica.ExpectMsg(Request);
 
         before.Tell(new ReplicaFailed("late"));
         _replica.Reply(new Held(null));
@@ -98,9 +98,9 @@ public sealed class PeerLinkTests : ActorTest
     }
 
     [Fact]
-    public void An_answer_to_this_nodes_former_run_is_nobodys()
+    public void An_answer_to_this_nodes_former_run_is_dropped()
     {
-        _link.Tell(Question, _asker);
+        _link.Tell(Request, _asker);
         var number = Assert.Single(Next()).Number;
 
         _link.Tell(Parcel(OtherRun, askedBy: Run - 1, (number, new ReplicaFailed("not yours"))));
@@ -113,15 +113,15 @@ public sealed class PeerLinkTests : ActorTest
     public void A_long_value_travels_alone()
     {
         _mayGoOn.Reset();
-        _link.Tell(Parcel(OtherRun, askedBy: 0, (1u, Question)));
-        _link.Tell(Question, _asker);
+        _link.Tell(Parcel(OtherRun, askedBy: 0, (1u, Request)));
+        _link.Tell(Request, _asker);
         _link.Tell(WriteOf(100_000), _asker);
-        _link.Tell(Question, _asker);
+        _link.Tell(Request, _asker);
         _mayGoOn.Set();
 
-        Assert.Equal(Question, Assert.Single(Next()).Message);
+        Assert.Equal(Request, Assert.Single(Next()).Message);
         Assert.IsType<WriteReplica>(Assert.Single(Next()).Message);
-        Assert.Equal(Question, Assert.Single(Next()).Message);
+        Assert.Equal(Request, Assert.Single(Next()).Message);
     }
 
     [Fact]
@@ -130,33 +130,33 @@ public sealed class PeerLinkTests : ActorTest
         _link.Tell(WriteOf(MaxParcel), _asker);
         Assert.Contains("kv.http.max-value-size", _asker.ExpectMsg<ReplicaFailed>().Reason);
 
-        _link.Tell(Parcel(OtherRun, askedBy: 0, (5u, Question)));
-        _replica.ExpectMsg(Question);
+        _link.Tell(Parcel(OtherRun, askedBy: 0, (5u, Request)));
+        _replica.ExpectMsg(Request);
         _replica.Reply(new Held(WriteOf(MaxParcel).Entry));
 
         Assert.IsType<ReplicaFailed>(Assert.Single(Next(askedBy: OtherRun)).Message);
     }
 
     [Fact]
-    public void A_damaged_message_costs_its_own_question_an_error()
+    public void A_damaged_message_costs_its_own_request_an_error()
     {
-        var parcel = Parcel(OtherRun, askedBy: 0, (5u, new ReadReplica(Key.Of("first"))), (6u, Question));
+        var parcel = Parcel(OtherRun, askedBy: 0, (5u, new ReadReplica(Key.Of("first"))), (6u, Request));
         var bytes = parcel.Bytes.ToArray();
         // A key is valid UTF-8.
         bytes[bytes.AsSpan().IndexOf("first"u8)] = 0xFF;
 
         _link.Tell(new Parcel(bytes));
 
-        _replica.ExpectMsg(Question);
+        _replica.ExpectMsg(Request);
         var (number, message) = Assert.Single(Next(askedBy: OtherRun));
         Assert.Equal(5u, number);
         Assert.Contains("UTF-8", Assert.IsType<ReplicaFailed>(message).Reason);
     }
 
     [Fact]
-    public void A_question_whose_time_is_up_is_not_sent()
+    public void A_request_whose_time_is_up_is_not_sent()
     {
-        _link.Tell(Question with { Deadline = Sys.Scheduler.MonotonicClock }, _asker);
+        _link.Tell(Request with { Deadline = Sys.Scheduler.MonotonicClock }, _asker);
         _link.Tell(WriteOf(1), _asker);
 
         Assert.IsType<WriteReplica>(Assert.Single(Next()).Message);
@@ -177,7 +177,7 @@ public sealed class PeerLinkTests : ActorTest
     }
 
     [Fact]
-    public void Nobody_waits_for_what_a_former_run_has_not_taken()
+    public void Bytes_sent_to_a_peers_former_run_need_no_acknowledgement()
     {
         AnswerOf(MaxOnTheWay + 1);
         Assert.IsType<ReplicaFailed>(AnswerOf(1).Message);
@@ -186,7 +186,7 @@ public sealed class PeerLinkTests : ActorTest
     }
 
     [Fact]
-    public void Who_only_sends_hears_what_was_taken()
+    public void A_node_that_only_sends_gets_acknowledgements()
     {
         _link.Tell(Parcel(OtherRun, askedBy: 0, sent: MaxOnTheWay / 2));
 
@@ -209,7 +209,7 @@ public sealed class PeerLinkTests : ActorTest
     }
 
     [Fact]
-    public void A_peer_that_acknowledges_nothing_gets_a_small_question_instead_of_further_large_values()
+    public void A_peer_that_acknowledges_nothing_gets_a_small_request_instead_of_further_large_values()
     {
         for (var i = 0; i < 7; i++)
         {
@@ -223,8 +223,8 @@ public sealed class PeerLinkTests : ActorTest
     /// <summary>What the link answers when a replica has a value of this size, and what it has sent.</summary>
     private (ulong Sent, object Message) AnswerOf(int? size, uint run = OtherRun)
     {
-        _link.Tell(Parcel(run, askedBy: 0, (5u, Question)));
-        _replica.ExpectMsg(Question);
+        _link.Tell(Parcel(run, askedBy: 0, (5u, Request)));
+        _replica.ExpectMsg(Request);
         _replica.Reply(new Held(size is { } bytes ? WriteOf(bytes).Entry : null));
         var reader = new ParcelReader(_other.ExpectMsg<Parcel>(), TimeSpan.Zero);
         Assert.True(reader.Next());

@@ -1,0 +1,38 @@
+namespace KvNode.Peers.Health;
+
+/// <summary>The requests open at one peer, the oldest first. Not safe to use from several threads at once.</summary>
+internal sealed class PendingRequests
+{
+    private PendingRequest? _newest;
+
+    public PendingRequest? Oldest { get; private set; }
+
+    public void Add(PendingRequest request)
+    {
+        request.IsOpen = true;
+        request.Older = _newest;
+        if (_newest is null)
+            Oldest = request;
+        else
+            _newest.Newer = request;
+        _newest = request;
+    }
+
+    /// <summary>False when the request is not in the list.</summary>
+    public bool Remove(PendingRequest request)
+    {
+        if (!request.IsOpen)
+            return false;
+        request.IsOpen = false;
+        if (request.Older is null)
+            Oldest = request.Newer;
+        else
+            request.Older.Newer = request.Newer;
+        if (request.Newer is null)
+            _newest = request.Older;
+        else
+            request.Newer.Older = request.Older;
+        request.Older = request.Newer = null;
+        return true;
+    }
+}
