@@ -53,8 +53,8 @@ internal sealed record BackupManifest(
         if (!File.Exists(path))
         {
             throw new IOException(
-                $"{folder} is no complete backup: it has no {FileName}, which is written last. "
-                + "Was the backup interrupted, or is it another folder?");
+                $"{folder} is not a complete backup: it has no {FileName}, which is written last. The backup was "
+                + "interrupted, or this is the wrong folder");
         }
 
         BackupManifest? manifest;
@@ -68,7 +68,7 @@ internal sealed record BackupManifest(
         }
 
         manifest?.Check(path);
-        return manifest ?? throw new IOException($"{path} is damaged: it holds nothing");
+        return manifest ?? throw new IOException($"{path} is damaged: the manifest is empty");
     }
 
     /// <summary>A one-line description for the operator.</summary>
@@ -86,18 +86,18 @@ internal sealed record BackupManifest(
         if (Format is not KnownFormat and not FormerFormat)
         {
             throw new IOException(
-                $"{path} has the format {Format}, this node knows the formats {FormerFormat} and {KnownFormat}");
+                $"{path} has format {Format}, but this release supports only formats {FormerFormat} and {KnownFormat}");
         }
 
         if (Ring is not null && RingIdentity is null)
-            throw new IOException($"{path} is damaged: '{Ring}' is not the identity of a ring");
+            throw new IOException($"{path} is damaged: '{Ring}' is not a valid ring identity");
 
         var names = Files?.Select(file => file.Name).ToList() ?? [];
         var data = names.Except([FolderFiles.ClockName, FolderFiles.FormatName]).ToList();
         var isWhole = data.Count == names.Count - 2 && data.Count > 0 && names[^1] == FolderFiles.FormatName
             && data.All(name => Format == FormerFormat ? name == FolderFiles.EntriesName : IsOfState(name));
         if (!isWhole)
-            throw new IOException($"{path} is damaged: it does not name the files of a backup");
+            throw new IOException($"{path} is damaged: it does not list the files of a backup");
     }
 
     /// <summary>Keeps a tampered manifest from placing files outside the state folder.</summary>

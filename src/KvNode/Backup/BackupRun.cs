@@ -66,7 +66,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         foreach (var file in new[] { _source.Journal, _source.State, _source.Clock })
         {
             if (!Path.Exists(file))
-                throw new IOException($"{file} does not exist: is its folder the data folder of a node?");
+                throw new IOException($"{file} does not exist: check that the path is a node's data folder");
         }
 
         if (Running is { } state)
@@ -109,7 +109,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new IOException($"the folder {target} cannot be made: {e.Message}", e);
+            throw new IOException($"the folder {target} cannot be created: {e.Message}", e);
         }
 
         var names = Directory.EnumerateFileSystemEntries(target).Select(Path.GetFileName);

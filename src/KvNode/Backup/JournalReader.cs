@@ -86,7 +86,7 @@ internal sealed class JournalReader : IDisposable
         }
 
         throw new EntryTableException(
-            $"{_file.Path}: event {row.Int64(0)} is no group of entries (serializer {row.Int64(1)}, manifest "
-            + $"'{row.Text(2)}'): was it written by a newer release?");
+            $"{_file.Path}: event {row.Int64(0)} is not a group of entries (serializer {row.Int64(1)}, manifest "
+            + $"'{row.Text(2)}'): a newer release may have written it");
     }
 }

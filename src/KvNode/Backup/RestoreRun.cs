@@ -52,7 +52,7 @@ internal sealed class RestoreRun(
             {
                 throw new IOException(
                     $"the backup {backup} is damaged: {file.Name} "
-                    + (found.Exists ? $"has {found.Length} bytes, it had {file.Size}" : "is missing"));
+                    + (found.Exists ? $"has {found.Length} bytes, expected {file.Size}" : "is missing"));
             }
         }
     }
@@ -75,7 +75,7 @@ internal sealed class RestoreRun(
         if (copied != file)
         {
             throw new IOException(
-                $"the backup {backup} is damaged: the checksum of {file.Name} is {copied.Sha256}, it was "
+                $"the backup {backup} is damaged: the checksum of {file.Name} is {copied.Sha256}, expected "
                 + $"{file.Sha256}");
         }
     }

@@ -86,7 +86,6 @@ public sealed class CeilingFile : ICeilingStore, IDisposable
     }
 
     private static InvalidDataException Damaged(string path) => new(
-        $"{path} is damaged: the clock does not know which versions it has handed out. "
-        + "If this machine's clock was never set back, delete the file; "
-        + "else empty the data folder, and let the node be refilled by its replicas");
+        $"{path} is damaged: the node cannot tell which versions it has issued. If this machine's clock was never set "
+        + "back, delete the file; otherwise empty the data folder and let the replicas refill it");
 }

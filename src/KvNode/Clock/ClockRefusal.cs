@@ -11,14 +11,15 @@ internal sealed record ClockRefusal(ClockVerdict Verdict, string Reason)
         ClockVerdict.OddOneOut,
         $"this node's clock is {Seconds(Math.Abs(comparison.Difference))} "
         + $"{(comparison.Difference > 0 ? "ahead of" : "behind")} those of {string.Join(" and ", comparison.Nodes)}, "
-        + $"which agree: it takes no writes until the difference is below kv.clock.max-drift = {Seconds(maxDrift)}");
+        + "which agree with each other; refusing writes until the difference is below kv.clock.max-drift = "
+        + $"{Seconds(maxDrift)}");
 
     /// <param name="ahead">How far ahead the next version would be, in milliseconds.</param>
     public static ClockRefusal TooFarAhead(long ahead, long maxDrift) => new(
         ClockVerdict.Agrees,
-        $"this node may have given out versions up to {Seconds(ahead)} ahead of the time, when a clock was wrong. It "
-        + $"repeats none, and nobody takes any that is more than kv.clock.max-drift = {Seconds(maxDrift)} ahead: so it "
-        + $"takes no writes for another {Seconds(ahead - maxDrift)}. See docs/operations.md, 'Wrong clocks'");
+        $"this node may have issued versions up to {Seconds(ahead)} in the future while a clock was wrong. New "
+        + $"versions must be higher, but replicas reject versions more than kv.clock.max-drift = {Seconds(maxDrift)} "
+        + $"ahead; refusing writes for another {Seconds(ahead - maxDrift)}. See docs/operations.md, 'Wrong clocks'");
 
     private static string Seconds(long milliseconds) =>
         string.Create(CultureInfo.InvariantCulture, $"{Math.Round(milliseconds / 1000.0)} s");

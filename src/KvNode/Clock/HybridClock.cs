@@ -120,7 +120,7 @@ public sealed class HybridClock : IDisposable
 
     /// <summary>Why the clock handed out no version, as a text for clients.</summary>
     public string Hindrance => Refusal?.Reason
-        ?? (Fault is { } fault ? $"the clock cannot save its ceiling: {fault}" : "the clock was wrong until now");
+        ?? (Fault is { } fault ? $"the clock cannot save its ceiling: {fault}" : "the clock has only just recovered");
 
     /// <summary>
     /// A version above all that this clock has handed out or was shown. False when it would be refused, or the ceiling

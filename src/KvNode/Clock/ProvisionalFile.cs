@@ -5,5 +5,5 @@ namespace KvNode.Clock;
 /// <summary>The <see cref="ProvisionalSpans"/> in a file of their own.</summary>
 internal sealed class ProvisionalFile(string path) : CheckedFile(
     path,
-    "it says which entries this node has written before it heard another one. Delete it: what others have written "
-    + "before may then replace those of them that have no time yet"), ILoneStore;
+    "it records the provisional writes that this node made before it reached a peer. Delete it: older writes on other "
+    + "nodes may then overwrite provisional writes that were not restamped yet"), ILoneStore;

@@ -77,7 +77,7 @@ public sealed class DataFolder : IDisposable
             return folder;
         folder.Dispose();
         throw new IOException(
-            $"the data folder {path} already holds data ({name}): a backup is restored into an empty one");
+            $"the data folder {path} already holds data ({name}): a backup can only be restored into an empty folder");
     }
 
     /// <returns>The locked folder, its contents unchecked; null if a node uses it or it is not writable.</returns>
@@ -106,7 +106,7 @@ public sealed class DataFolder : IDisposable
     internal void AllowTags()
     {
         if (IsFormer)
-            throw new IOException($"the data folder {Path} has not been taken over from format {FormerFormat} yet");
+            throw new IOException($"the data folder {Path} has not been migrated from format {FormerFormat} yet");
         WriteFormat(TaggedFormat);
         AllowsTags = true;
     }
@@ -118,8 +118,8 @@ public sealed class DataFolder : IDisposable
         if (FormatOf(path) == FormerFormat)
         {
             throw new IOException(
-                $"the data folder {path} is of an older release: back it up with that one, or start the node of this "
-                + "one, which takes it over");
+                $"the data folder {path} was written by an older release: back it up with that release, or first start "
+                + "a node of this release to migrate it");
         }
     }
 
@@ -131,14 +131,14 @@ public sealed class DataFolder : IDisposable
         if (!File.Exists(file))
         {
             throw new IOException(
-                $"{path} is no whole data folder: it has no file '{FolderFiles.FormatName}'. If a restore was "
+                $"{path} is not a complete data folder: it has no file '{FolderFiles.FormatName}'. If a restore was "
                 + "interrupted there, empty the folder and restore again");
         }
 
         return File.ReadAllText(file).Trim() is var found && found is FormerFormat or Format or TaggedFormat
             ? found
             : throw new IOException(
-                $"the data folder {path} has the format {found}, this node knows the formats {FormerFormat} to "
+                $"the data folder {path} has format {found}, but this release supports only formats {FormerFormat} to "
                 + $"{TaggedFormat}");
     }
 
@@ -163,7 +163,7 @@ public sealed class DataFolder : IDisposable
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new IOException($"the data folder {path} cannot be made: {e.Message}", e);
+            throw new IOException($"the data folder {path} cannot be created: {e.Message}", e);
         }
 
         var files = new FolderFiles(path);

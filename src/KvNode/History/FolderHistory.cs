@@ -59,13 +59,13 @@ internal sealed record FolderHistory
         if (Runs.IsEmpty)
             return null;
         if (table != Table)
-            return $"its entries were deleted or replaced: it had the table {Table}, and has found {table}";
+            return $"its entries were deleted or replaced: expected table {Table}, found {table}";
         if (copy is not null && (copy.Serial > Serial || !copy.Runs.All(run => Includes(run.Began, default))))
             return "its data folder is an older copy, or another folder has used its database since";
         if (copy is not null && copy.Serial < Serial - 1)
             return "its database is an older copy";
         return found.IsBefore(Runs[^1].Reached)
-            ? $"its journal (journal.db, or the database) is an older copy, or was cut short: it ends with {found}, "
+            ? $"its journal (journal.db, or the database) is an older copy, or was truncated: it ends with {found}, "
                 + $"but had reached {Runs[^1].Reached}"
             : null;
     }

@@ -46,8 +46,8 @@ internal sealed class FoundData
         if (WhyLost is not null && _isAlone)
         {
             throw new EntryTableException(
-                $"this node has lost data, and has no peer to refill it: {WhyLost}. Put back the data that it had, or "
-                + "restore a backup. To go on with the data as it is, delete the file 'history' in the data folder");
+                $"this node has lost data, and has no peer to refill it: {WhyLost}. Put back the original data, or "
+                + "restore a backup. To continue with the data as it is, delete the file 'history' in the data folder");
         }
     }
 }

@@ -8,11 +8,11 @@ namespace KvNode.History;
 internal static class HistoryEvents
 {
     [LogEvent(2801, "reason")]
-    public const string RolledBack = "this node has lost data, and counts in no quorum until it is refilled: {0}";
+    public const string RolledBack = "this node has lost data, and is excluded from quorums until it is refilled: {0}";
 
     [LogEvent(2802, "reason")]
-    public const string NotSaved = "the node's history cannot be checked or saved; retrying: {0}";
+    public const string NotSaved = "cannot check or save the node's history; retrying: {0}";
 
     [LogEvent(2803, "reason")]
-    public const string CannotGoOn = "the node stops: {0}";
+    public const string CannotGoOn = "stopping the node: {0}";
 }

@@ -83,7 +83,7 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
         {
             if (!history.TrySave())
             {
-                Stop(new IOException("its database has lost commits while it ran. Start the node again"));
+                Stop(new IOException("the database lost commits while the node was running. Restart the node"));
                 return false;
             }
 

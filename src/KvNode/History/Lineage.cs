@@ -20,12 +20,12 @@ internal sealed record Lineage(ulong Ring, long Time, int Dead = 0)
     public string? WhyBroken(RingState ring)
     {
         if (Ring != 0 ? Ring != ring.Identity : FoundedAt(ring) > Time)
-            return $"it is from another ring, and this one was founded at {Date(FoundedAt(ring))}";
+            return $"the data is from another ring, and this one was founded at {Date(FoundedAt(ring))}";
         if (ring.Nodes.FirstOrDefault(node => node.AcceptedLoss > Time) is { } lost)
-            return $"it is from {Date(Time)}, and this ring has since accepted the loss of the data of {lost.Address}";
+            return $"the data is from {Date(Time)}, and this ring has since accepted data loss on {lost.Address}";
         var removed = ring.Nodes.Count(node => node.IsDead) - Dead;
         return Ring != 0 && MayBeMostOwners(ring, removed)
-            ? $"it is from {Date(Time)}, and this ring has since removed {removed} nodes without their data"
+            ? $"the data is from {Date(Time)}, and this ring has since removed {removed} nodes without their data"
             : null;
     }
 

@@ -11,8 +11,8 @@ namespace KvNode.History;
 /// </summary>
 internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Witness witness, RestoreCheck restore)
 {
-    private static readonly ReplicaFailed RolledBack = new("has lost data: its data folder is an older copy");
-    private static readonly ReplicaFailed Unchecked = new("has not checked its restored data yet");
+    private static readonly ReplicaFailed RolledBack = new("the node has lost data: its data folder is an older copy");
+    private static readonly ReplicaFailed Unchecked = new("the node has not checked its restored data yet");
 
     /// <summary>What was saved last, with the time that it had then.</summary>
     private (string Text, long Time) _saved = ("", 0);

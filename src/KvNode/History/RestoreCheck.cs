@@ -17,7 +17,7 @@ internal sealed class RestoreCheck(
 {
     private const string Steps =
         "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty data folder, "
-        + "with kv.ring.nodes naming all members, and without --join. To keep what the ring holds now, give this node "
+        + "with kv.ring.nodes naming all members, and without --join. To keep the ring's current data, give this node "
         + "an empty data folder (and database schema) instead. See docs/operations.md, 'Restore'";
 
     private volatile Lineage? _lineage = lineage;
@@ -43,8 +43,8 @@ internal sealed class RestoreCheck(
             if (isFilled && ForeignData.FindOld(table, grace.Shortest, time.GetUtcNow()) is { } old)
             {
                 throw new IOException(
-                    $"this node's data cannot be restored into this ring: {reason}. The ring would take values that "
-                    + $"it lacks for deleted, and drop them, if they are {ForeignData.Describe(old)}. {Steps}");
+                    $"this node's data cannot be restored into this ring: {reason}. The ring would treat values that "
+                    + $"it lacks as deleted, and drop them, if they are {ForeignData.Describe(old)}. {Steps}");
             }
 
             _lineage = null;

@@ -91,7 +91,7 @@ internal sealed class Witness(
         if (History.Includes(seen.Run, PositionOf(seen)))
             return;
         Volatile.Write(ref _doubted, seen.Incarnation);
-        accused($"its data is an older copy: {node} has seen it reach {PositionOf(seen)} in the run {seen.Run}");
+        accused($"its data is an older copy: {node} has seen it reach {PositionOf(seen)} in run {seen.Run}");
     }
 
     private void Remember(string node, FolderProgress progress)

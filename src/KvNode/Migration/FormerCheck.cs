@@ -32,15 +32,15 @@ internal sealed class FormerCheck
         if (trimmedFor != _table)
         {
             throw new EntryTableException(
-                $"{_place} was lost or exchanged: the journal's entries went to the table {trimmedFor}, this is "
+                $"{_place} was lost or replaced: the journal was flushed to table {trimmedFor}, but this is table "
                 + $"'{_table}'. {FormerTable.Cure}");
         }
 
         if (_mark.SequenceNr < sequenceNr)
         {
             throw new EntryTableException(
-                $"{_place} is an older copy: it has the events of partition {Partition} up to {_mark.SequenceNr}, the "
-                + $"journal begins behind {sequenceNr}. {FormerTable.Cure}");
+                $"{_place} is an older copy: it has the events of partition {Partition} up to {_mark.SequenceNr}, but "
+                + $"the journal begins after {sequenceNr}. {FormerTable.Cure}");
         }
     }
 
@@ -66,14 +66,14 @@ internal sealed class FormerCheck
         {
             throw new EntryTableException(
                 $"the journal (journal.db, or the database) is damaged: event {lost} of partition {Partition} is "
-                + $"missing, or is none; the last one is {sequenceNr}. {FormerTable.Cure}");
+                + $"missing or invalid; the last event is {sequenceNr}. {FormerTable.Cure}");
         }
 
         if (sequenceNr < _mark.SequenceNr)
         {
             throw new EntryTableException(
                 $"the journal was lost or is an older copy: it ends with event {sequenceNr} of partition {Partition}, "
-                + $"{_place} has its events up to {_mark.SequenceNr}. {FormerTable.Cure}");
+                + $"but {_place} has events up to {_mark.SequenceNr}. {FormerTable.Cure}");
         }
     }
 }

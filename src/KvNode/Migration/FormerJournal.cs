@@ -93,7 +93,7 @@ internal sealed class FormerJournal : UntypedPersistentActor
                 break;
             default:
                 throw new EntryTableException(
-                    $"event {LastSequenceNr} of {PersistenceId} is no entry but a {message.GetType().Name}. "
+                    $"event {LastSequenceNr} of {PersistenceId} is a {message.GetType().Name}, not an entry. "
                     + FormerTable.Cure);
         }
     }
@@ -105,8 +105,8 @@ internal sealed class FormerJournal : UntypedPersistentActor
     }
 
     private EntryTableException Failure(Exception cause) => new(
-        $"the journal (journal.db, or the database) has failed at {PersistenceId}: {cause.Message}. If that does not "
-        + $"pass it is damaged. {FormerTable.Cure}", cause);
+        $"the journal (journal.db, or the database) failed at {PersistenceId}: {cause.Message}. If the error persists, "
+        + $"the journal is damaged. {FormerTable.Cure}", cause);
 
     /// <summary>Deletes the journal's events, once the table holds them all.</summary>
     internal sealed record Trim(TaskCompletionSource Done) : INoSerializationVerificationNeeded;

@@ -12,8 +12,8 @@ namespace KvNode.Migration;
 internal sealed class FormerTable : IDisposable
 {
     public const string Cure =
-        "Start the release that wrote it, or restore a backup of the data folder, or delete the folder and refill it "
-        + "from the replicas";
+        "Start the release that wrote the data, restore a backup of the data folder, or delete the folder and refill "
+        + "it from the replicas";
 
     private const long Cache = 8 << 20;
     private const string KnownFormat = "1";
@@ -37,7 +37,7 @@ internal sealed class FormerTable : IDisposable
             if (IsEmpty)
                 return;
             if (Meta("format") is var format and not KnownFormat)
-                throw new EntryTableException($"{path} has the format '{format}', known is {KnownFormat}. {Cure}");
+                throw new EntryTableException($"{path} has format '{format}', expected {KnownFormat}. {Cure}");
             if (new FileInfo(path).Length <= checkBelow
                 && _file.Text("PRAGMA integrity_check(1)") is var finding and not "ok")
             {
@@ -105,7 +105,7 @@ internal sealed class FormerTable : IDisposable
         }
         catch (EntryDamagedException e)
         {
-            throw new TableDamagedException($"{e.Message}; or its key is damaged, and was another one. {Cure}");
+            throw new TableDamagedException($"{e.Message}. The key itself may be damaged. {Cure}");
         }
     }
 
@@ -119,12 +119,12 @@ internal sealed class FormerTable : IDisposable
             marks.Add(mark.Checksum == rows.Int64(3)
                 ? mark
                 : throw new TableDamagedException(
-                    $"{_file.Path}: the mark of partition {mark.Partition} is damaged. {Cure}"));
+                    $"{_file.Path}: the checkpoint of partition {mark.Partition} is damaged. {Cure}"));
         }
 
         return marks;
     }
 
     private string Meta(string name) => _file.Text($"SELECT value FROM meta WHERE name = '{name}'")
-        ?? throw new TableDamagedException($"{_file.Path} has no '{name}': it is damaged. {Cure}");
+        ?? throw new TableDamagedException($"{_file.Path} is damaged: '{name}' is missing. {Cure}");
 }

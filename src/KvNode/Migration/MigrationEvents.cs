@@ -9,14 +9,14 @@ internal static class MigrationEvents
 {
     [LogEvent(2451, "folder", "bytes")]
     public const string TakeoverBegins =
-        "the data folder {0} is of an older release: its {1} bytes are taken over, which happens once";
+        "the data folder {0} was written by an older release; starting a one-time migration of {1} bytes";
 
     [LogEvent(2452, "row", "rows")]
-    public const string TakeoverProgress = "{0} of {1} entries are taken over";
+    public const string TakeoverProgress = "migrated {0} of {1} entries";
 
     [LogEvent(2453, "rows", "events")]
-    public const string TakeoverDone = "all is taken over: {0} entries of the table, {1} of the journals";
+    public const string TakeoverDone = "migration complete: {0} entries from the table, {1} from the journals";
 
     [LogEvent(2454, "table", "events")]
-    public const string JournalsTakenOver = "{0} has {1} entries more, which only the journals of an older release had";
+    public const string JournalsTakenOver = "migration of {0} complete: {1} entries from an older release's journals";
 }

@@ -18,7 +18,7 @@ internal sealed class MigrationSpace(FolderFiles files)
             return;
         throw new IOException(string.Create(
             CultureInfo.InvariantCulture,
-            $"the data folder {files.Folder} is of an older release, and taking it over needs {needed} bytes on its "
-            + $"disk until that is done: {free} are free. Make room and start the node again; the data is as it was"));
+            $"the data folder {files.Folder} was written by an older release, and migrating it temporarily needs "
+            + $"{needed} bytes on disk, but {free} are free. Make room and restart the node; the data is unchanged"));
     }
 }

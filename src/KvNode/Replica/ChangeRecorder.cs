@@ -23,7 +23,7 @@ internal sealed class ChangeRecorder
     {
         (_node, _settings) = (node, settings);
         node.Meter.CreateObservableGauge(
-            "kv.watch.log.size", () => _log?.Bytes ?? 0, "By", "Size of the log of changes that watches read.");
+            "kv.watch.log.size", () => _log?.Bytes ?? 0, "By", "Size of the change log that watches read.");
     }
 
     public void Record(IReadOnlyList<Entry> committed)
@@ -39,7 +39,7 @@ internal sealed class ChangeRecorder
     public ReplicaReply Read(ReadChanges request)
     {
         if (_isSuspended)
-            return new ReplicaFailed("is reopening its journal");
+            return new ReplicaFailed("the journal is being reopened");
         _askedAt = _node.Time.GetTimestamp();
         _log ??= new ChangeLog(NewId(), _settings.ChangeLog.Size);
         return _log.Read(request.Filter, request.After);

@@ -24,7 +24,8 @@ internal static class FlushOnStop
             catch (AskTimeoutException)
             {
                 node.System.Log.Warning(
-                    "not all was flushed within {0} ms: the next start replays the rest from the journal",
+                    "the final flush did not finish within {0} ms; the next start will replay the rest from the "
+                    + "journal",
                     limit.TotalMilliseconds);
             }
         });

@@ -12,7 +12,7 @@ internal sealed class JournalAdmission(IEntryState state, long maxUnflushed)
 
     /// <returns>Null if the entry may be journaled.</returns>
     public string? Refusal(Entry entry) => state.IsFull
-        ? $"the state is full: {maxUnflushed} bytes wait to be flushed to {state.Table.Place}"
+        ? $"the state is full: {maxUnflushed} bytes are waiting to be flushed to {state.Table.Place}"
         : PurgeIsStale(entry);
 
     /// <summary>A replay may have applied a refused write just after the replica decided to purge its key.</summary>
@@ -23,7 +23,7 @@ internal sealed class JournalAdmission(IEntryState state, long maxUnflushed)
         try
         {
             return state.TryFind(entry.Key, entry.Version, out var held) && held?.Version > entry.Version
-                ? $"'{entry.Key}' was written while the journal was reopened"
+                ? $"'{entry.Key}' was written while the journal was being reopened"
                 : null;
         }
         catch (EntryTableException e)

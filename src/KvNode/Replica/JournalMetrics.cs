@@ -7,11 +7,11 @@ namespace KvNode.Replica;
 internal sealed class JournalMetrics(Meter meter)
 {
     public Histogram<double> Flushes { get; } = Durations.Histogram(
-        meter, "kv.flush.duration", "Time in which what was in memory came to the disk.");
+        meter, "kv.flush.duration", "Duration of a flush.");
 
     public Histogram<double> Commits { get; } = Durations.Histogram(
-        meter, "kv.journal.sync.duration", "Time of a commit of the journal, its sync to the disk included.");
+        meter, "kv.journal.sync.duration", "Duration of a journal commit, including the sync to disk.");
 
     public Counter<long> Committed { get; } = meter.CreateCounter<long>(
-        "kv.journal.events", "{entry}", "Entries that the journal has committed.");
+        "kv.journal.events", "{entry}", "Entries committed to the journal.");
 }

@@ -128,7 +128,7 @@ internal sealed class PartitionReplica : UntypedActor
             PrepareReplica prepare => _rules.Prepare(prepare, stored),
             AnswerPrepare promised => _rules.Promise(promised.Prepare, stored),
             RestampReplica => _rules.Restamp(request.Key, Timed(held)),
-            _ => new ReplicaFailed($"a partition does not answer {request.GetType().Name}"),
+            _ => new ReplicaFailed($"unsupported request {request.GetType().Name}"),
         };
     }
 

@@ -53,7 +53,7 @@ internal sealed class ProvisionalRestamper(
                 OnAnswer(reply);
                 break;
             case ReceiveTimeout:
-                GiveUp("a partition does not answer");
+                GiveUp("timed out waiting for a partition");
                 break;
             case ReplicaReply:
                 // A late reply to an abandoned attempt.

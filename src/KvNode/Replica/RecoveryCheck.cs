@@ -11,8 +11,8 @@ namespace KvNode.Replica;
 internal sealed class RecoveryCheck(JournalMark mark, string place)
 {
     private const string Cure =
-        "Put back the file that was there, or restore a backup of the whole data folder, or delete the folder: the "
-        + "node then gets its entries from the other replicas";
+        "Put back the original files, restore a backup of the whole data folder, or delete the folder and refill it "
+        + "from the replicas";
 
     /// <summary>The last event that the state held before the replay.</summary>
     private long _before = mark.SequenceNr;
@@ -43,10 +43,10 @@ internal sealed class RecoveryCheck(JournalMark mark, string place)
 
     /// <summary>The error for a journal that ends before the state does.</summary>
     public EntryTableException TooOld(long sequenceNr) => new(
-        $"the journal was lost or is an older copy: it ends with event {sequenceNr}, {place} has its events up to "
+        $"the journal was lost or is an older copy: it ends with event {sequenceNr}, but {place} has events up to "
         + $"{_last}. {Cure}");
 
     private EntryTableException Lost(long sequenceNr) => new(
-        $"the journal (journal.db, or the database) is damaged: event {_last + 1} is missing, the last one that was "
-        + $"found is {sequenceNr}; {place} has the events up to {_before}. {Cure}");
+        $"the journal (journal.db, or the database) is damaged: event {_last + 1} is missing, and the last event found "
+        + $"is {sequenceNr}; {place} has events up to {_before}. {Cure}");
 }

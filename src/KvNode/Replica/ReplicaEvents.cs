@@ -9,52 +9,51 @@ internal static class ReplicaEvents
 {
     [LogEvent(2124, "time")]
     public const string EntriesAhead =
-        "the state has had an entry with the time {0:u}, which a wrong clock has stamped, unless this node's clock is "
-        + "behind: see docs/operations.md, 'Entries from the future'";
+        "this node has stored an entry with the future timestamp {0:u}: either a wrong clock stamped it, or this "
+        + "node's clock is behind. See docs/operations.md, 'Entries from the future'";
 
     [LogEvent(2125, "entries")]
-    public const string LoneWritesTimed =
-        "another node was heard: {0} entries that were written before have their time now";
+    public const string LoneWritesTimed = "reached a peer and restamped {0} provisional writes";
 
     [LogEvent(2126, "reason")]
     public const string LoneWritesWait =
-        "this node exchanges no entries with others until those that it has written alone have their time; it tries "
-        + "again: {0}";
+        "cannot restamp provisional writes, so this node exchanges no entries with its peers; retrying: {0}";
 
     [LogEvent(2301, "last", "state")]
     public const string JournalCutShort =
-        "a crash of the machine has taken the end of the journal: it ends with event {0}, the state has its events up "
-        + "to {1}. What only the journal had is lost here, as kv.storage.durability = async allows; a new journal "
-        + "begins";
+        "a machine crash truncated the journal: it ends with event {0}, but the state has events up to {1}. Writes "
+        + "that were only in the journal are lost on this node, as kv.storage.durability = async allows; starting a "
+        + "new journal";
 
     [LogEvent(2302, "pause", "reason")]
-    public const string JournalFailed = "the journal takes no writes, and is opened anew in {0} ms: {1}";
+    public const string JournalFailed = "the journal failed; refusing writes and reopening it in {0} ms: {1}";
 
     [LogEvent(2303)]
-    public const string JournalBack = "the journal takes writes again";
+    public const string JournalBack = "the journal recovered; accepting writes";
 
     [LogEvent(2311, "interval", "reason")]
     public const string JournalNotSynced =
-        "cannot sync the journal, so a crash may lose more than the last second; retrying every {0} ms: {1}";
+        "cannot sync the journal, so a crash may lose all writes since the last sync; retrying every {0} ms: {1}";
 
     [LogEvent(2402, "event")]
     public const string Flushed = "flushed the state up to event {0}";
 
     [LogEvent(2403, "pause", "reason")]
-    public const string FlushFailed = "the state is flushed again in {0} ms: {1}";
+    public const string FlushFailed = "flush failed; retrying in {0} ms: {1}";
 
     [LogEvent(2405, "reason")]
-    public const string StateStopped = "the node ends, and starts anew from its journal when it is started: {0}";
+    public const string StateStopped =
+        "stopping the node after a storage failure; the next start will recover from the journal: {0}";
 
     [LogEvent(2406, "state", "ranges")]
     public const string StateIncomplete =
-        "{0} was damaged, and has lost rows in {1} ranges of keys: what is not found there is answered with an error. "
-        + "Restore a backup, or give the node an empty data folder and let the replicas refill it. The damaged files "
-        + "are beside it";
+        "{0} was damaged and has lost rows in {1} key ranges; the damaged files are kept next to it. If other nodes "
+        + "hold copies, this node is refilled from them. Otherwise reads of missing keys in these ranges will fail: "
+        + "restore a backup";
 
     [LogEvent(2413, "reason")]
-    public const string TrimFailed = "the journal was not trimmed, and is after the next flush: {0}";
+    public const string TrimFailed = "cannot trim the journal; retrying after the next flush: {0}";
 
     [LogEvent(2421, "interval", "reason")]
-    public const string SweepFailed = "expired values are swept again in {0}: {1}";
+    public const string SweepFailed = "cannot sweep expired values; retrying in {0}: {1}";
 }

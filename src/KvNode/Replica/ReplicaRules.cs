@@ -79,7 +79,7 @@ internal sealed class ReplicaRules(ReplicaState state)
         if (limits.Max() is var limit && prepare.Ballot <= limit)
             return Outbid(limit);
         if (prepare.Attempt != Version.None && prepare.Attempt < stored.Mark.Floor)
-            return new ReplicaFailed("may have purged the key since the write was first sent");
+            return new ReplicaFailed("the key may have been purged since the write was first sent");
         return Journal(Entry.Promise(prepare.Key, prepare.Ballot), isShown: false);
     }
 

@@ -46,7 +46,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
                 OnAnswer(reply);
                 break;
             case ReceiveTimeout:
-                End("a partition does not answer");
+                End("timed out waiting for a partition");
                 break;
             case ReplicaReply:
                 // A late reply to an abandoned sweep.

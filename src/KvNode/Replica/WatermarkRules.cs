@@ -20,7 +20,8 @@ internal static class WatermarkRules
             _ when held?.Version == version => null,
             // A repair may bring any entry, unless tombstones may have been dropped since it read that entry.
             RepairReplica repair => version < mark.Settled && repair.Settled < mark.Settled
-                ? new ReplicaFailed($"the repair is out of date: settled is {mark.Settled}, not {repair.Settled}")
+                ? new ReplicaFailed(
+                    $"the repair is out of date: the settled version is {mark.Settled}, not {repair.Settled}")
                 : null,
             // A read has found an entry elsewhere that this replica would hold unless the key had been deleted.
             WriteReplica { IsWriteBack: true, Ring: not 0, MustHold: false } read =>
@@ -32,5 +33,5 @@ internal static class WatermarkRules
     /// <summary>A read may go on only with a tombstone, or with a value that may have expired.</summary>
     private static ReplicaReply OfDeleted(Entry entry) => entry.IsTombstone || entry.ExpiresAt is not null
         ? new Journaled(entry.Version)
-        : new ReplicaFailed("the key was deleted after this value");
+        : new ReplicaFailed("the key was deleted after this value was written");
 }

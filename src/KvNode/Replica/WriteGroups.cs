@@ -33,7 +33,7 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     public long Backlog { get; private set; }
 
     /// <summary>Why no write can be added; null while there is room.</summary>
-    public string? Refusal => _bytes < maxWaiting ? null : $"{_bytes} bytes wait for the journal already";
+    public string? Refusal => _bytes < maxWaiting ? null : $"{_bytes} bytes are already queued for the journal";
 
     /// <summary>
     /// Whether to delay the next group briefly, because the writers of the previous group have just been answered and

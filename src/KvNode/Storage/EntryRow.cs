@@ -11,13 +11,13 @@ internal static class EntryRow
     public static Entry Read(string place, Key key, long version, ReadOnlySpan<byte> stored, long checksum)
     {
         if (RowChecksum.Of(key.Utf8.Span, stored) != checksum)
-            throw Damaged(place, key, "its checksum is wrong");
+            throw Damaged(place, key, "checksum mismatch");
         try
         {
             var entry = EntryCodec.Read(key, stored.ToArray());
             return (long)entry.Version.Value == version
                 ? entry
-                : throw Damaged(place, key, $"its version is {entry.Version}, its column says {version:x16}");
+                : throw Damaged(place, key, $"its version is {entry.Version}, but the column has {version:x16}");
         }
         catch (SerializationException e)
         {
@@ -31,5 +31,5 @@ internal static class EntryRow
         : throw new EntryDamagedException(null, $"{place} has a damaged row: its key has {utf8.Length} bytes");
 
     private static EntryDamagedException Damaged(string place, Key key, string what) =>
-        new(key, $"{place}: the row of '{key}' is damaged: {what}; writing the key anew mends it");
+        new(key, $"{place}: the row of '{key}' is damaged: {what}; overwrite the key to repair it");
 }

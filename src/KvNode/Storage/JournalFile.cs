@@ -42,7 +42,7 @@ internal static class JournalFile
             WriteAheadLogCheck.Run(path);
         using var file = new SqliteFile(path, Cache);
         if (file.Text("PRAGMA journal_mode=WAL") is var mode and not "wal")
-            throw new EntryTableException($"cannot use {path}: its journal mode stays '{mode}'");
+            throw new EntryTableException($"cannot use {path}: its journal mode is '{mode}' and cannot be set to WAL");
         // Check the index against the rows: recovery would silently skip an event that the index lacks.
         if (file.Text("PRAGMA integrity_check(1)") is var found and not "ok")
         {

@@ -9,8 +9,8 @@ namespace KvNode.Storage;
 internal static class JournalOwner
 {
     private const string Cure =
-        "Put back the one that was there, or restore a backup of the whole data folder, or delete the folder and "
-        + "refill it from the replicas";
+        "Put back the original files, restore a backup of the whole data folder, or delete the folder and refill it "
+        + "from the replicas";
 
     /// <summary>The connection's page cache, in bytes.</summary>
     private const long Cache = 1 << 20;
@@ -31,7 +31,7 @@ internal static class JournalOwner
     {
         var mark = state.Mark;
         if (isNew && mark.SequenceNr > 0)
-            throw new EntryTableException($"{path} is missing, but {state.Place} has its events. {Cure}");
+            throw new EntryTableException($"{path} is missing, but {state.Place} has events from it. {Cure}");
         using var file = new SqliteFile(path, Cache);
         var names = Names(file);
         CheckNames(path, names, state);
@@ -48,7 +48,7 @@ internal static class JournalOwner
         {
             var number = JournalName.NumberOf(name, state.Id);
             if (number == 0)
-                throw new EntryTableException($"{path} is not the journal of {state.Place}, but another one's. {Cure}");
+                throw new EntryTableException($"{path} is not the journal of {state.Place}. {Cure}");
             if (number > current)
                 throw new EntryTableException($"{state.Place} is an older copy: {path} has later events. {Cure}");
         }

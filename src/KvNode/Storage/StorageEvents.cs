@@ -8,33 +8,33 @@ namespace KvNode.Storage;
 internal static class StorageEvents
 {
     [LogEvent(2407, "state", "entries")]
-    public const string StateCopied = "{0} is damaged: what can be read is copied to a new one, {1} entries so far";
+    public const string StateCopied = "{0} is damaged: salvaging the readable entries, {1} copied so far";
 
     [LogEvent(2431, "reason")]
-    public const string LookupFailed = "lookup: {0}";
+    public const string LookupFailed = "lookup failed: {0}";
 
     [LogEvent(2441, "table", "rows", "bytes", "seconds")]
     public const string ScrubFoundNothing = "scrub of {0}: no damage in {1} rows, {2} bytes, read in {3:F0} s";
 
     [LogEvent(2442, "table", "damagedRows", "damagedRanges", "rows", "bytes", "seconds")]
     public const string ScrubFoundDamage =
-        "scrub of {0}: {1} damaged rows and {2} damaged ranges of keys in {3} rows, {4} bytes, read in {5:F0} s";
+        "scrub of {0}: {1} damaged rows and {2} damaged key ranges in {3} rows, {4} bytes, read in {5:F0} s";
 
     [LogEvent(2443, "table", "range")]
     public const string RangeDamaged =
-        "{0} is damaged {1}: keys there that are not found are answered with an error. Restore a backup, or give the "
-        + "node an empty data folder and let the replicas refill it";
+        "{0} is damaged {1}: reads of missing keys in this range will fail. Restore a backup, or give the node an "
+        + "empty data folder and let the replicas refill it";
 
     [LogEvent(2444, "pause", "reason")]
-    public const string ScrubFailed = "the scrub goes on in {0} ms: {1}";
+    public const string ScrubFailed = "scrub failed; retrying in {0} ms: {1}";
 
     [LogEvent(2445, "pause", "reason")]
-    public const string IndexFailed = "the build of the hash trees goes on in {0} ms: {1}";
+    public const string IndexFailed = "cannot build the hash trees; retrying in {0} ms: {1}";
 
     [LogEvent(2461, "settings")]
     public const string ServerUnsafe =
-        "the PostgreSQL server runs with {0}: a loss of power there can lose acknowledged writes and corrupt the "
-        + "database, whatever kv.storage.durability says";
+        "the PostgreSQL server runs with {0}: a power failure on the server can lose acknowledged writes and corrupt "
+        + "the database, regardless of kv.storage.durability";
 
     [LogEvent(2462, "reason")]
     public const string SchemaLockLost = "lost the lock on the PostgreSQL schema; retrying every second: {0}";
@@ -43,7 +43,7 @@ internal static class StorageEvents
     public const string SchemaLockRegained = "regained the lock on the PostgreSQL schema";
 
     [LogEvent(2464, "reason")]
-    public const string SchemaTaken = "the node stops, because it no longer owns its PostgreSQL schema: {0}";
+    public const string SchemaTaken = "stopping the node, which no longer owns its PostgreSQL schema: {0}";
 
     [LogEvent(2471, "limit", "connections", "configured")]
     public const string FewDescriptors =
@@ -55,7 +55,7 @@ internal static class StorageEvents
 
     [LogEvent(2473, "free", "needed")]
     public const string DiskLow =
-        "the disk is nearly full: {0} MiB are free, and new values are refused until {1} MiB are "
+        "the disk is nearly full: {0} MiB free; refusing new values until {1} MiB are free "
         + "(kv.storage.min-free-space). Delete keys or add space";
 
     [LogEvent(2474, "free")]

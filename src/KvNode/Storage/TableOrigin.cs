@@ -17,8 +17,9 @@ internal static class TableOrigin
         if (Read(folder) is [.., var place])
         {
             throw new EntryTableException(
-                $"the node of {folder} stores in {place}: set kv.storage.provider = postgres, or "
-                + "give it an empty data folder and let the replicas refill it");
+                $"the data folder {folder} belongs to a node that stores its entries in {place}: set "
+                + "kv.storage.provider = postgres, or give the node an empty data folder and let the replicas refill "
+                + "it");
         }
     }
 
@@ -29,8 +30,9 @@ internal static class TableOrigin
         if (Directory.EnumerateFiles(folder, "*.db").FirstOrDefault() is { } other)
         {
             throw new EntryTableException(
-                $"the node of {folder} stores in files ({Path.GetFileName(other)}): set kv.storage.provider = sqlite, "
-                + "or give it an empty data folder and let the replicas refill it");
+                $"the data folder {folder} belongs to a node that stores its entries in files "
+                + $"({Path.GetFileName(other)}): set kv.storage.provider = sqlite, or give the node an empty data "
+                + "folder and let the replicas refill it");
         }
 
         if (Read(folder) is not [var id, .., var place])
@@ -38,9 +40,8 @@ internal static class TableOrigin
         else if (id != table.Id)
         {
             throw new EntryTableException(
-                $"the node of {folder} stores in the table {id} of {place}, but {table.Place} has the table "
-                + $"{table.Id}: restore that one, or give the node an empty data folder and let the replicas refill "
-                + "it");
+                $"the data folder {folder} belongs to table {id} of {place}, but {table.Place} holds table {table.Id}: "
+                + "restore the original table, or give the node an empty data folder and let the replicas refill it");
         }
     }
 

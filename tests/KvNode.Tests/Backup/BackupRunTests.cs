@@ -226,11 +226,11 @@ public sealed class BackupRunTests : BackupTest
 
         var refusal = Assert.Throws<IOException>(() => Backup());
 
-        Assert.Contains("is of an older release: back it up with that one", refusal.Message);
+        Assert.Contains("was written by an older release: back it up with that release", refusal.Message);
     }
 
     [Theory]
-    [InlineData("format", "is no whole data folder")]
+    [InlineData("format", "is not a complete data folder")]
     [InlineData("journal.db", "journal.db does not exist")]
     [InlineData("state", "state does not exist")]
     [InlineData("clock", "clock does not exist")]

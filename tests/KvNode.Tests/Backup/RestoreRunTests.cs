@@ -95,18 +95,18 @@ public sealed class RestoreRunTests : BackupTest
     {
         File.Delete(Path.Combine(Target, "backup.json"));
 
-        Refused("is no complete backup");
+        Refused("is not a complete backup");
         Assert.False(Directory.Exists(Restored));
     }
 
     [Theory]
     [InlineData("{", "backup.json is damaged")]
-    [InlineData("null", "holds nothing")]
-    [InlineData("""{"format": 3}""", "has the format 3, this node knows the formats 1 and 2")]
-    [InlineData("""{"format": 1}""", "does not name the files")]
+    [InlineData("null", "the manifest is empty")]
+    [InlineData("""{"format": 3}""", "has format 3, but this release supports only formats 1 and 2")]
+    [InlineData("""{"format": 1}""", "does not list the files")]
     [InlineData(
         """{"format": 2, "files": [{"name": "state/../../x"}, {"name": "clock"}, {"name": "format"}]}""",
-        "does not name the files")]
+        "does not list the files")]
     public void A_manifest_that_is_damaged_or_of_another_kind_is_refused(string content, string message)
     {
         File.WriteAllText(Path.Combine(Target, "backup.json"), content);
@@ -124,7 +124,7 @@ public sealed class RestoreRunTests : BackupTest
         var content = File.ReadAllBytes(path);
 
         File.WriteAllBytes(path, content[..^1]);
-        Refused($"{name} has {content.Length - 1} bytes, it had {content.Length}");
+        Refused($"{name} has {content.Length - 1} bytes, expected {content.Length}");
         File.Delete(path);
         Refused($"{name} is missing");
         content[content.Length / 2] ^= 1;

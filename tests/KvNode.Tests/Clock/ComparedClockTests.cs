@@ -18,8 +18,8 @@ public sealed class ComparedClockTests : IDisposable
 
         Assert.False(_clock.TryNext(out _));
         Assert.Equal(
-            "this node's clock is 66 s ahead of those of n0 and n1, which agree: it takes no writes until the "
-            + "difference is below kv.clock.max-drift = 60 s",
+            "this node's clock is 66 s ahead of those of n0 and n1, which agree with each other; refusing writes "
+            + "until the difference is below kv.clock.max-drift = 60 s",
             _clock.Hindrance);
     }
 

@@ -59,7 +59,7 @@ public sealed class HybridClockTests
         _time.Set(-90_000);
 
         Assert.False(clock.TryNext(out _));
-        Assert.Contains("takes no writes for another 30 s", clock.Hindrance);
+        Assert.Contains("refusing writes for another 30 s", clock.Hindrance);
         _time.Milliseconds += 30_001;
         Assert.True(clock.TryNext(out _), clock.Hindrance);
         Assert.Null(clock.Refusal);
@@ -123,7 +123,7 @@ public sealed class HybridClockTests
         using var clock = Start();
 
         Assert.False(clock.TryNext(out _));
-        Assert.Contains("up to 3603 s ahead", clock.Refusal?.Reason);
+        Assert.Contains("up to 3603 s in the future", clock.Refusal?.Reason);
         Assert.Contains("for another 3543 s", clock.Refusal?.Reason);
     }
 

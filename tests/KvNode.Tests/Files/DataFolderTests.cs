@@ -42,7 +42,7 @@ public sealed class DataFolderTests : IDisposable
     {
         File.WriteAllText(Path.Combine(_root, "format"), "99");
 
-        Assert.Contains("has the format 99", Assert.Throws<IOException>(() => DataFolder.Open(_root)).Message);
+        Assert.Contains("has format 99", Assert.Throws<IOException>(() => DataFolder.Open(_root)).Message);
         File.Delete(Path.Combine(_root, "format"));
         using var free = DataFolder.Open(_root);
     }

@@ -17,7 +17,7 @@ public sealed class RestoreCheckTests
     [Theory]
     [InlineData(7, 2000, 0, null)]
     [InlineData(7, 2000, 1500, null)]
-    [InlineData(7, 2000, 2500, "has since accepted the loss of the data of b:1")]
+    [InlineData(7, 2000, 2500, "has since accepted data loss on b:1")]
     [InlineData(8, 2000, 0, "from another ring")]
     [InlineData(0, 2000, 0, null)]
     [InlineData(0, 500, 0, "from another ring")]

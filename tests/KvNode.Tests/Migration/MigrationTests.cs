@@ -77,9 +77,9 @@ public sealed class MigrationTests : IDisposable
     [Theory]
     [InlineData("entries.db", "UPDATE entry SET checksum = 1 WHERE key = CAST('t7' AS BLOB)", "'t7' is damaged")]
     [InlineData("entries.db", "DELETE FROM entry WHERE rowid = 5", "row 5 is missing")]
-    [InlineData("entries.db", "UPDATE mark SET ceiling = 1", "the mark of partition")]
-    [InlineData("entries.db", "UPDATE meta SET value = 'other' WHERE name = 'id'", "was lost or exchanged")]
-    [InlineData("entries.db", "UPDATE meta SET value = '9' WHERE name = 'format'", "has the format '9'")]
+    [InlineData("entries.db", "UPDATE mark SET ceiling = 1", "the checkpoint of partition")]
+    [InlineData("entries.db", "UPDATE meta SET value = 'other' WHERE name = 'id'", "was lost or replaced")]
+    [InlineData("entries.db", "UPDATE meta SET value = '9' WHERE name = 'format'", "has format '9'")]
     [InlineData("journal.db", "DELETE FROM journal WHERE deleted = 0 AND ordering % 2 = 0", "is missing")]
     [InlineData("journal.db", "UPDATE journal SET message = x'00' WHERE deleted = 0", "journal.db")]
     public async Task A_damaged_folder_is_refused_with_what_to_do_and_stays(string file, string damage, string message)
@@ -125,7 +125,7 @@ public sealed class MigrationTests : IDisposable
         var refusal = await Assert.ThrowsAnyAsync<IOException>(Start);
 
         Assert.Contains(message, refusal.Message);
-        Assert.Contains("Start the release that wrote it, or restore a backup", refusal.Message);
+        Assert.Contains("Start the release that wrote the data, restore a backup", refusal.Message);
         Assert.Equal("2", Format);
         Assert.True(File.Exists(Path.Combine(_data, "entries.db")));
     }

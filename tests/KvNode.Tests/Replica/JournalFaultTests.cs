@@ -89,7 +89,7 @@ public sealed class JournalFaultTests : ActorTest
         var journal = Start();
         _faults.WritesFail = true;
 
-        EventFilter.Error(contains: $"opened anew in {4 * Pause.TotalMilliseconds} ms")
+        EventFilter.Error(contains: $"reopening it in {4 * Pause.TotalMilliseconds} ms")
             .ExpectOne(() => Write(journal, "a"));
     }
 

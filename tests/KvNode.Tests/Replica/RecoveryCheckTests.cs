@@ -29,7 +29,7 @@ public sealed class RecoveryCheckTests
         var refusal = Assert.Throws<EntryTableException>(() => _check.TryAdvance(first)).Message;
 
         Assert.Contains("event 6 is missing", refusal);
-        Assert.Contains("state has the events up to 5", refusal);
+        Assert.Contains("state has events up to 5", refusal);
         Assert.Contains("delete the folder", refusal);
     }
 
@@ -62,7 +62,7 @@ public sealed class RecoveryCheckTests
         Assert.True(check.IsWhole(42));
         var refusal = Assert.Throws<EntryTableException>(() => check.TryAdvance(44)).Message;
         Assert.Contains("event 43 is missing", refusal);
-        Assert.Contains("state has the events up to 40", refusal);
+        Assert.Contains("state has events up to 40", refusal);
         Assert.Throws<EntryTableException>(() => check.IsWhole(43));
     }
 }

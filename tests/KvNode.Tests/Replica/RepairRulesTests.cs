@@ -23,7 +23,7 @@ public sealed class RepairRulesTests : PartitionTest
         { new WriteReplica(Entry.Tombstone(Key, V(5))), 5, new Journaled(V(5)), Entry.Tombstone(Key, V(5)) },
         { new ReplaceReplica(Value(5).Restamp(V(19)), V(5)), 5, BelowFloor, Value(5) },
         { new WriteReplica(Value(19), IsWriteBack: true), 5, BelowFloor, Value(5) },
-        { WriteBack(9), 0, new ReplicaFailed("the key was deleted after this value"), null },
+        { WriteBack(9), 0, new ReplicaFailed("the key was deleted after this value was written"), null },
         { WriteBack(9) with { Entry = Entry.Tombstone(Key, V(9)) }, 0, new Journaled(V(9)), null },
         { WriteBack(9), 5, new Journaled(V(9)), Value(9) },
         { WriteBack(10), 0, new Journaled(V(10)), Value(10) },
@@ -39,7 +39,8 @@ public sealed class RepairRulesTests : PartitionTest
 
     private static Superseded BelowFloor => new(V(20), MayHaveBeenShown: true);
 
-    private static ReplicaFailed OutOfDate => new($"the repair is out of date: settled is {V(10)}, not {V(9)}");
+    private static ReplicaFailed OutOfDate =>
+        new($"the repair is out of date: the settled version is {V(10)}, not {V(9)}");
 
     [Theory]
     [MemberData(nameof(Cases), DisableDiscoveryEnumeration = true)]

@@ -83,7 +83,7 @@ public sealed class WriteGroupsTests
         Add("a", 150);
         Assert.Null(_groups.Refusal);
         Add("b", 150);
-        Assert.Contains("bytes wait for the journal already", _groups.Refusal);
+        Assert.Contains("bytes are already queued for the journal", _groups.Refusal);
 
         Next();
 

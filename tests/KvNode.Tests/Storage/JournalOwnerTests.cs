@@ -48,7 +48,7 @@ public sealed class JournalOwnerTests : IDisposable
         await Fill(Folder);
         Exchange("state");
 
-        await IsRefused("is missing, the last one that was found", Async);
+        await IsRefused("is missing, and the last event found", Async);
     }
 
     /// <summary>As a loss of power may leave it when nothing but the state is synced.</summary>

@@ -86,7 +86,7 @@ public sealed class PostgresDamageTests : IDisposable
     {
         Change("UPDATE meta SET value = '9' WHERE name = 'format'");
 
-        Assert.Contains("the format '9'", Assert.Throws<EntryTableException>(() => _home.Open("entries")).Message);
+        Assert.Contains("has format '9'", Assert.Throws<EntryTableException>(() => _home.Open("entries")).Message);
     }
 
     [Fact]
@@ -99,8 +99,8 @@ public sealed class PostgresDamageTests : IDisposable
 
     [Theory]
     [InlineData("Database=nowhere", "Create the database first")]
-    [InlineData("Port=1", "Does the server run")]
-    [InlineData("Username=nobody", "Check user and password")]
+    [InlineData("Port=1", "Check that the server is running")]
+    [InlineData("Username=nobody", "Check the user and password")]
     public void A_database_that_cannot_be_reached_is_named_with_what_to_do(string change, string advice)
     {
         var settings = _home.Settings("entries");

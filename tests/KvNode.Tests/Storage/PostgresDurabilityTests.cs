@@ -81,7 +81,7 @@ public sealed class PostgresDurabilityTests : IDisposable
 
         using var other = new PostgresLock(Settings, TimeSpan.Zero);
         var id = Sql("SELECT value FROM meta WHERE name = 'id'");
-        Assert.Contains("another node uses", Assert.Throws<EntryTableException>(() => other.Take(id)).Message);
+        Assert.Contains("another node is using", Assert.Throws<EntryTableException>(() => other.Take(id)).Message);
         await node.Put("key");
     }
 

@@ -140,7 +140,7 @@ public sealed class PostgresLockTests : IDisposable
     {
         using var other = new PostgresLock(Settings, TimeSpan.FromMilliseconds(100));
         var refusal = Assert.Throws<EntryTableException>(() => other.Take(_table.Id));
-        Assert.Contains("another node uses PostgreSQL 127.0.0.1:", refusal.Message);
+        Assert.Contains("another node is using PostgreSQL 127.0.0.1:", refusal.Message);
     }
 
     /// <summary>Ends the node's connections, as a restart of the server does.</summary>

@@ -16,7 +16,7 @@ public sealed class TableOriginTests : IDisposable
 
         var failure = Assert.Throws<EntryTableException>(
             () => TableOrigin.OfPostgres(_folder, new MemoryTable { Id = "two" }));
-        Assert.Contains("stores in the table one of memory", failure.Message);
+        Assert.Contains("belongs to table one of memory", failure.Message);
     }
 
     [Fact]

@@ -19,7 +19,7 @@ internal sealed class BufferedTable(IEntryTable table, Func<Buffers> buffers) : 
     public IEntryReader OpenScanner() => new BufferedReader(buffers, table.OpenScanner());
 
     /// <summary>Only a flush writes.</summary>
-    public IEntryWriter OpenWriter() => throw new NotSupportedException($"{Place} is written by its flush alone");
+    public IEntryWriter OpenWriter() => throw new NotSupportedException($"{Place} can be written only by a flush");
 
     public void Dispose() => table.Dispose();
 }

@@ -29,17 +29,18 @@ internal static class PostgresFailure
     private static string Advice(string? state) => state switch
     {
         PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification =>
-            "Check user and password of kv.storage.postgres.connection-string, and the server's pg_hba.conf",
+            "Check the user and password in kv.storage.postgres.connection-string, and the server's pg_hba.conf",
         PostgresErrorCodes.InvalidCatalogName => "Create the database first",
         PostgresErrorCodes.InsufficientPrivilege =>
-            "The role needs the right to use the schema and its tables, and to make those that are missing",
-        PostgresErrorCodes.DiskFull => "The server's disk is full: it goes on once there is space",
+            "The role needs privileges to use the schema and its tables, and to create missing tables",
+        PostgresErrorCodes.DiskFull => "The server's disk is full: writes resume when space is available",
         PostgresErrorCodes.TooManyConnections =>
             "Raise the server's max_connections, or lower kv.storage.read-connections",
-        PostgresErrorCodes.ReadOnlySqlTransaction => "Is it a standby? The connection has to lead to the primary",
+        PostgresErrorCodes.ReadOnlySqlTransaction =>
+            "The server is read-only, perhaps a standby: connect to the primary",
         PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted =>
-            "The database is damaged: look at the server's log, and restore a backup or refill it from the replicas",
-        null => "Does the server run, and can it be reached from here? It is tried again",
-        _ => "It is tried again",
+            "The database is damaged: check the server log, then restore a backup or refill the node from the replicas",
+        null => "Check that the server is running and reachable. The operation will be retried",
+        _ => "The operation will be retried",
     };
 }

@@ -55,7 +55,7 @@ internal sealed class PostgresLock(PostgresTableSettings settings, TimeSpan pati
         for (var waited = TimeSpan.Zero; !Call(_session.Connection, "pg_try_advisory_lock"); waited += Pause)
         {
             if (waited >= patience)
-                throw new EntryTableException($"another node uses {_place}: {Advice}");
+                throw new EntryTableException($"another node is using {_place}: {Advice}");
             _session.Execute($"SELECT pg_sleep({Pause.Milliseconds} / 1000.0)");
         }
 

@@ -53,11 +53,12 @@ internal static class PostgresSchema
         if (found == "0")
             Create(session, schema);
         else if (found != "3")
-            throw new EntryTableException($"{session.Place} has tables of these names, but others: use another schema");
+            throw new EntryTableException($"{session.Place} has conflicting or missing tables: use another schema");
         if (session.Text("SELECT value FROM meta WHERE name = 'format'") is var format and not (Format or TaggedFormat))
         {
             throw new EntryTableException(
-                $"{session.Place} has the format '{format}', this node knows the formats {Format} and {TaggedFormat}");
+                $"{session.Place} has format '{format}', but this release supports only formats {Format} and "
+                + $"{TaggedFormat}");
         }
     }
 
@@ -73,7 +74,7 @@ internal static class PostgresSchema
 
     public static string ReadId(PostgresSession session) =>
         session.Text("SELECT value FROM meta WHERE name = 'id'")
-        ?? throw new EntryTableException($"{session.Place} has no id: it is damaged");
+        ?? throw new EntryTableException($"{session.Place} is damaged: its table id is missing");
 
     public static IReadOnlyList<FlushMark> ReadMarks(PostgresSession session)
     {

@@ -130,7 +130,7 @@ internal sealed class RocksCursor : IEntryCursor
         {
             _position = Position.AtDamage;
             throw new EntryDamagedException(
-                null, $"{_database.Place} is damaged behind '{_last}': {e.Message}. {RocksFailure.Cure}");
+                null, $"{_database.Place} is damaged after '{_last}': {e.Message}. {RocksFailure.Cure}");
         }
         catch (RocksDbException e)
         {

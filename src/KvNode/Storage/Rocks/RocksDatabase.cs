@@ -38,9 +38,9 @@ internal sealed class RocksDatabase : IDisposable
             if (settings.IsExpected && !File.Exists(Path.Combine(settings.Folder, "CURRENT")))
             {
                 throw new EntryTableException(
-                    $"{Place} is missing, or has lost its file CURRENT, but the journal has its events. Put it back, "
-                    + "or restore a backup of the whole data folder, or delete the folder and refill it from the "
-                    + "replicas");
+                    $"{Place} is missing or has no CURRENT file, but the journal has events for it. Put the missing "
+                    + "files back, restore a backup of the whole data folder, or delete the folder and refill it from "
+                    + "the replicas");
             }
 
             DiskSync.CreateFolder(settings.Folder);

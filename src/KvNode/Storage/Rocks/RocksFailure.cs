@@ -26,8 +26,8 @@ internal static class RocksFailure
         if (IsDamage(failure))
         {
             return new TableStoppedException(
-                $"{place} is damaged, and takes no more writes: {failure.Message}. The next start sets it aside and "
-                + "copies all that can be read, which takes as long as reading it", failure);
+                $"{place} is damaged and accepts no more writes: {failure.Message}. The next start sets the damaged "
+                + "files aside and salvages all readable rows, which takes as long as a full scan", failure);
         }
 
         return Is(failure, "IO error") && !IsFull(failure.Message)
@@ -41,8 +41,7 @@ internal static class RocksFailure
     public static bool IsFull(string message) => message.Contains("No space left", StringComparison.Ordinal);
 
     private static string Describe(string place, RocksDbException failure) => IsFull(failure.Message)
-        ? $"cannot write {place}, the disk is full: {failure.Message}. A running node goes on "
-        + "once there is space"
+        ? $"cannot write {place}, the disk is full: {failure.Message}. A running node resumes when space is available"
         : $"{place}: {failure.Message}";
 
     private static bool Is(RocksDbException failure, string kind) =>

@@ -17,7 +17,7 @@ internal static class RocksRow
         catch (SerializationException e)
         {
             throw new EntryDamagedException(
-                key, $"{place}: the entry of '{key}' is damaged: {e.Message}; writing the key anew mends it");
+                key, $"{place}: the entry of '{key}' is damaged: {e.Message}; overwrite the key to repair it");
         }
     }
 }

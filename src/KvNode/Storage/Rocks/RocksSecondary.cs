@@ -52,6 +52,6 @@ internal static class RocksSecondary
                 return;
         }
 
-        throw new EntryTableException($"{folder} changes faster than it can be opened: use 'pbm kv backup'");
+        throw new EntryTableException($"{folder} is changing too fast to be opened: use 'pbm kv backup'");
     }
 }

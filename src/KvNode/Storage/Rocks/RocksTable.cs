@@ -67,7 +67,7 @@ internal sealed class RocksTable : IDirectTable
     {
         var row = FindRow(key);
         if (row is null && Lost.Count > 0 && Lost.FirstOrDefault(range => range.Covers(key)) is { } range)
-            throw new EntryDamagedException(key, $"{Place} has lost rows {range}: whether '{key}' exists is unknown");
+            throw new EntryDamagedException(key, $"{Place} has lost rows {range}: cannot tell whether '{key}' exists");
         return row;
     }
 

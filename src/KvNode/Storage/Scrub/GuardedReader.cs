@@ -13,7 +13,7 @@ internal sealed class GuardedReader(IEntryReader reader, KnownDamage damage, str
         for (var i = 0; i < keys.Count; i++)
         {
             if (found[i] is null && damage.Around(keys[i]) is { } range)
-                throw new EntryDamagedException(keys[i], $"{Damaged(range)}: whether '{keys[i]}' exists is unknown");
+                throw new EntryDamagedException(keys[i], $"{Damaged(range)}: cannot tell whether '{keys[i]}' exists");
         }
     }
 

@@ -63,6 +63,6 @@ internal sealed record SpaceReading(SpaceLevel Level, long Free, SpaceFloor Floo
 {
     public string? Refusal { get; } = Level == SpaceLevel.Enough
         ? null
-        : $"the disk is nearly full: {Free >> 20} MiB are free, and new values are refused until "
-        + $"{Floor.ResumeAt >> 20} MiB are (kv.storage.min-free-space). Delete keys or add space";
+        : $"the disk is nearly full: {Free >> 20} MiB free; refusing new values until {Floor.ResumeAt >> 20} MiB are "
+        + "free (kv.storage.min-free-space). Delete keys or add space";
 }

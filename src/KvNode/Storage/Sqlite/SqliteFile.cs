@@ -80,13 +80,13 @@ internal sealed class SqliteFile : IDisposable
     {
         // The statements never change, so an SQL error means that the file has changed.
         raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB or raw.SQLITE_ERROR =>
-            "The file is damaged or no SQLite database: restore a backup of the data folder, or delete the folder and "
-            + "refill it from the replicas",
-        raw.SQLITE_FULL => "The disk is full: a running node goes on once there is space",
-        raw.SQLITE_BUSY or raw.SQLITE_LOCKED => "Another process holds a lock on it: only one may use the file",
-        raw.SQLITE_CANTOPEN => "Does its folder exist, and may this process write there?",
-        raw.SQLITE_READONLY or raw.SQLITE_PERM => "This process needs the right to write the file and its folder",
-        raw.SQLITE_IOERR => "Reading or writing failed: look at the disk and the system's log",
-        _ => "It is tried again",
+            "The file is damaged or is not a SQLite database: restore a backup of the data folder, or delete the "
+            + "folder and refill it from the replicas",
+        raw.SQLITE_FULL => "The disk is full: a running node resumes when space is available",
+        raw.SQLITE_BUSY or raw.SQLITE_LOCKED => "The file is locked by another process: only one process may use it",
+        raw.SQLITE_CANTOPEN => "Check that the folder exists and is writable",
+        raw.SQLITE_READONLY or raw.SQLITE_PERM => "This process needs write permission on the file and its folder",
+        raw.SQLITE_IOERR => "A read or write failed: check the disk and the system log",
+        _ => "The operation will be retried",
     };
 }

@@ -26,9 +26,9 @@ public sealed class ScrubberTests : ActorTest
     public void Damage_is_told_with_place_and_cure_and_known_from_then_on()
     {
         var table = new ScriptedTable(Good("a"), Damaged("b", "b"), Good("c"));
-        EventFilter.Error(contains: "scripted.db is damaged between 'a' and 'c': keys there that are not found are "
-            + "answered with an error. Restore a backup, or give the node an empty data folder").ExpectOne(() =>
-            EventFilter.Error(contains: "scrub of scripted.db: 1 damaged rows and 1 damaged ranges of keys in 3 rows")
+        EventFilter.Error(contains: "scripted.db is damaged between 'a' and 'c': reads of missing keys in this "
+            + "range will fail. Restore a backup, or give the node an empty data folder").ExpectOne(() =>
+            EventFilter.Error(contains: "scrub of scripted.db: 1 damaged rows and 1 damaged key ranges in 3 rows")
                 .ExpectOne(() => Start(table, Never)));
 
         Assert.Equal([new DamagedRange(Key.Of("a"), Key.Of("c"))], _damage.Ranges);
