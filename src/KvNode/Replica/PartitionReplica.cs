@@ -23,7 +23,7 @@ internal sealed class PartitionReplica : UntypedActor
 
     /// <param name="state">Outlives the actor, which restarts after an unexpected failure.</param>
     public PartitionReplica(HybridClock clock, LocalReplica store, ReplicaState state) =>
-        (_clock, _store, _state, _rules) = (clock, store, state, new ReplicaRules(state));
+        (_clock, _store, _state, _rules) = (clock, store, state, new ReplicaRules(state, store.Table.Place));
 
     public static Props Props(HybridClock clock, LocalReplica store, ReplicaState state) =>
         Akka.Actor.Props.Create(() => new PartitionReplica(clock, store, state));
@@ -67,16 +67,6 @@ internal sealed class PartitionReplica : UntypedActor
             asker.Tell(new ReplicaFailed("the replica has stopped"), Self);
     }
 
-    /// <summary>The version that the request would store or promise.</summary>
-    private static Version VersionOf(ReplicaRequest request) => request switch
-    {
-        WriteReplica write => write.Entry.Version,
-        ReplaceReplica replace => replace.Entry.Version,
-        RepairReplica repair => repair.Entry.Version,
-        PrepareReplica prepare => prepare.Ballot,
-        _ => Version.None,
-    };
-
     /// <param name="isDamaged">Whether a load of the key's row has just found it damaged.</param>
     private void Serve(ReplicaRequest request, IActorRef asker, bool isDamaged = false)
     {
@@ -86,11 +76,12 @@ internal sealed class PartitionReplica : UntypedActor
             return;
         }
 
+        var version = ReplicaRules.VersionOf(request);
         try
         {
             if (_state.IsBeingReplaced(request.Key))
                 _waiting.Add(request, asker);
-            else if (VersionOf(request) is var version && version != Version.None && !_clock.TryObserve(version))
+            else if (version != Version.None && !_clock.TryObserve(version))
                 asker.Tell(new ReplicaFailed($"the version {version} is too far ahead of this node's clock"), Self);
             else if (Decide(request, isDamaged) is { } step)
                 Take(step, request, asker);
@@ -106,21 +97,17 @@ internal sealed class PartitionReplica : UntypedActor
     /// <returns>Null if the key's row must be loaded first; the request is then delivered again.</returns>
     private ReplicaStep? Decide(ReplicaRequest request, bool isDamaged)
     {
-        if (request is ReadReplica { IsOfVersion: true })
-            return _rules.Bound();
-        if (request is ReadReplica read && IsCached(read))
-            return _rules.Confirm(read.Known);
-        if (request is PurgeReplica && !_store.State.CanPurge)
-            return new ReplicaFailed($"{_store.Table.Place} cannot remove rows");
+        if (_rules.AnswerAtOnce(request, IsCached(request), _store.State.CanPurge) is { } reply)
+            return reply;
         // In this order: a promise is closed only when the state has the entry that closes it.
         var promise = _store.Promises.Of(request.Key)?.Ballot ?? Version.None;
-        var mark = request is ReadReplica ? default : _store.Marks(request.Key.Partition);
-        if (!TryFind(request, mark, isDamaged, out var held))
+        var watermark = request is ReadReplica ? default : _store.Marks(request.Key.Partition);
+        if (!TryFind(request, watermark, isDamaged, out var held))
             return null;
-        var stored = new StoredKey(held, promise, mark);
+        var stored = new StoredKey(held, promise, watermark);
         return request switch
         {
-            ReadReplica question => _rules.Read(question, stored),
+            ReadReplica read => _rules.Read(read, stored),
             WriteReplica write => _rules.Write(write, stored),
             ReplaceReplica replace => _rules.Replace(replace, stored),
             RepairReplica repair => _rules.Repair(repair, stored),
@@ -132,17 +119,17 @@ internal sealed class PartitionReplica : UntypedActor
         };
     }
 
-    private bool IsCached(ReadReplica read) =>
-        read.Known != Version.None && _store.State.CachedVersion(read.Key) == read.Known;
+    private bool IsCached(ReplicaRequest request) => request is ReadReplica read
+        && read.Known != Version.None && _store.State.CachedVersion(read.Key) == read.Known;
 
-    private bool TryFind(ReplicaRequest request, RepairMark mark, bool isDamaged, out Entry? held)
+    private bool TryFind(ReplicaRequest request, RepairMark watermark, bool isDamaged, out Entry? held)
     {
         held = null;
-        return request switch
+        return _rules.LookupFor(request, watermark) switch
         {
-            RepairReplica => _store.TryFindUndamaged(request.Key, out held) || isDamaged,
-            WriteReplica { Entry: var entry } when !WatermarkRules.Concern(mark, entry.Version) =>
-                _state.IsNewest(entry) || _store.State.TryFind(request.Key, entry.Version, out held),
+            KeyLookup.None => true,
+            KeyLookup.UnlessOlder => _store.State.TryFind(request.Key, ReplicaRules.VersionOf(request), out held),
+            KeyLookup.Undamaged => _store.TryFindUndamaged(request.Key, out held) || isDamaged,
             _ => _store.State.TryFind(request.Key, Version.None, out held),
         };
     }

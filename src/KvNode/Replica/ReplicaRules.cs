@@ -8,8 +8,41 @@ namespace KvNode.Replica;
 /// Decides what a partition's replica does with each request; the actor does the lookups and the journaling.
 /// docs/consistency.md and docs/conditions.md explain the rules.
 /// </summary>
-internal sealed class ReplicaRules(ReplicaState state)
+/// <param name="place">The table's location, for error messages.</param>
+internal sealed class ReplicaRules(ReplicaState state, string place)
 {
+    /// <summary>The version that the request would store or promise.</summary>
+    public static Version VersionOf(ReplicaRequest request) => request switch
+    {
+        WriteReplica write => write.Entry.Version,
+        ReplaceReplica replace => replace.Entry.Version,
+        RepairReplica repair => repair.Entry.Version,
+        PrepareReplica prepare => prepare.Ballot,
+        _ => Version.None,
+    };
+
+    /// <summary>The answer to a request that does not depend on the stored key; otherwise null.</summary>
+    /// <param name="isCached">Whether the cache confirms the version that a read already knows.</param>
+    /// <param name="canPurge">Whether the table can remove rows.</param>
+    public ReplicaReply? AnswerAtOnce(ReplicaRequest request, bool isCached, bool canPurge) => request switch
+    {
+        // The partition's highest version is an upper bound for the key's.
+        ReadReplica { IsOfVersion: true } =>
+            state.Highest == Version.None ? new Held(null) : new Confirmed(state.Highest),
+        ReadReplica read when isCached => Confirm(read.Known),
+        PurgeReplica when !canPurge => new ReplicaFailed($"{place} cannot remove rows"),
+        _ => null,
+    };
+
+    /// <summary>Chooses the cheapest lookup that gives the rules all they need for this request.</summary>
+    public KeyLookup LookupFor(ReplicaRequest request, RepairMark watermark) => request switch
+    {
+        RepairReplica => KeyLookup.Undamaged,
+        WriteReplica { Entry: var entry } when !WatermarkRules.Concern(watermark, entry.Version) =>
+            state.IsNewest(entry) ? KeyLookup.None : KeyLookup.UnlessOlder,
+        _ => KeyLookup.Full,
+    };
+
     public ReplicaStep Read(ReadReplica read, StoredKey stored)
     {
         if (read.AwaitsPromise && stored.Promise > stored.Version)
@@ -20,17 +53,6 @@ internal sealed class ReplicaRules(ReplicaState state)
         return !held.IsTombstone && held.Version == read.Known ? new Confirmed(read.Known) : new Held(held);
     }
 
-    /// <summary>Answers a read without the entry, whose version is known to be this one.</summary>
-    public ReplicaStep Confirm(Version known)
-    {
-        // A lifted entry arrives as a write-back, so its tag is on record already.
-        state.Show(known);
-        return new Confirmed(known);
-    }
-
-    /// <summary>Answers a question for the version with the partition's highest, which takes no lookup.</summary>
-    public ReplicaStep Bound() => state.Highest == Version.None ? new Held(null) : new Confirmed(state.Highest);
-
     public ReplicaStep Write(WriteReplica write, StoredKey stored) =>
         Store(write, write.Entry, write.IsWriteBack, stored);
 
@@ -38,18 +60,8 @@ internal sealed class ReplicaRules(ReplicaState state)
         Store(repair, repair.Entry, isWriteBack: true, stored);
 
     /// <summary>Replaces an entry that no read has seen by the same one under a newer version.</summary>
-    public ReplicaStep Replace(ReplaceReplica replace, StoredKey stored)
-    {
-        var entry = replace.Entry;
-        return state.DecideReplace(entry, replace.Replaced, stored.Entry) switch
-        {
-            WriteDecision.Journal when ByMark(replace, entry, stored) is { } reply => reply,
-            WriteDecision.Journal => Exchange(entry),
-            WriteDecision.Wait => ReplicaStep.Wait,
-            WriteDecision.AlreadyHeld => new Journaled(entry.Version),
-            _ => NotReplaced(replace, stored.Entry),
-        };
-    }
+    public ReplicaStep Replace(ReplaceReplica replace, StoredKey stored) =>
+        Store(replace, replace.Entry, isWriteBack: false, stored);
 
     /// <summary>Like a replacement, a purge holds back its key's requests until its outcome is certain.</summary>
     public ReplicaStep Purge(PurgeReplica purge, StoredKey stored)
@@ -99,16 +111,30 @@ internal sealed class ReplicaRules(ReplicaState state)
 
     private static Superseded Outbid(Version limit) => new(limit, MayHaveBeenShown: true) { IsPromised = true };
 
-    private static ReplicaReply? ByMark(ReplicaRequest request, Entry entry, StoredKey stored) =>
+    private static ReplicaReply? ByWatermark(ReplicaRequest request, Entry entry, StoredKey stored) =>
         WatermarkRules.Judge(stored.Mark, request, entry.Version, stored.Entry);
+
+    private Confirmed Confirm(Version known)
+    {
+        // A lifted entry arrives as a write-back, so its tag is on record already.
+        state.Show(known);
+        return new Confirmed(known);
+    }
 
     private ReplicaStep Store(ReplicaRequest request, Entry entry, bool isWriteBack, StoredKey stored)
     {
         var mustHold = request is WriteReplica { MustHold: true };
-        switch (state.Decide(entry, stored.Entry))
+        var replace = request as ReplaceReplica;
+        var decision = replace is null
+            ? state.Decide(entry, stored.Entry)
+            : state.DecideReplace(entry, replace.Replaced, stored.Entry);
+        switch (decision)
         {
-            case WriteDecision.Journal when ByMark(request, entry, stored) is { } reply:
+            case WriteDecision.Journal when ByWatermark(request, entry, stored) is { } reply:
                 return reply;
+            // DecideReplace has already ruled out a promise above the replaced version.
+            case WriteDecision.Journal when replace is not null:
+                return Exchange(entry);
             case WriteDecision.Journal when entry.Version < stored.Promise:
             case WriteDecision.Wait:
                 return ReplicaStep.Wait;
@@ -119,7 +145,7 @@ internal sealed class ReplicaRules(ReplicaState state)
                     state.Show(entry);
                 return new Journaled(entry.Version);
             default:
-                return NotStored(entry, stored.Entry!);
+                return replace is null ? NotStored(entry, stored.Entry!) : NotReplaced(replace, stored.Entry);
         }
     }
 
@@ -154,4 +180,19 @@ internal sealed class ReplicaRules(ReplicaState state)
         state.BeginReplace(entry);
         return new ReplicaStep { Journals = entry, IsReplacement = true };
     }
+}
+
+/// <summary>How a replica looks up the stored entry for a request.</summary>
+internal enum KeyLookup
+{
+    /// <summary>The request's entry is newer than all stored ones.</summary>
+    None,
+
+    /// <summary>A stored entry that is older than the request's may count as absent.</summary>
+    UnlessOlder,
+
+    Full,
+
+    /// <summary>A damaged row counts as absent, so that a repair can overwrite it.</summary>
+    Undamaged,
 }
