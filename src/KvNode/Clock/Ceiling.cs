@@ -4,11 +4,19 @@ namespace KvNode.Clock;
 /// The time below which all of a node's versions lie, in milliseconds since the Unix epoch. It is saved before it is
 /// used, and never decreases. Safe to use from many threads; reading it takes no lock.
 /// </summary>
-/// <param name="next">Given a time that the ceiling has to exceed, chooses the new ceiling.</param>
+/// <param name="window">How far ahead of the clock it is saved.</param>
+/// <param name="clock">Returns the clock's time and that of its last version. Called before each save.</param>
 /// <exception cref="IOException">The ceiling cannot be read.</exception>
 /// <exception cref="InvalidDataException">It is damaged.</exception>
-internal sealed class Ceiling(ICeilingStore store, Func<long, long> next)
+internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long Now, long Last)> clock)
 {
+    /// <summary>
+    /// Room above the last version when the ceiling is ahead of the wall clock already. Small, since a node that
+    /// crashes again and again starts that much further ahead each time.
+    /// </summary>
+    private const long RoomMilliseconds = 100;
+
+    private readonly long _window = (long)window.TotalMilliseconds;
     private long _value = store.Load();
 
     public long Value => Volatile.Read(ref _value);
@@ -19,6 +27,13 @@ internal sealed class Ceiling(ICeilingStore store, Func<long, long> next)
     /// <summary>Held during each save.</summary>
     public Lock Saving { get; } = new();
 
+    /// <summary>The time between two calls of <see cref="KeepAhead"/>.</summary>
+    public TimeSpan Period { get; } = window / 3;
+
+    /// <summary>Extends the ceiling before it is reached, so that no request has to wait for a save.</summary>
+    /// <param name="last">The time of the last version, if that may be later than <paramref name="now"/>.</param>
+    public void KeepAhead(long now, long last = 0) => TryExtend(Math.Max(last, now + _window * 2 / 3));
+
     /// <summary>Brings the ceiling above <paramref name="needed"/>. False if it cannot be saved.</summary>
     public bool TryExtend(long needed)
     {
@@ -28,7 +43,8 @@ internal sealed class Ceiling(ICeilingStore store, Func<long, long> next)
         {
             if (needed < _value)
                 return true;
-            var target = next(needed);
+            var (now, last) = clock();
+            var target = Math.Max(now + _window, Math.Max(needed, last) + RoomMilliseconds);
             if (!TrySave(() => store.Save(target)))
                 return false;
             Volatile.Write(ref _value, target);

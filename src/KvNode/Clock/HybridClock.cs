@@ -13,19 +13,12 @@ namespace KvNode.Clock;
 /// </summary>
 public sealed class HybridClock : IDisposable
 {
-    /// <summary>
-    /// Room above the last version when the ceiling is ahead of the wall clock already. Small, since a node that
-    /// crashes again and again starts that much further ahead each time.
-    /// </summary>
-    private const long RoomMilliseconds = 100;
-
     private const int CounterBits = 10;
 
     private readonly TimeSource _source;
     private readonly Ceiling _ceiling;
     private readonly int _node;
     private readonly long _maxDrift;
-    private readonly long _window;
     private readonly ITimer _timer;
     private readonly ProvisionalTime _provisional;
 
@@ -44,16 +37,15 @@ public sealed class HybridClock : IDisposable
     {
         _node = node;
         _maxDrift = (long)settings.MaxDrift.TotalMilliseconds;
-        _window = (long)settings.CeilingWindow.TotalMilliseconds;
         _source = new TimeSource(time, _maxDrift);
-        _ceiling = new Ceiling(store, Target);
+        _ceiling = new Ceiling(store, settings.CeilingWindow, () => (Math.Min(StampTime, Now), LastTime));
         Restored = _ceiling.Value - _maxDrift;
         _provisional = new ProvisionalTime(lone ?? new NoProvisionalStore(), node, _ceiling.Value);
         _last = Math.Max(_ceiling.Value, _provisional.End) << CounterBits;
         _comparison = lone is null ? ClockComparison.Alone : ClockComparison.None;
         if (lone is null)
-            _ceiling.TryExtend(Math.Max(_last >> CounterBits, Now + _window * 2 / 3));
-        var period = settings.CeilingWindow / 3;
+            _ceiling.KeepAhead(Now, LastTime);
+        var period = _ceiling.Period;
         _timer = time.CreateTimer(static clock => ((HybridClock)clock!).ExtendAhead(), this, period, period);
     }
 
@@ -61,8 +53,7 @@ public sealed class HybridClock : IDisposable
     public long Refused => Interlocked.Read(ref _refused);
 
     /// <summary>How far the newest version that was handed out or shown is ahead of the wall clock.</summary>
-    public TimeSpan Ahead =>
-        TimeSpan.FromMilliseconds(Math.Max(0, (Volatile.Read(ref _last) >> CounterBits) - WallClock()));
+    public TimeSpan Ahead => TimeSpan.FromMilliseconds(Math.Max(0, LastTime - WallClock()));
 
     /// <summary>Why the ceiling could not be saved the last time, or null when it could.</summary>
     public string? Fault => _ceiling.Fault;
@@ -178,11 +169,10 @@ public sealed class HybridClock : IDisposable
 
     public void Dispose() => _timer.Dispose();
 
-    /// <summary>Keeps the ceiling ahead, so that no request has to wait for it.</summary>
     private void ExtendAhead()
     {
         if (StampTime is var now and > 0)
-            _ceiling.TryExtend(now + _window * 2 / 3);
+            _ceiling.KeepAhead(now);
     }
 
     /// <param name="hasBegun">True when lone time had not begun yet, so the caller must recompute its version.</param>
@@ -193,7 +183,7 @@ public sealed class HybridClock : IDisposable
         return !hasBegun || _ceiling.TrySave(() =>
         {
             if (!_comparison.IsMade && !_provisional.IsBegun)
-                _provisional.Begin(Volatile.Read(ref _last) >> CounterBits, WallClock(), Steady);
+                _provisional.Begin(LastTime, WallClock(), Steady);
         });
     }
 
@@ -220,10 +210,8 @@ public sealed class HybridClock : IDisposable
         ExtendAhead();
     }
 
-    /// <summary>The next ceiling, in milliseconds, above <paramref name="needed"/>.</summary>
-    private long Target(long needed) => Math.Max(
-        Math.Min(StampTime, Now) + _window,
-        Math.Max(needed, Volatile.Read(ref _last) >> CounterBits) + RoomMilliseconds);
+    /// <summary>The time of the last version, in milliseconds.</summary>
+    private long LastTime => Volatile.Read(ref _last) >> CounterBits;
 
     /// <summary>The time that goes into new versions, in milliseconds.</summary>
     private long StampTime => _comparison.IsMade ? Now : _provisional.Now(Steady);
