@@ -171,8 +171,8 @@ internal sealed class Journal(
     {
         var kept = promises.All.Where(promise => promise.SequenceNr <= upTo).ToList();
         _events.Forward(new TrimLog(kept.Count == 0 ? upTo : kept.Min(promise => promise.SequenceNr) - 1));
-        foreach (var promise in kept)
-            Take(new JournalWrite(Entry.Promise(promise.Key, promise.Ballot), ActorRefs.Nobody, ActorRefs.Nobody));
+        foreach (var entry in kept.Select(promise => Entry.Promise(promise.Key, promise.Ballot)))
+            Take(new JournalWrite(entry, ActorRefs.Nobody, ActorRefs.Nobody, IsShown: false, IsReplacement: false));
     }
 
     private void Commit()

@@ -21,7 +21,7 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
     public EntryCache? Cache { get; init; }
 
     /// <summary>Whether the calling thread must not wait for the disk. It then finds only what is cached.</summary>
-    public Func<bool> MustNotBlock { get; init; } = static () => false;
+    public required Func<bool> MustNotBlock { get; init; }
 
     public IEntryIndex Index => _index;
 

@@ -15,7 +15,7 @@ internal interface IJournalDatabase : IDisposable
 
     /// <summary>Whether the database has been up since the journal was read, and so has all its commits.</summary>
     /// <exception cref="EntryTableException">The database cannot be reached.</exception>
-    bool HasStayedUp() => true;
+    bool HasStayedUp();
 
     /// <summary>Called before the journal is read from its beginning.</summary>
     void BeginRecovery();

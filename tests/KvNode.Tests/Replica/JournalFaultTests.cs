@@ -143,7 +143,7 @@ public sealed class JournalFaultTests : ActorTest
         (_faults.WritesFail, _faults.ReadsFail) = (true, true);
         var replica = CreateTestProbe();
         journal.Tell(
-            new JournalWrite(Next("a"), replica.Ref, ActorRefs.Nobody, IsReplacement: true), ActorRefs.NoSender);
+            TestStore.Write(Next("a"), replica.Ref) with { IsReplacement = true }, ActorRefs.NoSender);
         Write(journal, "b");
         AwaitCondition(() => _faults.FailedReads >= 2);
         Assert.False(replica.HasMessages);
@@ -219,7 +219,7 @@ public sealed class JournalFaultTests : ActorTest
         _faults.WritesFail = false;
         UntilItWrites(journal);
 
-        journal.Tell(new JournalWrite(Samples.Purge("again", 1), TestActor, ActorRefs.Nobody), ActorRefs.NoSender);
+        journal.Tell(TestStore.Write(Samples.Purge("again", 1), TestActor), ActorRefs.NoSender);
 
         ExpectMsg<JournalRefusal>(Limit);
         Assert.NotNull(Held("again"));
@@ -245,7 +245,7 @@ public sealed class JournalFaultTests : ActorTest
     private Entry Next(string key) => Samples.Put(key, ++_version);
 
     private void Tell(IActorRef journal, string key) =>
-        journal.Tell(new JournalWrite(Next(key), TestActor, ActorRefs.Nobody), ActorRefs.NoSender);
+        journal.Tell(TestStore.Write(Next(key), TestActor), ActorRefs.NoSender);
 
     /// <returns>A <see cref="JournalWrite"/> or a <see cref="JournalRefusal"/>.</returns>
     private object Write(IActorRef journal, string key)

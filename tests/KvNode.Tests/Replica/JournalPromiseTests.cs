@@ -79,7 +79,7 @@ public sealed class JournalPromiseTests() : ActorTest(TestConfig.LocalInMemory)
 
     private void Write(Entry entry)
     {
-        _journal!.Tell(new JournalWrite(entry, TestActor, ActorRefs.Nobody), ActorRefs.NoSender);
+        _journal!.Tell(TestStore.Write(entry, TestActor), ActorRefs.NoSender);
         ExpectMsg<JournalWrite>();
     }
 

@@ -25,7 +25,7 @@ public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
         var journal = Sys.ActorOf(
             Props.Create(() => new Journal(node, _state, new OpenPromises(), settings, progress, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
-        journal.Tell(new JournalWrite(Samples.Put("k", 1), TestActor, ActorRefs.Nobody), ActorRefs.NoSender);
+        journal.Tell(TestStore.Write(Samples.Put("k", 1), TestActor), ActorRefs.NoSender);
         ExpectMsg<JournalWrite>();
 
         journal.Tell(new TrimLog(Lost), TestActor);

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvMessages;
 using KvNode.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Scrub;
@@ -17,4 +18,8 @@ internal static class TestStore
         Damage = new KnownDamage(),
         Late = late ?? new LateRequests(new HandClock()),
     };
+
+    /// <summary>An ordinary write, for whose answer no client waits.</summary>
+    public static JournalWrite Write(Entry entry, IActorRef replica) =>
+        new(entry, replica, ActorRefs.Nobody, IsShown: false, IsReplacement: false);
 }

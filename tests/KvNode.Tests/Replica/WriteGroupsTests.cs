@@ -114,7 +114,7 @@ public sealed class WriteGroupsTests
             Samples.Put("a", 3, size: 40_000), Samples.Put("a", 4, size: 60_000), Samples.Put("b", 5, size: 40_000),
         ];
         foreach (var entry in entries)
-            groups.Add(new JournalWrite(entry, ActorRefs.Nobody, ActorRefs.Nobody));
+            groups.Add(TestStore.Write(entry, ActorRefs.Nobody));
         Assert.InRange(groups.Backlog, 80_000, 81_000);
 
         Assert.Equal([entries[1], entries[2]], groups.Next()!.Entries);
@@ -126,7 +126,7 @@ public sealed class WriteGroupsTests
     }
 
     private void Add(string key, int size = 1) =>
-        _groups.Add(new JournalWrite(Samples.Put(key, 1, size: size), ActorRefs.Nobody, ActorRefs.Nobody));
+        _groups.Add(TestStore.Write(Samples.Put(key, 1, size: size), ActorRefs.Nobody));
 
     private IEnumerable<string>? Next() => _groups.Next()?.Entries.Select(NameOf);
 

@@ -63,7 +63,7 @@ public sealed class PostgresDamageTests : IDisposable
         Merge([.. Enumerable.Range(0, 200).Select(i => Put($"k{i:d3}", 1))]);
         Change("UPDATE entry SET checksum = 0 WHERE key = 'k100'");
         using var reader = _table.OpenScanner();
-        var run = new ScrubRun(500);
+        var run = new ScrubRun(500, onDamagedRow: null);
         while (!run.IsDone)
             run.Step(reader);
 

@@ -9,7 +9,7 @@ namespace KvNode.Storage.Scrub;
 /// </summary>
 /// <param name="maxBytes">The page size; a single row may exceed it.</param>
 /// <param name="onDamagedRow">Gets the key of each damaged row whose key is readable.</param>
-internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow = null)
+internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
 {
     /// <summary>The bytes counted for a damaged spot, whose real size is unknown.</summary>
     private const int DamageSize = 4096;

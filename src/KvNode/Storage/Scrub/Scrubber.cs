@@ -29,7 +29,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
     private readonly ScrubPacing _pacing = new(settings.ScrubRate);
     private readonly Backoff _backoff = settings.NewBackoff();
     private IEntryReader? _reader;
-    private ScrubRun _run = new(Page);
+    private ScrubRun _run = new(Page, damage.OnDamagedRow);
     private IReadOnlyList<DamagedRange> _before = [];
     private ICancelable? _next;
     private long _beganAt;

@@ -62,6 +62,8 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
         }
     }
 
+    public bool HasStayedUp() => true;
+
     public void BeginRecovery()
     {
         // A file cannot lose commits while this process lives.

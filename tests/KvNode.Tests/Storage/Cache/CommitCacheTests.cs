@@ -16,7 +16,8 @@ public sealed class CommitCacheTests
         using var folder = new RocksFolder();
         using var table = folder.Open();
 
-        ReadsNeverGoBack(new DirectState(table, flushBytes: 1 << 20) { Cache = new EntryCache(1 << 20) });
+        ReadsNeverGoBack(
+            new DirectState(table, flushBytes: 1 << 20) { Cache = new EntryCache(1 << 20), MustNotBlock = () => false });
     }
 
     [Fact]

@@ -93,7 +93,7 @@ public sealed class RocksDamageTests : IDisposable
         RocksFolder.Damage(_folder.Rows(), 0.6);
         using var table = _folder.Open();
         using var reader = table.OpenReader();
-        var run = new ScrubRun(10_000);
+        var run = new ScrubRun(10_000, onDamagedRow: null);
 
         while (!run.IsDone)
             run.Step(reader);

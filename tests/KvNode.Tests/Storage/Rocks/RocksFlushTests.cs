@@ -15,7 +15,7 @@ public sealed class RocksFlushTests : IDisposable
     public void A_flush_is_due_before_RocksDB_flushes_by_itself_so_it_leaves_one_file_of_entries()
     {
         using var table = _folder.Open(writeBuffer: Memory);
-        var state = new DirectState(table, DirectState.FlushBytesOf(Memory));
+        var state = new DirectState(table, DirectState.FlushBytesOf(Memory)) { MustNotBlock = () => false };
         var events = 0;
         while (!state.IsFlushDue)
             Apply(state, ++events);

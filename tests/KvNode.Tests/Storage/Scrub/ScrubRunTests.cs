@@ -60,7 +60,7 @@ public sealed class ScrubRunTests
     public void A_page_that_cannot_be_read_is_read_again()
     {
         var table = new ScriptedTable(Good("a"), Good("b"), Damaged("c", "c"), Good("d"));
-        var run = new ScrubRun(1);
+        var run = new ScrubRun(1, onDamagedRow: null);
         run.Step(table.OpenReader());
         table.Fault = new EntryTableException("the disk is gone");
         Assert.Throws<EntryTableException>(() => run.Step(table.OpenReader()));
@@ -76,7 +76,7 @@ public sealed class ScrubRunTests
     public void A_page_ends_with_the_row_that_fills_it()
     {
         var table = new ScriptedTable([.. Enumerable.Range(0, 10).Select(i => Good($"k{i}", size: 89))]);
-        var run = new ScrubRun(250);
+        var run = new ScrubRun(250, onDamagedRow: null);
 
         Assert.Equal(300, run.Step(table.OpenReader()));
         Assert.Equal(300, run.Step(table.OpenReader()));
@@ -84,7 +84,7 @@ public sealed class ScrubRunTests
 
     private static ScrubRun RunOf(ScriptedTable table, long page)
     {
-        var run = new ScrubRun(page);
+        var run = new ScrubRun(page, onDamagedRow: null);
         Finish(run, table);
         return run;
     }

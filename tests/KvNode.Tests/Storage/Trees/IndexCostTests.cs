@@ -28,7 +28,9 @@ public sealed class IndexCostTests(ITestOutputHelper output)
             using var folder = new RocksFolder();
             using var table = RocksTable.Open(new RocksSettings(
                 folder.State, Samples.Settings.MemtableSize, Samples.Settings.PageCache, CheckBelow: 0));
-            var state = isIndexed ? IndexCheck.Built(new DirectState(table, long.MaxValue)) : null;
+            var state = isIndexed
+                ? IndexCheck.Built(new DirectState(table, long.MaxValue) { MustNotBlock = () => false })
+                : null;
             var (added, overwritten) = (Write(table, state, 0, Entries), Write(table, state, Entries, Overwrites));
             var files = new DirectoryInfo(folder.State).GetFiles("*.sst").Where(file => file.Exists);
             output.WriteLine(

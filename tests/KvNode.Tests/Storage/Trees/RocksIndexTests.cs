@@ -123,7 +123,7 @@ public sealed class RocksIndexTests : IDisposable
     {
         FillAndIndex(valueSize: 1_000);
         using var table = _folder.Open();
-        var state = new DirectState(table, 1 << 20) { Stopping = new CancellationToken(stops) };
+        var state = new DirectState(table, 1 << 20) { Stopping = new(stops), MustNotBlock = () => false };
         var before = table.Size.Bytes;
         state.Apply([.. Enumerable.Range(0, 900).Select(i => Purge(RocksFolder.KeyOf(i), i + 1))], 2);
 
@@ -134,7 +134,8 @@ public sealed class RocksIndexTests : IDisposable
         Assert.Null(table.Find(Key.Of(RocksFolder.KeyOf(0))));
     }
 
-    private static DirectState StateOf(RocksTable table) => new(table, flushBytes: 1 << 20);
+    private static DirectState StateOf(RocksTable table) =>
+        new(table, flushBytes: 1 << 20) { MustNotBlock = () => false };
 
     private void FillAndIndex(int valueSize)
     {
