@@ -28,7 +28,7 @@ internal static class ReplicaStartup
         var damage = new KnownDamage { Lost = table.LostRanges };
         if (damage.Lost > 0)
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
-        var stopping = StartStopSignal(system);
+        var stopping = StartCancelOnStop(system);
         var sync = SyncOf(system, syncJournal);
         IEntryState state = table is IDirectTable direct
             ? new DirectState(direct, DirectState.FlushBytesOf(settings.MemtableSize), settings.FlushHeadStart)
@@ -120,10 +120,10 @@ internal static class ReplicaStartup
         return node.System.ActorOf(syncer.WithDispatcher(StorageDispatchers.Blocking), JournalSyncer.Name);
     }
 
-    private static CancellationToken StartStopSignal(ActorSystem system)
+    private static CancellationToken StartCancelOnStop(ActorSystem system)
     {
         var source = new CancellationTokenSource();
-        system.ActorOf(Props.Create(() => new StopSignal(source)), StopSignal.Name);
+        system.ActorOf(Props.Create(() => new CancelOnStop(source)), CancelOnStop.Name);
         return source.Token;
     }
 }

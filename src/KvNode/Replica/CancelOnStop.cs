@@ -6,7 +6,7 @@ namespace KvNode.Replica;
 /// Cancels a token when the actor system begins to stop its actors. A callback at its termination would be too late
 /// for an actor that blocks, because the termination waits for that actor.
 /// </summary>
-internal sealed class StopSignal(CancellationTokenSource source) : UntypedActor
+internal sealed class CancelOnStop(CancellationTokenSource source) : UntypedActor
 {
     public const string Name = "stop-signal";
 
