@@ -106,3 +106,8 @@ internal sealed record BackupManifest(
         && name[StatePrefix.Length..] is { Length: > 0 } file && file == Path.GetFileName(file)
         && file is not "." and not "..";
 }
+
+/// <param name="Name">The path relative to the backup folder.</param>
+/// <param name="Size">Bytes.</param>
+/// <param name="Sha256">Hexadecimal, lower case, as <c>sha256sum</c> prints it.</param>
+internal sealed record BackupFile(string Name, long Size, string Sha256);

@@ -111,3 +111,8 @@ internal sealed class FormerJournal : UntypedPersistentActor
     /// <summary>Deletes the journal's events, once the table holds them all.</summary>
     internal sealed record Trim(TaskCompletionSource Done) : INoSerializationVerificationNeeded;
 }
+
+/// <summary>The contents of one partition's journal.</summary>
+/// <param name="Newest">The newest entry of each key, in the order of keys.</param>
+/// <param name="Last">The sequence number of the journal's last event.</param>
+internal sealed record FormerEvents(IReadOnlyList<Entry> Newest, long Last);

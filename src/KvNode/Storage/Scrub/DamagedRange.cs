@@ -9,8 +9,6 @@ namespace KvNode.Storage.Scrub;
 /// <param name="To">Included; null = to the last key.</param>
 internal sealed record DamagedRange(Key? From, Key? To)
 {
-    public static DamagedRange Everything { get; } = new(null, null);
-
     public bool Covers(Key key) =>
         (From is null || From.CompareTo(key) <= 0) && (To is null || To.CompareTo(key) >= 0);
 
