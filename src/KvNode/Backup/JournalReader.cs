@@ -44,7 +44,7 @@ internal sealed class JournalReader : IDisposable
     /// <summary>Returns the events that the state may lack, in order, with their sequence numbers.</summary>
     /// <remarks>Promises are left out. A restored node counts as one that has lost its data, and so its promises.
     /// </remarks>
-    /// <param name="state">The state's mark, read after this reader was created.</param>
+    /// <param name="state">The state's checkpoint, read after this reader was created.</param>
     /// <param name="place">The state's location, for error messages.</param>
     /// <exception cref="EntryTableException">An event is damaged, or was lost.</exception>
     public IEnumerable<(long SequenceNr, EntryGroup Group)> Read(JournalMark state, string place)

@@ -35,7 +35,7 @@ internal readonly struct ExpiryClock(HybridClock clock)
         return timeToLive > long.MaxValue - start ? null : start + timeToLive;
     }
 
-    /// <summary>How much too early the expiries of lone writes are, as the first comparison shows.</summary>
+    /// <summary>How much too early the expiries of provisional writes are, as the first comparison shows.</summary>
     public long LagBy(ClockComparison first) =>
         Math.Max(0, StartBy(first) - (clock.Provisional.WallClock(clock.Steady) ?? clock.WallClock()));
 

@@ -29,7 +29,7 @@ public sealed class HybridClock : IDisposable
 
     private volatile ClockComparison _comparison;
 
-    /// <param name="lone">Keeps the lone spans; null = trust the wall clock without waiting for a peer.</param>
+    /// <param name="lone">Keeps the provisional spans; null = trust the wall clock without waiting for a peer.</param>
     /// <exception cref="IOException">The ceiling cannot be read.</exception>
     /// <exception cref="InvalidDataException">The ceiling is damaged.</exception>
     public HybridClock(
@@ -72,7 +72,9 @@ public sealed class HybridClock : IDisposable
     /// <summary>In milliseconds.</summary>
     internal long MaxDrift => _maxDrift;
 
-    /// <summary>The latest comparison with the peers' clocks. The first one that is made ends lone time.</summary>
+    /// <summary>
+    /// The latest comparison with the peers' clocks. The first one that is made ends provisional time.
+    /// </summary>
     internal ClockComparison Comparison
     {
         get => _comparison;
@@ -91,8 +93,8 @@ public sealed class HybridClock : IDisposable
     internal ProvisionalTime Provisional => _provisional;
 
     /// <summary>
-    /// True until a peer has answered and all lone writes are restamped. Meanwhile the node exchanges no entries with
-    /// its peers, because theirs would wrongly look newer.
+    /// True until a peer has answered and all provisional writes are restamped. Meanwhile the node exchanges no entries
+    /// with its peers, because theirs would wrongly look newer.
     /// </summary>
     internal bool IsApart => !_comparison.IsMade || _provisional.IsPending;
 
@@ -175,7 +177,8 @@ public sealed class HybridClock : IDisposable
             _ceiling.KeepAhead(now);
     }
 
-    /// <param name="hasBegun">True when lone time had not begun yet, so the caller must recompute its version.</param>
+    /// <param name="hasBegun">True when provisional time had not begun yet, so the caller must recompute its
+    /// version.</param>
     /// <returns>False when the new span cannot be saved.</returns>
     private bool TryBeginProvisionalTime(ClockComparison comparison, out bool hasBegun)
     {
@@ -187,7 +190,9 @@ public sealed class HybridClock : IDisposable
         });
     }
 
-    /// <summary>Settles the lone spans, and moves past both their provisional and their final versions.</summary>
+    /// <summary>
+    /// Settles the provisional spans, and moves past both their provisional and their final versions.
+    /// </summary>
     private void EndProvisionalTime(ClockComparison first)
     {
         lock (_ceiling.Saving)

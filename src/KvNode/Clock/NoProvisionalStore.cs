@@ -1,6 +1,8 @@
 namespace KvNode.Clock;
 
-/// <summary>For a storage without an <see cref="ILoneStore"/>. After a restart, lone writes look too old.</summary>
+/// <summary>
+/// For a storage without an <see cref="ILoneStore"/>. After a restart, provisional writes look too old.
+/// </summary>
 internal sealed class NoProvisionalStore : ILoneStore
 {
     public string? Load() => null;

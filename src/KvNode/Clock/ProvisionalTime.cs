@@ -65,7 +65,7 @@ internal sealed class ProvisionalTime
     /// <param name="last">Milliseconds of the last version.</param>
     /// <param name="lag">See <see cref="ProvisionalSpan.Lag"/>.</param>
     public ProvisionalSpans Settled(long last, long now, long steady, long tolerance, long lag) =>
-        // The last version is ahead of lone time if it had to supersede an entry seen meanwhile.
+        // The last version is ahead of provisional time if it had to supersede an entry seen meanwhile.
         _spans.Settle(last, now - Math.Max(last, Now(steady)), now - steady, tolerance, lag);
 
     public void Settle(ProvisionalSpans settled) => _spans = settled;

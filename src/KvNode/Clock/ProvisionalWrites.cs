@@ -15,7 +15,7 @@ internal sealed class ProvisionalWrites(HybridClock clock)
     private readonly HashSet<Key> _keys = [];
     private int _open;
 
-    /// <summary>False while a lone write may still be stored.</summary>
+    /// <summary>False while a provisional write may still be stored.</summary>
     public bool AreOver
     {
         get
@@ -28,7 +28,7 @@ internal sealed class ProvisionalWrites(HybridClock clock)
     /// <summary>Valid once <see cref="AreOver"/> is true. Null = not all keys are known.</summary>
     public IReadOnlyCollection<Key>? Keys => clock.Provisional.HasFormer || _keys.Count == MaxKeys ? null : _keys;
 
-    /// <summary>Call this before stamping a write. True = it is a lone write, and <see cref="End"/> must
+    /// <summary>Call this before stamping a write. True = it is a provisional write, and <see cref="End"/> must
     /// follow.</summary>
     public bool TryBegin(Key key)
     {
@@ -46,7 +46,7 @@ internal sealed class ProvisionalWrites(HybridClock clock)
         }
     }
 
-    /// <summary>Ends a lone write that was stored or abandoned.</summary>
+    /// <summary>Ends a provisional write that was stored or abandoned.</summary>
     public void End()
     {
         lock (_lock)

@@ -14,7 +14,7 @@ public sealed class DataFolder : IDisposable
     /// <summary>Like <see cref="Format"/>, but the data may hold promises and lifted entries.</summary>
     private const string TaggedFormat = "4";
 
-    /// <summary>The first release's format, which <c>Takeover</c> migrates.</summary>
+    /// <summary>The first release's format, which is migrated at the start.</summary>
     private const string FormerFormat = "2";
 
     /// <summary>A new ext4 volume has this folder, which only root may read.</summary>

@@ -25,7 +25,7 @@ internal sealed record FolderFiles(string Folder)
     /// <summary>Events that are not in <see cref="State"/> yet.</summary>
     public string Journal => At(JournalName);
 
-    /// <summary>The previous release's entry table, until it is taken over.</summary>
+    /// <summary>The previous release's entry table, until it is migrated.</summary>
     public string Entries => At(EntriesName);
 
     /// <summary>The folder that holds the newest flushed entry of each key.</summary>

@@ -29,7 +29,7 @@ internal sealed record FolderHistory
     /// </summary>
     public long Serial { get; init; }
 
-    /// <summary>The highest floor among the node's repair marks.</summary>
+    /// <summary>The highest floor among the node's GC watermarks.</summary>
     public Version Floor { get; init; }
 
     public Lineage? Lineage { get; init; }

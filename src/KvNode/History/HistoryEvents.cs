@@ -14,5 +14,5 @@ internal static class HistoryEvents
     public const string NotSaved = "cannot check or save the node's history; retrying: {0}";
 
     [LogEvent(2803, "reason")]
-    public const string CannotGoOn = "stopping the node: {0}";
+    public const string NodeStopping = "stopping the node: {0}";
 }

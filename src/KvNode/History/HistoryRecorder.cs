@@ -102,7 +102,7 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
         if (_hasStopped)
             return;
         _hasStopped = true;
-        _log.Error(HistoryEvents.CannotGoOn, cause.Message);
+        _log.Error(HistoryEvents.NodeStopping, cause.Message);
         node.Stop.Fail(cause);
     }
 

@@ -77,7 +77,7 @@ internal sealed class HistoryStartup
     public void CheckJoin(IEntryState state, RingState ring) =>
         RestoreCheckOf(state).Run(ring, ring.Find(_address)!, needsRefill: false);
 
-    /// <summary>Declares a loss that the data shows, and starts the keeper. Call it before the node serves.</summary>
+    /// <summary>Declares a loss that the data shows, and starts the recorder. Call it before the node serves.</summary>
     /// <param name="interval">Between two saves.</param>
     /// <exception cref="IOException">The ring cannot be saved, or would purge restored values.</exception>
     public async Task<RunningHistory> StartAsync(RepairContext repair, IActorRef gossiper, TimeSpan interval)
@@ -96,15 +96,15 @@ internal sealed class HistoryStartup
         var live = new LiveHistory(repair, _stores, witness, RestoreCheckOf(repair.State));
         live.CheckRestore();
         var props = Props.Create(() => new HistoryRecorder(_node, live, gossiper, interval));
-        var keeper = system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);
-        var running = new RunningHistory(witness, live.Refusal, keeper);
+        var recorder = system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);
+        var running = new RunningHistory(witness, live.Refusal, recorder);
         await running.PollAsync();
         return running;
     }
 
     /// <summary>
-    /// A replica without its marks would let deleted values back in, and vouch for them. A refill brings the marks of
-    /// the other replicas.
+    /// A replica without its watermarks would let deleted values back in, and vouch for them. A refill brings the
+    /// watermarks of the other replicas.
     /// </summary>
     private string? WhyWatermarksLost(RepairContext repair) =>
         LiveHistory.FloorOf(repair) < _history.Floor && repair.Shared.Settings.ReplicasIn(repair.Ring) > 1
@@ -132,10 +132,10 @@ internal sealed class HistoryStartup
 
 /// <summary>What the other parts of a node need of its history.</summary>
 /// <param name="Refusal">See <see cref="RingGuard.Refusal"/>.</param>
-/// <param name="Keeper">The <see cref="HistoryRecorder"/>.</param>
+/// <param name="Recorder">The <see cref="HistoryRecorder"/>.</param>
 internal sealed record RunningHistory(
-    IWitness Witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Keeper)
+    IWitness Witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Recorder)
 {
     /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
-    public Task PollAsync() => Keeper.Ask(new HistoryRecorder.Poll(IsAsked: true), Timeout.InfiniteTimeSpan);
+    public Task PollAsync() => Recorder.Ask(new HistoryRecorder.Poll(IsAsked: true), Timeout.InfiniteTimeSpan);
 }

@@ -23,7 +23,9 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
     /// <inheritdoc cref="FolderHistory.Floor"/>
     public static Version FloorOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Floor);
 
-    /// <summary>The <see cref="Peers.RingGuard.Refusal"/>: the history's reasons, then those of the marks.</summary>
+    /// <summary>
+    /// The <see cref="Peers.RingGuard.Refusal"/>: the history's reasons, then those of the watermarks.
+    /// </summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request)
     {
         if (witness.IsDoubtedIn(ring.State!))

@@ -3,14 +3,14 @@ using KvNode.Storage.Trees;
 
 namespace KvNode.Migration;
 
-/// <summary>Wraps a table to report the marks that were written after it was opened.</summary>
-internal sealed class CheckpointedTable(IEntryTable table, IReadOnlyList<FlushMark> marks) : IEntryTable
+/// <summary>Wraps a table to report the checkpoints that were written after it was opened.</summary>
+internal sealed class CheckpointedTable(IEntryTable table, IReadOnlyList<FlushMark> checkpoints) : IEntryTable
 {
     public string Id => table.Id;
 
     public string Place => table.Place;
 
-    public IReadOnlyList<FlushMark> Marks => marks;
+    public IReadOnlyList<FlushMark> Marks => checkpoints;
 
     public TableSize Size => table.Size;
 

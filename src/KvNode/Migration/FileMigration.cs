@@ -25,7 +25,7 @@ internal sealed class FileMigration(
     /// <exception cref="IOException">The old data is damaged, or the disk is full; the data is unchanged.</exception>
     public async Task<IEntryTable> RunAsync(Func<IEntryTable> open, Config node)
     {
-        log.Info(MigrationEvents.TakeoverBegins, folder.Path, FormerFiles.SizeOf(_files));
+        log.Info(MigrationEvents.MigrationStarted, folder.Path, FormerFiles.SizeOf(_files));
         var state = await FillAsync(open, node);
         try
         {
@@ -55,11 +55,11 @@ internal sealed class FileMigration(
             state = open();
             using var writer = state.OpenWriter();
             CopyRows(table, writer, position);
-            var events = lastEvent is null && table.Marks.All(mark => mark.SequenceNr == 0)
+            var events = lastEvent is null && table.Marks.All(checkpoint => checkpoint.SequenceNr == 0)
                 ? 0
                 : await CopyEventsAsync(table, writer, node);
             writer.Sync();
-            log.Info(MigrationEvents.TakeoverDone, table.Rows, events);
+            log.Info(MigrationEvents.MigrationDone, table.Rows, events);
             return state;
         }
         catch (Exception e)
@@ -111,6 +111,6 @@ internal sealed class FileMigration(
         if (time.GetElapsedTime(_reportedAt) < ReportInterval)
             return;
         _reportedAt = time.GetTimestamp();
-        log.Info(MigrationEvents.TakeoverProgress, row, rows);
+        log.Info(MigrationEvents.MigrationProgress, row, rows);
     }
 }

@@ -8,20 +8,20 @@ namespace KvNode.Migration;
 internal sealed class FormerCheck
 {
     private readonly EventNumbers _events = new();
-    private readonly FlushMark _mark;
+    private readonly FlushMark _checkpoint;
     private readonly string _table;
     private readonly string _place;
 
-    /// <param name="mark">The table's position in the partition's journal.</param>
+    /// <param name="checkpoint">The table's position in the partition's journal.</param>
     /// <param name="table">The table's id.</param>
     /// <param name="place">The table's location, for error messages.</param>
-    public FormerCheck(FlushMark mark, string table, string place)
+    public FormerCheck(FlushMark checkpoint, string table, string place)
     {
-        (_mark, _table, _place) = (mark, table, place);
-        _events.Begin(mark.SequenceNr);
+        (_checkpoint, _table, _place) = (checkpoint, table, place);
+        _events.Begin(checkpoint.SequenceNr);
     }
 
-    private int Partition => _mark.Partition;
+    private int Partition => _checkpoint.Partition;
 
     /// <summary>Checks a snapshot, which records that the journal was trimmed.</summary>
     /// <param name="trimmedFor">The id of the table that received the trimmed events.</param>
@@ -36,18 +36,18 @@ internal sealed class FormerCheck
                 + $"'{_table}'. {FormerTable.Cure}");
         }
 
-        if (_mark.SequenceNr < sequenceNr)
+        if (_checkpoint.SequenceNr < sequenceNr)
         {
             throw new EntryTableException(
-                $"{_place} is an older copy: it has the events of partition {Partition} up to {_mark.SequenceNr}, but "
-                + $"the journal begins after {sequenceNr}. {FormerTable.Cure}");
+                $"{_place} is an older copy: it has the events of partition {Partition} up to "
+                + $"{_checkpoint.SequenceNr}, but the journal begins after {sequenceNr}. {FormerTable.Cure}");
         }
     }
 
     /// <summary>Records the next event.</summary>
     public void Event(long sequenceNr)
     {
-        if (sequenceNr > _mark.SequenceNr)
+        if (sequenceNr > _checkpoint.SequenceNr)
             _events.Add(sequenceNr);
     }
 
@@ -69,11 +69,11 @@ internal sealed class FormerCheck
                 + $"missing or invalid; the last event is {sequenceNr}. {FormerTable.Cure}");
         }
 
-        if (sequenceNr < _mark.SequenceNr)
+        if (sequenceNr < _checkpoint.SequenceNr)
         {
             throw new EntryTableException(
                 $"the journal was lost or is an older copy: it ends with event {sequenceNr} of partition {Partition}, "
-                + $"but {_place} has events up to {_mark.SequenceNr}. {FormerTable.Cure}");
+                + $"but {_place} has events up to {_checkpoint.SequenceNr}. {FormerTable.Cure}");
         }
     }
 }

@@ -8,7 +8,7 @@ internal static class FormerFiles
 {
     private const long Cache = 8 << 20;
 
-    /// <summary>The size of the data to take over, in bytes.</summary>
+    /// <summary>The size of the data to migrate, in bytes.</summary>
     public static long SizeOf(FolderFiles files) => Databases(files).SelectMany(PartsOf).Sum(LengthOf);
 
     /// <summary>

@@ -18,15 +18,15 @@ internal sealed class FormerJournal : UntypedPersistentActor
     private readonly SortedDictionary<Key, Entry> _newest = [];
     private TaskCompletionSource? _trimmed;
 
-    /// <param name="mark">The table's position in the partition's journal.</param>
+    /// <param name="checkpoint">The table's position in the partition's journal.</param>
     /// <param name="table">The table's id.</param>
     /// <param name="place">The table's location, for error messages.</param>
     /// <param name="read">Completes with the events, or fails if they cannot be read.</param>
-    public FormerJournal(FlushMark mark, string table, string place, TaskCompletionSource<FormerEvents> read)
+    public FormerJournal(FlushMark checkpoint, string table, string place, TaskCompletionSource<FormerEvents> read)
     {
         (_table, _read) = (table, read);
-        _check = new FormerCheck(mark, table, place);
-        PersistenceId = $"replica-{mark.Partition}";
+        _check = new FormerCheck(checkpoint, table, place);
+        PersistenceId = $"replica-{checkpoint.Partition}";
     }
 
     public override string PersistenceId { get; }

@@ -111,18 +111,18 @@ internal sealed class FormerTable : IDisposable
 
     private List<FlushMark> ReadMarks()
     {
-        var marks = new List<FlushMark>();
+        var checkpoints = new List<FlushMark>();
         using var rows = _file.Prepare("SELECT partition, sequence_nr, ceiling, checksum FROM mark");
         while (rows.Step())
         {
-            var mark = new FlushMark((int)rows.Int64(0), rows.Int64(1), new Version((ulong)rows.Int64(2)));
-            marks.Add(mark.Checksum == rows.Int64(3)
-                ? mark
+            var checkpoint = new FlushMark((int)rows.Int64(0), rows.Int64(1), new Version((ulong)rows.Int64(2)));
+            checkpoints.Add(checkpoint.Checksum == rows.Int64(3)
+                ? checkpoint
                 : throw new TableDamagedException(
-                    $"{_file.Path}: the checkpoint of partition {mark.Partition} is damaged. {Cure}"));
+                    $"{_file.Path}: the checkpoint of partition {checkpoint.Partition} is damaged. {Cure}"));
         }
 
-        return marks;
+        return checkpoints;
     }
 
     private string Meta(string name) => _file.Text($"SELECT value FROM meta WHERE name = '{name}'")

@@ -4,8 +4,8 @@ using KvNode.Files;
 
 namespace KvNode.Migration;
 
-/// <summary>Records the progress of a takeover, so that it can resume after an interruption.</summary>
-/// <param name="source">A fingerprint of the old data. If it changes, the takeover starts over.</param>
+/// <summary>Records the progress of a migration, so that it can resume after an interruption.</summary>
+/// <param name="source">A fingerprint of the old data. If it changes, the migration starts over.</param>
 internal sealed class MigrationPosition(FolderFiles files, string source)
 {
     /// <summary>The number of the last row that is durable in the state.</summary>

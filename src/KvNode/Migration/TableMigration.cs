@@ -9,7 +9,7 @@ namespace KvNode.Migration;
 /// <summary>
 /// Migrates a node whose entry table keeps its format (PostgreSQL or a custom provider), so only the journals change.
 /// It writes the old journals' entries to the table as a last flush of the previous release would. That release can
-/// still use the data until the takeover is complete.
+/// still use the data until the migration is complete.
 /// </summary>
 internal sealed class TableMigration(ActorSystem system, IEntryTable table, StorageSettings settings)
 {
@@ -19,12 +19,12 @@ internal sealed class TableMigration(ActorSystem system, IEntryTable table, Stor
     public async Task<IEntryTable> RunAsync(DataFolder? folder)
     {
         var isOld = folder is null || folder.IsFormer || table.Marks.Count > 0;
-        var taken = isOld && table.Marks.All(mark => mark.SequenceNr != FlushMark.TakenOver)
+        var migrated = isOld && table.Marks.All(checkpoint => checkpoint.SequenceNr != FlushMark.TakenOver)
             ? await MoveAsync(folder is null && !FormerSystem.IsNeededFor(system.Settings.Config))
             : table;
         if (folder?.IsFormer == true)
             folder.Renew();
-        return taken;
+        return migrated;
     }
 
     /// <param name="isForeign">True with a custom provider that brings its own plugins. The node's own system then
@@ -36,13 +36,13 @@ internal sealed class TableMigration(ActorSystem system, IEntryTable table, Stor
         {
             using var writer = table.OpenWriter();
             var former = new FormerJournals(journals, table.Id, table.Place, table.Marks);
-            var marks = await former.MoveAsync(writer, settings, trims: true);
+            var checkpoints = await former.MoveAsync(writer, settings, trims: true);
             if (former.Entries == 0 && table.Marks.Count == 0)
                 return table;
-            writer.Mark(marks);
+            writer.Mark(checkpoints);
             writer.Sync();
-            system.Log.Info(MigrationEvents.JournalsTakenOver, table.Place, former.Entries);
-            return new CheckpointedTable(table, marks);
+            system.Log.Info(MigrationEvents.JournalsMigrated, table.Place, former.Entries);
+            return new CheckpointedTable(table, checkpoints);
         }
         finally
         {

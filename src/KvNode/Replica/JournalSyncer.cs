@@ -48,14 +48,14 @@ internal sealed class JournalSyncer(NodeContext node, IEntryState state, Action 
 
     private void Sync()
     {
-        // A write is applied before it is acknowledged, so this mark covers all acknowledgements so far.
-        var mark = state.Mark;
-        if (mark == _synced || _hasGivenUp)
+        // A write is applied before it is acknowledged, so this checkpoint covers all acknowledgements so far.
+        var checkpoint = state.Mark;
+        if (checkpoint == _synced || _hasGivenUp)
             return;
         try
         {
             sync();
-            (_synced, _isFailing) = (mark, false);
+            (_synced, _isFailing) = (checkpoint, false);
         }
         catch (TableStoppedException e)
         {

@@ -29,7 +29,7 @@ internal sealed class ProvisionalRestamper(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private ProvisionalKeys? _keys;
     private int _unanswered;
-    private int _timed;
+    private int _restamped;
     private string? _fault;
     private bool _isFailing;
 
@@ -87,7 +87,7 @@ internal sealed class ProvisionalRestamper(
     private void OnAnswer(ReplicaReply reply)
     {
         _fault = (reply as ReplicaFailed)?.Reason ?? _fault;
-        _timed += reply is Journaled { Version: var version } && version > Version.None ? 1 : 0;
+        _restamped += reply is Journaled { Version: var version } && version > Version.None ? 1 : 0;
         if (--_unanswered > 0)
             return;
         if (_fault is null)
@@ -99,7 +99,7 @@ internal sealed class ProvisionalRestamper(
     private void End()
     {
         clock.Provisional.Finish();
-        _log.Info(ReplicaEvents.LoneWritesTimed, _timed);
+        _log.Info(ReplicaEvents.WritesRestamped, _restamped);
         Context.Stop(Self);
     }
 
@@ -119,7 +119,7 @@ internal sealed class ProvisionalRestamper(
     private void GiveUp(string reason)
     {
         if (!_isFailing)
-            _log.Warning(ReplicaEvents.LoneWritesWait, reason);
+            _log.Warning(ReplicaEvents.RestampFailed, reason);
         _isFailing = true;
         _keys?.Dispose();
         (_keys, _unanswered, _fault) = (null, 0, null);

@@ -6,18 +6,18 @@ namespace KvNode.Replica;
 /// Checks that a journal has no gaps and matches the state. Each holds data that the other lacks, so if either were
 /// missing or incomplete, the node would silently serve only part of its data.
 /// </summary>
-/// <param name="mark">The state's position in the journal when recovery begins.</param>
+/// <param name="checkpoint">The state's position in the journal when recovery begins.</param>
 /// <param name="place">The state's location, for error messages.</param>
-internal sealed class RecoveryCheck(JournalMark mark, string place)
+internal sealed class RecoveryCheck(JournalMark checkpoint, string place)
 {
     private const string Cure =
         "Put back the original files, restore a backup of the whole data folder, or delete the folder and refill it "
         + "from the replicas";
 
     /// <summary>The last event that the state held before the replay.</summary>
-    private long _before = mark.SequenceNr;
+    private long _before = checkpoint.SequenceNr;
 
-    private long _last = mark.SequenceNr;
+    private long _last = checkpoint.SequenceNr;
 
     /// <summary>Advances to this event; returns false if the state already has it.</summary>
     /// <exception cref="EntryTableException">An earlier event is missing.</exception>

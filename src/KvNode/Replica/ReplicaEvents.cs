@@ -13,10 +13,10 @@ internal static class ReplicaEvents
         + "node's clock is behind. See docs/operations.md, 'Entries from the future'";
 
     [LogEvent(2125, "entries")]
-    public const string LoneWritesTimed = "reached a peer and restamped {0} provisional writes";
+    public const string WritesRestamped = "reached a peer and restamped {0} provisional writes";
 
     [LogEvent(2126, "reason")]
-    public const string LoneWritesWait =
+    public const string RestampFailed =
         "cannot restamp provisional writes, so this node exchanges no entries with its peers; retrying: {0}";
 
     [LogEvent(2301, "last", "state")]

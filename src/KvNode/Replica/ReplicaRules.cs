@@ -87,10 +87,10 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     /// <summary>Once the promise is committed, <see cref="Promise"/> gives the answer.</summary>
     public ReplicaStep Prepare(PrepareReplica prepare, StoredKey stored)
     {
-        Version[] limits = [stored.Version, state.JournalingOf(prepare.Key), stored.Promise, stored.Mark.Floor];
+        Version[] limits = [stored.Version, state.JournalingOf(prepare.Key), stored.Promise, stored.Watermark.Floor];
         if (limits.Max() is var limit && prepare.Ballot <= limit)
             return Outbid(limit);
-        if (prepare.Attempt != Version.None && prepare.Attempt < stored.Mark.Floor)
+        if (prepare.Attempt != Version.None && prepare.Attempt < stored.Watermark.Floor)
             return new ReplicaFailed("the key may have been purged since the write was first sent");
         return Journal(Entry.Promise(prepare.Key, prepare.Ballot), isShown: false);
     }
@@ -102,8 +102,8 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     public ReplicaStep Promise(PrepareReplica prepare, StoredKey stored)
     {
         // The entry that has closed the promise may even be purged by now.
-        if (stored.Version >= prepare.Ballot || stored.Mark.Floor >= prepare.Ballot)
-            return Outbid(stored.Version > stored.Mark.Floor ? stored.Version : stored.Mark.Floor);
+        if (stored.Version >= prepare.Ballot || stored.Watermark.Floor >= prepare.Ballot)
+            return Outbid(stored.Version > stored.Watermark.Floor ? stored.Version : stored.Watermark.Floor);
         if (stored.Entry is { } held)
             state.Show(held);
         return new Promised(stored.Entry, state.ShownAs(prepare.Attempt), state.MayHaveForgotten(prepare.Attempt));
@@ -112,7 +112,7 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     private static Superseded Outbid(Version limit) => new(limit, MayHaveBeenShown: true) { IsPromised = true };
 
     private static ReplicaReply? ByWatermark(ReplicaRequest request, Entry entry, StoredKey stored) =>
-        WatermarkRules.Judge(stored.Mark, request, entry.Version, stored.Entry);
+        WatermarkRules.Judge(stored.Watermark, request, entry.Version, stored.Entry);
 
     private Confirmed Confirm(Version known)
     {

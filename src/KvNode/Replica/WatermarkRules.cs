@@ -8,26 +8,27 @@ namespace KvNode.Replica;
 internal static class WatermarkRules
 {
     /// <summary>Whether a rule may apply to this version, so that <see cref="Judge"/> needs the held entry.</summary>
-    public static bool Concern(RepairMark mark, Version version) => version < mark.Floor || version < mark.Settled;
+    public static bool Concern(RepairMark watermark, Version version) =>
+        version < watermark.Floor || version < watermark.Settled;
 
     /// <summary>Judges an entry that would otherwise be journaled.</summary>
     /// <param name="version">The version of the request's entry.</param>
     /// <returns>The answer to give instead of storing the entry; null to store it.</returns>
-    public static ReplicaReply? Judge(RepairMark mark, ReplicaRequest request, Version version, Entry? held) =>
+    public static ReplicaReply? Judge(RepairMark watermark, ReplicaRequest request, Version version, Entry? held) =>
         request switch
         {
             // An expired value becomes a tombstone of the same version, at any age.
             _ when held?.Version == version => null,
             // A repair may bring any entry, unless tombstones may have been dropped since it read that entry.
-            RepairReplica repair => version < mark.Settled && repair.Settled < mark.Settled
+            RepairReplica repair => version < watermark.Settled && repair.Settled < watermark.Settled
                 ? new ReplicaFailed(
-                    $"the repair is out of date: the settled version is {mark.Settled}, not {repair.Settled}")
+                    $"the repair is out of date: the settled version is {watermark.Settled}, not {repair.Settled}")
                 : null,
             // A read has found an entry elsewhere that this replica would hold unless the key had been deleted.
             WriteReplica { IsWriteBack: true, Ring: not 0, MustHold: false } read =>
-                version < mark.Settled && held is null ? OfDeleted(read.Entry) : null,
+                version < watermark.Settled && held is null ? OfDeleted(read.Entry) : null,
             // A client's write, a replacement, a lift or a hint.
-            _ => version < mark.Floor ? new Superseded(mark.Floor, MayHaveBeenShown: true) : null,
+            _ => version < watermark.Floor ? new Superseded(watermark.Floor, MayHaveBeenShown: true) : null,
         };
 
     /// <summary>A read may go on only with a tombstone, or with a value that may have expired.</summary>

@@ -1,7 +1,7 @@
 namespace KvNode.Storage;
 
 /// <summary>The pause before a retry, which doubles with each consecutive failure.</summary>
-internal sealed class Backoff(TimeSpan least, TimeSpan most)
+internal sealed class Backoff(TimeSpan min, TimeSpan max)
 {
     private const int MaxDoublings = 30;
 
@@ -9,8 +9,8 @@ internal sealed class Backoff(TimeSpan least, TimeSpan most)
 
     public TimeSpan Next()
     {
-        var pause = least * Math.Pow(2, Math.Min(_failures++, MaxDoublings));
-        return pause < most ? pause : most;
+        var pause = min * Math.Pow(2, Math.Min(_failures++, MaxDoublings));
+        return pause < max ? pause : max;
     }
 
     /// <summary>Call after a success.</summary>

@@ -14,7 +14,7 @@ public sealed record FlushMark(int Partition, long SequenceNr, Version Ceiling)
     /// </summary>
     public const long TakenOver = long.MaxValue;
 
-    /// <summary>A CRC-32C of the mark, because a damaged mark would let older entries win.</summary>
+    /// <summary>A CRC-32C of the checkpoint, because a damaged checkpoint would let older entries win.</summary>
     public long Checksum
     {
         get

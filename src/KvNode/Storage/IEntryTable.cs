@@ -21,7 +21,7 @@ public interface IEntryTable : IDisposable
     /// <summary>The table's location, for messages: a file, or a server and database.</summary>
     string Place { get; }
 
-    /// <summary>The marks that the table had when it was opened, at most one per partition.</summary>
+    /// <summary>The checkpoints that the table had when it was opened, at most one per partition.</summary>
     IReadOnlyList<FlushMark> Marks { get; }
 
     /// <summary>The size after the last flush. Read from any thread.</summary>

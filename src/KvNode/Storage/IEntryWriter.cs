@@ -6,8 +6,8 @@ namespace KvNode.Storage;
 public interface IEntryWriter : IDisposable
 {
     /// <summary>
-    /// Sets partitions' marks in one transaction. A flush sets the ceilings before merging any entry, so that no row is
-    /// ever newer than its partition's mark, and the sequence numbers after merging all entries.
+    /// Sets partitions' checkpoints in one transaction. A flush sets the ceilings before merging any entry, so that no
+    /// row is ever newer than its partition's checkpoint, and the sequence numbers after merging all entries.
     /// </summary>
     void Mark(IReadOnlyList<FlushMark> marks);
 
@@ -22,7 +22,7 @@ public interface IEntryWriter : IDisposable
     /// <param name="keys">Sorted.</param>
     void Purge(IReadOnlyList<Key> keys) => throw new EntryTableException($"{GetType()} cannot remove rows");
 
-    /// <summary>Makes all earlier marks, purges and merges durable.</summary>
+    /// <summary>Makes all earlier checkpoints, purges and merges durable.</summary>
     /// <exception cref="SyncFailedException">Durability is unknown. A merge that syncs can throw this too.</exception>
     void Sync();
 }

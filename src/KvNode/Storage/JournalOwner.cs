@@ -29,13 +29,13 @@ internal static class JournalOwner
     /// <exception cref="EntryTableException">The journal and the state do not belong together.</exception>
     public static void Check(string path, IDirectTable state, bool isNew)
     {
-        var mark = state.Mark;
-        if (isNew && mark.SequenceNr > 0)
+        var checkpoint = state.Mark;
+        if (isNew && checkpoint.SequenceNr > 0)
             throw new EntryTableException($"{path} is missing, but {state.Place} has events from it. {Cure}");
         using var file = new SqliteFile(path, Cache);
         var names = Names(file);
         CheckNames(path, names, state);
-        foreach (var name in names.Where(name => name != mark.Journal))
+        foreach (var name in names.Where(name => name != checkpoint.Journal))
             Delete(file, name);
     }
 

@@ -119,12 +119,12 @@ public sealed record StorageSettings
             RestartBackoffMin = reader.Duration("kv.storage.restart-backoff-min", TimeSpan.FromMilliseconds(1)),
             RestartBackoffMax = reader.Duration("kv.storage.restart-backoff-max", TimeSpan.FromMilliseconds(1)),
         };
-        var (least, most) = (settings.RestartBackoffMin, settings.RestartBackoffMax);
-        if (most < least)
+        var (min, max) = (settings.RestartBackoffMin, settings.RestartBackoffMax);
+        if (max < min)
         {
             reader.Fault(
                 "kv.storage.restart-backoff-max",
-                $"kv.storage.restart-backoff-max = {most}: must be at least kv.storage.restart-backoff-min = {least}");
+                $"kv.storage.restart-backoff-max = {max}: must be at least kv.storage.restart-backoff-min = {min}");
         }
 
         return settings;

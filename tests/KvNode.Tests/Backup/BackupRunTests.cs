@@ -154,7 +154,7 @@ public sealed class BackupRunTests : BackupTest
     }
 
     [Fact]
-    public void The_ceiling_is_read_behind_the_last_row()
+    public void The_ceiling_is_read_after_the_last_row()
     {
         using var ceiling = new CeilingFile(new FolderFiles(Data).Clock);
         ceiling.Load();
@@ -173,7 +173,7 @@ public sealed class BackupRunTests : BackupTest
     [InlineData(1)]
     [InlineData(4)]
     [InlineData(205)]
-    public void One_that_is_interrupted_leaves_nothing(int call)
+    public void An_interrupted_backup_leaves_nothing(int call)
     {
         var calls = 0;
 

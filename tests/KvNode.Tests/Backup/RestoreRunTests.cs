@@ -135,7 +135,7 @@ public sealed class RestoreRunTests : BackupTest
     }
 
     [Fact]
-    public void One_that_is_interrupted_leaves_nothing_and_can_be_repeated()
+    public void An_interrupted_restore_leaves_nothing_and_can_be_repeated()
     {
         var calls = 0;
         Assert.Throws<OperationCanceledException>(() => Restore(() => ++calls == 2));

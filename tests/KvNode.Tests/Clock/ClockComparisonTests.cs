@@ -41,7 +41,7 @@ public sealed class ClockComparisonTests
     }
 
     [Fact]
-    public void Who_does_not_answer_has_no_voice()
+    public void A_silent_peer_has_no_vote()
     {
         var comparison = ClockComparison.Of(
             3, own: 0, [Peer(0, 66_000, 66_000), Peer(1, 66_000, 66_000) with { IsHeard = false }], MaxDrift,
@@ -63,7 +63,7 @@ public sealed class ClockComparisonTests
     }
 
     [Fact]
-    public void Nor_does_it_move_anybody_ahead()
+    public void The_clock_of_a_node_that_is_down_moves_no_other_clock_ahead()
     {
         var comparison = ClockComparison.Of(
             3, own: 0, [Peer(0, 85_000, 85_000), Peer(1, 78_000, 78_000) with { IsHeard = false }], MaxDrift,
@@ -73,7 +73,7 @@ public sealed class ClockComparisonTests
     }
 
     [Fact]
-    public void A_difference_that_the_way_of_the_answer_explains_is_none() => Assert.Equal(
+    public void A_difference_within_the_round_trip_time_does_not_count() => Assert.Equal(
         ClockVerdict.Agrees,
         ClockComparison.Of(3, own: 0, [Peer(0, 50_000, 70_000), Peer(1, 50_000, 70_000)], MaxDrift, isMade: true)
             .Verdict);
@@ -94,7 +94,7 @@ public sealed class ClockComparisonTests
         }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void Readings_that_agree_make_each_other_exact_and_one_that_does_not_takes_their_place()
+    public void Overlapping_readings_are_intersected_and_a_conflicting_one_replaces_them()
     {
         var first = ClockReading.Of(shown: 1_000_000, asked: 100, answered: 300);
         var second = ClockReading.Of(shown: 1_000_900, asked: 1_000, answered: 1_100);

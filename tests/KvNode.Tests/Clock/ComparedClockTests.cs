@@ -45,7 +45,7 @@ public sealed class ComparedClockTests : IDisposable
     }
 
     [Fact]
-    public void Too_far_ahead_of_one_it_stamps_what_more_than_half_have_reached()
+    public void A_node_too_far_ahead_of_one_peer_stamps_with_the_time_of_the_majority()
     {
         Compare(3, -57_000, -85_000);
 

@@ -135,7 +135,8 @@ public sealed class ExpiryClockTests : IDisposable
     [InlineData(-Hour, -Hour, Hour)]
     [InlineData(-Hour, Hour, Hour)]
     [InlineData(Hour, 0, Hour)]
-    public void A_lone_write_gets_at_least_its_time_to_live_when_a_peer_is_heard(long wrong, long jump, long longer)
+    public void A_provisional_write_gets_at_least_its_time_to_live_when_a_peer_is_heard(
+        long wrong, long jump, long longer)
     {
         _time.Set(wrong);
         WriteAlone();
@@ -152,7 +153,7 @@ public sealed class ExpiryClockTests : IDisposable
     }
 
     [Fact]
-    public void Nothing_is_swept_until_the_lone_writes_have_their_final_expiry()
+    public void Nothing_is_swept_until_the_provisional_writes_have_their_final_expiry()
     {
         WriteAlone();
         Assert.Null(Swept);
@@ -165,7 +166,7 @@ public sealed class ExpiryClockTests : IDisposable
     }
 
     [Fact]
-    public void A_lone_write_of_an_earlier_run_is_corrected_too_and_keeps_that_expiry_over_a_restart()
+    public void A_provisional_write_of_an_earlier_run_is_corrected_too_and_keeps_that_expiry_over_a_restart()
     {
         _time.Set(-Hour);
         var (entry, due) = (WriteAlone(), True + Ttl);

@@ -196,7 +196,7 @@ public sealed class HybridClockTests
     }
 
     [Fact]
-    public void While_the_ceiling_is_still_ahead_a_failing_disk_hinders_nothing()
+    public void While_the_ceiling_is_still_ahead_a_failing_disk_blocks_no_version()
     {
         using var clock = Start();
         _ceiling.Broken = true;
@@ -208,7 +208,7 @@ public sealed class HybridClockTests
     }
 
     [Fact]
-    public void Any_mix_of_steps_sights_and_restarts_gives_strictly_increasing_versions()
+    public void Any_mix_of_steps_observations_and_restarts_gives_strictly_increasing_versions()
     {
         var steps =
             Gen.ListOf(Gen.Choose(0, 3).SelectMany(kind => Gen.Choose(-70_000, 70_000).Select(by => (kind, by))));

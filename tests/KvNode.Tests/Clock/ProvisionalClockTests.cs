@@ -25,7 +25,7 @@ public sealed class ProvisionalClockTests : IDisposable
     [Theory]
     [InlineData(0)]
     [InlineData(10 * Hour)]
-    public void They_are_directly_above_the_last_one_whatever_the_wall_clock_says(long wrong)
+    public void Provisional_versions_follow_the_last_version_whatever_the_wall_clock_says(long wrong)
     {
         _time.Set(wrong);
 
@@ -40,7 +40,7 @@ public sealed class ProvisionalClockTests : IDisposable
     }
 
     [Fact]
-    public void They_get_their_time_when_another_node_is_heard()
+    public void Provisional_versions_get_their_real_time_when_a_peer_is_heard()
     {
         var written = _time.Milliseconds;
         var first = Next();
@@ -57,7 +57,7 @@ public sealed class ProvisionalClockTests : IDisposable
     }
 
     [Fact]
-    public void None_gets_a_time_that_has_yet_to_come()
+    public void No_provisional_version_gets_a_time_in_the_future()
     {
         Next();
         Assert.True(_clock.TryObserve(Version.Of(_time.Milliseconds - 5, 0, 2)));
@@ -71,7 +71,7 @@ public sealed class ProvisionalClockTests : IDisposable
     }
 
     [Fact]
-    public void Without_any_the_first_comparison_ends_it()
+    public void Without_provisional_versions_the_first_comparison_ends_provisional_time()
     {
         Assert.True(_clock.IsApart);
 

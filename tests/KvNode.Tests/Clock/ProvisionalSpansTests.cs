@@ -95,7 +95,7 @@ public sealed class ProvisionalSpansTests
     }
 
     [Fact]
-    public void A_node_that_begins_again_and_again_keeps_a_bounded_number()
+    public void A_node_that_keeps_restarting_keeps_a_bounded_number_of_spans()
     {
         var spans = None;
         for (var run = 1; run <= 1_000; run++)

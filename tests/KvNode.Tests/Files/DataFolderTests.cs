@@ -30,7 +30,7 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [Fact]
-    public void It_can_be_taken_again_after_it_was_given_back()
+    public void A_released_folder_can_be_locked_again()
     {
         DataFolder.Open(_root).Dispose();
 
@@ -61,7 +61,7 @@ public sealed class DataFolderTests : IDisposable
     }
 
     [Fact]
-    public void Format_2_is_taken_over_before_it_allows_tags()
+    public void Format_2_is_migrated_before_it_allows_tags()
     {
         File.WriteAllText(Path.Combine(_root, "format"), "2");
         using var folder = DataFolder.Open(_root);

@@ -11,7 +11,7 @@ namespace KvNode.Tests.Migration;
 /// <summary>What commit 14a8683 has stored is there, or is refused with the reason and stays as it was.</summary>
 public sealed class MigrationTests : IDisposable
 {
-    private readonly string _data = Directory.CreateTempSubdirectory("kv-takeover-").FullName;
+    private readonly string _data = Directory.CreateTempSubdirectory("kv-migration-").FullName;
 
     public MigrationTests() => ReleasedFolder.Extract(_data);
 
@@ -54,7 +54,7 @@ public sealed class MigrationTests : IDisposable
 
     /// <summary>As commit 1043204 made them.</summary>
     [Fact]
-    public async Task A_table_whose_rows_have_no_numbers_is_taken_over()
+    public async Task A_table_whose_rows_have_no_numbers_is_migrated()
     {
         using (var database = new SqliteFile(Path.Combine(_data, "entries.db"), 1 << 20))
         {
@@ -100,7 +100,7 @@ public sealed class MigrationTests : IDisposable
     }
 
     [Fact]
-    public async Task One_that_was_interrupted_goes_on_unless_the_old_files_have_changed()
+    public async Task An_interrupted_migration_resumes_unless_the_old_files_have_changed()
     {
         // A state of other data, and a note that it was made of this folder as it was once.
         await using (await Start(Path.Combine(_data, "other")))

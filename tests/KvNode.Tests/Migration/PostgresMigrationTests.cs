@@ -27,7 +27,7 @@ public sealed class PostgresMigrationTests : IDisposable
             CONSTRAINT "PK_snapshot" PRIMARY KEY (persistence_id, sequence_number))
         """;
 
-    private readonly string _data = Directory.CreateTempSubdirectory("kv-takeover-").FullName;
+    private readonly string _data = Directory.CreateTempSubdirectory("kv-migration-").FullName;
     private readonly PostgresTableSettings _database = new(PostgresServer.Shared.ConnectionString, "released");
 
     public void Dispose() => Directory.Delete(_data, recursive: true);

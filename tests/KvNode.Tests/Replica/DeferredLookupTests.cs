@@ -44,7 +44,7 @@ public sealed class DeferredLookupTests : PartitionTest
     }
 
     [Fact]
-    public void A_read_comes_again_until_it_may_look_into_the_table()
+    public void A_read_is_redelivered_until_it_may_block_on_the_table()
     {
         _refusals = 3;
 

@@ -24,7 +24,7 @@ public sealed class FlushTurnTests() : ActorTest(StillTime)
     [InlineData(3)]
     [InlineData(7)]
     [InlineData(100)]
-    public void The_nodes_of_a_ring_lie_apart(int nodes)
+    public void The_nodes_of_a_ring_flush_at_different_moments(int nodes)
     {
         var turns = Enumerable.Range(0, nodes).Select(FlushTurns.HeadStartOf).Order().Append(1).ToList();
 

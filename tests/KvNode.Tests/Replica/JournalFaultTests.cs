@@ -84,7 +84,7 @@ public sealed class JournalFaultTests : ActorTest
     }
 
     [Fact]
-    public void One_that_can_be_read_but_takes_nothing_is_opened_ever_less_often()
+    public void A_journal_that_can_be_read_but_not_written_is_reopened_with_backoff()
     {
         var journal = Start();
         _faults.WritesFail = true;
@@ -137,7 +137,7 @@ public sealed class JournalFaultTests : ActorTest
     }
 
     [Fact]
-    public void Whether_a_replacement_was_written_is_said_when_the_journal_is_back()
+    public void A_replacement_is_refused_only_after_the_journal_has_recovered()
     {
         var journal = Start();
         (_faults.WritesFail, _faults.ReadsFail) = (true, true);

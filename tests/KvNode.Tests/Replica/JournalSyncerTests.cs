@@ -34,7 +34,7 @@ public sealed class JournalSyncerTests() : ActorTest(StillTime)
     }
 
     [Fact]
-    public void A_commit_during_a_sync_gets_the_next_one()
+    public void A_commit_during_a_sync_triggers_another_sync()
     {
         Start();
         _duringSync = Commit;

@@ -12,7 +12,7 @@ public sealed class LateRequestsTests : PartitionTest
     public LateRequestsTests() => _replica = Start();
 
     [Fact]
-    public void In_time_a_request_is_answered()
+    public void A_request_before_its_deadline_is_answered()
     {
         Time.MonotonicClock = Deadline - TimeSpan.FromTicks(1);
 

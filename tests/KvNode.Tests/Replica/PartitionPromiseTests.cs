@@ -186,7 +186,7 @@ public sealed class PartitionPromiseTests : PartitionTest
     }
 
     [Fact]
-    public void A_question_for_the_version_shows_nothing()
+    public void A_request_for_the_version_shows_nothing()
     {
         Write(_replica, Value(5));
 
@@ -196,7 +196,7 @@ public sealed class PartitionPromiseTests : PartitionTest
     }
 
     [Fact]
-    public void A_question_for_the_version_gets_none_below_an_open_promise()
+    public void A_request_for_the_version_gets_none_below_an_open_promise()
     {
         Write(_replica, Value(5));
         Prepare(9);

@@ -46,7 +46,7 @@ public sealed class PartitionReplaceTests : PartitionTest
     }
 
     [Fact]
-    public void After_a_restart_it_knows_no_more_what_it_has_shown()
+    public void A_restarted_replica_has_forgotten_which_versions_it_showed()
     {
         Write(_replica, Value(5));
         Write(_replica, Value(7));
@@ -97,7 +97,7 @@ public sealed class PartitionReplaceTests : PartitionTest
     }
 
     [Fact]
-    public void An_entry_that_something_newer_has_replaced_meanwhile_was_shown_or_not()
+    public void A_superseded_replacement_reports_whether_its_entry_was_shown()
     {
         Write(_replica, Value(5));
         _replica.Tell(new WriteReplica(Value(7)), ActorRefs.Nobody);
@@ -112,7 +112,7 @@ public sealed class PartitionReplaceTests : PartitionTest
     }
 
     [Fact]
-    public void As_long_as_nobody_knows_whether_the_journal_has_a_replacement_the_key_is_not_read()
+    public void A_key_is_not_read_while_the_outcome_of_its_replacement_is_unknown()
     {
         Write(_replica, Value(5));
         var journal = CreateTestProbe();

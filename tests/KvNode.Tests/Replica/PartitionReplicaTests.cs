@@ -19,7 +19,7 @@ public sealed class PartitionReplicaTests : PartitionTest
     }
 
     [Fact]
-    public void A_key_that_was_never_written_is_held_as_nothing() => Assert.Null(Read(Start()));
+    public void A_key_that_was_never_written_is_read_as_absent() => Assert.Null(Read(Start()));
 
     [Fact]
     public void An_older_entry_is_superseded()
@@ -117,7 +117,7 @@ public sealed class PartitionReplicaTests : PartitionTest
     }
 
     [Fact]
-    public void Who_waits_when_it_stops_is_told()
+    public void Waiting_requests_fail_when_the_replica_stops()
     {
         var replica = Start(CreateTestProbe().Ref);
         replica.Tell(new WriteReplica(Value(5)), ActorRefs.Nobody);

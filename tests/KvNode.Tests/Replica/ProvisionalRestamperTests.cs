@@ -28,7 +28,7 @@ public sealed class ProvisionalRestamperTests : ActorTest
     }
 
     [Fact]
-    public void The_keys_that_were_written_alone_get_their_time_when_another_node_is_heard()
+    public void Provisional_writes_are_restamped_when_a_peer_is_heard()
     {
         var timer = Start();
         Assert.True(_writes.TryBegin(Key.Of("a")));
@@ -46,7 +46,7 @@ public sealed class ProvisionalRestamperTests : ActorTest
     }
 
     [Fact]
-    public void After_a_run_that_heard_nobody_all_entries_are_looked_at()
+    public void After_a_run_without_peers_all_entries_are_scanned()
     {
         Store("a");
         _time.Milliseconds += 10_000;
@@ -62,7 +62,7 @@ public sealed class ProvisionalRestamperTests : ActorTest
     }
 
     [Fact]
-    public void What_a_partition_cannot_write_is_tried_again_and_others_are_kept_away_until_then()
+    public void A_failed_restamp_is_retried_and_the_node_stays_apart_until_then()
     {
         Assert.True(_writes.TryBegin(Key.Of("a")));
         Store("a");

@@ -44,7 +44,8 @@ public sealed class RepairRulesTests : PartitionTest
 
     [Theory]
     [MemberData(nameof(Cases), DisableDiscoveryEnumeration = true)]
-    public void The_mark_and_the_held_entry_decide(ReplicaRequest request, int held, ReplicaReply reply, Entry? after)
+    public void The_watermark_and_the_held_entry_decide(
+        ReplicaRequest request, int held, ReplicaReply reply, Entry? after)
     {
         var replica = Start();
         if (held > 0)

@@ -76,7 +76,7 @@ public sealed class ReplicaRulesTests
     [MemberData(nameof(Lookups), DisableDiscoveryEnumeration = true)]
     public void Only_a_write_above_the_watermark_gets_a_cheaper_lookup(
         ReplicaRequest request, int floor, string expected) =>
-        Assert.Equal(expected, $"{Rules(isJournaling: true).LookupFor(request, Stored(0, 0, floor).Mark)}");
+        Assert.Equal(expected, $"{Rules(isJournaling: true).LookupFor(request, Stored(0, 0, floor).Watermark)}");
 
     /// <param name="isJournaling">Whether version 7 of the key is being journaled.</param>
     private static ReplicaRules Rules(bool isJournaling = false)

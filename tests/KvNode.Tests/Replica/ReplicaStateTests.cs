@@ -26,7 +26,7 @@ public sealed class ReplicaStateTests
     [InlineData(6, WriteDecision.Wait)]
     [InlineData(7, WriteDecision.Wait)]
     [InlineData(8, WriteDecision.Journal)]
-    public void What_is_newer_than_the_held_one_is_measured_against_the_one_being_journaled(
+    public void An_entry_newer_than_the_held_one_is_compared_with_the_one_being_journaled(
         int version, WriteDecision expected)
     {
         _state.Begin(Value(7));
@@ -35,7 +35,7 @@ public sealed class ReplicaStateTests
     }
 
     [Fact]
-    public void An_older_one_that_arrives_leaves_the_newer_one_on_its_way()
+    public void The_commit_of_an_older_entry_leaves_the_newer_one_in_flight()
     {
         var (older, newer) = (Value(6), Value(7));
         _state.Begin(older);
@@ -46,7 +46,7 @@ public sealed class ReplicaStateTests
     }
 
     [Fact]
-    public void What_is_newer_than_everything_needs_no_look()
+    public void An_entry_newer_than_all_others_needs_no_lookup()
     {
         var state = new ReplicaState(Value(5).Version);
         state.Begin(Value(7));

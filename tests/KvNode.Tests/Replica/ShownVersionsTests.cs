@@ -17,7 +17,7 @@ public sealed class ShownVersionsTests
     }
 
     [Fact]
-    public void What_was_shown_is_known_one_by_one()
+    public void Shown_versions_are_remembered_individually()
     {
         _shown.Add(At(20));
 

@@ -10,7 +10,7 @@ public sealed class WriteGroupsTests
     private readonly WriteGroups _groups = new(maxGroup: 100, maxWaiting: 250);
 
     [Fact]
-    public void A_lone_write_is_committed_at_once()
+    public void A_single_write_is_committed_at_once()
     {
         Add("a");
 
@@ -18,7 +18,7 @@ public sealed class WriteGroupsTests
     }
 
     [Fact]
-    public void What_comes_while_a_group_is_committed_is_the_next_one()
+    public void Writes_that_arrive_during_a_commit_form_the_next_group()
     {
         Add("a");
         Next();
@@ -78,7 +78,7 @@ public sealed class WriteGroupsTests
     }
 
     [Fact]
-    public void When_too_much_waits_no_more_is_taken_until_some_of_it_goes()
+    public void A_full_queue_refuses_writes_until_it_has_room()
     {
         Add("a", 150);
         Assert.Null(_groups.Refusal);
@@ -91,7 +91,7 @@ public sealed class WriteGroupsTests
     }
 
     [Fact]
-    public void What_is_given_up_is_all_that_has_no_answer_yet()
+    public void Giving_up_returns_every_unanswered_write()
     {
         Add("a");
         Next();

@@ -172,7 +172,7 @@ public abstract class EntryTableTests : IDisposable
     }
 
     [Fact]
-    public void What_a_merge_has_committed_the_next_lookup_sees()
+    public void A_lookup_sees_every_committed_merge()
     {
         using var reader = _table.OpenReader();
         using var writer = _table.OpenWriter();
@@ -186,7 +186,7 @@ public abstract class EntryTableTests : IDisposable
     }
 
     [Fact]
-    public void A_scan_that_was_left_can_be_followed_by_another_one()
+    public void An_abandoned_scan_can_be_followed_by_another()
     {
         Merge(Put("a", 1), Put("b", 1));
         using var reader = _table.OpenReader();

@@ -20,7 +20,7 @@ public sealed class JournalOwnerTests : IDisposable
     [InlineData("state", "state is missing", Async)]
     [InlineData("journal.db", "journal.db is missing", "kv.storage.durability=fsync")]
     [InlineData("journal.db", "journal.db is missing", Async)]
-    public async Task One_that_is_missing_is_refused_whatever_the_durability(string name, string message, string mode)
+    public async Task A_missing_journal_is_refused_whatever_the_durability(string name, string message, string mode)
     {
         await Fill(Folder);
         Remove(Folder, name);
@@ -31,7 +31,7 @@ public sealed class JournalOwnerTests : IDisposable
     [Theory]
     [InlineData("state")]
     [InlineData("journal.db")]
-    public async Task Another_nodes_is_refused(string name)
+    public async Task The_journal_of_another_node_is_refused(string name)
     {
         await Fill(Folder);
         await Fill(Other);

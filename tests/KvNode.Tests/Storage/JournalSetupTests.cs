@@ -17,7 +17,7 @@ public sealed class JournalSetupTests
     }
 
     [Fact]
-    public void What_the_users_connection_string_says_stays()
+    public void Settings_in_the_connection_string_are_kept()
     {
         var parts = ConnectionOf("Host=db1;Maximum Pool Size=3;Max Auto Prepare=7");
 

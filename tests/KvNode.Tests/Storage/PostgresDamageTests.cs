@@ -90,7 +90,7 @@ public sealed class PostgresDamageTests : IDisposable
     }
 
     [Fact]
-    public void Tables_of_somebody_else_are_refused()
+    public void Foreign_tables_are_refused()
     {
         Change("DROP TABLE mark");
 
@@ -112,7 +112,7 @@ public sealed class PostgresDamageTests : IDisposable
     }
 
     [Fact]
-    public void A_lost_connection_is_told_and_another_reader_and_writer_go_on()
+    public void A_lost_connection_is_reported_and_a_new_reader_and_writer_work()
     {
         using var server = new PostgresServer();
         var settings = new PostgresTableSettings(server.ConnectionString, "kv");

@@ -14,7 +14,7 @@ public sealed class SpaceFloorTests
         Assert.All(Arrivals(Value), request => Assert.Equal(SpaceLevel.Enough, LastLevelFor(request)));
 
     [Fact]
-    public void Write_backs_and_lifts_go_on_to_half_of_it() =>
+    public void Write_backs_and_lifts_are_admitted_down_to_half_the_floor() =>
         Assert.Equal(SpaceLevel.Low, LastLevelFor(new WriteReplica(Value, IsWriteBack: true)));
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class TableOriginTests : IDisposable
     }
 
     [Fact]
-    public void A_name_that_a_crash_has_left_empty_is_none()
+    public void An_origin_file_that_a_crash_left_empty_is_ignored()
     {
         File.WriteAllText(Path.Combine(_folder, "postgres"), "");
 

@@ -14,7 +14,7 @@ namespace KvNode.Storage.Buffered;
 /// <param name="table">Used only for reading.</param>
 /// <param name="limit">The size limit of the buffers, in bytes.</param>
 internal sealed class BufferedState(
-    IEntryTable table, long limit, FlushCheckpoints marks, TableFlush flush, RowCache rows, RowLoaders loaders)
+    IEntryTable table, long limit, FlushCheckpoints checkpoints, TableFlush flush, RowCache rows, RowLoaders loaders)
     : IEntryState
 {
     private readonly string _journal = $"journal-{table.Id}";
@@ -27,7 +27,7 @@ internal sealed class BufferedState(
 
     private Buffers _buffers = new(new EntryBuffer(), null);
     private long _sequenceNr = JournalMark.Unknown;
-    private ulong _highest = marks.Highest.Value;
+    private ulong _highest = checkpoints.Highest.Value;
 
     /// <summary>
     /// Bytes committed since the last flush began. The journal keeps every entry, the buffer only each key's newest.
@@ -45,7 +45,7 @@ internal sealed class BufferedState(
     /// <summary>Asked before the buffers and the table; null = none.</summary>
     public EntryCache? Cache { get; init; }
 
-    public IEntryIndex Index => Stamps;
+    public IEntryIndex Index => Digests;
 
     public bool CanPurge => table.CanPurge;
 
@@ -67,7 +67,7 @@ internal sealed class BufferedState(
 
     private Buffers Buffers => Volatile.Read(ref _buffers);
 
-    private DigestIndex Stamps => Volatile.Read(ref _index) ?? OpenIndex();
+    private DigestIndex Digests => Volatile.Read(ref _index) ?? OpenIndex();
 
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
@@ -91,7 +91,7 @@ internal sealed class BufferedState(
         lock (_filling)
         {
             _buffers.Filling.Put(entries);
-            Stamps.Enqueue(entries);
+            Digests.Enqueue(entries);
             Cache?.PutCommit(entries);
             foreach (var entry in entries)
             {
@@ -151,7 +151,7 @@ internal sealed class BufferedState(
         }
 
         // Read the ceiling after the buffers: a flush raises it before the flushed entries leave them.
-        var ceiling = marks.CeilingOf(key.Partition);
+        var ceiling = checkpoints.CeilingOf(key.Partition);
         return above > ceiling || ceiling == Version.None || rows.TryFind(key, out entry);
     }
 
@@ -182,7 +182,7 @@ internal sealed class BufferedState(
         {
             flush.Run(buffer);
             // Once the journal is trimmed, no replay can bring these entries to the index.
-            Stamps.CatchUp();
+            Digests.CatchUp();
         }
         catch (Exception e) when (e is not EntryTableException)
         {

@@ -17,12 +17,12 @@ internal static class BufferedStateStartup
         ActorSystem system, IEntryTable table, KnownDamage damage, StorageSettings settings, Action syncJournal,
         CancellationToken stopping = default)
     {
-        var (marks, guarded) = (new FlushCheckpoints(table), new GuardedTable(table, damage));
+        var (checkpoints, guarded) = (new FlushCheckpoints(table), new GuardedTable(table, damage));
         return new BufferedState(
             guarded,
             settings.MemtableSize,
-            marks,
-            new TableFlush(table, marks, settings, syncJournal),
+            checkpoints,
+            new TableFlush(table, checkpoints, settings, syncJournal),
             new RowCache(settings.PageCache),
             StartLoaders(system, guarded, settings))
         {

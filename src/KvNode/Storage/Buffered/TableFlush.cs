@@ -8,18 +8,18 @@ namespace KvNode.Storage.Buffered;
 /// </summary>
 /// <param name="syncJournal">See <see cref="INodeStorage.SyncJournal"/>.</param>
 internal sealed class TableFlush(
-    IEntryTable table, FlushCheckpoints marks, StorageSettings settings, Action syncJournal)
+    IEntryTable table, FlushCheckpoints checkpoints, StorageSettings settings, Action syncJournal)
 {
     /// <exception cref="EntryTableException">Any subset of the entries may have been written.</exception>
     public void Run(EntryBuffer buffer)
     {
         syncJournal();
         var entries = buffer.Sorted();
-        var raised = marks.Raised(entries);
+        var raised = checkpoints.Raised(entries);
         using var writer = table.OpenWriter();
         writer.Mark(raised);
         // Publish before writing rows or dropping the buffer: a lookup that misses the buffer trusts the ceilings.
-        marks.Set(raised);
+        checkpoints.Set(raised);
         foreach (var keys in buffer.Purged.Chunk(settings.FlushBatch))
             writer.Purge(keys);
         var batches = new EntryBatches(writer, settings);

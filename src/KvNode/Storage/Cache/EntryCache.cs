@@ -13,7 +13,7 @@ internal sealed class EntryCache
     /// <summary>In bytes. Larger entries cost more to send than to look up.</summary>
     internal const int Largest = 4096;
 
-    private const int MostShards = 64;
+    private const int MaxShards = 64;
     private const int SmallestShard = 16 * Largest;
 
     private readonly CacheShard[] _shards;
@@ -25,7 +25,7 @@ internal sealed class EntryCache
     /// <param name="versions">Bytes of memory for versions; 0 = none are kept.</param>
     public EntryCache(long limit, long versions = 0)
     {
-        var count = (int)Math.Clamp(limit / SmallestShard, 1, MostShards);
+        var count = (int)Math.Clamp(limit / SmallestShard, 1, MaxShards);
         _shards = [.. Enumerable.Range(0, count).Select(_ => new CacheShard(
             (int)(limit / count), versions > 0 ? new VersionTable((int)(versions / count)) : null))];
     }

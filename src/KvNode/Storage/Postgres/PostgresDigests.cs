@@ -55,18 +55,18 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         return branches;
     });
 
-    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps)
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests)
     {
-        var found = Select("place = ANY($1)", PlacesOf(stamps)).ToDictionary(stamp => stamp.Key);
-        return [.. stamps.Select(stamp => found.GetValueOrDefault(stamp.Key, DigestRow.Absent(stamp.Key)))];
+        var found = Select("place = ANY($1)", PlacesOf(digests)).ToDictionary(digest => digest.Key);
+        return [.. digests.Select(digest => found.GetValueOrDefault(digest.Key, DigestRow.Absent(digest.Key)))];
     }
 
-    public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
+    public void Write(IReadOnlyList<EntryStamp> digests, IReadOnlyList<TreeBranch> branches)
     {
-        var present = stamps.Where(stamp => stamp.Version != Version.None).ToList();
+        var present = digests.Where(digest => digest.Version != Version.None).ToList();
         Commit(
             Replace,
-            PlacesOf(stamps.Where(stamp => stamp.Version == Version.None)),
+            PlacesOf(digests.Where(digest => digest.Version == Version.None)),
             PlacesOf(present),
             Column([.. present.Select(RowOf)], NpgsqlDbType.Bytea),
             Column([.. branches.Select(branch => branch.Number)], NpgsqlDbType.Integer),
@@ -84,14 +84,14 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
     {
         using var command = session.Command($"SELECT place, stored FROM entry_stamp WHERE {where}", parameters);
         using var rows = command.ExecuteReader();
-        var stamps = new List<EntryStamp>();
+        var digests = new List<EntryStamp>();
         while (rows.Read())
         {
             var key = EntryRow.ReadKey(session.Place, rows.GetFieldValue<byte[]>(0).AsSpan(sizeof(ulong)));
-            stamps.Add(DigestRow.Read(key, rows.GetFieldValue<byte[]>(1)));
+            digests.Add(DigestRow.Read(key, rows.GetFieldValue<byte[]>(1)));
         }
 
-        return stamps;
+        return digests;
     });
 
     /// <summary>Commits in a second step, so that a statement delayed past its timeout changes nothing.</summary>
@@ -104,8 +104,8 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         return true;
     });
 
-    private static NpgsqlParameter PlacesOf(IEnumerable<EntryStamp> stamps) =>
-        Column([.. stamps.Select(stamp => PlaceOf(stamp.Key.Hash, stamp.Key.Utf8.Span))], NpgsqlDbType.Bytea);
+    private static NpgsqlParameter PlacesOf(IEnumerable<EntryStamp> digests) =>
+        Column([.. digests.Select(digest => PlaceOf(digest.Key.Hash, digest.Key.Utf8.Span))], NpgsqlDbType.Bytea);
 
     private static byte[] PlaceOf(ulong hash, ReadOnlySpan<byte> key)
     {
@@ -115,10 +115,10 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         return place;
     }
 
-    private static byte[] RowOf(EntryStamp stamp)
+    private static byte[] RowOf(EntryStamp digest)
     {
         var row = new byte[DigestRow.Size];
-        DigestRow.Write(stamp, row);
+        DigestRow.Write(digest, row);
         return row;
     }
 }

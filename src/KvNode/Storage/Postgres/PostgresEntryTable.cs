@@ -37,7 +37,7 @@ public sealed class PostgresEntryTable : IEntryTable
         return PostgresFailure.Wrap(session.Place, () =>
         {
             PostgresSchema.CreateOrCheck(session, settings.Schema);
-            // The former owner may flush until it has released the lock, so the marks are read afterwards.
+            // The former owner may flush until it has released the lock, so the checkpoints are read afterwards.
             settings.Lock?.Take(PostgresSchema.ReadId(session));
             return new PostgresEntryTable(settings, session);
         });
@@ -53,7 +53,7 @@ public sealed class PostgresEntryTable : IEntryTable
 
     public IEntryWriter OpenWriter()
     {
-        // These writes, such as those of a takeover, bypass the index.
+        // These writes, such as those of a migration, bypass the index.
         if (_hasIndex && _indexLink is null)
             PostgresIndexSchema.Reset(_settings);
         return new PostgresEntryWriter(_settings, size => _size = size);

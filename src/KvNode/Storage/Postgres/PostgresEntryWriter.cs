@@ -56,16 +56,16 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         }
     }
 
-    public void Mark(IReadOnlyList<FlushMark> marks) => PostgresFailure.Wrap(_session.Place, () =>
+    public void Mark(IReadOnlyList<FlushMark> checkpoints) => PostgresFailure.Wrap(_session.Place, () =>
     {
         using var command = _session.Command(
             """
             INSERT INTO mark SELECT * FROM unnest($1, $2, $3)
             ON CONFLICT (partition) DO UPDATE SET sequence_nr = excluded.sequence_nr, ceiling = excluded.ceiling
             """,
-            Column([.. marks.Select(mark => mark.Partition)], NpgsqlDbType.Integer),
-            Column([.. marks.Select(mark => mark.SequenceNr)], NpgsqlDbType.Bigint),
-            Column([.. marks.Select(mark => (long)mark.Ceiling.Value)], NpgsqlDbType.Bigint));
+            Column([.. checkpoints.Select(checkpoint => checkpoint.Partition)], NpgsqlDbType.Integer),
+            Column([.. checkpoints.Select(checkpoint => checkpoint.SequenceNr)], NpgsqlDbType.Bigint),
+            Column([.. checkpoints.Select(checkpoint => (long)checkpoint.Ceiling.Value)], NpgsqlDbType.Bigint));
         return command.ExecuteNonQuery();
     });
 

@@ -4,7 +4,7 @@ using Npgsql;
 namespace KvNode.Storage.Postgres;
 
 /// <summary>
-/// The tables of <see cref="PostgresDigests"/>. A stamp's <c>place</c> is the key's hash (big-endian), then the key.
+/// The tables of <see cref="PostgresDigests"/>. A digest's <c>place</c> is the key's hash (big-endian), then the key.
 /// The row 'index' of <c>meta</c> is the build's next key in hex, and empty once the index is complete.
 /// </summary>
 internal static class PostgresIndexSchema

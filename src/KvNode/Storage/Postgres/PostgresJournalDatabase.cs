@@ -8,7 +8,7 @@ namespace KvNode.Storage.Postgres;
 internal sealed class PostgresJournalDatabase : IJournalDatabase
 {
     /// <summary>The pool size: enough for the journal's writer, plus concurrent recoveries and deletions.</summary>
-    private const int MostConnections = 8;
+    private const int MaxConnections = 8;
 
     /// <summary>The plugin has about ten statements, and runs one of them for every event.</summary>
     private const int PreparedStatements = 20;
@@ -71,7 +71,7 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
         var unset = new NpgsqlConnectionStringBuilder();
         // All nodes share the server's limit of about a hundred connections.
         if (parts.MaxPoolSize == unset.MaxPoolSize)
-            parts.MaxPoolSize = MostConnections;
+            parts.MaxPoolSize = MaxConnections;
         if (parts.MaxAutoPrepare == unset.MaxAutoPrepare)
             parts.MaxAutoPrepare = PreparedStatements;
         // A reset would drop the session's settings and its lock.

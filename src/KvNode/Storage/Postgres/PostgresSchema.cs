@@ -78,12 +78,12 @@ internal static class PostgresSchema
 
     public static IReadOnlyList<FlushMark> ReadMarks(PostgresSession session)
     {
-        var marks = new List<FlushMark>();
+        var checkpoints = new List<FlushMark>();
         using var command = session.Command("SELECT partition, sequence_nr, ceiling FROM mark");
         using var rows = command.ExecuteReader();
         while (rows.Read())
-            marks.Add(new FlushMark(rows.GetInt32(0), rows.GetInt64(1), new Version((ulong)rows.GetInt64(2))));
-        return marks;
+            checkpoints.Add(new FlushMark(rows.GetInt32(0), rows.GetInt64(1), new Version((ulong)rows.GetInt64(2))));
+        return checkpoints;
     }
 
     /// <summary>Returns the table's size. The row count is an estimate that the server updates periodically.</summary>

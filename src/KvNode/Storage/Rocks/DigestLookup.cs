@@ -7,8 +7,8 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// Looks up stamps with RocksDB's batched MultiGet, in which neighbouring keys share the work on each file's filter and
-/// index. The binding offers it only as a native call, so the arguments lie in pinned arrays.
+/// Looks up digests with RocksDB's batched MultiGet, in which neighbouring keys share the work on each file's filter
+/// and index. The binding offers it only as a native call, so the arguments lie in pinned arrays.
 /// </summary>
 internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
 {
@@ -23,9 +23,9 @@ internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
     private readonly byte[] _row = new byte[DigestRow.Size];
 
     /// <inheritdoc cref="IDigestStore.Find"/>
-    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps)
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests)
     {
-        EntryStamp[] found = [.. stamps];
+        EntryStamp[] found = [.. digests];
         database.ReadIndex(db =>
         {
             for (var start = 0; start < found.Length; start += Batch)

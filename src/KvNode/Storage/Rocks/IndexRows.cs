@@ -6,7 +6,7 @@ namespace KvNode.Storage.Rocks;
 
 /// <summary>
 /// One kind of row in the index's column family. A row's key is the kind, a number (8 bytes, big-endian) and, for a
-/// stamp, the entry's key. The kinds share a family because each family costs a flush one more file and sync.
+/// digest, the entry's key. The kinds share a family because each family costs a flush one more file and sync.
 /// </summary>
 internal sealed class IndexRows(RocksDatabase database, char kind)
 {

@@ -7,8 +7,8 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// The stamps that wait for a fold: one row per event, written in the event's own batch. RocksDB may flush at any
-/// moment, and a start does not replay what it has flushed, so a queue in memory would lose stamps in a crash.
+/// The digests that wait for a fold: one row per event, written in the event's own batch. RocksDB may flush at any
+/// moment, and a start does not replay what it has flushed, so a queue in memory would lose digests in a crash.
 /// </summary>
 internal sealed class RocksDigestQueue(RocksDatabase database)
 {
@@ -50,8 +50,8 @@ internal sealed class RocksDigestQueue(RocksDatabase database)
         var last = database.Writes;
         while (_head <= last && ReadPart(last))
         {
-            foreach (var stamps in _part.Sorted().Chunk(batchSize))
-                fold(stamps);
+            foreach (var digests in _part.Sorted().Chunk(batchSize))
+                fold(digests);
             foreach (var numbers in _numbers.Chunk(batchSize))
                 Delete(numbers);
         }

@@ -12,7 +12,7 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
     private static readonly byte[] PositionKey = "p"u8.ToArray();
 
     private readonly IndexRows _branches = new(database, 'b');
-    private readonly IndexRows _stamps = new(database, 's');
+    private readonly IndexRows _digests = new(database, 's');
     private readonly byte[] _key = new byte[IndexRows.PrefixSize + Key.MaxBytes];
     private DigestLookup? _lookup;
 
@@ -56,23 +56,23 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
         return branches;
     }
 
-    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps) =>
-        (_lookup ??= new DigestLookup(database, _stamps)).Find(stamps);
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests) =>
+        (_lookup ??= new DigestLookup(database, _digests)).Find(digests);
 
-    public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
+    public void Write(IReadOnlyList<EntryStamp> digests, IReadOnlyList<TreeBranch> branches)
     {
         using var batch = new WriteBatch();
         var family = database.Index;
         foreach (var branch in branches)
             batch.Put(_branches.KeyOf((ulong)branch.Number), branch.Row, family);
         Span<byte> row = stackalloc byte[DigestRow.Size];
-        foreach (var stamp in stamps)
+        foreach (var digest in digests)
         {
-            DigestRow.Write(stamp, row);
-            if (stamp.Version == Version.None)
-                batch.Delete(KeyOf(stamp.Key), family);
+            DigestRow.Write(digest, row);
+            if (digest.Version == Version.None)
+                batch.Delete(KeyOf(digest.Key), family);
             else
-                batch.Put(KeyOf(stamp.Key), row, family);
+                batch.Put(KeyOf(digest.Key), row, family);
         }
 
         database.Write(batch);
@@ -81,7 +81,7 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
     public IReadOnlyList<EntryStamp> List(DigestRange range, int limit)
     {
         var page = new List<EntryStamp>();
-        _stamps.Scan(range.First, range.Last, (_, utf8, row) =>
+        _digests.Scan(range.First, range.Last, (_, utf8, row) =>
         {
             var key = Key.FromUtf8(utf8);
             if (range.Contains(key))
@@ -91,5 +91,5 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
         return page;
     }
 
-    private ReadOnlySpan<byte> KeyOf(Key key) => _stamps.KeyOf(key.Hash, key, _key);
+    private ReadOnlySpan<byte> KeyOf(Key key) => _digests.KeyOf(key.Hash, key, _key);
 }

@@ -18,7 +18,7 @@ internal sealed class RocksMeta
     private static readonly byte[] LostKey = "lost"u8.ToArray();
 
     private readonly RocksDatabase _database;
-    private readonly byte[] _mark = new byte[MarkSize];
+    private readonly byte[] _checkpoint = new byte[MarkSize];
     private string _journal;
     private long _sequenceNr;
     private ulong _highest;
@@ -31,10 +31,10 @@ internal sealed class RocksMeta
         {
             (Id, _journal) = (id, journal);
             Lost = LostRanges.Read(Text(LostKey) ?? "");
-            if (database.Get(database.Meta, MarkKey) is { Length: MarkSize } mark)
+            if (database.Get(database.Meta, MarkKey) is { Length: MarkSize } checkpoint)
             {
-                _sequenceNr = BinaryPrimitives.ReadInt64BigEndian(mark);
-                _highest = BinaryPrimitives.ReadUInt64BigEndian(mark.AsSpan(sizeof(long)));
+                _sequenceNr = BinaryPrimitives.ReadInt64BigEndian(checkpoint);
+                _highest = BinaryPrimitives.ReadUInt64BigEndian(checkpoint.AsSpan(sizeof(long)));
             }
 
             return;
@@ -55,15 +55,15 @@ internal sealed class RocksMeta
 
     public Version Highest => new(Volatile.Read(ref _highest));
 
-    /// <summary>Adds an event's mark to a batch. Call <see cref="Applied"/> once the batch is written.</summary>
+    /// <summary>Adds an event's checkpoint to a batch. Call <see cref="Applied"/> once the batch is written.</summary>
     public void Add(WriteBatch batch, long sequenceNr, Version highest) =>
         Add(batch, sequenceNr, highest, _database.Meta);
 
     private void Add(WriteBatch batch, long sequenceNr, Version highest, ColumnFamilyHandle family)
     {
-        BinaryPrimitives.WriteInt64BigEndian(_mark, sequenceNr);
-        BinaryPrimitives.WriteUInt64BigEndian(_mark.AsSpan(sizeof(long)), highest.Value);
-        batch.Put(MarkKey, _mark, family);
+        BinaryPrimitives.WriteInt64BigEndian(_checkpoint, sequenceNr);
+        BinaryPrimitives.WriteUInt64BigEndian(_checkpoint.AsSpan(sizeof(long)), highest.Value);
+        batch.Put(MarkKey, _checkpoint, family);
     }
 
     public void Applied(long sequenceNr, Version highest)

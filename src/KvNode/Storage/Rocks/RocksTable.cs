@@ -18,7 +18,7 @@ internal sealed class RocksTable : IDirectTable
     /// <summary>Allows one writer at a time.</summary>
     private readonly Lock _writing = new();
 
-    /// <summary>Null while the state has no index, as in a takeover or a backup. The build finds those rows.</summary>
+    /// <summary>Null while the state has no index, as in a migration or a backup. The build finds those rows.</summary>
     private RocksDigestQueue? _queue;
 
     private RocksTable(RocksDatabase database, bool isReadOnly)

@@ -7,8 +7,8 @@ namespace KvNode.Storage.Rocks;
 /// </summary>
 internal sealed class RocksWriter(RocksTable table) : IEntryWriter
 {
-    /// <summary>Does nothing: this table tracks its journal position, and needs no flush marks.</summary>
-    public void Mark(IReadOnlyList<FlushMark> marks)
+    /// <summary>Does nothing: this table tracks its journal position, and needs no checkpoints.</summary>
+    public void Mark(IReadOnlyList<FlushMark> checkpoints)
     {
     }
 

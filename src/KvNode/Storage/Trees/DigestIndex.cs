@@ -5,8 +5,8 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Trees;
 
 /// <summary>
-/// A state's index; read this file first. Applying an entry only queues its stamp. Each flush and each question folds
-/// the queue into the stored stamps and trees, in hash order. A fold compares with the stored stamps, so repeating it
+/// A state's index; read this file first. Applying an entry only queues its digest. Each flush and each request folds
+/// the queue into the stored digests and trees, in hash order. A fold compares with the stored digests, so repeating it
 /// after a failure or a crash is safe.
 /// </summary>
 /// <param name="table">Scanned by the build. It has every entry before that is queued.</param>
@@ -27,7 +27,7 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
 
     private volatile bool _isBuilt;
 
-    /// <summary>Lets questions fail at once, instead of waiting for a page of the build.</summary>
+    /// <summary>Lets requests fail at once, instead of waiting for a page of the build.</summary>
     private volatile bool _isBuilding;
 
     private HashTrees Trees => _trees ??= new HashTrees(store.ReadBranches());
@@ -48,7 +48,7 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
     /// <inheritdoc cref="IDigestStore.Enqueue"/>
     public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
 
-    /// <summary>Notes that a row was found damaged. If it still is at the next question, it counts as absent.</summary>
+    /// <summary>Notes that a row was found damaged. If it still is at the next request, it counts as absent.</summary>
     public void Suspect(Key key)
     {
         if (_suspects.Count < MaxSuspects)
@@ -78,8 +78,8 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
                 return true;
             }
 
-            var (stamps, next) = DigestScan.Read(table, from, rows);
-            Fold(stamps);
+            var (digests, next) = DigestScan.Read(table, from, rows);
+            Fold(digests);
             store.WritePosition(next);
             _isBuilding = next is not null;
             return next is null;
@@ -112,24 +112,24 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
 
     private EntryTableException NotBuilt() => new($"the hash trees of {table.Place} are still being built");
 
-    private void Fold(ArraySegment<EntryStamp> stamps)
+    private void Fold(ArraySegment<EntryStamp> digests)
     {
-        stamps.AsSpan().Sort(static (left, right) => left.Key.Hash.CompareTo(right.Key.Hash));
-        for (var start = 0; start < stamps.Count; start += store.BatchSize)
-            FoldBatch(stamps.Slice(start, Math.Min(store.BatchSize, stamps.Count - start)));
+        digests.AsSpan().Sort(static (left, right) => left.Key.Hash.CompareTo(right.Key.Hash));
+        for (var start = 0; start < digests.Count; start += store.BatchSize)
+            FoldBatch(digests.Slice(start, Math.Min(store.BatchSize, digests.Count - start)));
     }
 
-    private void FoldBatch(ArraySegment<EntryStamp> stamps)
+    private void FoldBatch(ArraySegment<EntryStamp> digests)
     {
-        var (trees, former) = (Trees, store.Find(stamps));
-        var (changed, branches) = (new List<EntryStamp>(stamps.Count), new List<TreeBranch>());
+        var (trees, former) = (Trees, store.Find(digests));
+        var (changed, branches) = (new List<EntryStamp>(digests.Count), new List<TreeBranch>());
         _trees = null;
-        for (var i = 0; i < stamps.Count; i++)
+        for (var i = 0; i < digests.Count; i++)
         {
-            if (former[i] == stamps[i])
+            if (former[i] == digests[i])
                 continue;
-            changed.Add(stamps[i]);
-            var branch = trees.Replace(former[i], stamps[i]);
+            changed.Add(digests[i]);
+            var branch = trees.Replace(former[i], digests[i]);
             if (branches.Count == 0 || branches[^1] != branch)
                 branches.Add(branch);
         }

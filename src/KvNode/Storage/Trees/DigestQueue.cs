@@ -6,7 +6,7 @@ namespace KvNode.Storage.Trees;
 /// <summary>A store's queue in memory. Every flush drains it, and a replay of the journal restores it.</summary>
 internal sealed class DigestQueue
 {
-    /// <summary>More stamps than gather between two flushes by default.</summary>
+    /// <summary>More digests than gather between two flushes by default.</summary>
     internal const int Many = 250_000;
 
     private readonly Lock _gate = new();
@@ -17,7 +17,7 @@ internal sealed class DigestQueue
 
     private int _shrinkAt = Many;
 
-    /// <summary>The stamps that wait, outside a fold. A key may have several.</summary>
+    /// <summary>The digests that wait, outside a fold. A key may have several.</summary>
     public int Count => _filling.Count;
 
     /// <inheritdoc cref="IDigestStore.Enqueue"/>
@@ -41,19 +41,19 @@ internal sealed class DigestQueue
         FoldTaken(fold, batchSize);
     }
 
-    /// <summary>Keeps each key's last stamp, so that rewriting keys takes no more memory while flushes fail.</summary>
+    /// <summary>Keeps each key's last digest, so that rewriting keys takes no more memory while flushes fail.</summary>
     private void Shrink()
     {
         var last = new PackedDigests();
-        foreach (var stamp in _filling.Sorted())
-            last.Add(stamp);
+        foreach (var digest in _filling.Sorted())
+            last.Add(digest);
         (_filling, _shrinkAt) = (last, Math.Max(Many, 2 * last.Count));
     }
 
     private void FoldTaken(Action<ArraySegment<EntryStamp>> fold, int batchSize)
     {
-        foreach (var stamps in _taken.Sorted().Chunk(batchSize))
-            fold(stamps);
+        foreach (var digests in _taken.Sorted().Chunk(batchSize))
+            fold(digests);
         _taken.Clear();
     }
 }

@@ -11,20 +11,20 @@ internal static class DigestScan
 
     /// <returns>The page, and the first key of the next one; null at the end.</returns>
     /// <exception cref="EntryTableException">The table cannot be read.</exception>
-    public static (EntryStamp[] Stamps, Key? Next) Read(IEntryTable table, Key from, int limit)
+    public static (EntryStamp[] Digests, Key? Next) Read(IEntryTable table, Key from, int limit)
     {
-        var (stamps, bytes) = (new List<EntryStamp>(), 0L);
+        var (digests, bytes) = (new List<EntryStamp>(), 0L);
         using var reader = table.OpenScanner();
         using var rows = reader.Scan(from, to: null);
         while (NextReadable(rows) is { } entry)
         {
-            if (stamps.Count == limit || bytes >= MaxBytes)
-                return ([.. stamps], entry.Key);
-            stamps.Add(EntryStamp.Of(entry));
+            if (digests.Count == limit || bytes >= MaxBytes)
+                return ([.. digests], entry.Key);
+            digests.Add(EntryStamp.Of(entry));
             bytes += entry.Key.Utf8.Length + entry.Value.Length;
         }
 
-        return ([.. stamps], null);
+        return ([.. digests], null);
     }
 
     /// <summary>Returns those of the keys whose rows are damaged.</summary>

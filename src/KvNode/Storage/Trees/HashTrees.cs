@@ -31,12 +31,12 @@ internal sealed class HashTrees
         return leaves;
     }
 
-    /// <summary>Replaces a key's stamp, and returns the branch that has changed.</summary>
-    public TreeBranch Replace(EntryStamp former, EntryStamp stamp)
+    /// <summary>Replaces a key's digest, and returns the branch that has changed.</summary>
+    public TreeBranch Replace(EntryStamp former, EntryStamp digest)
     {
-        var number = TreeBranch.NumberOf(stamp.Key.Hash);
+        var number = TreeBranch.NumberOf(digest.Key.Hash);
         var branch = _branches[number] ??= new TreeBranch(number, new byte[TreeBranch.Size]);
-        branch.Replace(former, stamp);
+        branch.Replace(former, digest);
         return branch;
     }
 

@@ -10,7 +10,7 @@ internal sealed class MemoryDigests : IDigestStore
     private readonly Dictionary<int, TreeBranch> _branches = [];
 
     /// <summary>By the number of their branch.</summary>
-    private readonly Dictionary<int, SortedList<Key, EntryStamp>> _stamps = [];
+    private readonly Dictionary<int, SortedList<Key, EntryStamp>> _digests = [];
 
     private Key? _position = DigestIndex.FirstKey;
 
@@ -26,17 +26,17 @@ internal sealed class MemoryDigests : IDigestStore
 
     public IReadOnlyList<TreeBranch> ReadBranches() => [.. _branches.Values];
 
-    public EntryStamp[] Find(IReadOnlyList<EntryStamp> stamps) =>
-        [.. stamps.Select(stamp => Around(stamp.Key).GetValueOrDefault(stamp.Key, DigestRow.Absent(stamp.Key)))];
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests) =>
+        [.. digests.Select(digest => Around(digest.Key).GetValueOrDefault(digest.Key, DigestRow.Absent(digest.Key)))];
 
-    public void Write(IReadOnlyList<EntryStamp> stamps, IReadOnlyList<TreeBranch> branches)
+    public void Write(IReadOnlyList<EntryStamp> digests, IReadOnlyList<TreeBranch> branches)
     {
-        foreach (var stamp in stamps)
+        foreach (var digest in digests)
         {
-            if (stamp.Version == Version.None)
-                Around(stamp.Key).Remove(stamp.Key);
+            if (digest.Version == Version.None)
+                Around(digest.Key).Remove(digest.Key);
             else
-                Around(stamp.Key)[stamp.Key] = stamp;
+                Around(digest.Key)[digest.Key] = digest;
         }
 
         foreach (var branch in branches)
@@ -46,17 +46,17 @@ internal sealed class MemoryDigests : IDigestStore
     public IReadOnlyList<EntryStamp> List(DigestRange range, int limit)
     {
         var (first, last) = (TreeBranch.NumberOf(range.First), TreeBranch.NumberOf(range.Last));
-        var stamps = Enumerable.Range(first, last - first + 1)
-            .Where(_stamps.ContainsKey)
-            .SelectMany(number => _stamps[number].Values);
-        return [.. stamps.Where(stamp => range.Contains(stamp.Key)).Take(limit)];
+        var digests = Enumerable.Range(first, last - first + 1)
+            .Where(_digests.ContainsKey)
+            .SelectMany(number => _digests[number].Values);
+        return [.. digests.Where(digest => range.Contains(digest.Key)).Take(limit)];
     }
 
     private SortedList<Key, EntryStamp> Around(Key key)
     {
         var number = TreeBranch.NumberOf(key.Hash);
-        if (!_stamps.TryGetValue(number, out var stamps))
-            _stamps[number] = stamps = new SortedList<Key, EntryStamp>(EntryStamp.Order);
-        return stamps;
+        if (!_digests.TryGetValue(number, out var digests))
+            _digests[number] = digests = new SortedList<Key, EntryStamp>(EntryStamp.Order);
+        return digests;
     }
 }

@@ -6,7 +6,7 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Trees;
 
 /// <summary>
-/// Stamps that wait for a fold. They are sorted as bytes, in buffers that are reused, so that the garbage collector
+/// Digests that wait for a fold. They are sorted as bytes, in buffers that are reused, so that the garbage collector
 /// sees only short-lived objects. Each is the key's length (2 bytes), the key and its <see cref="DigestRow"/>.
 /// </summary>
 internal sealed class PackedDigests
@@ -35,10 +35,10 @@ internal sealed class PackedDigests
         _order.Clear();
     }
 
-    public void Add(EntryStamp stamp)
+    public void Add(EntryStamp digest)
     {
-        _order.Add((stamp.Key.Hash, _bytes.WrittenCount));
-        Pack(stamp, _bytes);
+        _order.Add((digest.Key.Hash, _bytes.WrittenCount));
+        Pack(digest, _bytes);
     }
 
     public void Add(ReadOnlySpan<byte> row)
@@ -49,24 +49,24 @@ internal sealed class PackedDigests
             _order.Add((XxHash64.Hash(KeyAt(offset)), offset));
     }
 
-    /// <summary>The last stamp of each key, in hash order.</summary>
+    /// <summary>The last digest of each key, in hash order.</summary>
     public IEnumerable<EntryStamp> Sorted()
     {
         _order.Sort();
         for (var i = 0; i < _order.Count; i++)
         {
             if (IsLastOfKey(i))
-                yield return StampAt(_order[i].Offset);
+                yield return DigestAt(_order[i].Offset);
         }
     }
 
-    private static void Pack(EntryStamp stamp, ArrayBufferWriter<byte> row)
+    private static void Pack(EntryStamp digest, ArrayBufferWriter<byte> row)
     {
-        var key = stamp.Key.Utf8.Span;
+        var key = digest.Key.Utf8.Span;
         var packed = row.GetSpan(Overhead + key.Length);
         BinaryPrimitives.WriteUInt16BigEndian(packed, (ushort)key.Length);
         key.CopyTo(packed[sizeof(ushort)..]);
-        DigestRow.Write(stamp, packed[(sizeof(ushort) + key.Length)..]);
+        DigestRow.Write(digest, packed[(sizeof(ushort) + key.Length)..]);
         row.Advance(Overhead + key.Length);
     }
 
@@ -82,7 +82,7 @@ internal sealed class PackedDigests
         return true;
     }
 
-    private EntryStamp StampAt(int offset)
+    private EntryStamp DigestAt(int offset)
     {
         var key = KeyAt(offset);
         return DigestRow.Read(Key.FromUtf8(key), _bytes.WrittenSpan[(offset + sizeof(ushort) + key.Length)..]);

@@ -42,19 +42,19 @@ internal sealed class TreeBranch(int number, byte[] row)
             hash, root.Entries + this[Entries], root.Tombstones + this[Tombstones], root.Bytes + this[Bytes]);
     }
 
-    public void Replace(EntryStamp former, EntryStamp stamp)
+    public void Replace(EntryStamp former, EntryStamp digest)
     {
         Count(former, -1);
-        Count(stamp, 1);
+        Count(digest, 1);
     }
 
-    private void Count(EntryStamp stamp, long sign)
+    private void Count(EntryStamp digest, long sign)
     {
-        if (stamp.Version == Version.None)
+        if (digest.Version == Version.None)
             return;
-        this[EntryStamp.BucketOf(stamp.Key) % Leaves] ^= (long)DigestRow.HashOf(stamp);
+        this[EntryStamp.BucketOf(digest.Key) % Leaves] ^= (long)DigestRow.HashOf(digest);
         this[Entries] += sign;
-        this[Tombstones] += stamp.IsTombstone ? sign : 0;
-        this[Bytes] += sign * ((long)stamp.Key.Utf8.Length + stamp.Size);
+        this[Tombstones] += digest.IsTombstone ? sign : 0;
+        this[Bytes] += sign * ((long)digest.Key.Utf8.Length + digest.Size);
     }
 }

@@ -48,7 +48,7 @@ public sealed class BufferedStateTests
     }
 
     [Fact]
-    public void What_a_failed_flush_has_left_is_found_and_written_by_the_next_one_before_what_is_newer()
+    public void Entries_of_a_failed_flush_stay_readable_and_are_written_before_newer_ones()
     {
         Apply(Put("a", 1), Put("b", 1));
         _table.WriteFault = new EntryTableException("the disk is full");
@@ -76,7 +76,7 @@ public sealed class BufferedStateTests
     }
 
     [Fact]
-    public void It_is_to_be_flushed_when_half_full_and_takes_nothing_more_when_full_until_it_is()
+    public void A_flush_is_due_at_half_the_limit_and_a_full_state_accepts_nothing_until_then()
     {
         Apply(Put("a", 1, size: 4_000));
         Assert.False(_state.IsFlushDue);
@@ -145,7 +145,7 @@ public sealed class BufferedStateTests
     }
 
     [Fact]
-    public void What_was_never_written_is_known_without_a_look_at_the_table() => Assert.Null(Find("a"));
+    public void A_key_that_was_never_written_needs_no_table_lookup() => Assert.Null(Find("a"));
 
     [Fact]
     public void Its_journal_is_named_after_the_table_and_its_events_are_unknown_until_one_is_applied()

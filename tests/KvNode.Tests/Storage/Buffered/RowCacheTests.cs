@@ -34,7 +34,7 @@ public sealed class RowCacheTests
     }
 
     [Fact]
-    public void That_a_key_has_no_row_is_remembered_too()
+    public void The_absence_of_a_row_is_cached_too()
     {
         using var request = Request("none");
         request.Return(null);
@@ -53,7 +53,7 @@ public sealed class RowCacheTests
     }
 
     [Fact]
-    public void Rows_that_grow_with_a_flush_make_others_leave()
+    public void Rows_that_grow_with_a_flush_evict_others()
     {
         for (var i = 0; i < 20; i++)
             Poll(Put($"k{i}", 1, size: 10));

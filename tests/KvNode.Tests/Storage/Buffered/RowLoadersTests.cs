@@ -41,7 +41,7 @@ public sealed class RowLoadersTests : ActorTest
     }
 
     [Fact]
-    public void A_loader_that_has_done_something_is_asked_again()
+    public void A_loader_gets_requests_again_once_its_backlog_shrinks()
     {
         Load(2 * Few);
         _loaders[0].Backlog.Done(1);

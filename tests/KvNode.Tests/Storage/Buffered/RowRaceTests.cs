@@ -37,7 +37,7 @@ public sealed class RowRaceTests : ActorTest
     }
 
     [Fact]
-    public void The_same_when_there_was_no_row()
+    public void A_miss_from_before_a_flush_does_not_hide_the_flushed_row()
     {
         var request = Load("b");
         Flush(Put("b", 2));
@@ -60,7 +60,7 @@ public sealed class RowRaceTests : ActorTest
     }
 
     [Fact]
-    public void Of_two_readers_of_a_row_the_slower_one_does_not_bring_the_past_back()
+    public void The_slower_of_two_readers_does_not_cache_a_stale_row()
     {
         var (slow, quick) = (Load(), Load());
         var old = _table.Row(A);

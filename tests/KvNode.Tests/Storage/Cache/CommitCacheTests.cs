@@ -17,11 +17,11 @@ public sealed class CommitCacheTests
         using var table = folder.Open();
 
         ReadsNeverGoBack(
-            new DirectState(table, flushBytes: 1 << 20) { Cache = new EntryCache(1 << 20), MustNotBlock = () => false });
+            new DirectState(table, flushBytes: 1 << 20) { Cache = new(1 << 20), MustNotBlock = () => false });
     }
 
     [Fact]
-    public void Nor_does_a_buffered_state() =>
+    public void A_buffered_state_never_shows_an_older_entry_after_a_newer_one() =>
         ReadsNeverGoBack(TestState.Of(new MemoryTable(), entries: new EntryCache(1 << 20)));
 
     private static void ReadsNeverGoBack(IEntryState state)

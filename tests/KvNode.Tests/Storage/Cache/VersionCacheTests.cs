@@ -17,7 +17,7 @@ public sealed class VersionCacheTests
     }
 
     [Fact]
-    public void A_read_that_has_overtaken_its_write_ends_the_former_version()
+    public void A_read_that_overtakes_its_write_evicts_the_former_version()
     {
         var (former, newer) = (Samples.Put("k", 1, size: 5_000), Samples.Put("k", 2, size: 5_000));
         _cache.Put(former);

@@ -63,11 +63,11 @@ internal sealed class StoredFiles(string path)
         return connection;
     }
 
-    private List<object> Ask(string question)
+    private List<object> Ask(string query)
     {
         using var connection = Open();
         using var command = connection.CreateCommand();
-        command.CommandText = question;
+        command.CommandText = query;
         using var row = command.ExecuteReader();
         var answers = new List<object>();
         while (row.Read())

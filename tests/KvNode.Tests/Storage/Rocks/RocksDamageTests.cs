@@ -43,7 +43,7 @@ public sealed class RocksDamageTests : IDisposable
     }
 
     [Fact]
-    public void A_scan_of_which_the_end_is_damaged_ends()
+    public void A_scan_ends_even_if_its_last_block_is_damaged()
     {
         _folder.Fill(Rows);
         // The last block of rows; index, filter and properties come behind it.
@@ -57,7 +57,7 @@ public sealed class RocksDamageTests : IDisposable
     }
 
     [Fact]
-    public void A_damaged_row_is_never_as_if_there_were_none()
+    public void A_damaged_row_is_never_reported_as_absent()
     {
         _folder.Fill(Rows);
         RocksFolder.Damage(_folder.Rows(), 0.5);

@@ -12,7 +12,7 @@ public sealed class ScrubNodeTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public async Task Damage_is_found_while_the_node_serves_and_its_keys_are_errors_and_not_as_if_they_were_not_there()
+    public async Task Damage_is_found_while_the_node_serves_and_its_keys_are_errors_rather_than_absent()
     {
         await using (var node = await PreparedFolders.Start(_folder))
         {

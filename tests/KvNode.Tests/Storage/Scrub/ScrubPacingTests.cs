@@ -10,7 +10,7 @@ public sealed class ScrubPacingTests
     private const int Page = 500;
 
     [Fact]
-    public void It_rests_as_long_as_the_rate_leaves_over() => Assert.Equal(
+    public void The_scrub_pauses_long_enough_to_keep_to_its_rate() => Assert.Equal(
         TimeSpan.FromMilliseconds(400), new ScrubPacing(Rate).Read(500, TimeSpan.FromMilliseconds(100)));
 
     [Fact]

@@ -23,7 +23,7 @@ public sealed class ScrubberTests : ActorTest
         .ExpectOne(() => Start(new ScriptedTable(Good("a"), Good("b")), Never));
 
     [Fact]
-    public void Damage_is_told_with_place_and_cure_and_known_from_then_on()
+    public void Damage_is_logged_with_its_location_and_remedy_and_is_remembered()
     {
         var table = new ScriptedTable(Good("a"), Damaged("b", "b"), Good("c"));
         EventFilter.Error(contains: "scripted.db is damaged between 'a' and 'c': reads of missing keys in this "

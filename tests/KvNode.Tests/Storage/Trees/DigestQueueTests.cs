@@ -10,7 +10,7 @@ public sealed class DigestQueueTests
     private readonly DigestQueue _queue = new();
 
     [Fact]
-    public void A_part_whose_fold_failed_comes_again_before_newer_stamps()
+    public void A_part_whose_fold_failed_comes_again_before_newer_digests()
     {
         _queue.Enqueue([Put("a", 1)]);
         Assert.Throws<EntryTableException>(() => _queue.Drain(_ => throw new EntryTableException("down"), 10));
@@ -31,7 +31,7 @@ public sealed class DigestQueueTests
         Assert.InRange(_queue.Count, 2, DigestQueue.Many);
         Assert.Equal(
             [EntryStamp.Of(Put("often", Writes)), EntryStamp.Of(Put("once", 1))],
-            Drain().OrderBy(stamp => stamp.Key));
+            Drain().OrderBy(digest => digest.Key));
     }
 
     private static Entry Put(string key, int version) => Samples.Put(key, version, size: 1);
@@ -39,7 +39,7 @@ public sealed class DigestQueueTests
     private List<EntryStamp> Drain()
     {
         var folded = new List<EntryStamp>();
-        _queue.Drain(stamps => folded.AddRange(stamps), batchSize: 1);
+        _queue.Drain(digests => folded.AddRange(digests), batchSize: 1);
         return folded;
     }
 }

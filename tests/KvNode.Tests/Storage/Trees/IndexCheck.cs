@@ -25,26 +25,26 @@ internal static class IndexCheck
 
     public static void EqualsScan(IEntryState state, params int[] partitions)
     {
-        var stamps = RocksFolder.ReadAll(state.Table).Rows.Select(EntryStamp.Of)
-            .OrderBy(stamp => stamp.Key, EntryStamp.Order)
-            .ToLookup(stamp => stamp.Key.Partition);
+        var digests = RocksFolder.ReadAll(state.Table).Rows.Select(EntryStamp.Of)
+            .OrderBy(digest => digest.Key, EntryStamp.Order)
+            .ToLookup(digest => digest.Key.Partition);
         foreach (var partition in partitions.Length > 0 ? partitions : Enumerable.Range(0, Key.Partitions))
-            Has(state.Index, partition, [.. stamps[partition]]);
+            Has(state.Index, partition, [.. digests[partition]]);
     }
 
-    private static void Has(IEntryIndex index, int partition, List<EntryStamp> stamps)
+    private static void Has(IEntryIndex index, int partition, List<EntryStamp> digests)
     {
         var leaves = new ulong[EntryStamp.Buckets];
-        stamps.ForEach(stamp => leaves[EntryStamp.BucketOf(stamp.Key)] ^= DigestRow.HashOf(stamp));
+        digests.ForEach(digest => leaves[EntryStamp.BucketOf(digest.Key)] ^= DigestRow.HashOf(digest));
         var root = new TreeRoot(
-            leaves.Aggregate((left, right) => left ^ right), stamps.Count, stamps.Count(stamp => stamp.IsTombstone),
-            stamps.Sum(stamp => stamp.Key.Utf8.Length + stamp.Size));
+            leaves.Aggregate((left, right) => left ^ right), digests.Count, digests.Count(digest => digest.IsTombstone),
+            digests.Sum(digest => digest.Key.Utf8.Length + digest.Size));
         Assert.Equal(root, index.Root(partition));
         Assert.Equal(leaves, index.Leaves(partition));
-        Assert.Equal(stamps, Pages(index, partition, AllBuckets));
-        int[] some = [.. AllBuckets.Where(bucket => (bucket + stamps.Count) % 100 < 45)];
+        Assert.Equal(digests, Pages(index, partition, AllBuckets));
+        int[] some = [.. AllBuckets.Where(bucket => (bucket + digests.Count) % 100 < 45)];
         Assert.Equal(
-            stamps.Where(stamp => some.Contains(EntryStamp.BucketOf(stamp.Key))), Pages(index, partition, some));
+            digests.Where(digest => some.Contains(EntryStamp.BucketOf(digest.Key))), Pages(index, partition, some));
     }
 
     private static List<EntryStamp> Pages(IEntryIndex index, int partition, int[] buckets)

@@ -71,7 +71,7 @@ public sealed class IndexCostTests(ITestOutputHelper output)
         var roots = watch.Elapsed;
         var listed = state.Index.List(7, IndexCheck.AllBuckets, after: null, limit: 1_000).Count;
         output.WriteLine(
-            $"all roots {roots.TotalMilliseconds:F1} ms; {listed} stamps "
+            $"all roots {roots.TotalMilliseconds:F1} ms; {listed} digests "
             + $"{(watch.Elapsed - roots).TotalMilliseconds:F1} ms");
     }
 }

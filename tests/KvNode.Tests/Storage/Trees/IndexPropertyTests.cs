@@ -51,11 +51,11 @@ public sealed class IndexPropertyTests
     [Fact]
     public void The_hash_of_an_entry_never_changes()
     {
-        var stamp = EntryStamp.Of(Samples.Tombstone("a", 1));
-        var hashed = Convert.FromHexString($"{stamp.Key.Hash:x16}000000000010000001");
+        var digest = EntryStamp.Of(Samples.Tombstone("a", 1));
+        var hashed = Convert.FromHexString($"{digest.Key.Hash:x16}000000000010000001");
 
-        Assert.Equal(KvMessages.XxHash64.Hash(hashed), DigestRow.HashOf(stamp));
-        Assert.NotEqual(DigestRow.HashOf(stamp), DigestRow.HashOf(stamp with { IsTombstone = false }));
+        Assert.Equal(KvMessages.XxHash64.Hash(hashed), DigestRow.HashOf(digest));
+        Assert.NotEqual(DigestRow.HashOf(digest), DigestRow.HashOf(digest with { IsTombstone = false }));
     }
 
     private static void Run(int seed, Func<IEntryTable> open)

@@ -32,7 +32,7 @@ public sealed class PostgresIndexTests : IDisposable
     }
 
     [Fact]
-    public void A_flush_fails_until_its_stamps_are_written_and_counts_none_twice()
+    public void A_flush_fails_until_its_digests_are_written_and_counts_none_twice()
     {
         Execute("ALTER TABLE entry_branch ADD CONSTRAINT refuse CHECK (false) NOT VALID");
         _state.Apply([Put("c", 3)], 2);
@@ -83,7 +83,7 @@ public sealed class PostgresIndexTests : IDisposable
     }
 
     [Fact]
-    public void A_batch_of_stamps_is_looked_up_by_its_keys_where_the_planner_would_scan()
+    public void A_batch_of_digests_is_looked_up_by_its_keys_where_the_planner_would_scan()
     {
         Execute("ANALYZE entry_stamp");
         using var link = new PostgresLink(_home.Settings("entries"));

@@ -102,10 +102,10 @@ public sealed class RocksIndexTests : IDisposable
     }
 
     [Fact]
-    public void A_fold_does_not_take_a_damaged_stamp_for_an_absent_one()
+    public void A_fold_does_not_take_a_damaged_digest_for_an_absent_one()
     {
         FillAndIndex(valueSize: 4);
-        // The stamps follow the branches.
+        // The digests follow the branches.
         RocksFolder.Damage(RocksFolder.Largest(_folder.State, RocksOptions.IndexName), 0.9);
         using var table = _folder.Open();
         var state = StateOf(table);

@@ -49,7 +49,7 @@ internal sealed class StateHistory : IDisposable
         {
             < 3 => Crash,
             < 9 => Flush,
-            // RocksDB also flushes by itself, with stamps in the queue.
+            // RocksDB also flushes by itself, with digests in the queue.
             < 13 => () => (_table as IDirectTable)?.Flush(),
             < 28 => () => Check(buildRows: 8),
             _ => Write,

@@ -4,7 +4,7 @@ using KvNode.Tests.Storage.Damage;
 namespace KvNode.Tests.History;
 
 /// <summary>A node without peers, whose journal and state were both replaced while its other files stayed.</summary>
-public sealed class LoneFolderTests : IDisposable
+public sealed class SingleNodeFolderTests : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("kv-history-").FullName;
 
