@@ -79,6 +79,65 @@ public sealed class ExchangeRulesTests
         Assert.False(new ExchangeRules(parties).Differ([5, 0]));
     }
 
+    [Theory]
+    [InlineData("target", 5, "target", 5, false)]
+    [InlineData("target", 5, "source", 7, true)]
+    [InlineData("stray", 5, "source", 7, true)]
+    [InlineData("source", 5, "source", 7, false)]
+    [InlineData("target", 0, "source", 7, true)]
+    [InlineData("stray", 0, "source", 7, false)]
+    [InlineData("stray", 5, "source", 0, true)]
+    [InlineData("target", 5, "source", 0, false)]
+    [InlineData("stray", 5, "unsound source", 0, false)]
+    [InlineData("unsound source", 5, "source", 0, false)]
+    public void Trees_are_compared_only_where_a_copy_may_have_to_change(
+        string a, int hashOfA, string b, int hashOfB, bool differ) =>
+        Assert.Equal(differ, new ExchangeRules([As(a, A), As(b, B)]).Differ([(ulong)hashOfA, (ulong)hashOfB]));
+
+    [Theory]
+    [InlineData("target", "b -> , purge b")]
+    [InlineData("unsettled target", null)]
+    [InlineData("stray", "b -> , purge b")]
+    [InlineData("source", null)]
+    [InlineData("unsound source", null)]
+    public void A_deleted_key_is_purged_except_from_a_source_and_an_unsettled_owner(string b, string? repair) =>
+        Assert.Equal(repair, Judge([A, As(b, B)], null, Tombstone(50)));
+
+    [Theory]
+    [InlineData(99, "a -> , purge a")]
+    [InlineData(100, "a -> b")]
+    public void A_tombstone_fills_a_gap_only_from_the_settled_version_on(int version, string repair) =>
+        Assert.Equal(repair, Judge([A, B], Tombstone((ulong)version), null));
+
+    [Fact]
+    public void A_deleted_value_is_purged_without_getting_its_old_tombstone() =>
+        Assert.Equal("a -> , purge a, purge b", Judge([A, As("stray", B)], Tombstone(60), Value(50)));
+
+    [Fact]
+    public void A_cleanup_does_not_hand_over_a_deleted_value() => Assert.Equal(
+        "b -> , purge b", Judge([A, B with { Role = Role.Cleanup, IsOwner = false }], null, Value(50)));
+
+    [Fact]
+    public void Only_whole_owners_set_the_settled_version()
+    {
+        var emptied = A with { Summary = A.Summary with { IsWhole = false } };
+
+        Assert.Equal(Past.Settled, new ExchangeRules([A, As("unsettled target", B)]).Settled);
+        Assert.Equal(Version.None, new ExchangeRules([emptied, As("stray", B)]).Settled);
+        Assert.Equal("b -> a", Judge([emptied, As("stray", B)], null, Value(50)));
+    }
+
+    private static Party As(string kind, Party owner) => kind switch
+    {
+        "target" => owner,
+        "unsettled target" =>
+            owner with { Summary = owner.Summary with { Mark = Past with { Settled = Version.None } } },
+        "source" => owner with { Role = Role.Source },
+        "unsound source" => owner with { Role = Role.Source, IsOwner = false },
+        "stray" => owner with { Role = Role.Stray, IsOwner = false },
+        _ => throw new ArgumentOutOfRangeException(nameof(kind)),
+    };
+
     private static Party Owner(string name) =>
         new(new RingMember(name, 0), Role.Target, IsOwner: true, new PartitionSummary(default, Past, IsWhole: true));
 

@@ -4,11 +4,17 @@ namespace KvNode.Repair.Exchange;
 
 /// <summary>
 /// Decides where the copies of a partition must be compared, and what happens to each key there. The newest entry wins,
-/// with one exception: below <see cref="Settled"/> tombstones may be gone, so there a key that no sound copy has was
-/// deleted. A copy is sound if it is an owner's, is whole, and has taken part in the repairs up to that version.
+/// unless it is <em>old</em>: below <see cref="Settled"/>, where the tombstone that deleted it may have been collected.
+/// <para>The invariant: <b>every sound copy holds every old value that is still alive</b>. A copy is sound if it is an
+/// owner's, is whole, and has taken part in the repairs that settled that version. The first of them raised the floors,
+/// which keep older writes out; the second made the owners equal below the floors. Since then a sound copy has dropped
+/// only tombstones there. So an old key for which no sound copy has a value was deleted, whatever the other copies
+/// hold. docs/repair.md follows one such key.</para>
 /// </summary>
 internal sealed class ExchangeRules
 {
+    private const ulong Empty = 0;
+
     private readonly int[] _all;
     private readonly bool[] _isSound;
 
@@ -17,22 +23,28 @@ internal sealed class ExchangeRules
         Parties = parties;
         _all = [.. Enumerable.Range(0, parties.Length)];
         Settled = parties.Where(IsWholeOwner).Select(party => party.Summary.Mark.Settled).DefaultIfEmpty().Max();
-        _isSound = Array.ConvertAll(parties, party => IsWholeOwner(party) && party.Summary.Mark.Floor >= Settled);
+        _isSound = Array.ConvertAll(parties, IsSound);
     }
 
     public Party[] Parties { get; }
 
+    /// <summary>
+    /// The highest settled version of a whole owner. That owner is sound, so the invariant has a witness. Without a
+    /// whole owner no entry is old, and no key counts as deleted.
+    /// </summary>
     public Version Settled { get; }
 
-    /// <summary>Whether there may be work below a node of the trees.</summary>
+    /// <summary>
+    /// Whether there may be work below a node of the trees. A needless true costs a listing, in which
+    /// <see cref="Judge"/> decides.
+    /// </summary>
     /// <param name="hashes">Its hash for each party; 0 = empty.</param>
     public bool Differ(ulong[] hashes)
     {
-        if (Array.FindIndex(Parties, party => party.Role == Role.Cleanup) is var shedder and >= 0)
-            return hashes[shedder] != 0;
-        return _all.Any(one => Parties[one].Role != Role.Source && _all.Any(other => hashes[other] != hashes[one]
-            && (hashes[one] != 0 || Parties[one].Role == Role.Target)
-            && (hashes[other] != 0 || (_isSound[other] && !_isSound[one]))));
+        // A cleanup has to remove all its rows, even those that equal the owners'. It repairs no other keys.
+        if (Array.FindIndex(Parties, party => party.Role == Role.Cleanup) is var cleanup and >= 0)
+            return hashes[cleanup] != Empty;
+        return _all.Any(party => MayChange(party) && _all.Any(other => MayNeedWork(party, other, hashes)));
     }
 
     /// <param name="held">The key's entry at each party; at least one has one.</param>
@@ -40,16 +52,12 @@ internal sealed class ExchangeRules
     public KeyRepair? Judge(EntryStamp?[] held)
     {
         var newest = held.Aggregate((best, one) => one?.Supersedes(best) == true ? one : best)!.Value;
-        var isOld = newest.Version < Settled;
-        var isDeleted = isOld && !_all.Any(party => _isSound[party] && held[party] is { IsTombstone: false });
-        // An old tombstone is needed only where it has a value to remove.
-        var isNeeded = !isOld || !newest.IsTombstone;
-        var receivers = Array.FindAll(_all, party => !isDeleted && newest.Supersedes(held[party])
-            && (held[party] is null
-                ? isNeeded && Parties[party].Role == Role.Target
-                : Parties[party].Role is Role.Target or Role.Stray));
-        var purges = Array.FindAll(_all, party => held[party] is not null
-            && (Parties[party].Role == Role.Cleanup || (isDeleted && MayDrop(party))));
+        // By the invariant, a sound copy would hold the value if the key were alive.
+        var isDeleted = IsOld(newest) && !HasSoundValue(held);
+        // Copying a deleted value would bring it back, and its tombstone is not needed: the rows are purged instead.
+        var receivers = isDeleted ? [] : Array.FindAll(_all, party => Receives(party, held[party], newest));
+        var purges = Array.FindAll(
+            _all, party => held[party] is not null && (HandsOver(party) || (isDeleted && MayForget(party))));
         if (receivers.Length + purges.Length == 0)
             return null;
         return new KeyRepair(
@@ -59,9 +67,80 @@ internal sealed class ExchangeRules
             Array.ConvertAll(purges, party => (Parties[party], held[party]!.Value.Version)));
     }
 
+    /// <summary>Any other copy may lack a key that is alive: it never got the key, or has lost it.</summary>
     private static bool IsWholeOwner(Party party) => party is { IsOwner: true, Summary.IsWhole: true };
 
-    /// <summary>A sound copy keeps its tombstone until its own mark turns late writes away.</summary>
-    private bool MayDrop(int party) =>
-        Parties[party].Role != Role.Source && (!_isSound[party] || Parties[party].Summary.Mark.Settled >= Settled);
+    /// <summary>
+    /// Every node's floor had reached a version before it was settled. A lower floor shows a copy that has missed those
+    /// repairs, as one that was rolled back.
+    /// </summary>
+    private bool IsSound(Party party) => IsWholeOwner(party) && party.Summary.Mark.Floor >= Settled;
+
+    /// <summary>A source is only read, so its own gaps and stale rows are no work for this exchange.</summary>
+    private bool MayChange(int party) => Parties[party].Role != Role.Source;
+
+    /// <summary>Whether the other copy may be a reason to change this party's.</summary>
+    private bool MayNeedWork(int party, int other, ulong[] hashes)
+    {
+        // The same keys in the same versions: neither copy can correct the other.
+        if (hashes[party] == hashes[other])
+            return false;
+        // The party lacks all that the other has, and has no row to refresh or to purge.
+        if (hashes[party] == Empty)
+            return GetsMissingKeys(party);
+        // The other has nothing to give, but its emptiness may prove that the party's keys were deleted.
+        if (hashes[other] == Empty)
+            return MayProveDeletion(other, party);
+        // Both have entries, and only a listing shows which is behind.
+        return true;
+    }
+
+    /// <summary>A stray is not completed: no quorum relies on it for a key that it never stored.</summary>
+    private bool GetsMissingKeys(int party) => Parties[party].Role == Role.Target;
+
+    /// <summary>
+    /// A missing key proves a deletion only on a sound copy, and only against an unsound one: a sound copy's values are
+    /// alive, and its node collects its old tombstones.
+    /// </summary>
+    private bool MayProveDeletion(int witness, int party) => _isSound[witness] && !_isSound[party];
+
+    /// <summary>No tombstone was collected from <see cref="Settled"/> on, so there a missing key is a gap.</summary>
+    private bool IsOld(EntryStamp entry) => entry.Version < Settled;
+
+    /// <summary>A value on an unsound copy proves nothing: that copy may have missed the deletion.</summary>
+    private bool HasSoundValue(EntryStamp?[] held) =>
+        _all.Any(party => _isSound[party] && held[party] is { IsTombstone: false });
+
+    /// <summary>Whether the party gets the newest entry of a key that does not count as deleted.</summary>
+    private bool Receives(int party, EntryStamp? held, EntryStamp newest)
+    {
+        // It has that entry already.
+        if (!newest.Supersedes(held))
+            return false;
+        // A stale row is replaced on a stray too, or it could outlive the tombstone of its key.
+        if (held is not null)
+            return Parties[party].Role is Role.Target or Role.Stray;
+        // An old tombstone has no value to remove here, and the party may just have collected it.
+        if (IsOld(newest) && newest.IsTombstone)
+            return false;
+        return GetsMissingKeys(party);
+    }
+
+    /// <summary>
+    /// A cleanup loses no write: <see cref="EntryCopier"/> purges only after all receivers have stored the entry, and
+    /// a purge names its version, so a row that was written since stays.
+    /// </summary>
+    private bool HandsOver(int party) => Parties[party].Role == Role.Cleanup;
+
+    /// <summary>Whether the party's row of a deleted key may go without leaving a tombstone.</summary>
+    private bool MayForget(int party)
+    {
+        if (!MayChange(party))
+            return false;
+        // The row is a deleted value or its tombstone, and no exchange relies on an unsound copy's old rows.
+        if (!_isSound[party])
+            return true;
+        // The row is a tombstone. It keeps late writes of the value out until the copy's own watermark does.
+        return Parties[party].Summary.Mark.Settled >= Settled;
+    }
 }
