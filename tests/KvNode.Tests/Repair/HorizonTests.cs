@@ -1,4 +1,7 @@
+using KvMessages.Repair;
+using KvNode.Repair.Exchange;
 using KvNode.Repair.Rounds;
+using KvNode.Ring;
 
 namespace KvNode.Tests.Repair;
 
@@ -15,4 +18,22 @@ public sealed class HorizonTests
     [Fact]
     public void Without_a_grace_there_is_no_floor() =>
         Assert.Equal(Version.None, Horizon.Floor(50_000, null, Version.Of(60_000, 0, 0)));
+
+    [Theory]
+    [InlineData(true, 5, 80)]
+    [InlineData(false, 0, 80)]
+    [InlineData(false, 5, 0)]
+    public void An_owner_settles_the_lowest_floor_unless_a_copy_awaits_its_cleanup(
+        bool isCleanedUp, int hash, int settled)
+    {
+        Party[] all = [Copy(Role.Target, 7, floor: 100), Copy(isCleanedUp ? Role.Stray : Role.Source, hash, floor: 80)];
+
+        Assert.Equal(new Version((ulong)settled), Horizon.Settled(all, all[0]));
+        Assert.Equal(Version.None, Horizon.Settled(all, all[1]));
+    }
+
+    private static Party Copy(Role role, int hash, ulong floor) => new(
+        new RingMember($"{role}", (int)role), role, IsOwner: role == Role.Target,
+        new PartitionSummary(
+            new TreeRoot((ulong)hash, 0, 0, 0), new RepairMark(0, new Version(floor), Version.None), IsWhole: true));
 }

@@ -170,24 +170,26 @@ internal sealed class Transfer(
         _savedAt = repair.Node.Time.GetTimestamp();
     }
 
-    /// <summary>
-    /// A new copy turns old hints away from the start. One that is shed vouches for nothing, nor does one that is
-    /// refilled: its marks may be from another history, and its rows from before the last shedding.
-    /// </summary>
+    /// <summary>The watermarks that must be on the disk before the partition's exchange begins.</summary>
     private WatermarkSheet Before(WatermarkSheet sheet, Job job)
     {
+        // A restored folder may hold rows from before the last cleanup, so the cleanup has to run again.
         if (IsRefill)
             sheet = sheet with { ShedAt = 0 };
+        // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
         if (stage is TransferStage.Shedding or TransferStage.Refilling)
             sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });
+        // A new copy gets no old tombstones, so its floor has to turn old hints away from the start.
         return stage is TransferStage.Copying or TransferStage.Refilling
             ? sheet.Raise(job.Partition, new RepairMark(0, FloorOf(job.Parties), Version.None))
             : sheet;
     }
 
+    /// <summary>The watermarks that the partition's finished exchange has earned.</summary>
     private WatermarkSheet After(WatermarkSheet sheet, Job job)
     {
         var (partition, parties, _) = job;
+        // An owner now holds every value that the sound copies have, so their settled version holds for it too.
         if (parties.Any(party => party.Node == repair.Self && party.IsOwner))
             sheet = sheet.Raise(partition, new RepairMark(0, FloorOf(parties), new ExchangeRules(parties).Settled));
         return IsRefill

@@ -22,9 +22,20 @@ internal static class Horizon
         return Version.Of(Math.Min(old - (old % step), highest.Milliseconds + 1), 0, 0);
     }
 
+    /// <summary>The version that a repair with all nodes settles on the party; none = its old one stays.</summary>
     /// <param name="all">Every node of the ring, as it was before the repair.</param>
-    public static Version Settled(Party[] all, Party party) =>
-        party.IsOwner && !Array.Exists(all, MayBeStale) ? all.Min(one => one.Summary.Mark.Floor) : Version.None;
+    public static Version Settled(Party[] all, Party party)
+    {
+        // The repair completes only the owners, so any other copy may lack a key that is alive.
+        if (!party.IsOwner)
+            return Version.None;
+        // That copy may hold a deleted value, and the tombstones have to stay until it is cleaned up.
+        if (Array.Exists(all, MayBeStale))
+            return Version.None;
+        // No node has accepted a write below the lowest floor since the repair began, so the repair has seen them all.
+        return all.Min(one => one.Summary.Mark.Floor);
+    }
 
+    /// <summary>The repair has only read this copy, and has not refreshed its rows.</summary>
     private static bool MayBeStale(Party party) => party is { Role: Role.Source, Summary.Root.Hash: not 0 };
 }
