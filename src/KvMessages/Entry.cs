@@ -28,7 +28,7 @@ public sealed record Entry
     /// <summary>True for the result of <see cref="Lift"/>. Only such an entry has a tag to store.</summary>
     public bool IsLifted => FirstVersion != Version.None;
 
-    /// <summary>True for the mark of a deletion; its value is empty.</summary>
+    /// <summary>True for the record of a deletion; its value is empty.</summary>
     public bool IsTombstone { get; }
 
     /// <summary>True for the result of <see cref="Purge"/>.</summary>
@@ -80,7 +80,7 @@ public sealed record Entry
     public Entry WithoutValue() =>
         Value.IsEmpty ? this : Put(Key, Version, default, ExpiresAt) with { FirstVersion = FirstVersion };
 
-    /// <summary>The same content under a newer stamp: what a coordinator sends after <c>Superseded</c>.</summary>
+    /// <summary>The same content under a newer version: what a coordinator sends after <c>Superseded</c>.</summary>
     public Entry Restamp(Version version) => this with { Version = version };
 
     /// <summary>True when there is a value to show at this time (milliseconds since the Unix epoch).</summary>

@@ -23,7 +23,7 @@ public sealed class KeyTests
     [Theory]
     [InlineData(null)]
     [InlineData("")]
-    public void No_text_is_no_key(string? text)
+    public void An_empty_text_is_not_a_key(string? text)
     {
         Assert.False(Key.TryFrom(text, out var key, out var error));
         Assert.Null(key);

@@ -19,7 +19,7 @@ public sealed class VersionTests
         select (((long)high << 34) | ((long)middle << 24) | (high == 0 ? 0 : (long)low), counter, node);
 
     [Fact]
-    public void What_is_packed_comes_out_again() => Entries.Hold(Fields.ToArbitrary(), x =>
+    public void A_version_keeps_its_three_fields() => Entries.Hold(Fields.ToArbitrary(), x =>
     {
         var version = Version.Of(x.Milliseconds, x.Counter, x.Node);
         return (version.Milliseconds, version.Counter, version.Node) == x;

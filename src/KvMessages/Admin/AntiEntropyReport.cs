@@ -3,7 +3,7 @@ namespace KvMessages.Admin;
 /// <summary>What the repairs, refills and moves that a node ran have done since its start.</summary>
 /// <param name="CopiedEntries">Entries that were copied to a replica that lacked them.</param>
 /// <param name="CopiedBytes">The size of their keys and values.</param>
-/// <param name="PurgedRows">Old tombstones, deleted values, and copies that were shed.</param>
+/// <param name="PurgedRows">Old tombstones, deleted values, and the rows of a cleanup.</param>
 /// <param name="RepairedAt">Every partition has had a complete repair since then, in milliseconds since the Unix
 /// epoch; null while one has had none. It outlasts restarts.</param>
 public sealed record AntiEntropyReport(long CopiedEntries, long CopiedBytes, long PurgedRows, long? RepairedAt);

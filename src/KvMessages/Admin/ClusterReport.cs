@@ -6,7 +6,7 @@ namespace KvMessages.Admin;
 /// <param name="Members">The ring's members, then the nodes that join or depart, and the reporting one.</param>
 public sealed record ClusterReport(string Node, long Time, RingReport Ring, IReadOnlyList<MemberReport> Members)
 {
-    /// <summary>The members are changing, or a node that has answered has a refill or shedding left.</summary>
+    /// <summary>The members are changing, or a node that has answered has a refill or a cleanup left.</summary>
     public bool Moving { get; init; }
 }
 

@@ -2,7 +2,7 @@ namespace KvMessages.Admin;
 
 /// <summary>A node of the ring as another one sees it.</summary>
 /// <param name="Address">Its name in the ring.</param>
-/// <param name="State"><c>up</c>, <c>slow</c> (asked one question at a time, to try) or <c>down</c> (not asked).
+/// <param name="State"><c>up</c>, <c>slow</c> (asked one request at a time, to try) or <c>down</c> (not asked).
 /// </param>
 /// <param name="Reason">Why it is not up; null = it is.</param>
 /// <param name="SilentMs">How long nothing was heard of it.</param>

@@ -1,6 +1,6 @@
 namespace KvMessages.Peer;
 
-/// <summary>What the ring keepers of two nodes tell each other.</summary>
+/// <summary>What the gossipers of two nodes tell each other.</summary>
 /// <param name="Node">Where the sender's remoting listens, as <c>host:port</c>: its name in the ring.</param>
 public abstract record RingMessage(string Node)
 {

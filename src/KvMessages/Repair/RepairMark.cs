@@ -1,8 +1,8 @@
 namespace KvMessages.Repair;
 
-/// <summary>How far a node's replica of a partition is repaired. docs/repair.md explains the two versions.</summary>
+/// <summary>The GC watermark of a node's replica of a partition. docs/repair.md explains the two versions.</summary>
 /// <param name="RepairedAt">When the last repair with all nodes began, in Unix milliseconds; 0 = never.</param>
-/// <param name="Floor">The replica takes no client's write and no hint below this version.</param>
+/// <param name="Floor">The replica accepts no client's write and no hint below this version.</param>
 /// <param name="Settled">The replica has every live entry below this version, and needs no tombstone there.</param>
 public readonly record struct RepairMark(long RepairedAt, Version Floor, Version Settled)
 {

@@ -6,10 +6,10 @@ namespace KvMessages.Repair;
 /// <summary>The answer to a <see cref="TreeRequest"/>.</summary>
 public abstract record TreeReply : ReplicaReply;
 
-/// <param name="Partitions">In the order of the question.</param>
+/// <param name="Partitions">In the order of the request.</param>
 /// <param name="Copies">The node's <c>kv.replication.default-from</c>; 1,024 for <c>all</c>.</param>
 /// <param name="Highest">No entry of the node is newer.</param>
-/// <param name="HasMoved">The node has finished the present stage of a move; after a move, its shedding.</param>
+/// <param name="HasMoved">The node has finished the present stage of a move; after a move, its cleanup.</param>
 public sealed record Roots(IReadOnlyList<PartitionSummary> Partitions, int Copies, Version Highest, bool HasMoved)
     : TreeReply
 {

@@ -2,12 +2,12 @@ using KvMessages.Replica;
 
 namespace KvMessages.Repair;
 
-/// <summary>A question about a node's hash trees. Each may be answered with <see cref="ReplicaFailed"/>.</summary>
+/// <summary>A request about a node's hash trees. Each may be answered with <see cref="ReplicaFailed"/>.</summary>
 public abstract record TreeRequest : ReplicaRequest
 {
     private static readonly Key Lowest = Key.FromUtf8([0]);
 
-    /// <summary>The lowest key: like a scan, the question covers many.</summary>
+    /// <summary>The lowest key: like a scan, the request covers many.</summary>
     public override Key Key => Lowest;
 }
 
@@ -26,6 +26,6 @@ public sealed record ReadLeaves(int Partition) : TreeRequest;
 /// <param name="After">The last key of the previous page; null for the first page.</param>
 public sealed record ReadStamps(int Partition, IReadOnlyList<int> Buckets, Key? After) : TreeRequest;
 
-/// <summary>Merges marks into those of the node, durably. The answer is <see cref="MarksRaised"/>.</summary>
+/// <summary>Merges watermarks into those of the node, durably. The answer is <see cref="MarksRaised"/>.</summary>
 /// <param name="Marks">One for each of the partitions.</param>
 public sealed record RaiseMarks(IReadOnlyList<int> Partitions, IReadOnlyList<RepairMark> Marks) : TreeRequest;

@@ -75,16 +75,16 @@ internal static class TreeReplyFormat
         return new Leaves(hashes);
     }
 
-    public static Proto.Stamps Write(Stamps stamps)
+    public static Proto.Stamps Write(Stamps digests)
     {
-        var proto = new Proto.Stamps { IsLast = stamps.IsLast };
+        var proto = new Proto.Stamps { IsLast = digests.IsLast };
         var keys = new ArrayBufferWriter<byte>();
-        foreach (var stamp in Checked(stamps).Entries)
+        foreach (var digest in Checked(digests).Entries)
         {
-            keys.Write(stamp.Key.Utf8.Span);
-            proto.KeyLengths.Add((uint)stamp.Key.Utf8.Length);
-            proto.Versions.Add(Valid.Version(stamp.Version.Value).Value);
-            proto.Sizes.Add(stamp.IsTombstone ? 0 : (uint)Count(stamp.Size) + 1);
+            keys.Write(digest.Key.Utf8.Span);
+            proto.KeyLengths.Add((uint)digest.Key.Utf8.Length);
+            proto.Versions.Add(Valid.Version(digest.Version.Value).Value);
+            proto.Sizes.Add(digest.IsTombstone ? 0 : (uint)Count(digest.Size) + 1);
         }
 
         proto.Keys = UnsafeByteOperations.UnsafeWrap(keys.WrittenMemory);
@@ -93,20 +93,20 @@ internal static class TreeReplyFormat
 
     public static Stamps Read(Proto.Stamps proto)
     {
-        var stamps = new EntryStamp[proto.Versions.Count];
-        CheckLength("key_lengths", proto.KeyLengths.Count, stamps.Length);
-        CheckLength("sizes", proto.Sizes.Count, stamps.Length);
+        var digests = new EntryStamp[proto.Versions.Count];
+        CheckLength("key_lengths", proto.KeyLengths.Count, digests.Length);
+        CheckLength("sizes", proto.Sizes.Count, digests.Length);
         CheckLength("keys", proto.Keys.Length, proto.KeyLengths.Sum(length => (long)length));
         var keys = proto.Keys.Span;
-        for (var i = 0; i < stamps.Length; i++)
+        for (var i = 0; i < digests.Length; i++)
         {
             var (key, isTombstone) = (Valid.Key(keys[..(int)proto.KeyLengths[i]]), proto.Sizes[i] == 0);
             var size = isTombstone ? 0 : (int)Count((int)(proto.Sizes[i] - 1));
-            stamps[i] = new EntryStamp(key, Valid.Version(proto.Versions[i]), isTombstone, size);
+            digests[i] = new EntryStamp(key, Valid.Version(proto.Versions[i]), isTombstone, size);
             keys = keys[key.Utf8.Length..];
         }
 
-        return Checked(new Stamps(stamps, proto.IsLast));
+        return Checked(new Stamps(digests, proto.IsLast));
     }
 
     private static RequestTally TallyOf(IReadOnlyList<long> numbers)

@@ -17,5 +17,5 @@ internal static class ClusterEvents
     public const string ClusterQuarantined = "{0} has quarantined this node's cluster system, which is replaced";
 
     [LogEvent(2605, "reason")]
-    public const string KeepersNotPlaced = "sharding cannot place keepers, local ones do their work: {0}";
+    public const string SchedulersNotPlaced = "sharding cannot place keepers, local ones do their work: {0}";
 }

@@ -16,9 +16,9 @@ namespace KvNode.Membership;
 /// waits for it. It finds the others through the ring, so no seed nodes are configured.
 /// </summary>
 /// <param name="akka">The configuration that the node's own actor system was made from.</param>
-/// <param name="keepers">The <see cref="SchedulerHost"/>.</param>
+/// <param name="host">The <see cref="SchedulerHost"/>.</param>
 internal sealed class ClusterJoiner(
-    NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, IActorRef keepers,
+    NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, IActorRef host,
     SchedulerRegion region) : UntypedActor, IWithTimers
 {
     public const string Name = "cluster";
@@ -34,7 +34,7 @@ internal sealed class ClusterJoiner(
     private ClusterSystem? _system;
     private string? _joining;
     private IActorRef? _leaver;
-    private int _look;
+    private int _poll;
     private int _alone;
     private int _doubts;
 
@@ -52,7 +52,7 @@ internal sealed class ClusterJoiner(
         switch (message)
         {
             case Due:
-                _look++;
+                _poll++;
                 if (WantsCluster)
                     Poll();
                 else
@@ -77,7 +77,7 @@ internal sealed class ClusterJoiner(
                 Use(started);
                 break;
             case SchedulerCount.Get:
-                keepers.Forward(message);
+                host.Forward(message);
                 break;
             case ClusterView.Get:
                 Sender.Tell(new ClusterView(_system?.Cluster, WhyWithoutCluster()), Self);
@@ -140,9 +140,9 @@ internal sealed class ClusterJoiner(
         if (started.System.IsEnding)
             return;
         started.System.Region = started.Region;
-        keepers.Tell(new SchedulerHost.RegionChanged(started.Region), Self);
+        host.Tell(new SchedulerHost.RegionChanged(started.Region), Self);
         if (started.Failure is { } failure)
-            _log.Error(failure, ClusterEvents.KeepersNotPlaced, failure.Message);
+            _log.Error(failure, ClusterEvents.SchedulersNotPlaced, failure.Message);
     }
 
     private void Note(ClusterEvent.IMemberEvent news)
@@ -173,7 +173,7 @@ internal sealed class ClusterJoiner(
     private void Ended()
     {
         _system = null;
-        keepers.Tell(new SchedulerHost.RegionChanged(null), Self);
+        host.Tell(new SchedulerHost.RegionChanged(null), Self);
         _leaver?.Tell(Done.Instance, Self);
         if (WantsCluster)
             _log.Info(ClusterEvents.ClusterRenewed);
@@ -183,7 +183,7 @@ internal sealed class ClusterJoiner(
     {
         if (peers.Ring.Find(said.Node) is null)
             return;
-        _heard[said.Node] = (said, _look);
+        _heard[said.Node] = (said, _poll);
         if (_system is not { IsEnding: false })
             return;
         var own = _system.Poll();
@@ -216,7 +216,7 @@ internal sealed class ClusterJoiner(
     }
 
     private ClusterStep Step(ClusterChoice own) =>
-        own.Next([.. _heard.Values.Where(heard => _look - heard.Poll <= 1).Select(heard => heard.Said)]);
+        own.Next([.. _heard.Values.Where(heard => _poll - heard.Poll <= 1).Select(heard => heard.Said)]);
 
     private bool IsWithUs(ClusterChoice own, string peer) =>
         _heard.TryGetValue(peer, out var heard) && own.IsWithUs(heard.Said);

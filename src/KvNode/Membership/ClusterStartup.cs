@@ -9,7 +9,7 @@ using KvNode.Storage;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Puts the node into an Akka.Cluster, and runs its partition keepers. Requests wait for neither. Read
+/// Puts the node into an Akka.Cluster, and runs its repair schedulers. Requests wait for neither. Read
 /// <see cref="ClusterJoiner"/> and <see cref="SchedulerHost"/> next.
 /// </summary>
 internal static class ClusterStartup
@@ -25,7 +25,7 @@ internal static class ClusterStartup
         if (!settings.Enabled)
             return null;
         var region = new SchedulerRegion(host, peers, settings.MoveAtOnce, schedulerOf);
-        var keeper = node.System.ActorOf(
+        var joiner = node.System.ActorOf(
             Props.Create(() => new ClusterJoiner(node, settings, akka, peers, host, region))
                 // Starting an actor system blocks, and requests need the pool's threads.
                 .WithDispatcher(StorageDispatchers.Blocking),
@@ -35,7 +35,7 @@ internal static class ClusterStartup
             StopPhase.Drain, "leave-cluster", settings.LeaveTimeout,
             // A node that has ended by itself has left already, and nobody answers.
             () => Task.WhenAny(
-                keeper.Ask<Done>(ClusterJoiner.Leave.Instance, Timeout.InfiniteTimeSpan), node.Stop.Ended));
-        return keeper;
+                joiner.Ask<Done>(ClusterJoiner.Leave.Instance, Timeout.InfiniteTimeSpan), node.Stop.Ended));
+        return joiner;
     }
 }

@@ -33,7 +33,7 @@ internal sealed class ClusterSystem
 
     public string Address => Cluster.SelfAddress.ToString();
 
-    /// <summary>The shard region of the keepers, once it runs.</summary>
+    /// <summary>The shard region of the schedulers, once it runs.</summary>
     public IActorRef? Region { get; set; }
 
     public bool IsEnding => Cluster.IsTerminated || CoordinatedShutdown.Get(_system).ShutdownReason is not null;
@@ -121,7 +121,7 @@ internal sealed class ClusterSystem
     /// </summary>
     public void Leave()
     {
-        // Stop the region and its sibling, the coordinator: they would wait for a handover that keepers do not need.
+        // Stop the region and its sibling, the coordinator: they would wait for a handover that schedulers do not need.
         if (Region is not null)
             _system.ActorSelection($"{Region.Path.ToStringWithoutAddress()}*").Tell(PoisonPill.Instance);
         if (Cluster.State.Unreachable.IsEmpty)

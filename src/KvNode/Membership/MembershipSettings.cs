@@ -6,16 +6,16 @@ namespace KvNode.Membership;
 
 /// <param name="Enabled">Whether the node takes part in a cluster at all.</param>
 /// <param name="Port">The port of the cluster's own remoting; 0 = a free one.</param>
-/// <param name="StartDelay">Time between the node's start and its first look for a cluster.</param>
+/// <param name="StartDelay">Time between the node's start and its first search for a cluster.</param>
 /// <param name="LookInterval">How often a node checks that it is in the right cluster.</param>
 /// <param name="LeaveTimeout">How long a node that stops waits until the others know that it leaves.</param>
 public sealed record MembershipSettings(
     bool Enabled, int Port, TimeSpan StartDelay, TimeSpan LookInterval, TimeSpan LeaveTimeout)
 {
-    /// <summary>Whether partition keepers are sharded entities, rather than local actors.</summary>
+    /// <summary>Whether repair schedulers are sharded entities, rather than local actors.</summary>
     public bool Sharding { get; init; } = true;
 
-    /// <summary>The most keepers that move between members at a time.</summary>
+    /// <summary>The most schedulers that move between members at a time.</summary>
     public int MoveAtOnce { get; init; } = 8;
 
     /// <summary>The port to listen on; null = <see cref="Port"/>.</summary>

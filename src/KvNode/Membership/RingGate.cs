@@ -77,7 +77,7 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         return ring.With(ring.Header.Merge(ring.Header with { Copies = copies }));
     }
 
-    /// <summary>The worst obstacle to raising the ring to a level; null when this node may raise it.</summary>
+    /// <summary>The gravest refusal to raise the ring to a level; null when this node may raise it.</summary>
     public LevelRefused? WhyNot(RingState ring, RingLevel level)
     {
         if (ring.Allows(level))

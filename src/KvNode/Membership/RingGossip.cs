@@ -6,12 +6,12 @@ using KvNode.Ring;
 
 namespace KvNode.Membership;
 
-/// <summary>The part of the <see cref="RingGossiper"/> that sends the ring, or its version, to other keepers.</summary>
+/// <summary>The part of the <see cref="RingGossiper"/> that sends the ring, or its version, to the peers.</summary>
 /// <param name="address">This node's.</param>
 /// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
 internal sealed class RingGossip(
     NodeContext node, PeerTable peers, RingGate gate, RingGrace grace, string address, TimeSpan askAgainAfter,
-    IActorRef keeper)
+    IActorRef gossiper)
 {
     /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
     private readonly Dictionary<string, long> _told = [];
@@ -30,7 +30,7 @@ internal sealed class RingGossip(
     {
         var others = peers.Others;
         for (var i = 0; i < Math.Min(count, others.Length); i++)
-            SchedulerOf(others[(int)((uint)_turn++ % others.Length)].Member.Address).Tell(message, keeper);
+            GossiperOf(others[(int)((uint)_turn++ % others.Length)].Member.Address).Tell(message, gossiper);
     }
 
     public void TellAll(RingMessage message) => TellNext(peers.Others.Length, message);
@@ -44,7 +44,7 @@ internal sealed class RingGossip(
         if (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
             return;
         _told[peer] = node.Time.GetTimestamp();
-        SchedulerOf(peer).Tell(News(ring), keeper);
+        GossiperOf(peer).Tell(News(ring), gossiper);
     }
 
     /// <summary>Answers a node whose ring has another version.</summary>
@@ -54,10 +54,10 @@ internal sealed class RingGossip(
         // The level may have risen just because this node has left, and it still has to learn that it has.
         var hasLeft = ring.Find(digest.Node) is null or { IsDead: true }
             && ring.Nodes.Any(known => known.Address == digest.Node);
-        sender.Tell(News(!canRead && hasLeft ? ring.AtInitialLevel() : ring), keeper);
+        sender.Tell(News(!canRead && hasLeft ? ring.AtInitialLevel() : ring), gossiper);
         // It will not answer what it cannot read, but its ring may be the one that this node belongs to.
         if (!canRead && digest.Ring != 0)
-            sender.Tell(Digest(ring), keeper);
+            sender.Tell(Digest(ring), gossiper);
     }
 
     /// <summary>Answers a starting node that has the same ring, so that it can raise the level at once.</summary>
@@ -65,7 +65,7 @@ internal sealed class RingGossip(
     {
         // Two starting nodes would greet each other for ever.
         if (RingGate.IsStarting(digest) && DefaultFrom > 0 && !ring.Allows(RingHeader.Supported))
-            sender.Tell(Digest(ring), keeper);
+            sender.Tell(Digest(ring), gossiper);
     }
 
     private T Signed<T>(T message, RingState ring)
@@ -78,5 +78,5 @@ internal sealed class RingGossip(
             Grace = grace.Own,
         };
 
-    private IActorRef SchedulerOf(string peer) => node.Remoting.Resolve(peer, RingGossiper.Name);
+    private IActorRef GossiperOf(string peer) => node.Remoting.Resolve(peer, RingGossiper.Name);
 }

@@ -22,7 +22,7 @@ internal sealed class RingInquiry(
     private readonly NodeFinder? _finder = RemotingStartup.FinderOf(node.System, node.Remoting.LongestDial);
 
     /// <summary>No ring has the version 0, so whoever gets this answers with its own.</summary>
-    private readonly RingDigest _question = new(node.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
+    private readonly RingDigest _request = new(node.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
 
     private readonly List<string> _nodes = [];
     private readonly SortedDictionary<string, string> _findings = new(StringComparer.Ordinal);
@@ -36,7 +36,7 @@ internal sealed class RingInquiry(
             _nodes.AddRange(contacts);
         else
             Timers.StartPeriodicTimer("search", new Search(), TimeSpan.Zero, SearchInterval);
-        Timers.StartPeriodicTimer("ask", _question, TimeSpan.Zero, interval);
+        Timers.StartPeriodicTimer("ask", _request, TimeSpan.Zero, interval);
         Timers.StartSingleTimer("end", new TimeUp(), limit);
     }
 
@@ -117,7 +117,7 @@ internal sealed class RingInquiry(
         _ringOfOne = news;
     }
 
-    private void Ask(string name) => node.Remoting.Resolve(name, RingGossiper.Name).Tell(_question, Self);
+    private void Ask(string name) => node.Remoting.Resolve(name, RingGossiper.Name).Tell(_request, Self);
 
     private void End(RingNews? news)
     {

@@ -24,7 +24,7 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
 
     public RingMember Self { get; } = state.Find(address)!.Member;
 
-    /// <summary>Only the keeper may use it.</summary>
+    /// <summary>Only the gossiper may use it.</summary>
     public RingGate Gate { get; } = new(state.Find(address)!.Address, state.Level);
 
     /// <param name="store">Where the ring is kept.</param>
@@ -61,12 +61,12 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
         RingGrace grace, RequestDefaults requests, Backoff backoff)
     {
         var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
-        // Before the keeper runs: a node with a wrong ring must not be ready even for a moment.
+        // Before the gossiper runs: a node with a wrong ring must not be ready even for a moment.
         RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
         new OwnPlace(node, this, node.System.Log).Follow(State);
-        var keeper =
+        var gossiper =
             Props.Create(() => new RingGossiper(node, settings, this, peers, agreement, grace, requests, backoff));
-        return node.System.ActorOf(keeper.WithDispatcher(StorageDispatchers.Blocking), RingGossiper.Name);
+        return node.System.ActorOf(gossiper.WithDispatcher(StorageDispatchers.Blocking), RingGossiper.Name);
     }
 
     internal static RingState? Read(IRingStore store)

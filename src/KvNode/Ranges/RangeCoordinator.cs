@@ -15,7 +15,7 @@ namespace KvNode.Ranges;
 internal sealed class RangeCoordinator : UntypedActor
 {
     /// <summary>The fewest entries to request in a page, however small the limit: many may be tombstones.</summary>
-    private const int LeastPage = 256;
+    private const int MinPage = 256;
 
     private RangePlan _plan;
     private readonly RangeEntities _request;
@@ -24,7 +24,7 @@ internal sealed class RangeCoordinator : UntypedActor
     private RangeMerge _merge;
     private readonly long _now;
 
-    /// <summary>The open question at each node.</summary>
+    /// <summary>The open request at each node.</summary>
     private IActorRef?[] _asks = [];
 
     /// <summary>Why each node is left out; null = it is scanned.</summary>
@@ -167,12 +167,12 @@ internal sealed class RangeCoordinator : UntypedActor
 
     /// <summary>In a cluster range a page may exceed the limit, since entries may be tombstones or stale.</summary>
     private int MaxEntries(int source) => _request.IsCluster
-        ? (int)Math.Clamp(Wanted(source), LeastPage, Math.Max(LeastPage, _chunkSize / ScannedPage.Overhead))
+        ? (int)Math.Clamp(Wanted(source), MinPage, Math.Max(MinPage, _chunkSize / ScannedPage.Overhead))
         : (int)Math.Min(_merge.Left, int.MaxValue);
 
     /// <summary>A listing has few scans, so it doubles them to get past a run of deleted keys.</summary>
     private double Wanted(int source) =>
-        _budget is null ? _merge.Left : Math.Max(_merge.Left, Math.ScaleB(LeastPage, _merge.PagesOf(source)));
+        _budget is null ? _merge.Left : Math.Max(_merge.Left, Math.ScaleB(MinPage, _merge.PagesOf(source)));
 
     private bool KeysOnly => _request.Listing is { KeysOnly: true };
 

@@ -69,7 +69,7 @@ internal sealed class FirstContact(RepairContext repair, TaskCompletionSource se
         }
         catch (FormatException)
         {
-            // The ring keeper gets the same text and logs it. It will never be merged.
+            // The gossiper gets the same text and logs it. It will never be merged.
             return true;
         }
     }

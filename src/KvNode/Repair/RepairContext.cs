@@ -16,7 +16,7 @@ internal sealed record RepairContext(
 
     /// <summary>Whether the node may still hold partitions that the last move has taken from it.</summary>
     public bool NeedsCleanup(HashRing ring) =>
-        !ring.IsMoving && State.CanPurge && ring.State!.Changes != Marks.Sheet.ShedAt;
+        !ring.IsMoving && State.CanPurge && ring.State!.Changes != Marks.Sheet.CleanedAt;
 
     public RingMember Self => Shared.Peers.Self.Member;
 
@@ -28,7 +28,7 @@ internal sealed record RepairContext(
         if (Marks.Lost(ring).Length > 0)
             return TransferStage.Refilling;
         if (NeedsCleanup(ring))
-            return TransferStage.Shedding;
+            return TransferStage.CleaningUp;
         if (!ring.IsMoving || !ring.Nodes.Contains(Self))
             return null;
         return ring.Former is null ? TransferStage.Copying : TransferStage.CatchingUp;

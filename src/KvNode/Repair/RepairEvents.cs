@@ -20,7 +20,7 @@ internal static class RepairEvents
     public const string Refilled = "this node is refilled with {0} bytes, and counts in all its quorums again";
 
     [LogEvent(2712, "bytes")]
-    public const string Shed = "this node holds only its share again, and has shed {0} bytes";
+    public const string CleanedUp = "this node holds only its share again, and has shed {0} bytes";
 
     [LogEvent(2713, "reason")]
     public const string TransferWaits = "a move or a refill waits for {0}";

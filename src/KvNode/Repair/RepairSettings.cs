@@ -17,7 +17,7 @@ public sealed record RepairSettings
     /// <summary>Bytes a second that this node may fetch in a move or a refill.</summary>
     public long MoveRate { get; init; } = 32 << 20;
 
-    /// <summary>The share of the time in which a repair or a move has questions open; it pauses for the rest.</summary>
+    /// <summary>The share of the time in which a repair or a move has requests open; it pauses for the rest.</summary>
     /// <remarks>Unless it is set, a move or a refill takes more while clients do not feel it.</remarks>
     public double TimeShare { get => FixedTimeShare ?? 0.25; init => FixedTimeShare = value; }
 
@@ -32,7 +32,7 @@ public sealed record RepairSettings
     /// <summary>How long a node may take to answer.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How often a node looks for work in a move or a refill.</summary>
+    /// <summary>How often a node polls for work in a move or a refill.</summary>
     public TimeSpan LookInterval { get; init; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>How long a tombstone stays at least; null = for ever.</summary>
@@ -52,20 +52,20 @@ public sealed record RepairSettings
 
     internal static RepairSettings Read(SettingsReader reader)
     {
-        var (least, most) = (TimeSpan.FromMilliseconds(10), TimeSpan.FromDays(3650));
+        var (min, max) = (TimeSpan.FromMilliseconds(10), TimeSpan.FromDays(3650));
         return new RepairSettings
         {
-            Interval = reader.DurationOr("off", "kv.repair.interval", least, most),
-            RetryAfter = reader.Duration("kv.repair.retry-after", least),
+            Interval = reader.DurationOr("off", "kv.repair.interval", min, max),
+            RetryAfter = reader.Duration("kv.repair.retry-after", min),
             Rate = reader.LargeSize("kv.repair.rate", 1024, long.MaxValue),
             MoveRate = reader.LargeSize("kv.repair.move-rate", 1024, long.MaxValue),
             FixedTimeShare = reader.NumberOr("auto", "kv.repair.time-share", 0.01, 1),
             FixedBatch = reader.NumberOr("auto", "kv.repair.batch", 1, 100_000),
             SlowRequest = reader.Duration("kv.repair.slow-request", TimeSpan.FromMilliseconds(1)),
             FixedBatchSize = reader.SizeOr("auto", "kv.repair.batch-size", 1, int.MaxValue),
-            Timeout = reader.Duration("kv.repair.timeout", least),
-            LookInterval = reader.Duration("kv.repair.look-interval", least),
-            Grace = reader.DurationOr("off", "kv.tombstones.gc-grace", TimeSpan.FromSeconds(1), most),
+            Timeout = reader.Duration("kv.repair.timeout", min),
+            LookInterval = reader.Duration("kv.repair.look-interval", min),
+            Grace = reader.DurationOr("off", "kv.tombstones.gc-grace", TimeSpan.FromSeconds(1), max),
         };
     }
 }

@@ -31,7 +31,7 @@ internal sealed class RepairStatus
     /// <summary>The size of their keys and values.</summary>
     public long Bytes => Volatile.Read(ref _bytes);
 
-    /// <summary>Rows that it has had removed: old tombstones, deleted values, and copies that were shed.</summary>
+    /// <summary>Rows that it has had removed: old tombstones, deleted values, and the rows of a cleanup.</summary>
     public long Purged => Volatile.Read(ref _purged);
 
     public void CountCopied(long entries, long bytes)

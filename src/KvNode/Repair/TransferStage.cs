@@ -13,5 +13,5 @@ internal enum TransferStage
     CatchingUp,
 
     /// <summary>It removes the partitions that a move has taken from it.</summary>
-    Shedding,
+    CleaningUp,
 }

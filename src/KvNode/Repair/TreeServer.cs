@@ -7,12 +7,12 @@ using KvNode.Replica;
 
 namespace KvNode.Repair;
 
-/// <summary>Answers the questions about this node's hash trees. It blocks on the disk, so it has a thread.</summary>
+/// <summary>Answers the requests about this node's hash trees. It blocks on the disk, so it has a thread.</summary>
 internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : UntypedActor
 {
     public const string Name = "trees";
 
-    /// <summary>Bytes of a page of stamps, so that it fits the smallest frame of remoting.</summary>
+    /// <summary>Bytes of a page of digests, so that it fits the smallest frame of remoting.</summary>
     private const int PageSize = 48 * 1024;
 
     /// <summary>About the time that a ballot takes to close its promises.</summary>
@@ -65,16 +65,16 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             Clients = repair.Node.Status.Traffic.Tally(repair.Settings.SlowRequest),
         },
         ReadLeaves leaves => new Leaves(repair.State.Index.Leaves(leaves.Partition)),
-        ReadStamps stamps => Page(stamps),
+        ReadStamps digests => Page(digests),
         _ => Raise((RaiseMarks)request),
     };
 
-    /// <summary>Whether the node has finished the present stage; after a move, that is shedding.</summary>
+    /// <summary>Whether the node has finished the present stage; after a move, that is its cleanup.</summary>
     private bool HasMoved(ulong version) => repair.Ring is { IsMoving: false } ring && ring.Version == version
         ? !repair.NeedsCleanup(ring)
         : repair.Status.MovedFor == version;
 
-    /// <summary>Reads the root last: it has to include all that the marks vouch for.</summary>
+    /// <summary>Reads the root last: it has to include all that the watermarks vouch for.</summary>
     private PartitionSummary Summary(int partition) => new(
         IsWhole: repair.Marks.IsWhole(repair.Ring, partition),
         Mark: repair.Marks.Of(partition),
@@ -88,12 +88,12 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
         {
             var after = page.Count > 0 ? page[^1].Key : request.After;
             var listed = index.List(request.Partition, request.Buckets, after, step);
-            foreach (var stamp in listed)
+            foreach (var digest in listed)
             {
-                size += Throttle.SizeOf(stamp);
+                size += Throttle.SizeOf(digest);
                 if (size > PageSize)
                     return new Stamps(page, IsLast: false);
-                page.Add(stamp);
+                page.Add(digest);
             }
 
             if (listed.Count < step)

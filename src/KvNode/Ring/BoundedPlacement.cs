@@ -26,7 +26,7 @@ internal sealed class BoundedPlacement
     private readonly int[] _remaining;
 
     private readonly int[] _load;
-    private readonly int[] _least;
+    private readonly int[] _minLoad;
 
     /// <summary>
     /// Cost of the cheapest chain that ends at a node, the node before it, and the partition that moves to it.
@@ -56,7 +56,7 @@ internal sealed class BoundedPlacement
         _remaining = new int[_nodes];
         Array.Fill(_remaining, Key.Partitions);
         _load = new int[_nodes];
-        _least = new int[_nodes];
+        _minLoad = new int[_nodes];
         _chain = new long[_nodes];
         _before = new int[_nodes];
         _mover = new int[_nodes];
@@ -72,7 +72,7 @@ internal sealed class BoundedPlacement
         Array.Fill(_node, Nobody);
         Array.Fill(_move, Unreachable);
         Array.Clear(_load);
-        SetLeastLoads(positionsAfter: _nodes - ++_position);
+        SetMinLoads(positionsAfter: _nodes - ++_position);
         for (var partition = 0; partition < Key.Partitions; partition++)
             Place(partition);
 
@@ -90,10 +90,10 @@ internal sealed class BoundedPlacement
     /// positions. Leaving each at most <c>cap</c> times the positions left is enough: the rest is then a bipartite
     /// graph whose edges can be coloured, by Kőnig's theorem.
     /// </summary>
-    private void SetLeastLoads(int positionsAfter)
+    private void SetMinLoads(int positionsAfter)
     {
         for (var node = 0; node < _nodes; node++)
-            _least[node] = Math.Max(0, _remaining[node] - positionsAfter * _cap);
+            _minLoad[node] = Math.Max(0, _remaining[node] - positionsAfter * _cap);
     }
 
     private void Place(int partition)
@@ -166,7 +166,7 @@ internal sealed class BoundedPlacement
         return changed;
     }
 
-    /// <summary>A node below its least load comes before all others.</summary>
+    /// <summary>A node below its minimum load comes before all others.</summary>
     private int CheapestEnd()
     {
         var best = Nobody;
@@ -181,5 +181,5 @@ internal sealed class BoundedPlacement
         return best != Nobody ? best : throw new InvalidOperationException("no node has room: the caps do not add up");
     }
 
-    private (bool HasItsLeast, long Cost) Rank(int node) => (_load[node] >= _least[node], _chain[node]);
+    private (bool HasMinLoad, long Cost) Rank(int node) => (_load[node] >= _minLoad[node], _chain[node]);
 }

@@ -110,10 +110,10 @@ internal static class RingText
 
     private static int CountIn(string word) => NumberIn(word, 1, RingCopies.All);
 
-    private static int NumberIn(string word, int least, int most) =>
-        int.TryParse(word, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most
+    private static int NumberIn(string word, int min, int max) =>
+        int.TryParse(word, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
             ? number
-            : throw new FormatException($"'{word}' is no number from {least} to {most}");
+            : throw new FormatException($"'{word}' is no number from {min} to {max}");
 
     private static long TimeIn(string word) =>
         long.TryParse(word, CultureInfo.InvariantCulture, out var time) && time >= 0

@@ -46,7 +46,7 @@ internal sealed class PrefixStream : Watch
     public void Ask()
     {
         _outbox.Ask();
-        // Due times are looked at only once in an interval.
+        // Due times are checked only once in an interval.
         var (heartbeat, interval) = (Limits.Watch.Heartbeat, Limits.Watch.Interval);
         _turnEnds = Host.Now + (heartbeat > 2 * interval ? heartbeat - interval : heartbeat / 2);
     }

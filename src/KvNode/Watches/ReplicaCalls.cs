@@ -20,8 +20,8 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication shared, Memory
     public void Ask(HashRing ring, RingMember node, ReplicaRequest request, TimeSpan timeout, Action<ReplicaReply> then)
     {
         request = request with { Ring = shared.VersionOf(ring), Deadline = Now + timeout };
-        var question = new AskArguments(shared.Peers[node], request, 0, 0) { Ring = ring, Shared = shared };
-        _open[_actors.Spawn(ReplicaAsk.Props(question))] = (request.Deadline, message => then(message switch
+        var arguments = new AskArguments(shared.Peers[node], request, 0, 0) { Ring = ring, Shared = shared };
+        _open[_actors.Spawn(ReplicaAsk.Props(arguments))] = (request.Deadline, message => then(message switch
         {
             ReplicaAnswer { Fault: { } fault } => new ReplicaFailed(fault),
             ReplicaAnswer answer => answer.Reply,

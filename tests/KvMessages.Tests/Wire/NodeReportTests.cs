@@ -15,7 +15,7 @@ public sealed class NodeReportTests
     private static readonly NodeReport Report = (NodeReport)Samples.All["NodeReport"];
 
     [Fact]
-    public void What_a_later_release_tells_besides_is_skipped() =>
+    public void Extra_fields_of_a_later_release_are_skipped() =>
         Samples.AssertSame(Report, Read(json => json["mood"] = new JsonArray("good", 5)));
 
     [Fact]

@@ -11,7 +11,7 @@ public sealed class ParcelTests
         [.. Samples.All.Values.Where(message => message is ReplicaRequest or ReplicaReply)];
 
     [Fact]
-    public void Questions_and_answers_arrive_in_order_with_their_numbers()
+    public void Requests_and_replies_arrive_in_order_with_their_numbers()
     {
         var reader = new ParcelReader(Full(), now: TimeSpan.Zero);
 
@@ -28,7 +28,7 @@ public sealed class ParcelTests
     }
 
     [Fact]
-    public void A_message_that_would_make_it_too_long_leaves_it_as_it_was()
+    public void A_message_that_does_not_fit_leaves_the_parcel_unchanged()
     {
         var writer = new ParcelWriter(run: 7);
         Assert.True(writer.TryAdd(1, new ReplicaFailed("first"), TimeSpan.Zero, limit: 100));
@@ -45,7 +45,7 @@ public sealed class ParcelTests
     }
 
     [Fact]
-    public void What_was_taken_stays_as_it_is_when_the_next_one_is_filled()
+    public void A_finished_parcel_stays_unchanged_while_the_next_is_filled()
     {
         var writer = new ParcelWriter(run: 7);
         var taken = new[] { 'a', 'b', 'c' }.Select(letter =>

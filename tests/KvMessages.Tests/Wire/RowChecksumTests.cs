@@ -6,7 +6,8 @@ public sealed class RowChecksumTests
 {
     /// <summary>Stored beside every event and row: fixed for ever.</summary>
     [Fact]
-    public void It_is_what_stored_rows_have() => Assert.Equal(0xEB208ED6u, RowChecksum.Of("key1"u8, "value1"u8));
+    public void The_checksum_matches_that_of_stored_rows() =>
+        Assert.Equal(0xEB208ED6u, RowChecksum.Of("key1"u8, "value1"u8));
 
     [Fact]
     public void Every_bit_counts()
@@ -25,6 +26,6 @@ public sealed class RowChecksumTests
     }
 
     [Fact]
-    public void Where_the_key_ends_counts() =>
+    public void The_length_of_the_key_affects_the_checksum() =>
         Assert.NotEqual(RowChecksum.Of("ab"u8, "c"u8), RowChecksum.Of("a"u8, "bc"u8));
 }

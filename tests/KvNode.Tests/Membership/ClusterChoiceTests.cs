@@ -6,7 +6,7 @@ namespace KvNode.Tests.Membership;
 public sealed class ClusterChoiceTests
 {
     [Fact]
-    public void Whoever_has_a_cluster_is_joined_the_largest_first()
+    public void A_node_without_a_cluster_joins_the_largest()
     {
         Assert.Equal(new Join("seat of c"), Alone("b").Next([Peer("a"), Peer("c", 3), Peer("d", 2)]));
         Assert.Equal(new Join("seat of d"), Alone("b").Next([Peer("c", 2, leader: "z"), Peer("d", 2, leader: "y")]));
@@ -44,7 +44,7 @@ public sealed class ClusterChoiceTests
 
     /// <summary>It was declared dead behind a broken network, and still counts the others as its own.</summary>
     [Fact]
-    public void Who_was_removed_notices_that_the_others_do_not_know_it()
+    public void A_removed_member_notices_that_the_others_do_not_know_it()
     {
         Assert.Equal(new Rejoin(), Member("c", 1, "a", "b", "c").Next([Peer("a", 2)]));
         Assert.Equal(new Stay(), Member("a", 2, "a", "b").Next([Peer("c", 1, knowsReceiver: true)]));

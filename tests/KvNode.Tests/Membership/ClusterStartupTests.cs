@@ -20,7 +20,7 @@ public sealed class ClusterStartupTests : ActorTest
     private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(50);
     private static readonly HashRing Two = HashRing.Of("a:1", "b:1");
 
-    /// <summary>For each partition, the name of the actor system in which its keeper was last woken.</summary>
+    /// <summary>For each partition, the name of the actor system in which its scheduler was last woken.</summary>
     private readonly ConcurrentDictionary<int, string> _woken = [];
 
     private readonly PeerTable _peers = new(Two, Two.Find("a:1")!, member => new Peer(
@@ -36,7 +36,7 @@ public sealed class ClusterStartupTests : ActorTest
     private static IEnumerable<int> Own => All.Where(partition => Two.PreferenceList(partition)[0].Address == "a:1");
 
     [Fact]
-    public async Task Without_a_cluster_local_keepers_follow_the_reachable_nodes()
+    public async Task Without_a_cluster_local_schedulers_follow_the_reachable_nodes()
     {
         Assert.Null(Start(isEnabled: false));
         await AreWoken(Own, Sys.Name);
@@ -49,7 +49,7 @@ public sealed class ClusterStartupTests : ActorTest
     }
 
     [Fact]
-    public async Task Sharded_keepers_replace_the_local_ones_until_the_node_is_alone_in_its_ring()
+    public async Task Sharded_schedulers_replace_the_local_ones_until_the_node_is_alone_in_its_ring()
     {
         Start();
         await AreWoken(Own, "kv-cluster");
@@ -61,12 +61,12 @@ public sealed class ClusterStartupTests : ActorTest
     [Fact]
     public async Task A_node_that_has_left_the_ring_leaves_the_cluster()
     {
-        var keeper = Start()!;
-        await View(keeper, view => view.Missing is null, Limit);
+        var joiner = Start()!;
+        await View(joiner, view => view.Missing is null, Limit);
 
         _peers.Follow(HashRing.Of("b:1", "c:1"));
 
-        Assert.Contains("no member of the ring", (await View(keeper, view => view.Cluster is null, Limit)).Missing);
+        Assert.Contains("no member of the ring", (await View(joiner, view => view.Cluster is null, Limit)).Missing);
     }
 
     [Theory]
@@ -74,15 +74,15 @@ public sealed class ClusterStartupTests : ActorTest
     [InlineData(true)]
     public async Task A_system_that_is_downed_or_quarantined_is_replaced_within_three_seconds(bool isQuarantined)
     {
-        var keeper = Start()!;
-        var first = (await View(keeper, view => view.Cluster?.SelfMember.Status == MemberStatus.Up, Limit)).Cluster!;
+        var joiner = Start()!;
+        var first = (await View(joiner, view => view.Cluster?.SelfMember.Status == MemberStatus.Up, Limit)).Cluster!;
 
         if (isQuarantined)
             first.System.EventStream.Publish(new ThisActorSystemQuarantinedEvent(first.SelfAddress, first.SelfAddress));
         else
             first.Down(first.SelfAddress);
 
-        await View(keeper, view => view.Cluster is { } next && next != first, TimeSpan.FromSeconds(3));
+        await View(joiner, view => view.Cluster is { } next && next != first, TimeSpan.FromSeconds(3));
     }
 
     private IActorRef? Start(bool isEnabled = true) => ClusterStartup.Start(
@@ -91,13 +91,13 @@ public sealed class ClusterStartupTests : ActorTest
         ConfigurationFactory.ParseString(
                 "akka { remote.dot-netty.tcp.hostname = 127.0.0.1, cluster.periodic-tasks-initial-delay = 100ms }")
             .WithFallback(ConfigLayers.Reference),
-        _peers, partition => Props.Create<Keeper>(partition, _woken));
+        _peers, partition => Props.Create<FakeScheduler>(partition, _woken));
 
-    private async Task<ClusterView> View(IActorRef keeper, Func<ClusterView, bool> wanted, TimeSpan limit)
+    private async Task<ClusterView> View(IActorRef joiner, Func<ClusterView, bool> wanted, TimeSpan limit)
     {
         ClusterView view = null!;
         await AwaitConditionAsync(
-            async () => wanted(view = await keeper.Ask<ClusterView>(ClusterView.Get.Instance, Limit)), limit, Pace);
+            async () => wanted(view = await joiner.Ask<ClusterView>(ClusterView.Get.Instance, Limit)), limit, Pace);
         return view;
     }
 
@@ -111,7 +111,7 @@ public sealed class ClusterStartupTests : ActorTest
         },
         Limit, 2 * Pace);
 
-    private sealed class Keeper(int partition, ConcurrentDictionary<int, string> woken) : UntypedActor
+    private sealed class FakeScheduler(int partition, ConcurrentDictionary<int, string> woken) : UntypedActor
     {
         protected override void OnReceive(object message)
         {

@@ -11,7 +11,7 @@ using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
 
-/// <summary>The keeper of <c>a:1</c> in a ring of two that has its identity; the test plays <c>b:1</c>.</summary>
+/// <summary>The gossiper of <c>a:1</c> in a ring of two that has its identity; the test plays <c>b:1</c>.</summary>
 public sealed class RaiseLevelTests : ActorTest
 {
     private static readonly RingState Two = RingState.Of("a:1", "b:1").Started().Identified();
@@ -22,7 +22,7 @@ public sealed class RaiseLevelTests : ActorTest
     private readonly PeerTable _peers;
     private readonly NodeContext _node;
     private readonly TestProbe _b;
-    private readonly IActorRef _keeper;
+    private readonly IActorRef _gossiper;
 
     public RaiseLevelTests()
         : base(TestConfig.Local)
@@ -33,7 +33,7 @@ public sealed class RaiseLevelTests : ActorTest
         _peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
             member, Stage.Health, TimeProvider.System, _ => ActorRefs.Nobody));
         var settings = NodeSettings.Read(ConfigLayers.Load([], ["kv.storage.restart-backoff-min=10ms"]));
-        _keeper = new RingStartup(_store, Two, "a:1").Start(
+        _gossiper = new RingStartup(_store, Two, "a:1").Start(
             _node, settings.RingKeeping, ["a:1", "b:1"], _peers,
             new RingGrace(own: null),
             new RequestDefaults(RingCopies.All, settings.Replication.AskAgainAfter), settings.Storage.NewBackoff());
@@ -43,11 +43,11 @@ public sealed class RaiseLevelTests : ActorTest
     public void The_level_is_reached_when_the_raised_ring_is_saved_and_in_use_and_the_others_are_told()
     {
         Open(keepsTags: true);
-        _keeper.Tell(Raise, TestActor);
+        _gossiper.Tell(Raise, TestActor);
         Assert.Equal(LevelRefusal.Unsettled, ExpectMsg<LevelRefused>().Refusal);
 
-        _keeper.Tell(News(Two), _b);
-        _keeper.Tell(Raise, TestActor);
+        _gossiper.Tell(News(Two), _b);
+        _gossiper.Tell(Raise, TestActor);
 
         ExpectMsg<LevelReached>();
         Assert.Equal(Raised.ToString(), _store.Load());
@@ -60,26 +60,26 @@ public sealed class RaiseLevelTests : ActorTest
     {
         Open(keepsTags: true);
         _store.IsFull = true;
-        _keeper.Tell(News(Two), _b);
-        _keeper.Tell(Raise, TestActor);
+        _gossiper.Tell(News(Two), _b);
+        _gossiper.Tell(Raise, TestActor);
 
         Assert.Contains("cannot save the ring", ExpectMsg<LevelRefused>().Reason);
         Assert.False(_peers.Ring.Allows(RingLevel.Conditions));
         _store.IsFull = false;
         AwaitCondition(() => _peers.Ring.Allows(RingLevel.Conditions));
-        _keeper.Tell(Raise, TestActor);
+        _gossiper.Tell(Raise, TestActor);
         ExpectMsg<LevelReached>();
     }
 
     [Fact]
     public void A_raised_ring_is_adopted_only_once_the_table_is_known_to_keep_tags()
     {
-        _keeper.Tell(News(Raised), _b);
+        _gossiper.Tell(News(Raised), _b);
         Assert.Equal((Two.ToString(), 1), OwnNews());
         Assert.Null(_node.Status.Reason);
 
         Open(keepsTags: true);
-        _keeper.Tell(News(Raised), _b);
+        _gossiper.Tell(News(Raised), _b);
 
         Assert.Equal((Raised.ToString(), 2), OwnNews());
     }
@@ -91,8 +91,8 @@ public sealed class RaiseLevelTests : ActorTest
 
         EventFilter.Error(contains: "cannot keep the tags").ExpectOne(() =>
         {
-            _keeper.Tell(News(Raised), _b);
-            _keeper.Tell(News(Raised), _b);
+            _gossiper.Tell(News(Raised), _b);
+            _gossiper.Tell(News(Raised), _b);
             Assert.Equal((Two.ToString(), 1), OwnNews());
         });
 
@@ -106,7 +106,7 @@ public sealed class RaiseLevelTests : ActorTest
         var former = RingState.Of("a:1", "c:1").Started().Identified(identity: 8).AtLeast(RingLevel.Conditions);
 
         EventFilter.Error(contains: "cannot take part in the ring of c:1")
-            .ExpectOne(() => _keeper.Tell(News(former) with { Node = "c:1" }, _b));
+            .ExpectOne(() => _gossiper.Tell(News(former) with { Node = "c:1" }, _b));
 
         Assert.Equal((Two.ToString(), 1), OwnNews());
         Assert.Equal(RingGate.LacksTags, _node.Status.Reason);
@@ -117,13 +117,13 @@ public sealed class RaiseLevelTests : ActorTest
     public void A_join_of_a_node_without_tags_that_comes_after_the_raise_is_not_taken()
     {
         Open(keepsTags: true);
-        _keeper.Tell(News(Raised), _b);
+        _gossiper.Tell(News(Raised), _b);
         var join = News(Two.Copying(new TakeIn("c:1"))) with { Node = "c:1", Level = 1 };
 
         EventFilter.Warning(contains: "c:1").ExpectOne(() =>
         {
-            _keeper.Tell(join with { DefaultFrom = 0 }, _b);
-            _keeper.Tell(join, _b);
+            _gossiper.Tell(join with { DefaultFrom = 0 }, _b);
+            _gossiper.Tell(join, _b);
             Assert.Equal((Raised.ToString(), 2), OwnNews());
         });
     }
@@ -132,9 +132,9 @@ public sealed class RaiseLevelTests : ActorTest
     public void A_starting_node_is_told_at_once_what_all_nodes_support()
     {
         Open(keepsTags: true);
-        _keeper.Tell(News(Two), _b);
+        _gossiper.Tell(News(Two), _b);
 
-        _keeper.Tell(new RingDigest("b:1", Two.Version) { Level = 1 }, TestActor);
+        _gossiper.Tell(new RingDigest("b:1", Two.Version) { Level = 1 }, TestActor);
 
         Assert.Equal(2, ExpectMsg<RingDigest>().CommonLevel);
     }
@@ -142,11 +142,11 @@ public sealed class RaiseLevelTests : ActorTest
     private static RingNews News(RingState ring) =>
         new("b:1", ring.ToString()) { Level = 2, DefaultFrom = RingCopies.All };
 
-    private void Open(bool keepsTags) => _keeper.Tell(new OwnData(() => false, () => { }, keepsTags));
+    private void Open(bool keepsTags) => _gossiper.Tell(new OwnData(() => false, () => { }, keepsTags));
 
     private (string Ring, int Level) OwnNews()
     {
-        _keeper.Tell(new RingDigest("x:1", 0) { Level = 2 }, TestActor);
+        _gossiper.Tell(new RingDigest("x:1", 0) { Level = 2 }, TestActor);
         var news = ExpectMsg<RingNews>();
         return (news.State, news.Level);
     }

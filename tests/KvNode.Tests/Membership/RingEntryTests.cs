@@ -14,7 +14,7 @@ public sealed class RingEntryTests
     [InlineData(200, true, true)]
     [InlineData(50, false, true)]
     [InlineData(50, true, false)]
-    public void A_lone_node_rejoins_unless_its_data_predates_its_membership(long began, bool hasData, bool goes) =>
+    public void A_ring_of_one_rejoins_unless_its_data_predates_its_membership(long began, bool hasData, bool goes) =>
         Assert.Equal(
             goes ? EntryVerdict.Rejoin : EntryVerdict.Stay, Judge(RingState.Of("a:1").Started(began), Theirs, hasData));
 
@@ -31,7 +31,7 @@ public sealed class RingEntryTests
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
-    public void A_lone_node_follows_an_operators_join_only_without_data(bool hasData, bool goes) => Assert.Equal(
+    public void A_ring_of_one_follows_an_operators_join_only_without_data(bool hasData, bool goes) => Assert.Equal(
         goes ? EntryVerdict.Join : EntryVerdict.Stay,
         Judge(RingState.Of("a:1").Started(), RingState.Of("b:1").Copying(new TakeIn("a:1")), hasData));
 

@@ -11,7 +11,7 @@ using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
 
-/// <summary>The keeper of <c>a:1</c> in a ring of three; the test plays the others.</summary>
+/// <summary>The gossiper of <c>a:1</c> in a ring of three; the test plays the others.</summary>
 public sealed class RingGossiperTests : ActorTest
 {
     private static readonly RingState First = RingState.Of("a:1", "b:1", "c:1");
@@ -43,7 +43,7 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
-    public void Others_are_compared_with_again_and_again_each_in_turn()
+    public void Gossip_goes_to_each_peer_in_turn()
     {
         Start("kv.ring.gossip-interval=10ms");
 
@@ -55,24 +55,24 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
-    public void Who_has_another_version_is_told_the_ring_and_who_has_the_same_is_not()
+    public void Only_a_peer_with_another_version_is_sent_the_ring()
     {
-        var keeper = Start();
+        var gossiper = Start();
 
-        keeper.Tell(new RingDigest("b:1", _ring.Version), TestActor);
-        keeper.Tell(new RingDigest("b:1", 5), TestActor);
+        gossiper.Tell(new RingDigest("b:1", _ring.Version), TestActor);
+        gossiper.Tell(new RingDigest("b:1", 5), TestActor);
 
         Assert.Equal(new RingNews("a:1", _ring.ToString()) { Level = 1 }, ExpectMsg<RingNews>());
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 
     [Fact]
-    public void News_are_saved_worked_with_and_passed_on()
+    public void News_is_saved_used_and_passed_on()
     {
-        var keeper = Start();
+        var gossiper = Start();
         var news = new TakeIn("d:1").ApplyTo(_ring, _ring.Nodes[1], now: 5);
 
-        keeper.Tell(new RingNews("b:1", news.ToString()), TestActor);
+        gossiper.Tell(new RingNews("b:1", news.ToString()), TestActor);
 
         AwaitCondition(() => _peers.Ring.Version == news.Version);
         Assert.Equal(news.ToString(), _store.Load());
@@ -83,11 +83,11 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
-    public void Who_knows_less_is_answered_and_what_it_did_not_know_stays()
+    public void A_peer_with_an_older_ring_is_answered_and_undoes_nothing()
     {
-        var keeper = Start();
+        var gossiper = Start();
 
-        keeper.Tell(new RingNews("b:1", First.With(First.Nodes[1].Renew(200)).ToString()), TestActor);
+        gossiper.Tell(new RingNews("b:1", First.With(First.Nodes[1].Renew(200)).ToString()), TestActor);
 
         var merged = RingText.Read(ExpectMsg<RingNews>().State);
         Assert.Equal([100, 200, 0], merged.Nodes.Select(node => node.Incarnation));
@@ -97,24 +97,24 @@ public sealed class RingGossiperTests : ActorTest
     [Fact]
     public void An_answer_is_not_answered()
     {
-        var keeper = Start();
+        var gossiper = Start();
 
-        keeper.Tell(new RingNews("b:1", First.ToString(), IsAnswer: true), TestActor);
-        keeper.Tell(new RingNews("b:1", First.ToString()), TestActor);
+        gossiper.Tell(new RingNews("b:1", First.ToString(), IsAnswer: true), TestActor);
+        gossiper.Tell(new RingNews("b:1", First.ToString()), TestActor);
 
         Assert.True(ExpectMsg<RingNews>().IsAnswer);
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 
     [Fact]
-    public void What_cannot_be_saved_is_neither_worked_with_nor_told_until_it_can()
+    public void A_ring_is_neither_used_nor_gossiped_until_it_is_saved()
     {
         _store.IsFull = true;
-        var keeper = Start("kv.storage.restart-backoff-min=10ms");
+        var gossiper = Start("kv.storage.restart-backoff-min=10ms");
         var news = _ring.With(_ring.Nodes[1].Renew(200));
 
-        keeper.Tell(new RingNews("b:1", news.ToString()), TestActor);
-        keeper.Tell(new RingDigest("b:1", news.Version), TestActor);
+        gossiper.Tell(new RingNews("b:1", news.ToString()), TestActor);
+        gossiper.Tell(new RingDigest("b:1", news.Version), TestActor);
 
         Assert.Equal(_ring.ToString(), ExpectMsg<RingNews>().State);
         Assert.Equal(_ring.Version, _peers.Ring.Version);
@@ -123,15 +123,15 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
-    public void Who_asks_by_another_ring_is_told_at_once_and_once_for_many_requests()
+    public void Many_requests_with_another_ring_version_get_one_immediate_update()
     {
-        var keeper = Start("kv.ring.ask-again-after=1h");
+        var gossiper = Start("kv.ring.ask-again-after=1h");
         _b.ExpectMsg<RingDigest>();
 
         for (var i = 0; i < 100; i++)
-            keeper.Tell(new MetOtherRing(new Address("akka.tcp", "kv", "b", 1)), TestActor);
-        keeper.Tell(new MetOtherRing(new Address("akka", "kv")), TestActor);
-        keeper.Tell(new RingDigest("b:1", 5), TestActor);
+            gossiper.Tell(new MetOtherRing(new Address("akka.tcp", "kv", "b", 1)), TestActor);
+        gossiper.Tell(new MetOtherRing(new Address("akka", "kv")), TestActor);
+        gossiper.Tell(new RingDigest("b:1", 5), TestActor);
 
         ExpectMsg<RingNews>();
         Assert.Equal(_ring.ToString(), _b.ExpectMsg<RingNews>().State);
@@ -139,11 +139,11 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
-    public void A_former_life_of_this_node_that_others_know_comes_before_the_present_one()
+    public void The_node_keeps_its_incarnation_above_any_that_its_peers_remember()
     {
-        var keeper = Start();
+        var gossiper = Start();
 
-        keeper.Tell(new RingNews("b:1", First.With(First.Nodes[0].Renew(5_000)).ToString()), TestActor);
+        gossiper.Tell(new RingNews("b:1", First.With(First.Nodes[0].Renew(5_000)).ToString()), TestActor);
 
         var self = RingText.Read(ExpectMsg<RingNews>().State).Find("a:1")!;
         Assert.Equal((100, 5_001), (self.First, self.Incarnation));
@@ -151,17 +151,17 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
-    public void A_change_is_saved_before_it_is_answered_and_one_that_cannot_be_is_none()
+    public void A_change_is_saved_before_it_is_answered_and_fails_if_it_cannot_be_saved()
     {
-        var keeper = Start();
+        var gossiper = Start();
 
-        keeper.Tell(new Renew(), TestActor);
+        gossiper.Tell(new Renew(), TestActor);
         var version = ExpectMsg<RingChanged>().Version;
         Assert.Equal(version, RingText.Read(_store.Load()!).Version);
         Assert.Equal(version, _peers.Ring.Version);
 
         _store.IsFull = true;
-        keeper.Tell(new Renew(), TestActor);
+        gossiper.Tell(new Renew(), TestActor);
         Assert.Contains("No space left", ExpectMsg<Status.Failure>().Cause.Message);
         Assert.Equal(version, _peers.Ring.Version);
     }
@@ -169,10 +169,10 @@ public sealed class RingGossiperTests : ActorTest
     [Fact]
     public void A_change_is_announced_once_the_node_works_with_it()
     {
-        var keeper = Start();
+        var gossiper = Start();
         Sys.EventStream.Subscribe(TestActor, typeof(RingChanged));
 
-        keeper.Tell(new Renew(), CreateTestProbe());
+        gossiper.Tell(new Renew(), CreateTestProbe());
 
         Assert.Equal(ExpectMsg<RingChanged>().Version, _peers.Ring.Version);
     }
@@ -180,12 +180,12 @@ public sealed class RingGossiperTests : ActorTest
     [Fact]
     public void The_last_member_adopts_its_configured_copies_without_hearing_from_a_peer()
     {
-        var keeper = Start();
+        var gossiper = Start();
         var identified = _ring.With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(2)));
-        keeper.Tell(new RingNews("b:1", identified.ToString()) { Level = 1 }, TestActor);
-        keeper.Tell(new OwnData(() => false, () => { }, true), TestActor);
+        gossiper.Tell(new RingNews("b:1", identified.ToString()) { Level = 1 }, TestActor);
+        gossiper.Tell(new OwnData(() => false, () => { }, true), TestActor);
 
-        keeper.Tell(new Together([new DeclareDead("b:1"), new DeclareDead("c:1")]), TestActor);
+        gossiper.Tell(new Together([new DeclareDead("b:1"), new DeclareDead("c:1")]), TestActor);
 
         ExpectMsg<RingChanged>();
         AwaitAssert(() => Assert.Equal(RingCopies.All, RingText.Read(_store.Load()!).Header.Copies!.Wanted));
@@ -194,14 +194,14 @@ public sealed class RingGossiperTests : ActorTest
     [Fact]
     public void A_ring_that_began_with_others_changes_nothing_and_the_warning_says_what_to_do()
     {
-        var keeper = Start();
+        var gossiper = Start();
         var foreign = new RingNews("b:1", RingState.Of("a:1", "b:1").ToString());
 
         EventFilter.Warning(contains: "b:1 belongs to another ring").ExpectOne(() =>
         {
-            keeper.Tell(foreign, TestActor);
-            keeper.Tell(foreign, TestActor);
-            keeper.Tell(new RingDigest("b:1", 5), TestActor);
+            gossiper.Tell(foreign, TestActor);
+            gossiper.Tell(foreign, TestActor);
+            gossiper.Tell(new RingDigest("b:1", 5), TestActor);
             ExpectMsg<RingNews>();
         });
 
@@ -209,13 +209,13 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
-    public void Who_has_another_ring_is_told_this_one_and_nobody_answers_an_answer()
+    public void A_peer_with_a_foreign_ring_is_sent_this_one_unless_it_is_answering()
     {
-        var keeper = Start();
+        var gossiper = Start();
         var foreign = RingState.Of("a:1", "b:1").ToString();
 
-        keeper.Tell(new RingNews("b:1", foreign, IsAnswer: true), TestActor);
-        keeper.Tell(new RingNews("b:1", foreign), TestActor);
+        gossiper.Tell(new RingNews("b:1", foreign, IsAnswer: true), TestActor);
+        gossiper.Tell(new RingNews("b:1", foreign), TestActor);
 
         Assert.Equal(new RingNews("a:1", _ring.ToString(), IsAnswer: true) { Level = 1 }, ExpectMsg<RingNews>());
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
@@ -224,29 +224,29 @@ public sealed class RingGossiperTests : ActorTest
     [Fact]
     public void A_node_most_of_whose_ring_has_another_one_is_set_apart_until_one_of_them_is_back()
     {
-        var keeper = Start();
+        var gossiper = Start();
         var foreign = RingState.Of("b:1", "c:1").ToString();
 
         EventFilter.Error(contains: "b:1, c:1, most of this node's ring, have another ring").ExpectOne(() =>
         {
-            keeper.Tell(new RingNews("b:1", foreign), TestActor);
-            keeper.Tell(new RingNews("c:1", foreign), TestActor);
-            keeper.Tell(new RingNews("c:1", foreign), TestActor);
+            gossiper.Tell(new RingNews("b:1", foreign), TestActor);
+            gossiper.Tell(new RingNews("c:1", foreign), TestActor);
+            gossiper.Tell(new RingNews("c:1", foreign), TestActor);
         });
         Assert.NotNull(_node.Status.Reason);
         EventFilter.Info(contains: "shares its ring again")
-            .ExpectOne(() => keeper.Tell(new RingDigest("c:1", _ring.Version), TestActor));
+            .ExpectOne(() => gossiper.Tell(new RingDigest("c:1", _ring.Version), TestActor));
 
         Assert.Null(_node.Status.Reason);
     }
 
     [Fact]
-    public void What_cannot_be_read_changes_nothing()
+    public void An_unreadable_ring_changes_nothing()
     {
-        var keeper = Start();
+        var gossiper = Start();
 
         EventFilter.Warning(contains: "what b:1 says of the ring cannot be read")
-            .ExpectOne(() => keeper.Tell(new RingNews("b:1", "nonsense"), TestActor));
+            .ExpectOne(() => gossiper.Tell(new RingNews("b:1", "nonsense"), TestActor));
     }
 
     private IActorRef Start(params string[] assignments)

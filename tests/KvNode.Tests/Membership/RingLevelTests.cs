@@ -44,7 +44,7 @@ public sealed class RingLevelTests
     [InlineData(WithoutTags, WithTags, "Storage", "the storage class of a:1 cannot keep the tags")]
     [InlineData(Former, WithoutTags, "Storage", "the storage class of c:1 cannot keep the tags")]
     [InlineData(WithTags, WithTags, "Unsettled", "the ring has no identity yet")]
-    public void The_worst_obstacle_is_named(int a, int c, string refusal, string reason)
+    public void The_gravest_refusal_is_reported(int a, int c, string refusal, string reason)
     {
         Hear("a:1", a);
         Hear("c:1", c);

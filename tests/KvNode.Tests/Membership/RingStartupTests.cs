@@ -35,7 +35,7 @@ public sealed class RingStartupTests : ActorTest
     }
 
     [Fact]
-    public void What_is_stored_wins_over_the_configuration_and_the_warning_names_both()
+    public void The_stored_ring_wins_over_the_configuration_and_the_warning_names_both()
     {
         Load(["a:1", "b:1"], "b:1");
 

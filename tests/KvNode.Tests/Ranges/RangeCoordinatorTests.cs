@@ -77,7 +77,7 @@ public sealed class RangeCoordinatorTests : ActorTest
     }
 
     [Fact]
-    public void A_chunk_of_nothing_tells_that_the_range_goes_on()
+    public void An_empty_chunk_says_that_the_range_goes_on()
     {
         Start();
         foreach (var node in _servers.Keys)

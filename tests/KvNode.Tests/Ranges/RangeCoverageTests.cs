@@ -17,7 +17,7 @@ public sealed class RangeCoverageTests
     }
 
     [Fact]
-    public void One_of_three_nodes_does_not()
+    public void One_of_three_nodes_holds_no_majority()
     {
         foreach (var up in Three.Members)
         {

@@ -34,7 +34,7 @@ public sealed class RangeMergeTests
         });
 
     [Fact]
-    public void What_the_others_hold_is_complete_without_a_node_that_is_left_out_midway() =>
+    public void The_range_stays_complete_when_a_node_is_left_out_midway() =>
         RangeSamples.Hold(Scenarios.Where(scenario => scenario.Stores.Length > 1), scenario =>
         {
             var merge = new RangeMerge(scenario.Stores.Length, long.MaxValue, RangeSamples.Now);

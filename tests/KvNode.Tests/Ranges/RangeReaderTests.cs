@@ -81,7 +81,7 @@ public sealed class RangeReaderTests : ActorTest
     }
 
     [Fact]
-    public void Many_who_ask_at_once_are_answered_one_after_the_other()
+    public void Concurrent_requests_are_answered_one_after_the_other()
     {
         _table.Put(Rows(0, 10));
         var reader = Reader(keepsSnapshot: false);

@@ -70,7 +70,7 @@ public sealed class ExchangeRulesTests
     }
 
     [Fact]
-    public void A_shedder_hands_over_what_the_owners_lack_and_looks_only_where_it_has_entries()
+    public void A_cleanup_hands_over_missing_entries_and_lists_only_where_it_has_rows()
     {
         Party[] parties = [A, B with { Role = Role.Cleanup, IsOwner = false }];
 

@@ -51,7 +51,7 @@ public sealed class PaceTests
     }
 
     [Fact]
-    public void It_does_not_speed_up_while_a_node_has_not_answered_or_cannot_say()
+    public void A_transfer_does_not_speed_up_while_a_node_has_not_answered_or_cannot_say()
     {
         for (var i = 0; i < 3; i++)
         {
@@ -89,7 +89,7 @@ public sealed class PaceTests
     }
 
     [Fact]
-    public void So_does_one_that_a_program_sets()
+    public void A_setting_that_a_program_sets_stays_fixed()
     {
         _pace = new Pace(new RepairSettings { TimeShare = 0.5, Batch = 7, BatchSize = 1000 });
 

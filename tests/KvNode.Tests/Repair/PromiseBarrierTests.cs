@@ -86,16 +86,16 @@ public sealed class PromiseBarrierTests : ActorTest
         new Caller(ContextOf(new MemoryState()), _stage.Shared.Ring), stage, _stage.Shared.Ring.Members, Partitions);
 
     /// <param name="whole">How many of the nodes have their data.</param>
-    /// <returns>Whether the questions await promises.</returns>
+    /// <returns>Whether the requests await promises.</returns>
     private bool Answer(int whole)
     {
-        var questions = Array.ConvertAll(_stage.Replicas, replica => replica.ExpectMsg<ReadRoots>());
+        var requests = Array.ConvertAll(_stage.Replicas, replica => replica.ExpectMsg<ReadRoots>());
         foreach (var (position, replica) in _stage.Replicas.Index())
         {
             var summary = new PartitionSummary(Root: default, Mark: default, IsWhole: position < whole);
             replica.Reply(new Roots([summary], 3, Version.None, HasMoved: false));
         }
 
-        return Assert.Single(questions.Select(question => question.AwaitsPromises).Distinct());
+        return Assert.Single(requests.Select(request => request.AwaitsPromises).Distinct());
     }
 }

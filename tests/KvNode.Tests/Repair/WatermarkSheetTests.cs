@@ -7,23 +7,23 @@ public sealed class WatermarkSheetTests
 {
     private static readonly RepairMark Mark = new(5, new Version(ulong.MaxValue), new Version(3));
 
-    private readonly WatermarkSheet _sheet = WatermarkSheet.Read(null, ring: 7).Raise(255, Mark) with { ShedAt = 4 };
+    private readonly WatermarkSheet _sheet = WatermarkSheet.Read(null, ring: 7).Raise(255, Mark) with { CleanedAt = 4 };
 
     [Fact]
     public void A_sheet_is_read_as_it_was_written_but_not_in_another_ring()
     {
         var read = WatermarkSheet.Read(_sheet.ToString(), ring: 7);
 
-        Assert.Equal((4, Mark), (read.ShedAt, read.Marks[255]));
+        Assert.Equal((4, Mark), (read.CleanedAt, read.Marks[255]));
         Assert.Equal(default, WatermarkSheet.Read(_sheet.ToString(), ring: 8).Marks[255]);
     }
 
     [Fact]
-    public void A_late_message_lowers_no_mark() => Assert.Equal(Mark, _sheet.Raise(255, default).Marks[255]);
+    public void A_late_message_lowers_no_watermark() => Assert.Equal(Mark, _sheet.Raise(255, default).Marks[255]);
 
     [Theory]
     [InlineData("0 0 0 0\n")]
     [InlineData("more\n")]
-    public void What_a_later_release_adds_is_refused(string more) =>
+    public void A_sheet_of_a_later_release_is_refused(string more) =>
         Assert.Throws<IOException>(() => WatermarkSheet.Read(_sheet + more, ring: 7));
 }

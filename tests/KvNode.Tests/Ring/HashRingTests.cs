@@ -8,7 +8,7 @@ namespace KvNode.Tests.Ring;
 public sealed class HashRingTests
 {
     [Fact]
-    public void A_lone_node_holds_everything()
+    public void A_single_node_holds_everything()
     {
         var ring = HashRing.Of("127.0.0.1:4053");
 

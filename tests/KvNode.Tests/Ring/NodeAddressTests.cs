@@ -12,7 +12,7 @@ public sealed class NodeAddressTests
     [InlineData("127.0.0.1:4053", "127.0.0.1:04053")]
     [InlineData("[::1]:4053", "[0:0:0:0:0:0:0:1]:4053")]
     [InlineData("[2001:db8::1]:4053", "[2001:0DB8::0001]:4053")]
-    public void What_differs_only_in_its_looks_is_the_same(string canonical, string text)
+    public void Different_spellings_of_an_address_are_equal(string canonical, string text)
     {
         Assert.Equal(canonical, NodeAddress.Parse(text));
         Assert.Equal(canonical, NodeAddress.Parse(canonical));
@@ -39,7 +39,7 @@ public sealed class NodeAddressTests
     [InlineData("10.0.0.1.2:4053")]
     [InlineData("010.0.0.1:4053")]
     [InlineData("*:4053")]
-    public void What_can_be_no_node_is_none_and_stays_as_it_is(string text)
+    public void An_invalid_address_is_not_parsed_and_stays_unchanged(string text)
     {
         Assert.Null(NodeAddress.Parse(text));
         Assert.Equal(text, NodeAddress.Canonical(text));

@@ -30,7 +30,7 @@ public sealed class RingCopiesTests
     }
 
     [Fact]
-    public void The_switch_seals_the_old_quorums_and_the_end_makes_nodes_shed()
+    public void The_switch_seals_the_old_quorums_and_the_end_starts_a_cleanup()
     {
         var (copying, switched) = (One.Copying(new SetCopies(3)), One.Switched(new SetCopies(3)));
         var moved = RingMove.Advance(switched);
@@ -52,7 +52,7 @@ public sealed class RingCopiesTests
     }
 
     [Fact]
-    public void It_moves_together_with_the_members_and_is_cancelled_with_them()
+    public void The_number_moves_together_with_the_members_and_is_cancelled_with_them()
     {
         RingChange[] both = [new SetCopies(2), new TakeIn("d:1")];
 
@@ -64,7 +64,7 @@ public sealed class RingCopiesTests
     }
 
     [Fact]
-    public void It_cannot_be_changed_before_the_ring_holds_it() => Assert.Contains(
+    public void The_number_cannot_be_changed_before_the_ring_holds_it() => Assert.Contains(
         "all its nodes run this release",
         Assert.Throws<InvalidOperationException>(() => Unidentified.Copying(new SetCopies(2))).Message);
 

@@ -30,7 +30,7 @@ public sealed class RingStateTests
     }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void What_was_merged_includes_both_and_nothing_goes_back() => Prop.ForAll(States, States, (a, b) =>
+    public void A_merged_state_includes_both_and_nothing_goes_back() => Prop.ForAll(States, States, (a, b) =>
     {
         var both = a.Merge(b);
         Assert.True(both.Includes(a) && both.Includes(b));
@@ -58,7 +58,7 @@ public sealed class RingStateTests
     }
 
     [Fact]
-    public void Who_has_left_is_no_member_and_keeps_its_ordinal()
+    public void A_node_that_has_left_is_not_a_member_and_keeps_its_ordinal()
     {
         var without = Three.Moved(new TakeOut("b:1"));
 
@@ -70,7 +70,7 @@ public sealed class RingStateTests
     }
 
     [Fact]
-    public void Two_nodes_that_take_each_other_out_do_not_leave_a_ring_of_nobody()
+    public void Two_nodes_that_take_each_other_out_do_not_leave_an_empty_ring()
     {
         var two = RingState.Of("a:1", "b:1");
         var one = new TakeOut("b:1").ApplyTo(two, two.Nodes[0], now: 5);

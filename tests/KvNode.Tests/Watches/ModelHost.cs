@@ -45,7 +45,7 @@ internal sealed class ModelHost : IWatchHost
 
     public long Charged { get; private set; }
 
-    public long MostCharged { get; private set; }
+    public long MaxCharged { get; private set; }
 
     /// <summary>Runs after each read or page is made, and before its result arrives.</summary>
     public Action Meanwhile { get; set; } = () => { };
@@ -93,7 +93,7 @@ internal sealed class ModelHost : IWatchHost
     public bool TryCharge(long bytes)
     {
         if (bytes <= Budget)
-            (Charged, MostCharged) = (bytes, Math.Max(bytes, MostCharged));
+            (Charged, MaxCharged) = (bytes, Math.Max(bytes, MaxCharged));
         return bytes <= Budget;
     }
 

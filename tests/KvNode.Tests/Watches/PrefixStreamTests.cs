@@ -201,7 +201,7 @@ public sealed class PrefixStreamTests
             _ring.Commit(Put($"k{i:00}", 1, size: i < 50 ? 1 : 300_000));
         var host = Open();
         Assert.Equal(82, host.Run().Split().Length);
-        Assert.InRange(host.MostCharged, 600_000, 1_300_000);
+        Assert.InRange(host.MaxCharged, 600_000, 1_300_000);
     }
 
     [Theory]

@@ -65,7 +65,7 @@ internal sealed class SchedulerAllocation(Cluster cluster, PeerTable peers, int 
         }
         catch (Exception failure)
         {
-            cluster.System.Log.Error(failure, ClusterEvents.KeepersNotPlaced, failure.Message);
+            cluster.System.Log.Error(failure, ClusterEvents.SchedulersNotPlaced, failure.Message);
             return Task.FromResult(fallback);
         }
     }

@@ -2,7 +2,7 @@ using Akka.Actor;
 
 namespace KvNode.Membership.Sharding;
 
-/// <summary>How many keepers run on this node, as its <see cref="SchedulerHost"/> says.</summary>
+/// <summary>How many schedulers run on this node, as its <see cref="SchedulerHost"/> says.</summary>
 /// <param name="Region">The shard region, which can count those of the other members; null = there is none.</param>
 internal sealed record SchedulerCount(int Sharded, int Local, IActorRef? Region) : INoSerializationVerificationNeeded
 {

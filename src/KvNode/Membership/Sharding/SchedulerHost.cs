@@ -5,8 +5,8 @@ using KvNode.Peers.Health;
 namespace KvNode.Membership.Sharding;
 
 /// <summary>
-/// Wakes the keepers of the partitions whose first reachable node is this one. Where sharding has not placed a keeper
-/// here, it asks for one and runs a local keeper meanwhile: sharding stands still while a cluster forms or a member is
+/// Wakes the schedulers of the partitions whose first reachable node is this one. Where sharding has not placed
+/// one here, it asks for one and runs a local one meanwhile: sharding stands still while a cluster forms or a member is
 /// unreachable. Read <see cref="SchedulerRegion"/> next.
 /// </summary>
 internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int, Props> schedulerOf)
@@ -34,11 +34,11 @@ internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int
                 _region = changed.Region;
                 break;
             case EntityStarted started:
-                _sharded[started.Partition] = started.Keeper;
+                _sharded[started.Partition] = started.Scheduler;
                 StopLocal(started.Partition);
                 break;
             case EntityStopped stopped:
-                if (stopped.Keeper.Equals(_sharded.GetValueOrDefault(stopped.Partition)))
+                if (stopped.Scheduler.Equals(_sharded.GetValueOrDefault(stopped.Partition)))
                     _sharded.Remove(stopped.Partition);
                 break;
             case SchedulerCount.Get:
@@ -58,7 +58,7 @@ internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int
         _local.Keys.Except(own).ToList().ForEach(StopLocal);
         foreach (var partition in own.Where(partition => !_sharded.ContainsKey(partition)))
         {
-            // The number keeps the name apart from that of a keeper that is still stopping.
+            // The number keeps the name apart from that of a scheduler that is still stopping.
             if (!_local.ContainsKey(partition))
                 _local[partition] = Context.ActorOf(schedulerOf(partition), $"keeper-{partition}-{_started++}");
             if (_region is not null)
@@ -71,16 +71,16 @@ internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int
 
     private void StopLocal(int partition)
     {
-        if (_local.Remove(partition, out var keeper))
-            Context.Stop(keeper);
+        if (_local.Remove(partition, out var scheduler))
+            Context.Stop(scheduler);
     }
 
     /// <param name="Region">This node's shard region; null = it has none now.</param>
     internal sealed record RegionChanged(IActorRef? Region) : INoSerializationVerificationNeeded;
 
-    internal sealed record EntityStarted(int Partition, IActorRef Keeper) : INoSerializationVerificationNeeded;
+    internal sealed record EntityStarted(int Partition, IActorRef Scheduler) : INoSerializationVerificationNeeded;
 
-    internal sealed record EntityStopped(int Partition, IActorRef Keeper) : INoSerializationVerificationNeeded;
+    internal sealed record EntityStopped(int Partition, IActorRef Scheduler) : INoSerializationVerificationNeeded;
 
     private sealed record Due : INoSerializationVerificationNeeded;
 }

@@ -3,7 +3,7 @@ using KvNode.Ring;
 
 namespace KvNode.Membership.Sharding;
 
-/// <summary>Where keepers belong: each on the first reachable node of its partition's preference list.</summary>
+/// <summary>Where schedulers belong: each on the first reachable node of its partition's preference list.</summary>
 /// <param name="Reachable">Ring addresses.</param>
 internal sealed record SchedulerPlacement(HashRing Ring, IReadOnlySet<string> Reachable)
 {
@@ -22,6 +22,6 @@ internal sealed record SchedulerPlacement(HashRing Ring, IReadOnlySet<string> Re
     public IEnumerable<int> PartitionsOf(string node) =>
         Enumerable.Range(0, Key.Partitions).Where(partition => NodeOf(partition) == node);
 
-    /// <summary>Whether a keeper that runs on this node has a better one to move to.</summary>
+    /// <summary>Whether a scheduler that runs on this node has a better one to move to.</summary>
     public bool IsMisplaced(int partition, string node) => NodeOf(partition) is { } best && best != node;
 }

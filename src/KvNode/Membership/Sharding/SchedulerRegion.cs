@@ -5,13 +5,13 @@ using KvNode.Peers;
 
 namespace KvNode.Membership.Sharding;
 
-/// <summary>Starts Akka.Cluster.Sharding for the keepers. Read <see cref="SchedulerAllocation"/> next.</summary>
+/// <summary>Starts Akka.Cluster.Sharding for the schedulers. Read <see cref="SchedulerAllocation"/> next.</summary>
 /// <param name="host">This node's <see cref="SchedulerHost"/>.</param>
 internal sealed class SchedulerRegion(IActorRef host, PeerTable peers, int moveAtOnce, Func<int, Props> schedulerOf)
 {
     private const string TypeName = "keepers";
 
-    /// <summary>Has the partition's keeper started, wherever its shard is or will be allocated.</summary>
+    /// <summary>Has the partition's scheduler started, wherever its shard is or will be allocated.</summary>
     public static void Request(IActorRef region, int partition) =>
         region.Tell(new ShardRegion.StartEntity(SchedulerIds.Of(partition)), ActorRefs.NoSender);
 

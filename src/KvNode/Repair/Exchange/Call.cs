@@ -5,7 +5,7 @@ using KvNode.Ring;
 
 namespace KvNode.Repair.Exchange;
 
-/// <summary>One question of a repair to a node. It receives its own answer.</summary>
+/// <summary>One request of a repair to a node. It receives its own answer.</summary>
 internal sealed class Call(RingMember node, ReplicaRequest request) : MinimalActorRef
 {
     private readonly TaskCompletionSource<ReplicaReply> _reply = new();
@@ -26,7 +26,7 @@ internal sealed class Call(RingMember node, ReplicaRequest request) : MinimalAct
         _ => null,
     };
 
-    /// <summary>The question or its answer may have been lost on the way.</summary>
+    /// <summary>The request or its answer may have been lost on the way.</summary>
     public bool IsCutOff => _peer.Breaks != _breaks;
 
     public override ActorPath Path => _peer.Replicas.Path;

@@ -7,12 +7,12 @@ using KvNode.Ring;
 namespace KvNode.Repair.Exchange;
 
 /// <summary>
-/// Sends the questions of one repair, all with the same ring. They share the links with clients' requests, but not the
+/// Sends the requests of one repair, all with the same ring. They share the links with clients' requests, but not the
 /// circuit breakers: a slow listing must not make a node look sick.
 /// </summary>
 internal sealed class Caller(RepairContext repair, HashRing ring)
 {
-    /// <summary>Nodes that have let a question time out, and are not waited for again.</summary>
+    /// <summary>Nodes that have let a request time out, and are not waited for again.</summary>
     private readonly HashSet<RingMember> _silent = [];
 
     public HashRing Ring => ring;
@@ -21,9 +21,9 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
     public bool IsOver => repair.Ring.Version != ring.Version;
 
     /// <summary>Completes when each call has its answer or has failed.</summary>
-    public async Task<Call[]> CallAsync(IEnumerable<Call> questions)
+    public async Task<Call[]> CallAsync(IEnumerable<Call> requests)
     {
-        Call[] calls = [.. questions];
+        Call[] calls = [.. requests];
         var clock = repair.Node.System.Scheduler;
         var deadline = clock.MonotonicClock + repair.Settings.Timeout;
         foreach (var call in calls)
@@ -46,8 +46,8 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
     }
 
     /// <exception cref="RepairException">One of the calls has failed.</exception>
-    public async Task<T[]> AskAsync<T>(IEnumerable<Call> questions)
-        where T : ReplicaReply => Array.ConvertAll(await CallAsync(questions), call => call.Answer<T>());
+    public async Task<T[]> AskAsync<T>(IEnumerable<Call> requests)
+        where T : ReplicaReply => Array.ConvertAll(await CallAsync(requests), call => call.Answer<T>());
 
     private void Send(Call call, TimeSpan deadline)
     {

@@ -11,16 +11,16 @@ namespace KvNode.Repair.Exchange;
 internal sealed class ClientWatch(RepairContext repair, HashRing ring)
 {
     private readonly Dictionary<RingMember, (Call Call, TimeSpan Deadline)> _open = [];
-    private long? _lookedAt;
+    private long? _polledAt;
 
     public Pace Pace { get; } = new(repair.Settings);
 
-    /// <summary>Takes the answers that have come and asks again, at most once in a look interval.</summary>
+    /// <summary>Takes the answers that have come and asks again, at most once in a poll interval.</summary>
     public void Poll()
     {
-        if (_lookedAt is { } last && repair.Node.Time.GetElapsedTime(last) < repair.Settings.LookInterval)
+        if (_polledAt is { } last && repair.Node.Time.GetElapsedTime(last) < repair.Settings.LookInterval)
             return;
-        _lookedAt = repair.Node.Time.GetTimestamp();
+        _polledAt = repair.Node.Time.GetTimestamp();
         var answered = _open.Values.Select(one => one.Call).Where(call => call.Reply.IsCompleted && call.Fault is null)
             .Select(call => (call.Node, call.Answer<Roots>().Clients)).ToList();
         if (answered.Count > 0)

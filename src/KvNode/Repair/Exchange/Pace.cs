@@ -53,7 +53,7 @@ internal sealed class Pace(RepairSettings settings)
     }
 
     /// <summary>Each step of the effort multiplies by the same factor.</summary>
-    private int Between(int least, int most) => (int)Math.Round(least * Math.Pow((double)most / least, _effort));
+    private int Between(int min, int max) => (int)Math.Round(min * Math.Pow((double)max / min, _effort));
 
     /// <returns>Null for the first tally of a node's run.</returns>
     private RequestTally? Since(RingMember node, RequestTally total)

@@ -24,9 +24,9 @@ internal sealed class Survey(
     public static async Task<Survey> TakeAsync(
         Caller caller, IEnumerable<RingMember> nodes, int[] partitions, bool awaitsPromises = false)
     {
-        var question = new ReadRoots(partitions) { AwaitsPromises = awaitsPromises };
+        var request = new ReadRoots(partitions) { AwaitsPromises = awaitsPromises };
         var calls = await caller.CallAsync(
-            nodes.Where(node => !caller.Ring.IsDead(node)).Select(node => new Call(node, question)));
+            nodes.Where(node => !caller.Ring.IsDead(node)).Select(node => new Call(node, request)));
         var faults = string.Join("; ", calls.Select(call => call.Fault).OfType<string>());
         return new Survey(
             caller.Ring, partitions,

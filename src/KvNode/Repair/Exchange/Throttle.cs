@@ -7,7 +7,7 @@ namespace KvNode.Repair.Exchange;
 /// <param name="rate">Bytes a second.</param>
 internal sealed class Throttle(long rate, double share, NodeContext node)
 {
-    /// <summary>The most bytes that a stamp takes on the wire beside its key.</summary>
+    /// <summary>The most bytes that a digest takes on the wire beside its key.</summary>
     private const int DigestOverhead = 24;
 
     /// <summary>Timers are too coarse for shorter pauses, which add up instead.</summary>
@@ -22,7 +22,7 @@ internal sealed class Throttle(long rate, double share, NodeContext node)
     /// <summary>Sets the share instead; null = it is fixed.</summary>
     public ClientWatch? Clients { get; init; }
 
-    public static long SizeOf(EntryStamp stamp) => stamp.Key.Utf8.Length + DigestOverhead;
+    public static long SizeOf(EntryStamp digest) => digest.Key.Utf8.Length + DigestOverhead;
 
     /// <summary>Pauses for the work that was done since the last call. The tasks of one actor may share it.</summary>
     public async Task PayAsync(long bytes)

@@ -11,8 +11,8 @@ namespace KvNode.Repair.Moves;
 
 /// <summary>
 /// Brings this node's data in line with the ring: refills it after a loss, fetches its share in each stage of a move,
-/// and sheds what it no longer owns. Nobody directs a move. Whichever member first sees that all have finished a stage
-/// ends it. It blocks on the disk, so it has its own thread.
+/// and cleans up the partitions that it no longer owns. A move has no leader: the first member to see that all have
+/// finished a stage ends it. It blocks on the disk, so it has its own thread.
 /// </summary>
 internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedActor, IWithTimers
 {
@@ -37,8 +37,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     {
         if (message is Status.Failure notSaved)
             Wait(notSaved.Cause.Message);
-        else if (message is Poll look)
-            RunTask(() => PollAsync(look));
+        else if (message is Poll poll)
+            RunTask(() => PollAsync(poll));
         else if (message is RingChanged)
             PollSoon();
         else
@@ -53,7 +53,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
 
     private void PollAgain() => Timers.StartSingleTimer(Name, new Poll(), repair.Settings.LookInterval);
 
-    private async Task PollAsync(Poll look)
+    private async Task PollAsync(Poll poll)
     {
         var hasWork = true;
         try
@@ -65,7 +65,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
             else
             {
                 await transfer.RunAsync();
-                if (!transfer.NeedsSecondPoll)
+                if (!transfer.NeedsSecondPass)
                     await EndAsync(transfer);
                 _toldAt = repair.Node.Time.GetTimestamp();
             }
@@ -81,7 +81,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
             Wait(e.Message);
         }
 
-        look.Done?.TrySetResult();
+        poll.Done?.TrySetResult();
         // Only a change of the ring brings new work.
         if (hasWork)
             PollAgain();
@@ -114,13 +114,13 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         {
             _log.Info(RepairEvents.Refilled, done.BytesDone);
         }
-        else if (transfer.Stage == TransferStage.Shedding)
+        else if (transfer.Stage == TransferStage.CleaningUp)
         {
             // What was purged before a crash counts as 0 bytes here, and still takes space.
             if (done.Partitions > 0)
                 repair.State.Reclaim();
-            repair.Marks.Change(sheet => sheet with { ShedAt = ring.State!.Changes });
-            _log.Info(RepairEvents.Shed, done.BytesDone);
+            repair.Marks.Change(sheet => sheet with { CleanedAt = ring.State!.Changes });
+            _log.Info(RepairEvents.CleanedUp, done.BytesDone);
         }
         else
         {

@@ -13,7 +13,7 @@ internal sealed class Transfer(
     RepairContext repair, HashRing ring, TransferStage stage, IEnumerable<int> partitions, LossLog losses)
 {
     /// <summary>How long one run salvages, in <see cref="RepairSettings.LookInterval"/>s.</summary>
-    private const int SalvageLooks = 10;
+    private const int SalvagePolls = 10;
 
     private readonly ClientWatch _clients = new(repair, ring);
     private readonly SortedSet<int> _left = [.. partitions];
@@ -21,13 +21,13 @@ internal sealed class Transfer(
     private readonly List<Job> _unsaved = [];
     private long _savedAt = repair.Node.Time.GetTimestamp();
 
-    /// <summary>The partitions that were shed, until they have had their second look.</summary>
-    private List<int>? _shed = stage == TransferStage.Shedding ? [] : null;
+    /// <summary>The partitions that were cleaned up, until their second pass.</summary>
+    private List<int>? _cleaned = stage == TransferStage.CleaningUp ? [] : null;
 
     /// <summary>
     /// One more run is due. A hint, or the tombstone of an expired value, may have been committed after the purge.
     /// </summary>
-    public bool NeedsSecondPoll => _shed is { Count: > 0 };
+    public bool NeedsSecondPass => _cleaned is { Count: > 0 };
 
     public HashRing Ring => ring;
 
@@ -41,10 +41,10 @@ internal sealed class Transfer(
     public async Task RunAsync()
     {
         Save();
-        if (_left.Count == 0 && _shed is not null)
+        if (_left.Count == 0 && _cleaned is not null)
         {
-            _left.UnionWith(_shed.FindAll(partition => repair.State.Index.Root(partition).Hash != 0));
-            _shed = null;
+            _left.UnionWith(_cleaned.FindAll(partition => repair.State.Index.Root(partition).Hash != 0));
+            _cleaned = null;
         }
 
         if (_left.Count == 0)
@@ -144,7 +144,7 @@ internal sealed class Transfer(
 
     /// <summary>A missing source may be back by now, and the next survey would let partitions be completed.</summary>
     private bool MaySalvage(long began) =>
-        repair.Node.Time.GetElapsedTime(began) < SalvageLooks * repair.Settings.LookInterval;
+        repair.Node.Time.GetElapsedTime(began) < SalvagePolls * repair.Settings.LookInterval;
 
     private void Finish(Job job)
     {
@@ -157,7 +157,7 @@ internal sealed class Transfer(
         }
 
         _left.Remove(job.Partition);
-        _shed?.Add(job.Partition);
+        _cleaned?.Add(job.Partition);
         _unsaved.Add(job);
         Meter.Finish(bytes);
     }
@@ -175,9 +175,9 @@ internal sealed class Transfer(
     {
         // A restored folder may hold rows from before the last cleanup, so the cleanup has to run again.
         if (IsRefill)
-            sheet = sheet with { ShedAt = 0 };
+            sheet = sheet with { CleanedAt = 0 };
         // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
-        if (stage is TransferStage.Shedding or TransferStage.Refilling)
+        if (stage is TransferStage.CleaningUp or TransferStage.Refilling)
             sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });
         // A new copy gets no old tombstones, so its floor has to turn old hints away from the start.
         return stage is TransferStage.Copying or TransferStage.Refilling

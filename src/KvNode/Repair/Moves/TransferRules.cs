@@ -3,7 +3,7 @@ using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 
-/// <summary>Decides which partitions a node fetches or sheds, and whom it needs for that.</summary>
+/// <summary>Decides which partitions a node fetches or cleans up, and whom it needs for that.</summary>
 internal static class TransferRules
 {
     /// <summary>Whether the stage has work for the node in this partition.</summary>
@@ -12,13 +12,13 @@ internal static class TransferRules
         TransferStage.Copying =>
             !survey.IsOwner(self, partition) && survey.Owners(survey.Ring.Next!, partition).Contains(self),
         TransferStage.CatchingUp => survey.Owners(survey.Ring, partition).Contains(self),
-        TransferStage.Shedding => !survey.IsOwner(self, partition),
+        TransferStage.CleaningUp => !survey.IsOwner(self, partition),
         _ => true,
     };
 
     public static Party[] Parties(TransferStage stage, Survey survey, RingMember self, int partition)
     {
-        if (stage == TransferStage.Shedding)
+        if (stage == TransferStage.CleaningUp)
         {
             return Array.FindAll(
                 survey.Parties(partition, node => node == self ? Role.Cleanup : Role.Target),
@@ -47,7 +47,7 @@ internal static class TransferRules
         return survey.Answers.FirstOrDefault(answer => known.Count > 0 && !known.Contains(answer.Roots.Copies)).Node;
     }
 
-    /// <summary>Estimates the bytes to fetch or shed.</summary>
+    /// <summary>Estimates the bytes to fetch or to clean up.</summary>
     public static long Bytes(Party[] parties, RingMember self) => parties.First(party => party.Node == self) switch
     {
         { Role: Role.Cleanup } own => own.Summary.Root.Bytes,

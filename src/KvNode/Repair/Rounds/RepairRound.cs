@@ -5,8 +5,8 @@ using KvNode.Ring;
 namespace KvNode.Repair.Rounds;
 
 /// <summary>
-/// Repairs some partitions among the nodes that answer. Only if all have taken part does it raise their marks, which
-/// lets tombstones go.
+/// Repairs some partitions among the nodes that answer. Only if all have taken part does it raise their watermarks,
+/// which lets tombstones go.
 /// </summary>
 internal sealed class RepairRound(RepairContext repair)
 {
@@ -35,12 +35,12 @@ internal sealed class RepairRound(RepairContext repair)
                 repaired[partition] = parties;
         }
 
-        var unmarked = survey.Absence ?? (ring.IsMoving ? Moving : await MarkAsync(survey, repaired));
+        var notRaised = survey.Absence ?? (ring.IsMoving ? Moving : await RaiseWatermarksAsync(survey, repaired));
         return new RepairOutcome(
-            partitions.Length, unmarked is null ? repaired.Count : 0, exchange.Copier.Copied, unmarked ?? fault);
+            partitions.Length, notRaised is null ? repaired.Count : 0, exchange.Copier.Copied, notRaised ?? fault);
     }
 
-    /// <summary>A node that sheds gets nothing: the entry could arrive after its purge, and would stay.</summary>
+    /// <summary>A node in a cleanup gets nothing: the entry could arrive after its purge, and would stay.</summary>
     private static Role RoleOf(Survey survey, RingMember node, int partition) =>
         survey.IsOwner(node, partition) ? Role.Target
         : survey.Answers.Any(answer => answer.Node == node && answer.Roots.HasMoved) ? Role.Stray
@@ -63,8 +63,8 @@ internal sealed class RepairRound(RepairContext repair)
         }
     }
 
-    /// <returns>Why a node may have kept its old marks; null = none has.</returns>
-    private async Task<string?> MarkAsync(Survey survey, SortedDictionary<int, Party[]> repaired)
+    /// <returns>Why a node may have kept its old watermarks; null = none has.</returns>
+    private async Task<string?> RaiseWatermarksAsync(Survey survey, SortedDictionary<int, Party[]> repaired)
     {
         var highest = survey.Answers.Max(answer => answer.Roots.Highest);
         var grace = repair.Shared.Clock.Refusal is null ? repair.Settings.Grace : null;

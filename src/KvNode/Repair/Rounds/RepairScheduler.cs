@@ -5,7 +5,7 @@ namespace KvNode.Repair.Rounds;
 
 /// <summary>
 /// Decides when its partition is repaired. The cluster runs one for each partition, on a node that holds the data. Two
-/// may run while links are cut, and one may move at any time, so all that matters is in the node's marks.
+/// may run while links are cut, and one may move at any time, so all that matters is in the node's watermarks.
 /// </summary>
 /// <param name="repairer">The node's <see cref="Repairer"/>.</param>
 internal sealed class RepairScheduler(int partition, RepairContext repair, IActorRef repairer) : UntypedActor

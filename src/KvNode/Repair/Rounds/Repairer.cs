@@ -5,8 +5,8 @@ using KvMessages;
 namespace KvNode.Repair.Rounds;
 
 /// <summary>
-/// Runs this node's repairs, one round at a time. The partitions whose keepers ask together share a round, and so one
-/// message to each node for their roots, and one write of the marks.
+/// Runs this node's repairs, one round at a time. The partitions whose schedulers ask together share a round, and so
+/// one message to each node for their roots, and one write of the watermarks.
 /// </summary>
 internal sealed class Repairer(RepairContext repair) : UntypedActor, IWithTimers
 {

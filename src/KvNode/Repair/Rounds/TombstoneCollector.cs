@@ -64,8 +64,8 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         {
             var next = new ReadStamps(partition, PartitionExchange.AllBuckets, page?.Entries[^1].Key);
             page = (await caller.AskAsync<Stamps>([new Call(repair.Self, next)]))[0];
-            var purges = page.Entries.Where(stamp => stamp.IsTombstone && stamp.Version < below)
-                .Select(stamp => new Call(repair.Self, new PurgeReplica(stamp.Key, stamp.Version)));
+            var purges = page.Entries.Where(digest => digest.IsTombstone && digest.Version < below)
+                .Select(digest => new Call(repair.Self, new PurgeReplica(digest.Key, digest.Version)));
             foreach (var batch in purges.Chunk(repair.Settings.Batch))
                 await copier.PurgeAsync(batch);
             await throttle.PayAsync(0);

@@ -7,7 +7,7 @@ using KvNode.Storage;
 namespace KvNode.Repair.Watermarks;
 
 /// <summary>This node's <see cref="WatermarkSheet"/>. A change counts once it is saved. Thread-safe.</summary>
-/// <param name="store">Null = the marks last only for this run.</param>
+/// <param name="store">Null = the watermarks last only for this run.</param>
 internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember self)
 {
     private static readonly ReplicaFailed Refilling = new("has lost its data, and is being refilled");

@@ -8,14 +8,14 @@ using KvNode.Ring;
 namespace KvNode.Repair.Watermarks;
 
 /// <summary>
-/// What a node remembers of repairs and moves. As text, the first line names the ring and has <see cref="ShedAt"/>.
+/// What a node remembers of repairs and moves. As text, the first line names the ring and has <see cref="CleanedAt"/>.
 /// Each further line is a partition: its <see cref="RepairMark"/>, and the loss that it was refilled after.
 /// </summary>
 /// <param name="Ring">The ring's id.</param>
-/// <param name="ShedAt">The ring's <see cref="RingState.Changes"/> when the node last shed partitions.</param>
+/// <param name="CleanedAt">The ring's <see cref="RingState.Changes"/> at the node's last cleanup.</param>
 /// <param name="Refilled">For each partition, <see cref="HashRing.LossOf"/> at its last refill.</param>
 internal sealed record WatermarkSheet(
-    ulong Ring, long ShedAt, ImmutableArray<RepairMark> Marks, ImmutableArray<long> Refilled)
+    ulong Ring, long CleanedAt, ImmutableArray<RepairMark> Marks, ImmutableArray<long> Refilled)
 {
     private static readonly CultureInfo Plain = CultureInfo.InvariantCulture;
 
@@ -27,11 +27,12 @@ internal sealed record WatermarkSheet(
             return new WatermarkSheet(ring, 0, [.. new RepairMark[Key.Partitions]], [.. new long[Key.Partitions]]);
         var lines = text[Head(ring).Length..].Split('\n', StringSplitOptions.RemoveEmptyEntries)
             .Select(line => line.Split(' ').Select(NumberIn).ToArray()).ToArray();
-        if (lines is not [[var shedAt], .. { Length: Key.Partitions } rows] || rows.Any(row => row is not [_, _, _, _]))
+        if (lines is not [[var cleanedAt], .. { Length: Key.Partitions } rows]
+            || rows.Any(row => row is not [_, _, _, _]))
             throw Unknown();
         return new WatermarkSheet(
             ring,
-            (long)shedAt,
+            (long)cleanedAt,
             [.. rows.Select(row => new RepairMark((long)row[0], new Version(row[1]), new Version(row[2])))],
             [.. rows.Select(row => (long)row[3])]);
     }
@@ -42,7 +43,7 @@ internal sealed record WatermarkSheet(
 
     public override string ToString()
     {
-        var text = new StringBuilder(Head(Ring)).Append(Plain, $"{ShedAt}\n");
+        var text = new StringBuilder(Head(Ring)).Append(Plain, $"{CleanedAt}\n");
         foreach (var (mark, refilled) in Marks.Zip(Refilled))
             text.Append(Plain, $"{mark.RepairedAt} {mark.Floor.Value} {mark.Settled.Value} {refilled}\n");
         return text.ToString();

@@ -9,7 +9,7 @@ public sealed class SchedulerPlacementTests
     private static readonly HashRing Three = HashRing.Of("a:1", "b:1", "c:1");
 
     [Fact]
-    public void Only_the_keepers_of_an_unreachable_node_move_each_to_the_next_of_its_list() =>
+    public void Only_the_schedulers_of_an_unreachable_node_move_each_to_the_next_of_its_list() =>
         Assert.All(Enumerable.Range(0, Key.Partitions), partition =>
         {
             var list = Three.PreferenceList(partition);
@@ -19,10 +19,10 @@ public sealed class SchedulerPlacementTests
         });
 
     [Fact]
-    public void A_node_in_no_list_gets_no_keeper() => Assert.Empty(On("d:1").PartitionsOf("d:1"));
+    public void A_node_in_no_list_gets_no_scheduler() => Assert.Empty(On("d:1").PartitionsOf("d:1"));
 
     [Fact]
-    public void A_keeper_with_nowhere_to_go_stays() => Assert.False(On("d:1").IsMisplaced(0, "d:1"));
+    public void A_scheduler_with_nowhere_to_go_stays() => Assert.False(On("d:1").IsMisplaced(0, "d:1"));
 
     private static SchedulerPlacement On(params string[] nodes) => new(Three, nodes.ToHashSet());
 }
