@@ -31,3 +31,29 @@ internal sealed record ClusterChoice(string Node, ClusterRank Own, IReadOnlySet<
     private bool IsWeakerThan(PeerCluster peer) =>
         Own.CompareTo(ClusterRank.Of(peer)) is var order && (order < 0 || (order == 0 && !peer.KnowsReceiver));
 }
+
+/// <summary>The strength of a node's cluster. When two clusters meet, the one with the higher rank survives.</summary>
+/// <param name="Members">The members that the node reaches, itself included; 0 = it is in no cluster.</param>
+/// <param name="Leader">The leader's cluster address, which breaks ties between clusters of the same size.</param>
+internal readonly record struct ClusterRank(int Members, string Leader) : IComparable<ClusterRank>
+{
+    public static ClusterRank Of(PeerCluster peer) => new(peer.Members, peer.Leader);
+
+    public int CompareTo(ClusterRank other) => Members != other.Members
+        ? Members.CompareTo(other.Members)
+        : string.CompareOrdinal(other.Leader, Leader);
+}
+
+/// <summary>What a node does next about its cluster membership.</summary>
+internal abstract record ClusterStep;
+
+internal sealed record Stay : ClusterStep;
+
+/// <summary>Begins a cluster that others can join.</summary>
+internal sealed record Form : ClusterStep;
+
+/// <param name="Address">Address of a member.</param>
+internal sealed record Join(string Address) : ClusterStep;
+
+/// <summary>Abandons the current cluster, to join another as a new member.</summary>
+internal sealed record Rejoin : ClusterStep;

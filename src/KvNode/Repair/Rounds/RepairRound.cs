@@ -1,3 +1,4 @@
+using Akka.Actor;
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Ring;
@@ -77,3 +78,10 @@ internal sealed class RepairRound(RepairContext repair)
         return calls.Select(call => call.Fault).FirstOrDefault(fault => fault is not null);
     }
 }
+
+/// <summary>The result of a <see cref="RepairRound"/>.</summary>
+/// <param name="Repaired">How many of the partitions were repaired with all nodes.</param>
+/// <param name="Copied">Entries that a replica lacked.</param>
+/// <param name="Fault">Why the others were not; null = there are none.</param>
+internal sealed record RepairOutcome(int Partitions, int Repaired, long Copied, string? Fault)
+    : INoSerializationVerificationNeeded;
