@@ -62,7 +62,7 @@ public static class EntryCodec
     public static Entry Read(Key key, ReadOnlyMemory<byte> stored)
     {
         if (stored.Length < HeaderSize)
-            throw new SerializationException($"a stored entry has at least {HeaderSize} bytes, not {stored.Length}");
+            throw new SerializationException($"a stored entry needs at least {HeaderSize} bytes, not {stored.Length}");
         var version = VersionOf(stored.Span);
         var (flags, body) = (stored.Span[sizeof(ulong)], stored[HeaderSize..]);
         if ((flags & ~TagFlag) is not (0 or TombstoneFlag or ExpiresFlag))
@@ -96,7 +96,7 @@ public static class EntryCodec
     private static ulong Take(ref ReadOnlyMemory<byte> body, string field)
     {
         if (body.Length < sizeof(ulong))
-            throw new SerializationException($"a stored entry's {field} has {sizeof(ulong)} bytes, not {body.Length}");
+            throw new SerializationException($"a stored entry's {field} has {body.Length} of {sizeof(ulong)} bytes");
         var number = BinaryPrimitives.ReadUInt64BigEndian(body.Span);
         body = body[sizeof(ulong)..];
         return number;
@@ -107,7 +107,7 @@ public static class EntryCodec
         : throw new SerializationException($"a stored tombstone is followed by {rest.Length} bytes");
 
     private static ulong Checked(ulong version) =>
-        version > 0 ? version : throw new SerializationException("an entry's version is 0: no clock makes that");
+        version > 0 ? version : throw new SerializationException("an entry's version is 0, which is invalid");
 
     private static Version Checked(Version tag, Version version) => tag != Version.None && tag < version
         ? tag

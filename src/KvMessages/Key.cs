@@ -49,7 +49,7 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
         {
             if (Strict.GetByteCount(text) is var length && length > MaxBytes)
             {
-                error = $"the key is {length} bytes of UTF-8 long, at most {MaxBytes} are allowed";
+                error = $"the key is {length} bytes long in UTF-8; at most {MaxBytes} are allowed";
                 return false;
             }
 
@@ -59,7 +59,7 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
         }
         catch (EncoderFallbackException)
         {
-            error = "the key is no valid Unicode text";
+            error = "the key is not valid Unicode text";
             return false;
         }
     }
@@ -72,7 +72,7 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
     /// <exception cref="ArgumentException">The length is out of range.</exception>
     public static Key FromUtf8(ReadOnlySpan<byte> utf8) => utf8.Length is > 0 and <= MaxBytes
         ? new Key(utf8.ToArray())
-        : throw new ArgumentException($"a key has 1 to {MaxBytes} bytes, not {utf8.Length}", nameof(utf8));
+        : throw new ArgumentException($"a key needs 1 to {MaxBytes} bytes, not {utf8.Length}", nameof(utf8));
 
     public bool Equals(Key? other) =>
         other is not null && Hash == other.Hash && _utf8.AsSpan().SequenceEqual(other._utf8);

@@ -39,7 +39,7 @@ public sealed class KeyTests
         var longest = string.Concat(Enumerable.Repeat(unit, count));
         Assert.Equal(Key.MaxBytes, Key.Of(longest).Utf8.Length);
         Assert.False(Key.TryFrom(longest + "a", out _, out var error));
-        Assert.Equal("the key is 1025 bytes of UTF-8 long, at most 1024 are allowed", error);
+        Assert.Equal("the key is 1025 bytes long in UTF-8; at most 1024 are allowed", error);
     }
 
     [Fact]
@@ -49,7 +49,7 @@ public sealed class KeyTests
         foreach (var text in new[] { "\uD83D", "a\uDE00", "\uDE00\uD83D" })
         {
             Assert.False(Key.TryFrom(text, out _, out var error));
-            Assert.Equal("the key is no valid Unicode text", error);
+            Assert.Equal("the key is not valid Unicode text", error);
             var fault = Assert.Throws<ArgumentException>(() => Key.Of(text));
             Assert.Contains(error, fault.Message, StringComparison.Ordinal);
         }

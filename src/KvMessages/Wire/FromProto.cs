@@ -72,11 +72,11 @@ internal static class FromProto
     public static OtherRing Map(Proto.OtherRing proto) => new(proto.Ring, proto.Id) { Identity = proto.Identity };
 
     public static FlushedUpTo Map(Proto.FlushedUpTo proto) =>
-        new(proto.Table.Length > 0 ? proto.Table : throw new SerializationException("a FlushedUpTo without table"));
+        new(proto.Table.Length > 0 ? proto.Table : throw new SerializationException("a FlushedUpTo has no table"));
 
     public static EventRefused Map(Proto.EventRefused proto) => proto.SequenceNr > 0
         ? new EventRefused(proto.SequenceNr)
-        : throw new SerializationException($"an EventRefused with the number {proto.SequenceNr}");
+        : throw new SerializationException($"an EventRefused has the invalid sequence number {proto.SequenceNr}");
 
     public static PeerHello Map(Proto.PeerHello proto) => new(Valid.Node(proto.Node), proto.Incarnation)
     {
@@ -126,11 +126,11 @@ internal static class FromProto
         try
         {
             return JsonSerializer.Deserialize(proto.Json.Span, AdminJson.Default.NodeReport)
-                ?? throw new SerializationException("a NodeReport that is null");
+                ?? throw new SerializationException("invalid NodeReport: null");
         }
         catch (JsonException cause)
         {
-            throw new SerializationException($"no valid NodeReport: {cause.Message}", cause);
+            throw new SerializationException($"invalid NodeReport: {cause.Message}", cause);
         }
     }
 

@@ -131,5 +131,5 @@ internal static class MessageFormat
             : bytes.ToArray();
 
     public static SerializationException Foreign(object message) =>
-        new($"{message.GetType()} has no place in kv.proto: it never leaves its node");
+        new($"{message.GetType()} is a local message and has no format in kv.proto");
 }

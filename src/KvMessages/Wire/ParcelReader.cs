@@ -21,7 +21,7 @@ public ref struct ParcelReader
         var headSize = Math.Min(ParcelWriter.HeadSize, parcel.Bytes.Length);
         var head = ProtoParser.Parse<Proto.Parcel>(parcel.Bytes[..headSize]);
         if (head is not { HasRun: true, HasAskedBy: true, HasSent: true, HasTaken: true })
-            throw new SerializationException("no parcel: it does not begin with the fields 1 to 4");
+            throw new SerializationException("invalid parcel: fields 1 to 4 must come first");
         (Run, AskedBy, Sent, Taken) = (head.Run, head.AskedBy, head.Sent, head.Taken);
         _now = now;
         _fields = new ProtoReader(parcel.Bytes[headSize..]);

@@ -47,7 +47,7 @@ internal static class ProtoParser
             reader.Skip(tag);
             fields++;
             if (fields > MaxFields)
-                throw new SerializationException($"no valid {typeof(T).Name}: it has more than {MaxFields} fields");
+                throw new SerializationException($"invalid {typeof(T).Name}: more than {MaxFields} fields");
         }
 
         Merge(proto, bytes.Span[parsedUpTo..]);
@@ -63,7 +63,7 @@ internal static class ProtoParser
         }
         catch (InvalidProtocolBufferException cause)
         {
-            throw new SerializationException($"no valid {proto.GetType().Name}: {cause.Message}", cause);
+            throw new SerializationException($"invalid {proto.GetType().Name}: {cause.Message}", cause);
         }
     }
 }

@@ -92,9 +92,9 @@ internal ref struct ProtoReader(ReadOnlyMemory<byte> message)
     private readonly void Need(ulong length)
     {
         if (length > (ulong)(_bytes.Length - _position))
-            throw Damaged($"{length} more bytes are expected, {_bytes.Length - _position} are left");
+            throw Damaged($"{length} more bytes are expected, but {_bytes.Length - _position} are left");
     }
 
     private readonly SerializationException Damaged(string what) =>
-        new($"no valid message: {what}, at byte {_position} of {_bytes.Length}");
+        new($"invalid message: {what}, at byte {_position} of {_bytes.Length}");
 }

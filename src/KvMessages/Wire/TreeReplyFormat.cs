@@ -118,16 +118,16 @@ internal static class TreeReplyFormat
     private static Stamps Checked(Stamps page)
     {
         if (page is { Entries.Count: 0, IsLast: false })
-            throw new SerializationException("a page of stamps is empty, but not the last one");
+            throw new SerializationException("a page of digests is empty, but not the last one");
         for (var i = 1; i < page.Entries.Count; i++)
         {
             if (EntryStamp.Order.Compare(page.Entries[i - 1].Key, page.Entries[i].Key) >= 0)
-                throw new SerializationException($"stamp {i} of a page is out of order");
+                throw new SerializationException($"digest {i} of a page is out of order");
         }
 
         return page;
     }
 
     private static long Count(long count) =>
-        count >= 0 ? count : throw new SerializationException($"a count or size is {count}");
+        count >= 0 ? count : throw new SerializationException($"a count or size is negative: {count}");
 }

@@ -9,10 +9,10 @@ internal static class Valid
     public static Key Key(ReadOnlySpan<byte> utf8)
     {
         if (utf8.Length is 0 or > KvMessages.Key.MaxBytes)
-            throw new SerializationException($"a key has 1 to {KvMessages.Key.MaxBytes} bytes, not {utf8.Length}");
+            throw new SerializationException($"a key needs 1 to {KvMessages.Key.MaxBytes} bytes, not {utf8.Length}");
         return Utf8.IsValid(utf8)
             ? KvMessages.Key.FromUtf8(utf8)
-            : throw new SerializationException("a key is no valid UTF-8");
+            : throw new SerializationException("a key is not valid UTF-8");
     }
 
     public static Version Version(ulong value) =>
@@ -23,10 +23,10 @@ internal static class Valid
 
     /// <summary>If the field occurs more than once, the last entry counts.</summary>
     public static Entry Entry(List<Entry> entries, string message) =>
-        entries is [.., var last] ? last : throw new SerializationException($"a {message} without entry");
+        entries is [.., var last] ? last : throw new SerializationException($"a {message} has no entry");
 
     public static string Node(string node) =>
-        node.Length > 0 ? node : throw new SerializationException("a peer's message without node");
+        node.Length > 0 ? node : throw new SerializationException("a peer's message names no node");
 
     public static int Limit(uint limit) =>
         limit is > 0 and <= int.MaxValue ? (int)limit : throw new SerializationException($"a page's limit is {limit}");

@@ -8,14 +8,14 @@ namespace KvNode.Membership;
 internal static class ClusterEvents
 {
     [LogEvent(2602, "peer")]
-    public const string MemberDowned = "{0} is downed and removed from the cluster; it can join again";
+    public const string MemberDowned = "{0} was downed and removed from the cluster; that node can join again";
 
     [LogEvent(2603)]
-    public const string ClusterRenewed = "this node has lost its place in the cluster, and looks for a new one";
+    public const string ClusterRenewed = "this node is no longer a cluster member; rejoining";
 
     [LogEvent(2604, "peer")]
-    public const string ClusterQuarantined = "{0} has quarantined this node's cluster system, which is replaced";
+    public const string ClusterQuarantined = "{0} has quarantined this node's cluster system; starting a new one";
 
     [LogEvent(2605, "reason")]
-    public const string SchedulersNotPlaced = "sharding cannot place keepers, local ones do their work: {0}";
+    public const string SchedulersNotPlaced = "sharding cannot place repair schedulers; using local ones: {0}";
 }

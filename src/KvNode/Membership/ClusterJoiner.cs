@@ -202,11 +202,11 @@ internal sealed class ClusterJoiner(
         if (_system is { IsMember: true })
             return null;
         if (!IsInRing)
-            return "this node is no member of the ring, and in no cluster";
+            return "this node is not in a cluster, because it is not a member of the ring";
         return peers.Ring.Members.Length == 1
-            ? "this node is alone in its ring, and in no cluster"
-            : "this node is in no cluster yet: it looks for one "
-                + $"{settings.StartDelay.TotalSeconds} s after its start";
+            ? "this node is not in a cluster, because it is alone in its ring"
+            : "this node is not in a cluster yet; discovery begins "
+                + $"{settings.StartDelay.TotalSeconds} s after startup";
     }
 
     private void Rejoin(ClusterChoice own)

@@ -9,52 +9,54 @@ internal static class MembershipEvents
 {
     [LogEvent(2201, "configured", "stored")]
     public const string RingConfiguredOtherwise =
-        "kv.ring.nodes names {0}, but the ring of this node's data folder has {1}: that one counts. See docs/ring.md";
+        "kv.ring.nodes names {0}, but the ring stored in the data folder has {1}; using the stored ring. See "
+        + "docs/ring.md";
 
     [LogEvent(2202, "change")]
     public const string RingChanged = "ring: {0}";
 
     [LogEvent(2203, "pause", "reason")]
-    public const string RingNotSaved = "the ring has changed, and cannot be saved; again in {0} ms: {1}";
+    public const string RingNotSaved = "cannot save the changed ring; retrying in {0} ms: {1}";
 
     [LogEvent(2204, "peer", "reason")]
     public const string RingUnreadable =
-        "what {0} says of the ring cannot be read, was it sent by a later release? {1}";
+        "the ring sent by {0} cannot be read; that node may run a later release: {1}";
 
     [LogEvent(2205, "peer", "reason")]
     public const string RingIsOther =
-        "{0} belongs to another ring, and the two are never merged: {1}. If {0} is to be here, see that it has the "
+        "{0} belongs to another ring and is ignored: {1}. If {0} should be in this ring, check that it has the "
         + "right data folder, and start it with --join and this node's address";
 
     [LogEvent(2206, "reason")]
-    public const string RingApart = "this node is not ready, and refuses all requests: {0}";
+    public const string RingApart = "this node is not ready and refuses all requests: {0}";
 
     [LogEvent(2207)]
-    public const string RingShared = "this node shares its ring again, and serves";
+    public const string RingShared = "ring conflict resolved; accepting requests again";
 
     [LogEvent(2208)]
-    public const string RestartsToJoin = "a ring has taken this node in: it restarts as a part of that ring";
+    public const string RestartsToJoin = "this node was added to a ring; restarting in-process to join that ring";
 
     [LogEvent(2209, "reason")]
-    public const string JoinFailed = "a ring has taken this node in, but that ring cannot be saved: {0}";
+    public const string JoinFailed = "this node was added to a ring, but cannot save that ring: {0}";
 
     [LogEvent(2210, "peer")]
     public const string JoinerHasRing =
-        "{0} is to join, and still has a ring of its own. If it has data, start it with --join and this node's address";
+        "{0} was added to this ring, but still has a ring of its own. If that node has data, start it with --join and "
+        + "this node's address";
 
     [LogEvent(2211, "peer")]
     public const string Rejoins =
-        "this node has started with a new data folder, but is a member of the ring of {0}: it rejoins that ring, and "
-        + "will be refilled";
+        "this node started with a new data folder, but is a member of the ring of {0}; rejoining that ring for a "
+        + "refill";
 
     [LogEvent(2212, "peer", "reason")]
     public const string RejoinRefused =
-        "this node is a member of the ring of {0}, but cannot rejoin it, and refuses all requests: {1}";
+        "this node is a member of the ring of {0}, but cannot rejoin it; refusing all requests: {1}";
 
     [LogEvent(2213, "configured", "held")]
     public const string CopiesConfiguredOtherwise =
-        "kv.replication.default-from is {0} on this node, but {1} in the ring, and the ring's value applies. Correct "
-        + "the setting, or change the ring's with 'pbm kv copies {0}'";
+        "kv.replication.default-from is {0} on this node, but {1} in the ring; using the ring's value. Correct "
+        + "the setting, or change the ring's value with 'pbm kv copies {0}'";
 
     [LogEvent(2214, "peer", "its", "configured")]
     public const string CopiesDiffer =
@@ -68,11 +70,12 @@ internal static class MembershipEvents
     [LogEvent(2216, "peer")]
     public const string PeerLacksTags =
         "the storage class of {0} cannot keep the tags that this ring's conditional writes need, so that node cannot "
-        + "take part. Give it another storage class, or take it out of the ring";
+        + "take part. Give it another storage class, or remove it from the ring";
 
     [LogEvent(2217, "peer", "reason")]
     public const string LevelUnsupported = "this node cannot take part in the ring of {0}: {1}";
 
     [LogEvent(2601, "members")]
-    public const string ClusterGivenUp = "this node's cluster of {0} has met a stronger one: it goes over";
+    public const string ClusterGivenUp =
+        "this node's cluster (size {0}) is outranked by another one; leaving to join that cluster";
 }

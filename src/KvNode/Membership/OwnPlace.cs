@@ -25,9 +25,9 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
         {
             null => "this node has left the ring",
             { IsDead: true } => "this node was declared dead, and is being removed from the ring",
-            { Status: RingStatus.Joining, IsWanted: true } => "this node is joining the ring, and copies its share",
+            { Status: RingStatus.Joining, IsWanted: true } => "this node is joining the ring and copying its data",
             { Status: RingStatus.Joining } => "this node's join was cancelled",
-            _ => own.Ordinal == _self.Ordinal ? null : "this node restarts with another number in the ring",
+            _ => own.Ordinal == _self.Ordinal ? null : "this node is restarting with a new ordinal in the ring",
         };
         node.Status.Set("place", reason is null ? null : new Refusal(reason));
         if (own is not null && own.Ordinal != _self.Ordinal && node.Status.HasStarted)
@@ -104,7 +104,7 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
     private void SetRejoining(string? caller) => node.Status.Set("rejoin", caller is null
         ? null
         : new Refusal($"this node has a new data folder, but is a member of the ring of {caller}: "
-            + (_whyDataStays ?? "it is about to rejoin that ring")));
+            + (_whyDataStays ?? "about to rejoin that ring")));
 
     /// <summary>The clock stamps the ordinal with which the node started, so a new one needs a new run.</summary>
     private void Restart()

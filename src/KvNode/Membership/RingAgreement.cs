@@ -12,7 +12,7 @@ namespace KvNode.Membership;
 internal sealed class RingAgreement(
     string self, IReadOnlyList<string> configured, TimeSpan memory, TimeProvider time)
 {
-    private const string WayOut = "start this node with --join and the address of one of those";
+    private const string WayOut = "start this node with --join and the address of one of those nodes";
 
     private readonly Dictionary<string, Stranger> _strangers = [];
     private readonly HashSet<string> _sharers = [self];
@@ -48,8 +48,9 @@ internal sealed class RingAgreement(
         string[] missing = [.. peers.Except(members)];
         // The configuration names only the first members, so it says nothing about a ring that has changed.
         return !ring.HasChanged && missing.Length * 2 > peers.Length
-            ? $"the ring of this node's data folder is {Names(members)}, without {Names(missing)}, which "
-                + $"kv.ring.nodes names: it was first started alone, or with others. If that list is right, {WayOut}"
+            ? $"the ring stored in the data folder has {Names(members)}, but kv.ring.nodes also names "
+                + $"{Names(missing)}: this node was first started alone or with other members. If kv.ring.nodes is "
+                + $"right, {WayOut}"
             : null;
     }
 
@@ -64,7 +65,8 @@ internal sealed class RingAgreement(
         var isShared = members.Length > 1 && members.Count(_sharers.Contains) * 2 > members.Length;
         return later.Length > 0 && !isShared
             ? $"this node's data folder belongs to an earlier ring: {self} has since been a member of the ring of "
-                + $"{Names(later)}, with another folder. Start it with that folder, or with an empty one and --join"
+                + $"{Names(later)}, with another folder. Start the node with that folder, or with an empty one and "
+                + "--join"
             : null;
     }
 
@@ -72,7 +74,7 @@ internal sealed class RingAgreement(
     {
         string[] apart = [.. members.Where(_strangers.ContainsKey)];
         return apart.Length * 2 > members.Length
-            ? $"{Names(apart)}, most of this node's ring, have another ring. If that is the right one, {WayOut}"
+            ? $"most members of this node's ring ({Names(apart)}) have a different ring. If theirs is right, {WayOut}"
             : null;
     }
 
@@ -81,12 +83,12 @@ internal sealed class RingAgreement(
         var callers = _strangers.Where(one => IsRecent(one.Value) && one.Value.Ring.Find(self) is not null).ToList();
         var names = Names(callers.Select(one => one.Key));
         if (members is [var only] && only == self && callers.Count > 1)
-            return $"this node is a ring of its own, but a member of the ring of {names}. To join them, {WayOut}";
+            return $"this node has a ring of its own, but is a member of the ring of {names}. To join them, {WayOut}";
         var claimants = callers.ConvertAll(one => one.Value.Ring)
             .FindAll(ring => RingLineage.KnownMember(ring, self) is not null);
         return claimants.Exists(ring => claimants.Count * 2 > ring.Members.Length)
-            ? $"this node has been a member of the ring of {names}, most of which is still running. To return there, "
-                + "start it with an empty folder and --join"
+            ? $"this node has been a member of the ring of {names}, most of which is still running. To rejoin, "
+                + "start this node with an empty folder and --join"
             : null;
     }
 

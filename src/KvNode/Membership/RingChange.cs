@@ -39,7 +39,7 @@ internal sealed record TakeIn(string Address) : RingChange
     public RingState ApplyTo(RingState ring)
     {
         var address = NodeAddress.Parse(Address)
-            ?? throw new InvalidOperationException($"'{Address}' is no host:port, and so no node");
+            ?? throw new InvalidOperationException($"'{Address}' is not a node address; expected host:port");
         return ring.Find(address) switch
         {
             null => ring.With(new RingNode(FreeOrdinal(ring, address), address, RingStatus.Joining, 0, 0)),
@@ -57,7 +57,8 @@ internal sealed record TakeIn(string Address) : RingChange
             .Except(ring.Nodes.Select(node => node.Ordinal)).FirstOrDefault(-1);
         return free >= 0
             ? free
-            : throw new InvalidOperationException($"the ring has had {HashRing.MaxMembers} nodes, which is the most");
+            : throw new InvalidOperationException(
+                $"the ring has reached its limit of {HashRing.MaxMembers} nodes, including former members");
     }
 }
 
@@ -73,7 +74,7 @@ internal sealed record DeclareDead(string Address) : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
         NodeAddress.Canonical(Address) == self.Address
-            ? throw new InvalidOperationException($"{self.Address} is this node, and so not dead")
+            ? throw new InvalidOperationException($"{self.Address} is this node, and cannot declare itself dead")
             : Change(ring, Address, node => node with { IsDead = true });
 }
 
@@ -90,7 +91,7 @@ internal sealed record CancelMove : RingChange
         return changed.Version != ring.Version
             ? changed
             : throw new InvalidOperationException(
-                "nothing can be cancelled: a move that has switched, and the removal of a dead node, run to their end");
+                "nothing to cancel: a move past its switch and the removal of a dead node cannot be cancelled");
     }
 }
 
@@ -101,8 +102,8 @@ internal sealed record SetCopies(int Copies) : RingChange
     public override RingState ApplyTo(RingState ring, RingNode self, long now) => ring.Header.Copies is { } copies
         ? ring.With(ring.Header with { Copies = copies.Want(Copies) })
         : throw new InvalidOperationException(
-            "the ring does not hold the number of copies yet. It will once all its nodes run this release, and have "
-            + "been up together");
+            "the number of copies cannot be changed until all nodes run this release and have been up together. "
+            + "Finish the upgrade first");
 }
 
 /// <summary>Several changes as one move.</summary>

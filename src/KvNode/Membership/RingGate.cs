@@ -85,7 +85,7 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         var nodes = CountedIn(ring);
         Review(ring, nodes);
         if (!Array.Exists(nodes, node => node.Address == self))
-            return new(LevelRefusal.Unsettled, $"{self} is no member of the ring any more. Use another node");
+            return new(LevelRefusal.Unsettled, $"{self} is no longer a member of the ring. Use another node");
         if (Names(nodes, its => its > RingLevel.Initial && its < level) is { } withoutTags)
             return new(LevelRefusal.Storage, $"the storage class of {withoutTags} {NoTags}, or remove such nodes");
         if (Names(nodes, its => its == RingLevel.Initial) is { } outdated)
@@ -100,7 +100,7 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
 
         return ring.Allows(RingLevel.Identified) ? null : new(
             LevelRefusal.Unsettled,
-            "the ring has no identity yet. It gets one as soon as all its nodes are up together. Try again");
+            "the ring has no identity yet; one is assigned as soon as all nodes are up together. Try again");
     }
 
     private static RingNode[] CountedIn(RingState ring) =>

@@ -91,7 +91,7 @@ internal sealed class RingInquiry(
             return;
         }
 
-        _findings[name] = "sent no ring. Either it has none yet, or it and this node cannot dial each other by name";
+        _findings[name] = "sent no ring: either that node has none yet, or the two nodes cannot connect by name";
         if (hasJoined(name))
             End(null);
         else if (!_nodes.Contains(name))

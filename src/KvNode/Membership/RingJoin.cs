@@ -32,7 +32,7 @@ internal static class RingJoin
         if (stored is null && entered.Allows(RingLevel.Conditions))
             await openData(entered);
         store.Save(entered.ToString());
-        node.System.Log.Info(MembershipEvents.RingChanged, $"this node joins {string.Join(", ", ring.Members)}");
+        node.System.Log.Info(MembershipEvents.RingChanged, $"this node is joining {string.Join(", ", ring.Members)}");
     }
 
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
@@ -66,8 +66,8 @@ internal static class RingJoin
         if (stored.Nodes.Length > 1 && ring.Find(address) is null)
         {
             throw new IOException(
-                "kv.ring.join: this node's data folder belongs to another ring. To bring the node over with its data, "
-                + $"first run 'pbm kv join {address}' on a member of the ring that it is to join");
+                "kv.ring.join: this node's data folder belongs to another ring. To join with its data, "
+                + $"first run 'pbm kv join {address}' on a member of the new ring");
         }
 
         var isNamesake = stored.Nodes.Length > 1 && stored.Id == ring.Id;
@@ -76,14 +76,14 @@ internal static class RingJoin
         {
             throw new IOException(
                 $"kv.ring.join: this node's data folder belongs to another ring, and {address} has been a member of "
-                + "the ring to join with another folder. Start the node with that folder, or with an empty one");
+                + "the new ring with another folder. Start the node with that folder, or with an empty one");
         }
 
         if (stored.Allows(RingLevel.Conditions) && !ring.Allows(RingLevel.Identified))
         {
             throw new IOException(
-                "kv.ring.join: this node's data has seen conditional writes, and an earlier release cannot read it. "
-                + "First have all nodes of the ring to join run this release");
+                "kv.ring.join: this node's data includes conditional writes, which an earlier release cannot read. "
+                + "Upgrade all nodes of the new ring first");
         }
     }
 
@@ -106,7 +106,7 @@ internal static class RingJoin
         if (news is null)
         {
             return hasPeers ? null : throw new IOException(
-                $"kv.ring.join: no answer from {string.Join(", ", contacts)}. Is it a remote port?"
+                $"kv.ring.join: no answer from {string.Join(", ", contacts)}. Check that this is a member's remote port"
                 + string.Concat(findings.Select(finding => $"\n  {finding}")));
         }
 
@@ -117,7 +117,7 @@ internal static class RingJoin
         }
         catch (FormatException e)
         {
-            throw new IOException($"kv.ring.join: that ring runs a later release: {e.Message}", e);
+            throw new IOException($"kv.ring.join: the new ring runs a later release: {e.Message}", e);
         }
     }
 }

@@ -42,11 +42,11 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
             return Begin(store, first.With(stored.Header), address, stored.Nodes[0].Incarnation);
 
         if (stored.Find(address) is null && stored.Nodes.Any(node => node.Address == address))
-            throw new IOException($"{address} has left the ring. To add it again, give it an empty folder and --join");
+            throw new IOException($"{address} has left the ring. To rejoin, start with an empty folder and --join");
         if (stored.Find(address) is null)
             throw new IOException(
-                $"{address} is not in the ring {Names(stored)}, which the data folder belongs to. A node that moves to "
-                + "another address is another node: start it with an empty data folder");
+                $"{address} is not in the ring {Names(stored)}, which the data folder belongs to. A node cannot "
+                + "change its address: use the former address, or start with an empty data folder");
         if (!stored.HasChanged && !AddressesOf(stored).ToHashSet().SetEquals(AddressesOf(first)))
             log.Warning(MembershipEvents.RingConfiguredOtherwise, Names(first), Names(stored));
         return new RingStartup(store, stored, address);

@@ -255,7 +255,7 @@ internal sealed class RangeCoordinator : UntypedActor
     {
         var (needed, from) = _plan.Quorum;
         var faults = _plan.Sources.Select((source, i) => (source.Member.Address, Fault: _faults[i]))
-            .Where(source => source.Fault is not null).Select(source => $"{source.Address} {source.Fault}");
+            .Where(source => source.Fault is not null).Select(source => $"{source.Address}: {source.Fault}");
         return new NotEnoughReplicas(
             needed, lacking.Scanned, from, OutcomeUnknown: false,
             $"partition {lacking.Partition} has {lacking.Scanned} of {needed} replicas that can be scanned: "

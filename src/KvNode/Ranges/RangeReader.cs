@@ -65,7 +65,7 @@ internal sealed class RangeReader : UntypedActor
     protected override void PostStop()
     {
         Release();
-        var lost = new ReplicaFailed("the reader of the range has stopped");
+        var lost = new ReplicaFailed("the range reader has stopped");
         _current?.Asker.Tell(lost, Self);
         _current = null;
         while (_waiting.TryDequeue(out var waiting))

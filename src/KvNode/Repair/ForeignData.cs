@@ -15,14 +15,14 @@ internal static class ForeignData
         {
             throw new IOException(
                 "kv.ring.join: this node's data folder belongs to another ring, and has values that are "
-                + $"{Describe(entry)}. The ring to join would take them for deleted, and drop them. Start the node in "
-                + "its own ring, copy them through a client, and then join with an empty folder");
+                + $"{Describe(entry)}. The new ring would treat them as deleted and drop them. Start the node in "
+                + "its own ring, copy the values with a client, and then join with an empty folder");
         }
     }
 
     /// <summary>
-    /// Finds a value that another ring may purge. Below its settled version, a ring takes a value that no owner has for
-    /// a deleted one. That version is at least the grace behind. One step of the floor is left for the node's values to
+    /// Finds a value that another ring may purge. Below its settled version, a ring treats a value that no owner has as
+    /// deleted. That version is at least the grace behind. One step of the floor is left for the node's values to
     /// reach their owners.
     /// </summary>
     /// <param name="grace">Null = tombstones stay.</param>
@@ -45,6 +45,6 @@ internal static class ForeignData
 
     /// <summary>Completes "values that are ..." with what <see cref="FindOld"/> has found.</summary>
     public static string Describe(Entry old) =>
-        $"about as old as kv.tombstones.gc-grace or older, such as '{old.Key}' of "
+        $"about as old as kv.tombstones.gc-grace or older, such as '{old.Key}', written "
         + $"{DateTimeOffset.FromUnixTimeMilliseconds(old.Version.Milliseconds):u}";
 }

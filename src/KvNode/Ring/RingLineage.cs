@@ -7,7 +7,7 @@ internal static class RingLineage
     public static string? WhyForeign(RingState own, RingState other)
     {
         if (own.Id != other.Id || own.Founders != other.Founders)
-            return $"its ring began with {Beginning(other)}, this node's with {Beginning(own)}";
+            return $"its ring was founded by {Beginning(other)}, this node's by {Beginning(own)}";
         if (WereFoundedApart(own, other))
             return $"its ring was founded at {Founding(other):u}, this node's at {Founding(own):u}";
         return own.Nodes.Join(
@@ -15,7 +15,7 @@ internal static class RingLineage
             (mine, its) => mine.Address == its.Address
                     || mine.Status == RingStatus.Joining || its.Status == RingStatus.Joining
                 ? null
-                : $"its ring has {its.Address} as number {its.Ordinal}, this node's has {mine.Address}")
+                : $"its ring has {its.Address} at ordinal {its.Ordinal}, this node's has {mine.Address}")
             .FirstOrDefault(reason => reason is not null);
     }
 

@@ -47,9 +47,9 @@ internal static class RingText
         var lines = text.Split('\n');
         var head = lines[0].Split(' ');
         if (head.Length != WordsOfHead || head[0] != Head)
-            throw new FormatException($"no ring state: it begins with '{lines[0]}'");
+            throw new FormatException($"invalid ring state: the first line is '{lines[0]}'");
         if (!ulong.TryParse(head[1], NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var id))
-            throw new FormatException($"no ring state: its id is '{head[1]}'");
+            throw new FormatException($"invalid ring state: the id is '{head[1]}'");
 
         var header = HeaderIn(lines);
         var nodes = lines[..^1].Skip(header.Level == RingLevel.Initial ? 1 : 3).Select(NodeIn)
@@ -57,7 +57,7 @@ internal static class RingText
         var founders = NumberIn(head[2], 1, HashRing.MaxMembers);
         // The text must round-trip, or its hash would change and unknown content would be lost.
         if (nodes.Count == 0 || Write(id, founders, header, nodes) != text)
-            throw new FormatException("no ring state that this release writes");
+            throw new FormatException("invalid ring state: not in the format of this release");
         return new RingState(IdOf(id, nodes.Take(founders).ToList()), founders, header, [.. nodes]);
     }
 
@@ -67,11 +67,11 @@ internal static class RingText
             return RingHeader.Initial;
         var known = (RingLevel)NumberIn(level, 1, int.MaxValue);
         if (known > RingHeader.Supported)
-            throw new FormatException($"the ring is at level {level}, this release at {(int)RingHeader.Supported}");
+            throw new FormatException($"ring level {level} is above the supported {(int)RingHeader.Supported}");
         if (rest is not ["identity", var hex]
             || !ulong.TryParse(hex, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var identity)
             || identity == 0)
-            throw new FormatException($"no identity of a ring: '{second}'");
+            throw new FormatException($"invalid ring identity: '{second}'");
         return new RingHeader(known, identity, CopiesIn(third));
     }
 
@@ -80,7 +80,7 @@ internal static class RingText
             ? new RingCopies(
                 CountIn(current), CountIn(former), NumberIn(step, 0, int.MaxValue), CountIn(wanted),
                 CountIn(configured), NumberIn(turn, 0, int.MaxValue))
-            : throw new FormatException($"no number of copies: '{line}'");
+            : throw new FormatException($"invalid number of copies: '{line}'");
 
     /// <summary>Converts the id of a former release, which hashed the addresses as they were typed.</summary>
     private static ulong IdOf(ulong written, IReadOnlyCollection<RingNode> founders) =>
@@ -93,7 +93,7 @@ internal static class RingText
         var words = line.Split(' ', WordsOfNode);
         var flags = words.Length == WordsOfNode ? words[1].Split(',') : [""];
         if (!Enum.TryParse<RingStatus>(flags[0], ignoreCase: true, out var status) || !Enum.IsDefined(status))
-            throw new FormatException($"no node of a ring: '{line}'");
+            throw new FormatException($"invalid ring node: '{line}'");
         var ordinal = NumberIn(words[0], 0, HashRing.MaxMembers - 1);
         return new RingNode(
             ordinal, NodeAddress.Canonical(words[4]), status, TimeIn(words[2]), TimeIn(words[3]))
@@ -113,10 +113,10 @@ internal static class RingText
     private static int NumberIn(string word, int min, int max) =>
         int.TryParse(word, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
             ? number
-            : throw new FormatException($"'{word}' is no number from {min} to {max}");
+            : throw new FormatException($"'{word}' is not a number from {min} to {max}");
 
     private static long TimeIn(string word) =>
         long.TryParse(word, CultureInfo.InvariantCulture, out var time) && time >= 0
             ? time
-            : throw new FormatException($"'{word}' is no incarnation");
+            : throw new FormatException($"'{word}' is not a valid incarnation");
 }

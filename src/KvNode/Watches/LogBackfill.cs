@@ -8,7 +8,7 @@ namespace KvNode.Watches;
 /// <summary>Resumes a stream: reads each node's log from the token's cursor up to that of the shared feed.</summary>
 internal sealed class LogBackfill : IBackfill
 {
-    private const string Gap = "its log no longer has the token's position";
+    private const string Gap = "the token's position is no longer in the change log";
 
     private readonly KeyPrefix _prefix;
     private readonly WatchSources _sources;

@@ -99,7 +99,7 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
         {
             Sender.Tell(_limits.Refusal(_isStopping
                 ? Stopping
-                : $"{_sessions.Count} watches are open on this node, which is its limit (kv.watch.max-open)"));
+                : $"this node has reached its limit of {_sessions.Count} open watches (kv.watch.max-open)"));
             return;
         }
 

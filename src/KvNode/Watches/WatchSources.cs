@@ -68,7 +68,7 @@ internal sealed class WatchSources(ChangeFeeds feeds, Key? only)
     }
 
     private string? FaultOf(ChangeFeed feed) => feed.Fault ?? _leftOut.GetValueOrDefault(feed.Member.Ordinal)
-        ?? (HasStarted && !IsReporting(feed) ? "its log has a gap" : IsFresh(feed) ? null : "has not answered yet");
+        ?? (HasStarted && !IsReporting(feed) ? "gap in the change log" : IsFresh(feed) ? null : "has not answered yet");
 
     private bool IsFresh(ChangeFeed feed) => feed.CaughtUp > _barrier;
 

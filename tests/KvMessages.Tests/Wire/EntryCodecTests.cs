@@ -63,14 +63,14 @@ public sealed class EntryCodecTests
     }
 
     [Theory]
-    [InlineData("", "a stored entry has at least 9 bytes, not 0")]
-    [InlineData("0102030405060708", "a stored entry has at least 9 bytes, not 8")]
-    [InlineData("0000000000000000 00", "an entry's version is 0: no clock makes that")]
+    [InlineData("", "a stored entry needs at least 9 bytes, not 0")]
+    [InlineData("0102030405060708", "a stored entry needs at least 9 bytes, not 8")]
+    [InlineData("0000000000000000 00", "an entry's version is 0, which is invalid")]
     [InlineData("0102030405060708 01 00", "a stored tombstone is followed by 1 bytes")]
-    [InlineData("0102030405060708 02 00000000000000", "a stored entry's expiry has 8 bytes, not 7")]
+    [InlineData("0102030405060708 02 00000000000000", "a stored entry's expiry has 7 of 8 bytes")]
     [InlineData("0102030405060708 03 0000000000000000", "unknown flags 0x03 in a stored entry")]
-    [InlineData("0102030405060708 08 00000000000001", "a stored entry's tag has 8 bytes, not 7")]
-    [InlineData("0102030405060708 0A 0000000000000001", "a stored entry's tag has 8 bytes, not 0")]
+    [InlineData("0102030405060708 08 00000000000001", "a stored entry's tag has 7 of 8 bytes")]
+    [InlineData("0102030405060708 0A 0000000000000001", "a stored entry's tag has 0 of 8 bytes")]
     [InlineData("0102030405060708 09 0000000000000001 00", "a stored tombstone is followed by 1 bytes")]
     [InlineData("0000000000000002 08 0000000000000000",
         "an entry's tag 0000000000000000 is not between 0 and its version 0000000000000002")]

@@ -66,7 +66,7 @@ public sealed class ClusterStartupTests : ActorTest
 
         _peers.Follow(HashRing.Of("b:1", "c:1"));
 
-        Assert.Contains("no member of the ring", (await View(joiner, view => view.Cluster is null, Limit)).Missing);
+        Assert.Contains("not a member of the ring", (await View(joiner, view => view.Cluster is null, Limit)).Missing);
     }
 
     [Theory]

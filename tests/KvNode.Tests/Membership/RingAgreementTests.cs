@@ -34,11 +34,11 @@ public sealed class RingAgreementTests
     }
 
     [Fact]
-    public void The_reason_names_the_ring_and_who_is_missing_and_what_to_do()
+    public void The_reason_names_the_members_the_missing_nodes_and_the_remedy()
     {
         var reason = Agreement("a:1", "c:1", "b:1").WhyApart(RingState.Of("a:1"));
 
-        Assert.Contains("the ring of this node's data folder is a:1, without b:1, c:1", reason);
+        Assert.Contains("the ring stored in the data folder has a:1, but kv.ring.nodes also names b:1, c:1", reason);
         Assert.Contains("start this node with --join", reason);
     }
 
@@ -62,7 +62,7 @@ public sealed class RingAgreementTests
         agreement.RecordOtherRing("b:1", WithSelf);
         Assert.Null(agreement.WhyApart(ring));
         agreement.RecordOtherRing("c:1", WithSelf);
-        Assert.Contains("b:1, c:1, most of this node's ring, have another ring", agreement.WhyApart(ring));
+        Assert.Contains("most members of this node's ring (b:1, c:1) have a different ring", agreement.WhyApart(ring));
 
         agreement.RecordSameRing("b:1");
         Assert.Null(agreement.WhyApart(ring));

@@ -227,14 +227,14 @@ public sealed class RingGossiperTests : ActorTest
         var gossiper = Start();
         var foreign = RingState.Of("b:1", "c:1").ToString();
 
-        EventFilter.Error(contains: "b:1, c:1, most of this node's ring, have another ring").ExpectOne(() =>
+        EventFilter.Error(contains: "most members of this node's ring (b:1, c:1) have a different ring").ExpectOne(() =>
         {
             gossiper.Tell(new RingNews("b:1", foreign), TestActor);
             gossiper.Tell(new RingNews("c:1", foreign), TestActor);
             gossiper.Tell(new RingNews("c:1", foreign), TestActor);
         });
         Assert.NotNull(_node.Status.Reason);
-        EventFilter.Info(contains: "shares its ring again")
+        EventFilter.Info(contains: "ring conflict resolved")
             .ExpectOne(() => gossiper.Tell(new RingDigest("c:1", _ring.Version), TestActor));
 
         Assert.Null(_node.Status.Reason);
@@ -245,7 +245,7 @@ public sealed class RingGossiperTests : ActorTest
     {
         var gossiper = Start();
 
-        EventFilter.Warning(contains: "what b:1 says of the ring cannot be read")
+        EventFilter.Warning(contains: "the ring sent by b:1 cannot be read")
             .ExpectOne(() => gossiper.Tell(new RingNews("b:1", "nonsense"), TestActor));
     }
 

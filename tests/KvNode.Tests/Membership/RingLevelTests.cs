@@ -105,7 +105,7 @@ public sealed class RingLevelTests
         Hear("a:1", WithTags);
         Hear("c:1", WithTags);
 
-        AssertRefused(LevelRefusal.Unsettled, "b:1 is no member", Three.Copying(new DeclareDead("b:1")));
+        AssertRefused(LevelRefusal.Unsettled, "b:1 is no longer a member", Three.Copying(new DeclareDead("b:1")));
     }
 
     [Fact]

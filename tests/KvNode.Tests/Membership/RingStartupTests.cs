@@ -39,7 +39,7 @@ public sealed class RingStartupTests : ActorTest
     {
         Load(["a:1", "b:1"], "b:1");
 
-        EventFilter.Warning(contains: "names b:1, c:1, but the ring of this node's data folder has a:1, b:1")
+        EventFilter.Warning(contains: "names b:1, c:1, but the ring stored in the data folder has a:1, b:1")
             .ExpectOne(() => Assert.Equal(2, Load(["b:1", "c:1"], "b:1").Ring.Members.Length));
     }
 

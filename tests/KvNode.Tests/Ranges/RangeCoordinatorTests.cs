@@ -113,7 +113,7 @@ public sealed class RangeCoordinatorTests : ActorTest
         var reply = _client.ExpectMsg<NotEnoughReplicas>();
 
         Assert.Equal((2, 1, 3, false), (reply.Needed, reply.Acks, reply.From, reply.OutcomeUnknown));
-        Assert.EndsWith("b:1 its disk is gone; c:1 it is on fire", reply.Detail, StringComparison.Ordinal);
+        Assert.EndsWith("b:1: its disk is gone; c:1: it is on fire", reply.Detail, StringComparison.Ordinal);
         ExpectTerminated(range);
     }
 

@@ -65,7 +65,7 @@ public sealed class RingCopiesTests
 
     [Fact]
     public void The_number_cannot_be_changed_before_the_ring_holds_it() => Assert.Contains(
-        "all its nodes run this release",
+        "until all nodes run this release",
         Assert.Throws<InvalidOperationException>(() => Unidentified.Copying(new SetCopies(2))).Message);
 
     [Theory]

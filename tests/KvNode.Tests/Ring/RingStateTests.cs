@@ -97,7 +97,7 @@ public sealed class RingStateTests
     {
         Assert.Null(Three.WhyForeign(new TakeIn("d:1").ApplyTo(Three, Three.Nodes[0], 5)));
         Assert.Equal(
-            "its ring began with a:1, b:1, this node's with a:1, b:1, c:1",
+            "its ring was founded by a:1, b:1, this node's by a:1, b:1, c:1",
             Three.WhyForeign(RingState.Of("a:1", "b:1")));
     }
 
@@ -106,7 +106,7 @@ public sealed class RingStateTests
     {
         var (one, other) = (Three.With(SeatOf("d:1")), Three.With(SeatOf("e:1")));
 
-        Assert.Equal("its ring has e:1 as number 3, this node's has d:1", one.WhyForeign(other));
+        Assert.Equal("its ring has e:1 at ordinal 3, this node's has d:1", one.WhyForeign(other));
 
         static RingNode SeatOf(string address) => new(3, address, RingStatus.Up, 0, 0);
     }

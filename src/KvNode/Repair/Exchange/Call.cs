@@ -22,7 +22,7 @@ internal sealed class Call(RingMember node, ReplicaRequest request) : MinimalAct
     public string? Fault => Reply.Result switch
     {
         ReplicaFailed failed => $"{node}: {failed.Reason}",
-        OtherRing => $"{node}: has another state of the ring",
+        OtherRing => $"{node}: has a different ring version",
         _ => null,
     };
 

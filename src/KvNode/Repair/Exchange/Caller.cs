@@ -37,7 +37,7 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
             {
                 if (clock.MonotonicClock >= deadline)
                     _silent.Add(call.Node);
-                if ((WhyNot(call.Node) ?? (call.IsCutOff ? "was away meanwhile" : null)) is { } reason)
+                if ((WhyNot(call.Node) ?? (call.IsCutOff ? "connection lost during the request" : null)) is { } reason)
                     call.Fail(reason);
             }
         }

@@ -49,7 +49,7 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
                 else if (attempt + 1 < key.Holders.Length)
                     again.Add(key);
                 else
-                    throw new RepairException(call.Fault ?? $"{call.Node}: has dropped an entry that it had listed");
+                    throw new RepairException(call.Fault ?? $"{call.Node}: no longer has an entry that it listed");
             }
 
             keys = again;

@@ -15,5 +15,5 @@ internal sealed record AcceptLoss(IReadOnlyDictionary<int, long> Incarnations) :
 
     private static RingNode Accept(RingNode node, long incarnation) => node.Incarnation == incarnation
         ? node with { AcceptedLoss = incarnation }
-        : throw new InvalidOperationException($"{node.Address} has just lost its data again. Repeat the command");
+        : throw new InvalidOperationException($"{node.Address} has just lost its data again. Run the command again");
 }

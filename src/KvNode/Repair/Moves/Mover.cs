@@ -36,7 +36,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     protected override void OnReceive(object message)
     {
         if (message is Status.Failure notSaved)
-            Wait(notSaved.Cause.Message);
+            Wait($"the ring change that ends this stage: {notSaved.Cause.Message}");
         else if (message is Poll poll)
             RunTask(() => PollAsync(poll));
         else if (message is RingChanged)
@@ -78,7 +78,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         }
         catch (IOException e)
         {
-            Wait(e.Message);
+            Wait(e is RepairException ? e.Message : $"{repair.Self}: {e.Message}");
         }
 
         poll.Done?.TrySetResult();
@@ -130,10 +130,10 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
                 throw new RepairException(absence);
             var busy = survey.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
             if (busy.Count > 0)
-                transfer.Meter.Wait($"{string.Join(", ", busy)}: not finished yet");
+                transfer.Meter.Wait($"{string.Join(", ", busy)} to finish this stage");
             // As the last member, this node would acknowledge quorum writes whose tags are still to change.
             else if (repair.Shared.Clock.IsApart)
-                transfer.Meter.Wait("this node still uses provisional versions");
+                transfer.Meter.Wait("this node to stop using provisional versions");
             else if (TransferRules.MayEndStage(ring, repair.Self))
                 gossiper.Tell(new EndStage(ring.Version), Self);
         }

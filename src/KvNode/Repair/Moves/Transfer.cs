@@ -54,7 +54,7 @@ internal sealed class Transfer(
         if (survey.Absence is { } absence && !(IsRefill && RefillRules.IsConfirmed(survey, self)))
             throw new RepairException(absence);
         if (stage == TransferStage.Copying && TransferRules.Misconfigured(survey) is { } joiner)
-            throw new RepairException($"{joiner}: restart it with the members' kv.replication.default-from");
+            throw new RepairException($"{joiner} to restart with the members' kv.replication.default-from");
 
         var work = Plan(survey);
         repair.Marks.Change(sheet => work.Aggregate(sheet, Before));

@@ -11,7 +11,7 @@ namespace KvNode.Repair.Rounds;
 /// </summary>
 internal sealed class RepairRound(RepairContext repair)
 {
-    private const string Moving = "the members of the ring are changing";
+    private const string Moving = "a move is in progress";
 
     private readonly Caller _caller = new(repair, repair.Ring);
     private readonly long _began = repair.Shared.Clock.Now;
