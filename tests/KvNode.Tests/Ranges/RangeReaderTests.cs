@@ -61,7 +61,8 @@ public sealed class RangeReaderTests : ActorTest
         var reader = Reader(keepsSnapshot: false);
 
         var first = Ask(reader, Page(3));
-        Assert.Equal(0, _table.Cursors);
+        // The reader answers first, and then closes its cursor.
+        AwaitAssert(() => Assert.Equal(0, _table.Cursors));
         Ask(reader, Page(3) with { Start = first.Next!, AfterStart = true });
 
         Assert.Equal((2, 1), (_table.Scans, _table.Readers));
