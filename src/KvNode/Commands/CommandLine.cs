@@ -93,6 +93,9 @@ internal static class CommandLine
         },
     };
 
+    private static readonly Option<bool> PrintConfig =
+        new("--print-config") { Description = "print the effective configuration, with secrets masked, and exit" };
+
     private static readonly Option<string> Target = new("--to")
     {
         Description = "folder for the backup; made when it does not exist, else it must be empty",
@@ -139,13 +142,16 @@ internal static class CommandLine
         var command = new Command("run", "Runs one node")
         {
             Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Restore, Stdin,
-            BindHost, BindPort, ClusterPort, ClusterBindPort, SecureFiles,
+            BindHost, BindPort, ClusterPort, ClusterBindPort, SecureFiles, PrintConfig,
         };
-        command.SetAction(parsed => RunCommand.RunAsync(
-            parsed.GetValue(Config) ?? [],
-            [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)],
-            parsed.GetValue(Restore),
-            parsed.GetValue(Stdin)));
+        command.SetAction(parsed =>
+        {
+            var (files, streams) = (parsed.GetValue(Config) ?? [], parsed.InvocationConfiguration);
+            string[] assignments = [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)];
+            return parsed.GetValue(PrintConfig)
+                ? RunCommand.PrintConfigAsync(files, assignments, streams.Output, streams.Error)
+                : RunCommand.RunAsync(files, assignments, parsed.GetValue(Restore), parsed.GetValue(Stdin));
+        });
         return command;
     }
 

@@ -47,6 +47,23 @@ internal static class RunCommand
         return await RunHostAsync(host, settings, signal);
     }
 
+    /// <summary><c>--print-config</c>: opens no port and no data folder, so it works beside a running node.</summary>
+    public static async Task<int> PrintConfigAsync(
+        IEnumerable<string> files, IEnumerable<string> assignments, TextWriter output, TextWriter errors)
+    {
+        try
+        {
+            var settings = NodeSettings.Read(ConfigLayers.Load(files, assignments));
+            await output.WriteLineAsync(EffectiveConfig.Describe(AkkaLayer.For(settings)));
+            return ExitCode.CleanStop;
+        }
+        catch (SettingsException e)
+        {
+            await errors.WriteLineAsync(e.Message);
+            return ExitCode.BadUsage;
+        }
+    }
+
     private static IHost BuildHost(NodeSettings settings, string? restore, StopSignal signal)
     {
         // The other builders read appsettings.json and environment variables; a node is configured in HOCON.
@@ -99,7 +116,8 @@ internal static class RunCommand
 
     private static void LogConfiguration(Config config, ILogger log)
     {
-        NodeLog.Configuration(log, EffectiveConfig.Describe(config));
+        var changes = EffectiveConfig.DescribeChanges(config, ConfigLayers.Reference);
+        NodeLog.Configuration(log, changes.Length > 0 ? changes : "(none)");
         if (RetiredKeys.In(config) is { Count: > 0 } retired)
             NodeLog.Retired(log, string.Join('\n', retired));
         if (UnknownKeys.Unused(config, ConfigLayers.Reference) is { Count: > 0 } unused)

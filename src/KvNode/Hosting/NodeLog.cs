@@ -5,7 +5,8 @@ namespace KvNode.Hosting;
 /// <summary>The log events of a node's start and stop.</summary>
 internal static partial class NodeLog
 {
-    [LoggerMessage(1, LogLevel.Information, "The effective configuration:\n{Configuration}")]
+    [LoggerMessage(
+        1, LogLevel.Information, "Settings that differ from the defaults (--print-config shows all):\n{Configuration}")]
     public static partial void Configuration(ILogger log, string configuration);
 
     [LoggerMessage(2, LogLevel.Information, "Ready at {Urls}")]

@@ -14,6 +14,24 @@ public sealed class EffectiveConfigTests
         Assert.Equal("a.list = [x, y z]\na.none = []\na.port = 1\na.text = two lines", described);
     }
 
+    [Fact]
+    public void The_defaults_have_no_changes() => Assert.Empty(ChangesOf());
+
+    [Fact]
+    public void Changes_are_the_keys_with_another_value_or_without_a_default() => Assert.Equal(
+        "akka.loglevel = DEBUG\nkv.http.port = 1\nkv.ring.nodes = [a:1, b:1]",
+        ChangesOf("kv.http.port=1", "kv.log.level=info", "akka.loglevel=DEBUG", "kv.ring.nodes=[\"a:1\", \"b:1\"]"));
+
+    [Fact]
+    public void A_changed_secret_is_listed_and_masked()
+    {
+        var config = ConfigurationFactory.ParseString("a { password = hush, link = \"Host=db;Password=hush\" }");
+        var defaults = ConfigurationFactory.ParseString("a { password = other, link = none }");
+
+        Assert.Equal(
+            "a.link = Host=db;Password=***\na.password = ***", EffectiveConfig.DescribeChanges(config, defaults));
+    }
+
     [Theory]
     [InlineData("a.certificate.password", "hush", "***")]
     [InlineData("a.api-token", "hush", "***")]
@@ -43,4 +61,7 @@ public sealed class EffectiveConfigTests
         Assert.DoesNotContain("hush", described);
         Assert.Contains("akka.x.password = ***", described);
     }
+
+    private static string ChangesOf(params string[] assignments) =>
+        EffectiveConfig.DescribeChanges(ConfigLayers.Load([], assignments, Variable.Of()), ConfigLayers.Reference);
 }
