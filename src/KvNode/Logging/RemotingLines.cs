@@ -27,6 +27,9 @@ internal sealed class RemotingLines
         "Tried to associate with unreachable",
     ];
 
+    /// <summary>Akka.Remote announces its start three times. The line "Remoting started" has the address.</summary>
+    private static readonly string[] OfStart = ["Starting remoting", "Remoting now listens on addresses"];
+
     /// <summary>Bounds memory: texts with numbers in them would otherwise accumulate for ever.</summary>
     private const int MostRemembered = 1000;
 
@@ -39,14 +42,18 @@ internal sealed class RemotingLines
             return true;
         var message = line.Message as LogMessage;
         var text = message?.Format ?? line.Message?.ToString() ?? "";
+        if (line is Info && BeginsWith(OfStart, text))
+            return false;
         // Tell refused certificates apart by subject: the peer's port changes with every attempt.
         if (LogEvents.Of(line).Names is [_, "subject", ..])
             text += message!.Parameters().ElementAt(1);
         else if (LogEvents.Of(line).Names is ["host", ..])
             text += message!.Parameters().First();
-        return !Array.Exists(OfConnections, start => text.StartsWith(start, StringComparison.Ordinal))
-            && TryRecord((line.LogClass, text), line.Timestamp);
+        return !BeginsWith(OfConnections, text) && TryRecord((line.LogClass, text), line.Timestamp);
     }
+
+    private static bool BeginsWith(string[] prefixes, string text) =>
+        Array.Exists(prefixes, prefix => text.StartsWith(prefix, StringComparison.Ordinal));
 
     private static bool IsOfRemoting(LogEvent line) =>
         line.LogClass.Assembly == typeof(RemotingLifecycleEvent).Assembly

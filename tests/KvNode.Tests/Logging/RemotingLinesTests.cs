@@ -19,6 +19,18 @@ public sealed class RemotingLinesTests
     public void That_a_connection_was_refused_or_closed_is_a_detail(string text) =>
         Assert.False(_lines.TryAdmit(Of("akka://kv/system/endpointManager/x", typeof(OneForOneStrategyStandIn), text)));
 
+    [Theory]
+    [InlineData("Starting remoting", false)]
+    [InlineData("Remoting started; listening on addresses : [{0}]", true)]
+    [InlineData("Remoting now listens on addresses: [{0}]", false)]
+    public void The_start_of_remoting_is_logged_once_and_hides_no_warning(string text, bool isLogged)
+    {
+        var (source, type) = ("remoting (akka://kv)", typeof(DummyClassForStringSources));
+
+        Assert.Equal(isLogged, _lines.TryAdmit(new Info(null, source, type, text)));
+        Assert.True(new RemotingLines().TryAdmit(Of(source, type, text)));
+    }
+
     [Fact]
     public void Whatever_else_remoting_says_is_logged_and_not_again_and_again()
     {
