@@ -30,7 +30,7 @@ internal static class AccessStartup
             "Time until the node's certificate or one of its issuers expires; negative afterwards.");
         node.Meter.CreateObservableGauge(
             "kv.access.files.rejected", () => access is { IsStale: true } ? 1L : 0L, unit: null,
-            "1 while a file of the secure folder is bad and its previous version is in use.");
+            "1 while a file of the secure folder is invalid and its previous version is in use.");
 
         static IEnumerable<Measurement<double>> Sample(double? value) => value is { } some ? [new(some)] : [];
     }

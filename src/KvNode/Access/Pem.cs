@@ -24,7 +24,7 @@ internal static class Pem
 
         return certificates.Count > 0
             ? certificates
-            : throw file.Fault("it holds no certificate; expected PEM, beginning with -----BEGIN CERTIFICATE-----");
+            : throw file.Fault("no certificate found; expected PEM, beginning with -----BEGIN CERTIFICATE-----");
     }
 
     /// <summary>The first certificate of a file, with its key: RSA or ECDSA, as PKCS#8, PKCS#1 or SEC1.</summary>
@@ -36,7 +36,7 @@ internal static class Pem
             throw key.Fault($"the key is encrypted; decrypt it with: openssl pkey -in {key.Path} -out plain.key");
         RequireWhole(key, text);
         if (!Has("PRIVATE KEY-----"))
-            throw key.Fault("it holds no private key; expected PEM in PKCS#8, PKCS#1 or SEC1");
+            throw key.Fault("no private key found; expected PEM in PKCS#8, PKCS#1 or SEC1");
         try
         {
             var pair = X509Certificate2.CreateFromPem(TextOf(certificate), text);

@@ -35,8 +35,8 @@ internal sealed class SecureFolder(string folder, AccessSettings settings)
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            return new(path, [], $"there is no such file{alsoMissing}. --secure takes the folder of one host, "
-                + "as 'akka-kv secure init' writes it");
+            return new(path, [], $"there is no such file{alsoMissing}. --secure expects the folder of one host, "
+                + "as written by 'akka-kv secure init'");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
         {

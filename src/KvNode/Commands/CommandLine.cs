@@ -22,59 +22,59 @@ internal static class CommandLine
 
     private static readonly Option<string[]> Config = new("--config")
     {
-        Description = "HOCON file; may be given several times, a later one beats an earlier one",
+        Description = "configuration file in HOCON; repeatable, and later files override earlier ones",
         HelpName = "FILE.conf",
     };
 
     private static readonly Option<string[]> Set = new("--set")
     {
-        Description = "one key of the configuration; may be given several times",
+        Description = "override one configuration key; repeatable",
         HelpName = "key=value",
     };
 
     private static readonly Option<string> Host =
-        new("--host") { Description = "name or address by which other nodes reach this one [default: 127.0.0.1]" };
+        new("--host") { Description = "name or address that this node advertises to its peers [default: 127.0.0.1]" };
     private static readonly Option<string> Data =
-        new("--data") { Description = "folder for all that is stored [default: ./data]" };
-    private static readonly Option<int?> HttpPort = new("--http-port") { Description = "port of HTTP [default: 8080]" };
+        new("--data") { Description = "data folder [default: ./data]" };
+    private static readonly Option<int?> HttpPort = new("--http-port") { Description = "HTTP port [default: 8080]" };
 
     private static readonly Option<int?> HttpsPort =
-        new("--https-port") { Description = "port of HTTPS, with --secure [default: 8443]" };
+        new("--https-port") { Description = "HTTPS port, with --secure [default: 8443]" };
     private static readonly Option<int?> RemotePort =
-        new("--remote-port") { Description = "port of remoting [default: 4053]" };
+        new("--remote-port") { Description = "port at which peers reach this node [default: 4053]" };
 
     private static readonly Option<string> BindHost = new("--bind-host")
     {
-        Description = "where to listen for other nodes; 0.0.0.0 = all of IPv4, * = all addresses [default: --host]",
+        Description = "address to listen on for peers; 0.0.0.0 for all of IPv4, * for all [default: --host]",
     };
 
     private static readonly Option<int?> BindPort =
-        new("--bind-port") { Description = "port that remoting listens on [default: --remote-port]" };
+        new("--bind-port") { Description = "port to listen on for peers [default: --remote-port]" };
 
     private static readonly Option<int?> ClusterPort =
-        new("--cluster-port") { Description = "port of Akka.Cluster [default: a free one]" };
+        new("--cluster-port") { Description = "port for Akka.Cluster [default: any free port]" };
 
     private static readonly Option<int?> ClusterBindPort =
-        new("--cluster-bind-port") { Description = "port that Akka.Cluster listens on [default: --cluster-port]" };
+        new("--cluster-bind-port") { Description = "port to listen on for Akka.Cluster [default: --cluster-port]" };
 
     private static readonly Option<int?> PbmPort =
-        new("--pbm-port") { Description = "port for the commands of pbm [default: 9110]" };
+        new("--pbm-port") { Description = "port for pbm commands [default: 9110]" };
 
     private static readonly Option<string> Peers = new("--peers")
     {
-        Description = "the ring's members, this node included; none = a ring of one",
+        Description = "initial members of the ring, including this node [default: this node alone]",
         HelpName = "host:remote-port,...",
     };
 
     private static readonly Option<string> Join = new("--join")
     {
-        Description = "members of a running ring to join, or any name that reaches one; one is enough",
+        Description = "join a running ring through any of these members, or a name that reaches one",
         HelpName = "host:remote-port,...",
     };
 
     private static readonly Option<string> Restore = new("--restore")
     {
-        Description = "folder of a backup that the node starts from; its data folder must be empty",
+        Description = "restore this backup before starting; the data folder must be empty",
         HelpName = "FOLDER",
     };
 
@@ -98,16 +98,16 @@ internal static class CommandLine
 
     private static readonly Option<string> Target = new("--to")
     {
-        Description = "folder for the backup; made when it does not exist, else it must be empty",
+        Description = "destination of the backup; must be new or empty",
         HelpName = "FOLDER",
         Required = true,
     };
 
     private static readonly Option<bool> SecureLocal =
-        new("--secure") { Description = "turns on TLS and API keys, with files that it keeps in the data folder" };
+        new("--secure") { Description = "turn on TLS and API keys, with files generated in the data folder" };
 
     private static readonly Option<int> Nodes =
-        new("--nodes") { Description = "how many", DefaultValueFactory = _ => 3 };
+        new("--nodes") { Description = "number of nodes", DefaultValueFactory = _ => 3 };
 
     /// <summary>The commands handle exceptions and signals themselves.</summary>
     public static InvocationConfiguration Invocation { get; } = new()
@@ -157,7 +157,7 @@ internal static class CommandLine
 
     private static Command Local()
     {
-        var command = new Command("local", "Runs a cluster on this machine, one process a node; ports count upwards")
+        var command = new Command("local", "Runs a local cluster, one process per node, on consecutive ports")
         {
             Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, SecureLocal,
         };
@@ -171,7 +171,7 @@ internal static class CommandLine
 
     private static Command Backup()
     {
-        var command = new Command("backup", "Copies the data of one node, which may run meanwhile")
+        var command = new Command("backup", "Backs up the data of one node, running or stopped")
         {
             Config, Set, Data, Target,
         };

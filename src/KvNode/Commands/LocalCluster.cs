@@ -14,7 +14,7 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes, Loca
         int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments, bool secure, DateTimeOffset now)
     {
         if (nodes < 1)
-            throw new SettingsException($"--nodes {nodes}: at least 1");
+            throw new SettingsException($"--nodes {nodes}: must be at least 1");
         var first = NodeSettings.Read(ConfigLayers.Load(files, assignments));
         CheckPorts(nodes, first, secure || first.Access.IsOn);
 
@@ -40,10 +40,10 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes, Loca
         if (secure)
             ports = [.. ports.Union([first.Http.HttpsPort])];
         if (ports.Contains(0))
-            throw new SettingsException("a local cluster needs ports to count from, not 0");
+            throw new SettingsException("a local cluster uses consecutive ports, so none of its ports can be 0");
         if (ports.Max() + nodes - 1 > ushort.MaxValue)
             throw new SettingsException(
-                $"{nodes} ports from {string.Join(", ", ports)} on go beyond {ushort.MaxValue}");
+                $"{nodes} consecutive ports starting at {string.Join(", ", ports)} would exceed {ushort.MaxValue}");
     }
 
     private static Node NodeAt(

@@ -3,7 +3,7 @@ using KvNode.Settings;
 
 namespace KvNode.Commands;
 
-/// <summary><c>akka-kv local</c>: a cluster on this machine, one process a node, until a signal ends it.</summary>
+/// <summary><c>akka-kv local</c>: a cluster on this machine, one process per node, until a signal ends it.</summary>
 internal static class LocalCommand
 {
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
@@ -63,13 +63,13 @@ internal static class LocalCommand
             foreach (var process in running.Where(process => process.Ended.IsCompleted))
             {
                 await Console.Error.WriteLineAsync(
-                    $"{process.Name} has ended with exit code {await process.Ended}; the others go on");
+                    $"{process.Name} exited with code {await process.Ended}; any other nodes keep running");
             }
 
             running.RemoveAll(process => process.Ended.IsCompleted);
         }
 
-        await Console.Error.WriteLineAsync("no node is left");
+        await Console.Error.WriteLineAsync("all nodes have exited");
         return ExitCode.Failure;
     }
 

@@ -20,7 +20,7 @@ internal static class LocalWelcome
 
               {pbm} {nodes[0].PbmAddress} cluster show
 
-            Data is in {Path.GetDirectoryName(nodes[0].DataFolder)}. Ctrl+C stops all.
+            Data is in {Path.GetDirectoryName(nodes[0].DataFolder)}. Ctrl+C stops all nodes.
             """;
     }
 

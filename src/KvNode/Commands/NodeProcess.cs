@@ -64,7 +64,7 @@ internal sealed class NodeProcess : IDisposable
                 if (Ended.IsCompleted)
                 {
                     await Console.Error.WriteLineAsync(
-                        $"{Name} has ended with exit code {await Ended} before it was ready");
+                        $"{Name} exited with code {await Ended} before it was ready");
                     return false;
                 }
 
@@ -73,7 +73,7 @@ internal sealed class NodeProcess : IDisposable
                     return true;
                 if (serves == false && ++refusals == MostRefusals)
                 {
-                    await Console.Error.WriteLineAsync($"{Name} is not ready: the lines above say why");
+                    await Console.Error.WriteLineAsync($"{Name} is not ready; see its log above");
                     return false;
                 }
             }

@@ -22,7 +22,7 @@ internal static class BackupProvider
         }
 
         if (settings.Database.Class is { } type)
-            throw new SettingsException($"kv.storage.provider = {type}: it is not known how to back it up");
+            throw new SettingsException($"kv.storage.provider = {type}: cannot back up or restore a custom storage");
 
         foreach (var key in Elsewhere)
         {
@@ -30,8 +30,8 @@ internal static class BackupProvider
             if (given != known)
             {
                 throw new SettingsException(
-                    $"{key} = {Secrets.Masked(key, given)}: the journal is not in the data folder, and not known to "
-                    + "the backup");
+                    $"{key} = {Secrets.Masked(key, given)}: the journal is outside the data folder, so backup and "
+                    + "restore cannot include it");
             }
         }
     }

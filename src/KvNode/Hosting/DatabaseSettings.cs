@@ -34,8 +34,8 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
         else if (!IsConnection(connection))
             reader.Fault(
                 ConnectionKey,
-                $"{ConnectionKey} is not as Npgsql takes it: name=value;name=value. A value with a semicolon or a "
-                + "quote stands in quotes, as in Password='a;b'");
+                $"{ConnectionKey} is not a valid Npgsql connection string (name=value;name=value). Quote any value "
+                + "that contains a semicolon or a quote, as in Password='a;b'");
         return new DatabaseSettings(true, connection, SchemaOf(reader));
     }
 
@@ -56,7 +56,7 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
     {
         var type = Type.GetType(name);
         if (type is null)
-            reader.Fault(ProviderKey, $"{ProviderKey} = {name}: there is no such class");
+            reader.Fault(ProviderKey, $"{ProviderKey} = {name}: class not found");
         else if (!type.IsAssignableTo(typeof(INodeStorage)) || type.GetConstructor([typeof(NodeSettings)]) is null)
             reader.Fault(
                 ProviderKey,
@@ -72,12 +72,12 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
             var port = reader.Number("kv.node.remote-port", 0, ushort.MaxValue);
             if (port == 0)
                 reader.Fault(
-                    SchemaKey, $"{SchemaKey} = auto: a node whose kv.node.remote-port is 0 needs a schema with a name");
+                    SchemaKey, $"{SchemaKey} = auto needs a fixed kv.node.remote-port; set one, or name the schema");
             schema = OwnSchema(reader.Text("kv.node.host"), port);
         }
 
         if (schema.Length == 0 || Encoding.UTF8.GetByteCount(schema) > LongestName)
-            reader.Fault(SchemaKey, $"{SchemaKey} = '{schema}': must have 1 to {LongestName} bytes");
+            reader.Fault(SchemaKey, $"{SchemaKey} = '{schema}': must be 1 to {LongestName} bytes long");
         return schema;
     }
 

@@ -12,31 +12,31 @@ internal static partial class NodeLog
     [LoggerMessage(2, LogLevel.Information, "Ready at {Urls}")]
     public static partial void Ready(ILogger log, string urls);
 
-    [LoggerMessage(3, LogLevel.Information, "Stopping, because of {Signal}")]
+    [LoggerMessage(3, LogLevel.Information, "Stopping on {Signal}")]
     public static partial void Stopping(ILogger log, string signal);
 
     [LoggerMessage(4, LogLevel.Information, "Stopped")]
     public static partial void Stopped(ILogger log);
 
-    [LoggerMessage(5, LogLevel.Error, "The node has ended by itself")]
+    [LoggerMessage(5, LogLevel.Error, "The node stopped unexpectedly; see the errors above")]
     public static partial void EndedByItself(ILogger log);
 
-    [LoggerMessage(6, LogLevel.Error, "The configuration cannot be used: {Reason}")]
+    [LoggerMessage(6, LogLevel.Error, "Invalid configuration: {Reason}")]
     public static partial void Misconfigured(ILogger log, string reason);
 
     [LoggerMessage(7, LogLevel.Critical, "The node cannot run: {Reason}")]
     public static partial void Failed(ILogger log, Exception? cause, string reason);
 
-    [LoggerMessage(8, LogLevel.Warning, "These keys have no effect any more:\n{Keys}")]
+    [LoggerMessage(8, LogLevel.Warning, "Ignoring obsolete configuration keys:\n{Keys}")]
     public static partial void Retired(ILogger log, string keys);
 
     [LoggerMessage(
-        9, LogLevel.Warning, "These keys are not known, and do nothing but where others refer to them:\n{Keys}")]
+        9, LogLevel.Warning, "Ignoring unknown configuration keys, except where other keys refer to them:\n{Keys}")]
     public static partial void Unused(ILogger log, string keys);
 
     [LoggerMessage(1021, LogLevel.Warning,
-        "kv.http.max-value-size is {Configured} bytes, but kv.memory.in-flight ({Budget} bytes) fits values of only "
-        + "{Allowed} bytes. Longer ones get 413. Give the node more memory, or lower kv.http.max-value-size")]
+        "kv.http.max-value-size is {Configured} bytes, but kv.memory.in-flight ({Budget} bytes) limits values to "
+        + "{Allowed} bytes. Larger values get 413. Give the node more memory, or lower kv.http.max-value-size")]
     public static partial void ValuesDoNotFit(ILogger log, int configured, long budget, int allowed);
 
     [LoggerMessage(1041, LogLevel.Information,

@@ -34,7 +34,7 @@ internal static partial class RingAddresses
             _ when text == "*" || host is "0.0.0.0" or "[::]" =>
                 $"{key} = {text}: other nodes cannot dial this address. Give --host the name or address that reaches "
                 + $"this node, and listen on every address with --bind-host '{text}' (kv.node.bind-host, KV_BIND_HOST)",
-            null => $"{key} = {text}: must be a name or an address alone, as node1.example.com, 10.0.0.1 or [::1]",
+            null => $"{key} = {text}: must be a bare name or address, such as node1.example.com, 10.0.0.1 or [::1]",
             _ when akkas.Length > 0 && NodeAddress.HostIn(akkas) != host =>
                 $"{key} = {text}, but {PublicHostKey} = {akkas}. Both are the name that this node announces; set the "
                 + "address to listen on with --bind-host",
@@ -53,13 +53,13 @@ internal static partial class RingAddresses
             if (NodeAddress.Parse(text) is not { } member)
                 reader.Fault(key, $"{key}: '{text}' is not host:port; {WhyNot(text)}");
             else if (members.Contains(member))
-                reader.Fault(key, $"{key}: {member} is there twice");
+                reader.Fault(key, $"{key}: {member} is listed twice");
             else
                 members.Add(member);
         }
 
         if (members.Count > HashRing.MaxMembers)
-            reader.Fault(key, $"{key} has {members.Count} members, {HashRing.MaxMembers} are the most");
+            reader.Fault(key, $"{key} has {members.Count} members; the limit is {HashRing.MaxMembers}");
         return members;
     }
 
@@ -76,7 +76,7 @@ internal static partial class RingAddresses
         if (settings.RingKeeping.Join.Count > 0 && settings.RemotePort == 0)
             reader.Fault(JoinKey, $"{JoinKey} needs a fixed kv.node.remote-port, which is part of the node's name");
         if (settings.RingKeeping.Join is [var only] && only == settings.Address)
-            reader.Fault(JoinKey, $"{JoinKey} names only this node: name a member of the ring that it is to join");
+            reader.Fault(JoinKey, $"{JoinKey} names only this node: name a member of the ring to join");
     }
 
     private static string WhyNot(string text)
@@ -89,7 +89,7 @@ internal static partial class RingAddresses
         if (core != text && NodeAddress.Parse(core) is { } inner)
             return $"write {inner}";
         if ((core.StartsWith('[') || !core.Contains(':')) && NodeAddress.HostIn(core) is { } host)
-            return $"the port is missing, as in {host}:4053 for its kv.node.remote-port";
+            return $"the port is missing. Add that node's kv.node.remote-port, as in {host}:4053";
         return Form;
     }
 

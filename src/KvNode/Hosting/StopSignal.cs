@@ -24,7 +24,7 @@ internal sealed class StopSignal : IDisposable
     public async Task TakeEndOfInputAsync()
     {
         await Console.OpenStandardInput().CopyToAsync(Stream.Null);
-        _given.TrySetResult("the end of the standard input");
+        _given.TrySetResult("end of standard input");
     }
 
     public void Dispose()

@@ -77,7 +77,7 @@ internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeP
     private void Add(TimeSpan delay, Job job)
     {
         if (!TryAdd(HighResMonotonicClock, delay, job))
-            throw new SchedulerException("The scheduler has stopped, and takes no more jobs.");
+            throw new SchedulerException("The scheduler has stopped and accepts no more jobs.");
     }
 
     private bool TryAdd(TimeSpan start, TimeSpan delay, Job job)

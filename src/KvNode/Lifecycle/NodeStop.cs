@@ -11,7 +11,7 @@ namespace KvNode.Lifecycle;
 internal sealed class NodeStop : IExtension
 {
     /// <summary>The name under which the termination of the actor system is logged.</summary>
-    private const string LastStep = "end of the actors";
+    private const string LastStep = "actor system termination";
 
     private const string Keys = "akka.coordinated-shutdown.";
 
@@ -90,7 +90,7 @@ internal sealed class NodeStop : IExtension
             if (first != start || (start.IsFaulted && (_failure ?? (object?)_run) is not null))
             {
                 throw new IOException(
-                    $"the node has ended before it was ready: {_failure?.Message ?? "the lines above say why"}",
+                    $"the node stopped before it was ready: {_failure?.Message ?? "see the log above"}",
                     _failure ?? start.Exception);
             }
         }
@@ -144,7 +144,7 @@ internal sealed class NodeStop : IExtension
         catch (TimeoutException)
         {
             _gaveUp.TrySetResult();
-            throw new TimeoutException($"the node's actors have not ended within {_limit.TotalSeconds} s");
+            throw new TimeoutException($"the node's actors did not stop within {_limit.TotalSeconds} s");
         }
     }
 

@@ -3,29 +3,29 @@ using Akka.Configuration;
 namespace KvNode.Settings;
 
 /// <summary>
-/// Keys of former releases that have no meaning any more. A configuration may have them; one warning names them all.
+/// Keys of former releases that no longer have an effect. They are accepted; one warning names them all.
 /// </summary>
 internal static class RetiredKeys
 {
-    private const string DoneBySqlite = "SQLite's own defaults are used";
-    private const string OwnShutdown = "the node runs its own shutdown, see kv.shutdown";
+    private const string DoneBySqlite = "SQLite's defaults apply";
+    private const string OwnShutdown = "the node runs its own shutdown; see kv.shutdown";
 
     /// <summary>Each retired key or section, with an explanation.</summary>
     public static IReadOnlyDictionary<string, string> All { get; } = new Dictionary<string, string>
     {
-        ["kv.storage.flush-share"] = "a flush takes the time that it needs",
-        ["kv.storage.trim-concurrency"] = "a node has one journal",
+        ["kv.storage.flush-share"] = "flushes are no longer throttled",
+        ["kv.storage.trim-concurrency"] = "a node has a single journal",
         ["akka.persistence.journal.sql.write-cache-size"] = DoneBySqlite,
         ["akka.persistence.journal.sql.checkpoint-size"] = DoneBySqlite,
-        ["akka.persistence.journal.sql.synchronous"] = "kv.storage.durability decides",
-        ["akka.persistence.snapshot-store.sql"] = "the state in kv.node.data stands for snapshots",
+        ["akka.persistence.journal.sql.synchronous"] = "use kv.storage.durability",
+        ["akka.persistence.snapshot-store.sql"] = "the state in kv.node.data replaces snapshots",
     };
 
     /// <summary>Keys of Akka.NET that the node sets itself, whatever the configuration says.</summary>
     private static IReadOnlyDictionary<string, string> Overruled { get; } = new Dictionary<string, string>
     {
-        ["akka.actor.range-dispatcher.dedicated-thread-pool.thread-count"] = "kv.range.threads decides",
-        ["akka.actor.background-dispatcher.nice"] = "kv.storage.background-nice decides",
+        ["akka.actor.range-dispatcher.dedicated-thread-pool.thread-count"] = "use kv.range.threads",
+        ["akka.actor.background-dispatcher.nice"] = "use kv.storage.background-nice",
         ["akka.coordinated-shutdown.terminate-actor-system"] = OwnShutdown,
         ["akka.coordinated-shutdown.run-by-actor-system-terminate"] = OwnShutdown,
         ["akka.coordinated-shutdown.run-by-clr-shutdown-hook"] = OwnShutdown,

@@ -86,11 +86,11 @@ internal sealed class SettingsReader(Config config)
             return Text(path).Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         var list = value.GetArray().Select(element => element.GetString()?.Trim()).OfType<string>().ToList();
         if (value.IsObject() || list.Count < value.GetArray().Count)
-            Fault(path, $"{path} is no list of texts");
+            Fault(path, $"{path} must be a list of strings");
         return list;
     }
 
-    private string RawText(string path) => Read(path, "a text", value => value.GetString(), "") ?? "";
+    private string RawText(string path) => Read(path, "a string", value => value.GetString(), "") ?? "";
 
     private bool IsWord(string word, string path) =>
         config.GetValue(path) is { } value && value.IsString()

@@ -24,7 +24,7 @@ internal static class UnknownKeys
     public static IEnumerable<string> Misplaced(Config config, Config reference) =>
         from found in Beside(config, reference)
         where found.Meant is not null
-        select $"{found.Key} is no known section; did you mean {found.Meant}?{Origin.Of(found.Value)}";
+        select $"{found.Key} is not a known section; did you mean {found.Meant}?{Origin.Of(found.Value)}";
 
     /// <summary>
     /// One line for each other unknown key at the top level or under <c>petabridge</c>; another program may use them.
@@ -101,7 +101,7 @@ internal static class UnknownKeys
             if (known.GetObject().Items.TryGetValue(key, out var knownValue))
                 Compare(inner, value, knownValue, paths, faults);
             else if (!RetiredKeys.All.ContainsKey(inner))
-                faults.Add($"{inner} is no known key; did you mean "
+                faults.Add($"{inner} is not a known key; did you mean "
                     + $"{paths.MinBy(candidate => Distance(inner.ToLowerInvariant(), candidate))}?{Origin.Of(value)}");
         }
     }

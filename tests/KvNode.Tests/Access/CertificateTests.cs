@@ -86,8 +86,8 @@ public sealed class CertificateTests : IDisposable
         [
             ("node.key", _ => _key.ExportEncryptedPkcs8PrivateKeyPem("p", cipher), "node.key: the key is encrypted"),
             ("node.key", _ => _issuerKey.ExportECPrivateKeyPem(), "node.key: the key does not match"),
-            ("node.key", _ => _intermediate, "node.key: it holds no private key"),
-            ("node.pem", _ => "", "node.pem: it holds no certificate"),
+            ("node.key", _ => _intermediate, "node.key: no private key found"),
+            ("node.pem", _ => "", "node.pem: no certificate found"),
             ("node.pem", good => good.Replace(_intermediate, ""), "append its intermediates"),
             ("node.pem", good => _intermediate + good, "before any intermediates"),
             ("ca.pem", _ => _folder.Authority.Pem.Certificate, "does not chain to a trusted authority"),

@@ -34,7 +34,7 @@ public sealed class DatabaseSettingsTests
     {
         var error = Assert.Throws<SettingsException>(() => Read(connection)).Message;
 
-        Assert.Contains($"{Key} is not as Npgsql takes it", error);
+        Assert.Contains($"{Key} is not a valid Npgsql connection string", error);
         Assert.DoesNotContain("hush", error);
     }
 

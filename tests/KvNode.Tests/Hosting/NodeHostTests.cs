@@ -41,7 +41,7 @@ public sealed class NodeHostTests
 
     [Fact]
     public async Task A_node_that_ends_while_it_starts_is_waited_for_by_nobody() => Assert.StartsWith(
-        "the node has ended before it was ready",
+        "the node stopped before it was ready",
         (await Assert.ThrowsAsync<IOException>(() => Start(
             typeof(MemoryStorage).AssemblyQualifiedName!,
             "akka.persistence.journal.plugin=akka.persistence.journal.ending",
@@ -59,7 +59,7 @@ public sealed class NodeHostTests
     }
 
     [Theory]
-    [InlineData("No.Such.Class, KvNode", "there is no such class")]
+    [InlineData("No.Such.Class, KvNode", "class not found")]
     [InlineData("KvNode.NodeHost, KvNode", "must be an INodeStorage with a constructor that takes NodeSettings")]
     public async Task A_storage_class_of_no_use_is_refused(string provider, string reason) =>
         Assert.Contains(

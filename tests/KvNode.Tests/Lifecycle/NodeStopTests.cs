@@ -100,7 +100,7 @@ public sealed class NodeStopTests
         var start = Task.FromException<int>(new InvalidOperationException("Cannot create child"));
 
         Assert.Equal(
-            "the node has ended before it was ready: the state is damaged",
+            "the node stopped before it was ready: the state is damaged",
             (await Assert.ThrowsAsync<IOException>(() => stop.GuardAsync(start))).Message);
         stuck.Set();
         await stop.Ended.WaitAsync(Stage.Deadline);

@@ -60,7 +60,7 @@ public sealed class LayersTests : IDisposable
         File.WriteAllText(file, "kv {\n  http.port = many\n}");
         var bad = Refusal(file, other);
 
-        Assert.Equal($"kv.htp is no known key; did you mean kv.http? ({file}, line 3)", unknown);
+        Assert.Equal($"kv.htp is not a known key; did you mean kv.http? ({file}, line 3)", unknown);
         Assert.Equal(
             $"kv.http.port: 'many' is not a whole number ({file}, line 2)\n"
             + $"kv.log.level = chatty: must be debug or info or warning or error ({other}, line 2)",
@@ -197,8 +197,8 @@ public sealed class LayersTests : IDisposable
         File.WriteAllBytes(file, Encoding.Unicode.GetBytes("kv.node.data = /u"));
         var unmarked = Refusal(file);
 
-        Assert.StartsWith($"{file} is not in UTF-8, as line 2 shows", latin);
-        Assert.StartsWith($"{file} is no text in UTF-8", unmarked);
+        Assert.StartsWith($"{file} has invalid UTF-8 on line 2", latin);
+        Assert.StartsWith($"{file} is not UTF-8 text", unmarked);
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);

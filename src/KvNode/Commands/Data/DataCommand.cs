@@ -13,7 +13,7 @@ internal static class DataCommand
     private static readonly Option<TimeSpan?> Timeout = Duration.Option(
         "--timeout", "how long to try, such as 500ms or 1m [default: 10s]", longest: TimeSpan.FromDays(1));
 
-    public static Option<bool> Json { get; } = Flag("--json", "print JSON, one object a line, with versions");
+    public static Option<bool> Json { get; } = Flag("--json", "print JSON, one object per line, with versions");
 
     /// <summary>An option that never takes the next argument, not even a key or value that reads "true".</summary>
     public static Option<bool> Flag(string name, string description, params string[] aliases) =>

@@ -17,7 +17,7 @@ internal sealed class DataHelp : SynchronousCommandLineAction
           4  access denied
           5  not found
           6  condition failed
-          7  outcome unknown: a write may or may not be applied
+          7  outcome unknown: a write may or may not have been applied
         """;
 
     public override bool ClearsParseErrors => true;

@@ -9,7 +9,7 @@ internal static class GetCommand
     private static readonly Argument<string> Key = Operands.Key();
 
     public static Command Create() =>
-        new Command("get", "Prints the value of a key; into a pipe or a file, byte for byte") { Key }.Running(RunAsync);
+        new Command("get", "Prints the value of a key, byte for byte if redirected") { Key }.Running(RunAsync);
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)
     {

@@ -10,13 +10,13 @@ internal static class ListCommand
 {
     private static readonly Argument<string?> Prefix = new("prefix")
     {
-        Description = "only keys that begin with it",
+        Description = "list only keys with this prefix",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
     private static readonly Option<bool> Values = DataCommand.Flag("--values", "print each value after its key");
 
-    private static readonly Option<string> Limit = new("--limit") { Description = "at most N keys", HelpName = "N" };
+    private static readonly Option<string> Limit = new("--limit") { Description = "stop after N keys", HelpName = "N" };
 
     private static readonly Option<string> After =
         new("--after") { Description = "only keys that sort after this one", HelpName = "KEY" };
@@ -25,7 +25,7 @@ internal static class ListCommand
         DataCommand.Flag("--null", "end each key and value with NUL and escape nothing, as for xargs -0", "-0");
 
     public static Command Create() =>
-        new Command("list", "Prints keys in their order, one a line") { Prefix, Values, Limit, After, Null }
+        new Command("list", "Lists keys in order, one per line") { Prefix, Values, Limit, After, Null }
             .Running(RunAsync);
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)

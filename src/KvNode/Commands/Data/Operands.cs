@@ -12,7 +12,7 @@ internal static class Operands
     private const string RawCommandLine = "/proc/self/cmdline";
 
     public static Argument<string> Key() =>
-        new("key") { Description = "if it begins with '-', put -- before it, after all options" };
+        new("key") { Description = "the key; if it begins with '-', put -- before it, after all options" };
 
     /// <exception cref="CommandFailure">It cannot be a key.</exception>
     public static string CheckKey(string key) =>
@@ -46,7 +46,7 @@ internal static class Operands
             && File.Exists(RawCommandLine) && !Utf8.IsValid(File.ReadAllBytes(RawCommandLine)))
         {
             throw CommandFailure.Usage(
-                "An argument is not UTF-8. A key must be; give a binary value with --file or through a pipe.");
+                "An argument is not UTF-8. Keys must be UTF-8; pass a binary value with --file or through a pipe.");
         }
     }
 

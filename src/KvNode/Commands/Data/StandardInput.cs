@@ -9,13 +9,13 @@ internal static class StandardInput
     private const int GetFlags = 1;
     private const int CloseOnExec = 1;
 
-    /// <exception cref="IOException">It is closed.</exception>
+    /// <exception cref="CommandFailure">It is closed.</exception>
     public static Stream Open()
     {
         // The runtime takes a free descriptor 0 for a pipe of its own, where a read would wait forever. No inherited
         // descriptor has this flag.
         return !OperatingSystem.IsWindows() && (Control(0, GetFlags) & CloseOnExec) != 0
-            ? throw new IOException("Standard input is closed.")
+            ? throw new CommandFailure(ExitCode.Failure, "Standard input is closed.")
             : Console.OpenStandardInput();
     }
 

@@ -33,8 +33,8 @@ internal static class ValueInput
                 ? buffer.AsMemory(0, size)
                 : throw new CommandFailure(
                     ExitCode.Failure,
-                    $"The value from {name} is longer than {MaxSize >> 20} MiB, the most that put sends. "
-                    + "A ring takes values up to its kv.http.max-value-size, by default 1 MiB.");
+                    $"The value from {name} is longer than {MaxSize >> 20} MiB, the limit of put. "
+                    + "A ring accepts values up to its kv.http.max-value-size, by default 1 MiB.");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

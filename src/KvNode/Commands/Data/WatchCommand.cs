@@ -11,10 +11,10 @@ internal static class WatchCommand
         new("key") { Description = Operands.Key().Description, Arity = ArgumentArity.ZeroOrOne };
 
     private static readonly Option<string> Prefix =
-        new("--prefix") { Description = "watch all keys that begin with it; \"\" is every key", HelpName = "PREFIX" };
+        new("--prefix") { Description = "watch all keys with this prefix; \"\" for every key", HelpName = "PREFIX" };
 
     public static Command Create() =>
-        new Command("watch", "Prints a key or a prefix, and then each change, until Ctrl+C") { Key, Prefix }
+        new Command("watch", "Prints the entries of a key or prefix, then each change, until Ctrl+C") { Key, Prefix }
             .Running(RunAsync, new WarningLog());
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)

@@ -29,7 +29,7 @@ internal static class WriteCommands
         new Command("put", "Stores a value") { Key, Value, ValueFile, Ttl, IfVersion, IfAbsent }.Running(PutAsync);
 
     public static Command Delete() =>
-        new Command("delete", "Deletes a key; it is no error if the key has no value") { Key, IfVersion }
+        new Command("delete", "Deletes a key; succeeds even if the key has no value") { Key, IfVersion }
             .Running(DeleteAsync);
 
     private static async Task PutAsync(ParseResult parsed, KvClient client)
@@ -85,7 +85,7 @@ internal static class WriteCommands
         catch (CommandFailure e)
         {
             // An exit code of 1 would promise that nothing was written.
-            DataCommand.Report($"The write is applied. {e.Message}");
+            DataCommand.Report($"The write was applied. {e.Message}");
         }
     }
 }

@@ -15,7 +15,7 @@ internal static class SecureCommand
 
     private static readonly Option<string[]> Names = new("--name")
     {
-        Description = "a further DNS name, wildcard or address for each certificate; may be given several times",
+        Description = "additional DNS name, wildcard or address for each certificate; repeatable",
     };
 
     private static readonly Option<int> Days = new("--days")
@@ -48,7 +48,7 @@ internal static class SecureCommand
             HelpName = "host,...",
             Required = true,
         };
-        return new Command("init", "Makes an authority and a folder for each host, and prints an admin API key")
+        return new Command("init", "Creates a CA and a folder for each host, and prints an admin API key")
         {
             Out, hosts, Names, Days,
         }.Running(async parsed => Print(parsed, await Hosts(parsed, Out).InitAsync(Split(parsed.GetValue(hosts)))));
@@ -75,7 +75,7 @@ internal static class SecureCommand
         var (read, write) = (Prefixes("--read", "read"), Prefixes("--write", "read and write"));
         var monitor = new Option<bool>("--monitor") { Description = "may read metrics and status" };
         var admin = new Option<bool>("--admin") { Description = "may do everything" };
-        return new Command("add", "Makes an API key and prints it once") { name, Dir, read, write, monitor, admin }
+        return new Command("add", "Creates an API key and prints it once") { name, Dir, read, write, monitor, admin }
             .Running(async parsed =>
             {
                 var roles = new KeyRoles(
@@ -154,7 +154,7 @@ internal static class SecureCommand
 
     private static Option<string[]> Prefixes(string name, string verb) => new(name)
     {
-        Description = $"may {verb} the entries under this prefix; '' = all; may be given several times",
+        Description = $"may {verb} the entries under this prefix; '' for all; repeatable",
         HelpName = "PREFIX",
     };
 }

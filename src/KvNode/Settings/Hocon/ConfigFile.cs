@@ -31,13 +31,13 @@ internal static class ConfigFile
             var text = reader.ReadToEnd();
             // UTF-16 without a byte-order mark.
             if (text.Contains('\0'))
-                throw new SettingsException($"{path} is no text in UTF-8: save it in that encoding");
+                throw new SettingsException($"{path} is not UTF-8 text: save it as UTF-8");
             return new ConfigSource(path, text.ReplaceLineEndings("\n"));
         }
         catch (DecoderFallbackException)
         {
             throw new SettingsException(
-                $"{path} is not in UTF-8, as line {FirstForeignLine(content)} shows: save it in that encoding");
+                $"{path} has invalid UTF-8 on line {FirstForeignLine(content)}: save it as UTF-8");
         }
     }
 

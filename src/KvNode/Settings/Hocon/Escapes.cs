@@ -25,14 +25,14 @@ internal static class Escapes
             if (text[i] != 'u')
             {
                 resolved.Append(Resolve(text[i]) ?? throw source.Fault(
-                    escape, $"\\{text[i]} is no escape; \\\\ stands for a backslash"));
+                    escape, $"\\{text[i]} is not a valid escape; write \\\\ for a backslash"));
                 continue;
             }
 
             if (i + UnicodeDigits >= end || !ushort.TryParse(
                 text.Slice(i + 1, UnicodeDigits), NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture,
                 out var code))
-                throw source.Fault(escape, "\\u wants four hexadecimal digits");
+                throw source.Fault(escape, "\\u must be followed by four hexadecimal digits");
             resolved.Append((char)code);
             i += UnicodeDigits;
         }

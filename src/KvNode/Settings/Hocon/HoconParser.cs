@@ -18,7 +18,7 @@ internal sealed class HoconParser(ConfigSource source, List<Piece> pieces)
         // A file may be one object.
         var fields = Next.Is('{') ? ReadObject([]).Fields : ReadFields([]);
         SkipLines();
-        return Next.Kind == PieceKind.End ? fields : throw source.Fault(Next.Start, $"{Next.Shown} closes nothing");
+        return Next.Kind == PieceKind.End ? fields : throw source.Fault(Next.Start, $"unmatched {Next.Shown}");
     }
 
     /// <param name="parent">The path of the enclosing object, for error messages.</param>
@@ -34,10 +34,10 @@ internal sealed class HoconParser(ConfigSource source, List<Piece> pieces)
     {
         var key = KeyReader.Read(source, pieces, ref _next);
         if (parent.Count + key.Path.Count > MaxLevels)
-            throw source.Fault(key.Start, $"more than {MaxLevels} levels");
+            throw source.Fault(key.Start, $"more than {MaxLevels} levels of nesting");
         SkipLines();
         if (!Next.Is('{') && !Next.Is('=') && !Next.Is(':'))
-            throw source.Fault(key.Start, $"'=' or '{{' is expected after the key {key.Name}, not {Next.Shown}");
+            throw source.Fault(key.Start, $"expected '=' or '{{' after the key {key.Name}, not {Next.Shown}");
         if (!Next.Is('{'))
             _next++;
         return key with { Value = ReadValue(key with { Path = [.. parent, .. key.Path] }) };
@@ -74,7 +74,7 @@ internal sealed class HoconParser(ConfigSource source, List<Piece> pieces)
             PieceKind.Reference =>
                 new ReferencePart(piece.Text, KeyReader.PathOf(piece.Text), piece.Optional, piece.Start),
             PieceKind.Blank => new BlankPart(piece.Text),
-            PieceKind.Symbol => throw source.Fault(piece.Start, $"{piece.Shown} has to stand in quotes here"),
+            PieceKind.Symbol => throw source.Fault(piece.Start, $"{piece.Shown} must be quoted here"),
             _ => new TextPart(piece.Text),
         };
     }
@@ -100,7 +100,7 @@ internal sealed class HoconParser(ConfigSource source, List<Piece> pieces)
     private int Enter()
     {
         if (++_levels > MaxLevels)
-            throw source.Fault(Next.Start, $"more than {MaxLevels} levels");
+            throw source.Fault(Next.Start, $"more than {MaxLevels} levels of nesting");
         return pieces[_next++].Start;
     }
 

@@ -20,9 +20,9 @@ internal static class KeyReader
             path[^1] = path[^1][..^1];
         var field = new Field(path.ConvertAll(key => key.Trim()), first.Start) { Adds = adds };
         if (field.Path.Contains(""))
-            throw source.Fault(first.Start, $"a key is expected, not {(path.Count > 1 ? field.Name : first.Shown)}");
+            throw source.Fault(first.Start, $"expected a key, not {(path.Count > 1 ? field.Name : first.Shown)}");
         if (field.Path[0].StartsWith("include ", StringComparison.Ordinal))
-            throw source.Fault(first.Start, "a file cannot include another one: give both with --config");
+            throw source.Fault(first.Start, "include is not supported: pass each file with --config");
         if (field.Path[^1].EndsWith('+') && pieces[next].Is('='))
             throw source.Fault(first.Start, "write += without a space between the two signs");
         return field;

@@ -9,7 +9,7 @@ internal readonly record struct Piece(PieceKind Kind, int Start, string Text, bo
     /// <summary>The token as an error message names it.</summary>
     public string Shown => Kind switch
     {
-        PieceKind.End => "the end of the text",
+        PieceKind.End => "the end of the input",
         PieceKind.Line => "the end of the line",
         _ => $"'{Text}'",
     };

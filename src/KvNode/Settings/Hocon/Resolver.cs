@@ -18,7 +18,7 @@ internal sealed class Resolver(
     private readonly HashSet<Definition> _inList = [];
 
     public static string Mixed(Field field) =>
-        $"{field.Name}: only texts, only objects or only lists can stand side by side";
+        $"{field.Name}: cannot concatenate a mix of strings, objects and lists";
 
     /// <exception cref="SettingsException">A reference is unresolved or circular, or kinds are mixed.</exception>
     public ConfigValue Resolve() => Merge(_all);
@@ -57,7 +57,7 @@ internal sealed class Resolver(
         {
             var field = within.Field;
             var isAdding = field.Adds && ReferenceEquals(parts, field.Value);
-            throw source.Fault(field.Start, isAdding ? $"{field.Name} is no list: += cannot add to it" : Mixed(field));
+            throw source.Fault(field.Start, isAdding ? $"{field.Name} must be a list to use +=" : Mixed(field));
         }
 
         var inner = set[set.FindIndex(part => !part.IsBlank)..(set.FindLastIndex(part => !part.IsBlank) + 1)];

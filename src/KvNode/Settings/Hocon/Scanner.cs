@@ -53,7 +53,7 @@ internal sealed class Scanner(ConfigSource source, bool comments)
             _offset++;
         return _offset > start
             ? new Piece(PieceKind.Bare, start, _text[start.._offset])
-            : throw source.Fault(start, $"'{next}' has to stand in quotes here");
+            : throw source.Fault(start, $"'{next}' must be quoted here");
     }
 
     private Piece Take(PieceKind kind, int end)
@@ -80,7 +80,7 @@ internal sealed class Scanner(ConfigSource source, bool comments)
         {
             _offset += _text[_offset] == '\\' ? 2 : 1;
             if (_offset >= _text.Length || _text[_offset] == '\n')
-                throw source.Fault(start, "this text is not closed on its line");
+                throw source.Fault(start, "missing closing quote on this line");
         }
         while (_text[_offset] != '"');
 
@@ -93,7 +93,7 @@ internal sealed class Scanner(ConfigSource source, bool comments)
         var start = _offset;
         var end = _text.IndexOf(TripleQuote, start + TripleQuote.Length, StringComparison.Ordinal);
         if (end < 0)
-            throw source.Fault(start, "this text in triple quotes is not closed");
+            throw source.Fault(start, "missing closing triple quotes");
         // Quotes before the closing three belong to the text.
         while (end + TripleQuote.Length < _text.Length && _text[end + TripleQuote.Length] == '"')
             end++;
@@ -106,14 +106,14 @@ internal sealed class Scanner(ConfigSource source, bool comments)
         var start = _offset;
         var end = _text.AsSpan(start).IndexOfAny('}', '\n');
         if (end < 0 || _text[start + end] != '}')
-            throw source.Fault(start, "this reference is not closed");
+            throw source.Fault(start, "missing '}' at the end of this reference");
         _offset = start + end + 1;
         var name = _text[(start + 2)..(start + end)];
         var optional = name.StartsWith('?');
         name = name.TrimStart('?').Trim();
         return name.Length > 0
             ? new Piece(PieceKind.Reference, start, name, optional)
-            : throw source.Fault(start, "this reference names nothing");
+            : throw source.Fault(start, "this reference is empty");
     }
 
     private bool AtComment() => comments && (_text[_offset] == '#' || Begins("//"));

@@ -184,7 +184,7 @@ public sealed class ImporterTests : IDisposable
     [Theory]
     [InlineData("a,2", "", "input has changed")]
     [InlineData("", "", "input has changed")]
-    [InlineData("a,1", "a", "Give the same")]
+    [InlineData("a,1", "a", "Use the same options")]
     public async Task A_resumed_import_notices_another_input_or_prefix(string first, string prefix, string cause)
     {
         await Assert.ThrowsAsync<InvalidDataException>(() => Import(["a,1", "b,1", "bad"]));

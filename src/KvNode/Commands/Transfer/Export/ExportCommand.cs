@@ -9,12 +9,12 @@ internal static class ExportCommand
 {
     private static readonly Argument<string?> Target = new("file")
     {
-        Description = "replaced only once the export is complete; none or - for standard output",
+        Description = "replaced only once the export is complete; omit it or use - for standard output",
         Arity = ArgumentArity.ZeroOrOne,
     };
 
     private static readonly Option<string> Prefix =
-        new("--prefix") { Description = "only the keys that begin with this", HelpName = "TEXT" };
+        new("--prefix") { Description = "export only keys with this prefix", HelpName = "TEXT" };
 
     private static readonly Option<FileFormat?> Format = TransferCommand.FormatOption(
         "[default: csv for a file named *.csv, otherwise jsonl]", FileFormat.Jsonl, FileFormat.Csv);
@@ -51,6 +51,6 @@ internal static class ExportCommand
         if (!resume)
             return stream;
         stream.Dispose();
-        throw CommandFailure.Usage("--resume needs a regular file, since a pipe does not tell what has arrived.");
+        throw CommandFailure.Usage("--resume needs a regular file, since an export to a pipe cannot be resumed.");
     }
 }

@@ -122,7 +122,8 @@ internal sealed class FileTarget : IExportTarget
         {
             throw CommandFailure.Usage(
                 $"The interrupted export had --prefix {Cells.Quote(saved.Prefix)} and --format "
-                + $"{saved.Format.ToString().ToLowerInvariant()}. Give the same, or start over without --resume.");
+                + $"{saved.Format.ToString().ToLowerInvariant()}. Use the same options, "
+                + "or start over without --resume.");
         }
 
         if (_partial.Length < saved.Length)

@@ -10,7 +10,7 @@ internal static class ConsulInput
         while (json.Next().Type is var start and not JsonTokenType.None)
         {
             if (start != JsonTokenType.StartArray)
-                throw json.Error("This is not what 'consul kv export' writes. That is one JSON array.");
+                throw json.Error("The input is not the output of 'consul kv export'. Expected one JSON array.");
             foreach (var item in json.Entries(Parse))
                 yield return item;
         }

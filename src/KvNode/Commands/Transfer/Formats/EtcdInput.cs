@@ -8,26 +8,26 @@ namespace KvNode.Commands.Transfer.Formats;
 /// </summary>
 internal static class EtcdInput
 {
-    private const string Expected = "This is not what 'etcdctl get --prefix -w json' writes.";
+    private const string Expected = "The input is not the output of 'etcdctl get --prefix -w json'.";
 
     public static IEnumerable<Item> Read(JsonStream json, Action<string> note)
     {
         while (json.Next().Type is var start and not JsonTokenType.None)
         {
             if (start != JsonTokenType.StartObject)
-                throw json.Error($"{Expected} That is one JSON object.");
+                throw json.Error($"{Expected} Expected one JSON object.");
             while (json.Next().Name is { } name)
             {
                 if (name == "kvs")
                 {
                     if (json.Next().Type != JsonTokenType.StartArray)
-                        throw json.Error($"{Expected} There, 'kvs' is an array.");
+                        throw json.Error($"{Expected} Expected an array in 'kvs'.");
                     foreach (var item in Entries(json, note))
                         yield return item;
                 }
                 else if (name is not ("header" or "more" or "count"))
                 {
-                    throw json.Error($"{Expected} That has no member {Cells.Quote(name)}.");
+                    throw json.Error($"{Expected} Unexpected member {Cells.Quote(name)}.");
                 }
                 else if (json.Value().ValueKind == JsonValueKind.True && name == "more")
                 {

@@ -61,7 +61,7 @@ internal static class JsonLinesInput
         catch (JsonException e)
         {
             var hint = line.TrimStart().StartsWith('{') && !line.Contains('}')
-                ? "The input was cut off, or its objects span several lines, which 'jq -c .' mends."
+                ? "The input was cut off, or its objects span several lines; 'jq -c .' joins them."
                 : JsonMembers.Reason(e);
             throw new FormatException($"{Cells.Quote(line)} is not one JSON object. {hint}", e);
         }

@@ -110,7 +110,7 @@ internal sealed class Checkpoints(
             throw CommandFailure.Usage(
                 $"The interrupted import had --prefix {Cells.Quote(saved.Prefix)}, "
                 + $"{(saved.NoOverwrite ? "with" : "without")} --no-overwrite. "
-                + "Give the same, or start over without --resume.");
+                + "Use the same options, or start over without --resume.");
         }
     }
 
@@ -161,7 +161,7 @@ internal sealed class Checkpoints(
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             _cannotSave = true;
-            note($"Progress cannot be kept for --resume: {e.Message} To keep it elsewhere, give --state FILE.");
+            note($"Cannot save progress for --resume: {e.Message} To save it elsewhere, give --state FILE.");
         }
     }
 }

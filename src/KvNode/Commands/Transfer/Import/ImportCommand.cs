@@ -10,31 +10,31 @@ internal static class ImportCommand
     private const int LargestLineMiB = 256;
 
     private static readonly Argument<string?> Source =
-        new("file") { Description = "none or - for standard input", Arity = ArgumentArity.ZeroOrOne };
+        new("file") { Description = "omit it or use - for standard input", Arity = ArgumentArity.ZeroOrOne };
 
     private static readonly Option<string> Prefix =
-        new("--prefix") { Description = "only the keys that begin with this", HelpName = "TEXT" };
+        new("--prefix") { Description = "import only keys with this prefix", HelpName = "TEXT" };
 
     private static readonly Option<FileFormat?> Format =
-        TransferCommand.FormatOption("[default: found from the content]", Enum.GetValues<FileFormat>());
+        TransferCommand.FormatOption("[default: detected from the content]", Enum.GetValues<FileFormat>());
 
     private static readonly Option<string> TextEncoding = new("--encoding")
     {
-        Description = "such as windows-1252 [default: UTF-8 or UTF-16, found from the content]",
+        Description = "such as windows-1252 [default: UTF-8 or UTF-16, detected from the content]",
         HelpName = "NAME",
     };
 
     private static readonly Option<bool> SkipBadLines =
-        DataCommand.Flag("--skip-bad-lines", "name each bad line and go on, instead of stopping at the first");
+        DataCommand.Flag("--skip-bad-lines", "report and skip bad lines, instead of stopping at the first");
 
     private static readonly Option<bool> NoOverwrite =
-        DataCommand.Flag("--no-overwrite", "leave a key alone if it has a value");
+        DataCommand.Flag("--no-overwrite", "skip keys that already have a value");
 
     private static readonly Option<bool> Resume =
         DataCommand.Flag("--resume", "continue an interrupted import of this input, if there is one");
 
     private static readonly Option<bool> AssumeStopped = DataCommand.Flag(
-        "--assume-stopped", "resume although a node is silent, because you know that its process has ended");
+        "--assume-stopped", "resume although a node does not answer; use only if you know it is stopped");
 
     private static readonly Option<string> State = new("--state")
     {
@@ -44,7 +44,7 @@ internal static class ImportCommand
 
     private static readonly Option<int> MaxLineSize = new("--max-line-size")
     {
-        Description = "the longest line or entry that is read, which bounds the memory",
+        Description = "maximum size of a line or entry, which bounds memory use",
         HelpName = "MiB",
         DefaultValueFactory = _ => 8,
     };
