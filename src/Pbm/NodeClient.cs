@@ -19,7 +19,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
     public string Address => options.Address;
 
     private string OtherRelease =>
-        $"At {Address} is no node of this release that takes commands; use the pbm that came with the node";
+        $"{Address} is not the command port of a node of this release; use the pbm that came with the node";
 
     /// <param name="interrupt">Cancels the command.</param>
     /// <returns>The exit code.</returns>
@@ -38,7 +38,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
         }
         catch (OperationCanceledException)
         {
-            await errors.WriteLineAsync($"The answer was not complete after {options.Timeout?.TotalSeconds} s");
+            await errors.WriteLineAsync($"The command did not finish within {options.Timeout?.TotalSeconds} s");
             return Program.Failed;
         }
         catch (NoAnswerException failure)
@@ -102,7 +102,7 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
     private string Explain(HttpRequestException failure) => failure.HttpRequestError switch
     {
         HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError =>
-            $"No connection to {Address}: {failure.Message}",
+            $"Cannot connect to {Address}: {failure.Message}",
         HttpRequestError.SecureConnectionError =>
             $"The TLS handshake with {Address} failed. If the node runs without --secure, leave out --ca, KV_CA and "
             + $"https://. Cause: {failure.GetBaseException().Message}",
@@ -113,9 +113,9 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
     {
         if (answer.Content.Headers.ContentType?.MediaType != WireTypes.RefusalType)
             return new NoAnswerException(OtherRelease);
-        var reason = $"{Address} refuses: {await answer.Content.ReadAsStringAsync(end)}";
+        var reason = $"{Address} refused the request: {await answer.Content.ReadAsStringAsync(end)}";
         if (options.WithholdsKey && answer.StatusCode == HttpStatusCode.Unauthorized)
-            reason = $"{Address} requires an API key, but pbm sends none unencrypted beyond loopback: add --ca";
+            reason = $"{Address} requires an API key, but pbm sends keys unencrypted only to loopback: add --ca";
         if (answer.Headers.WwwAuthenticate.Count > 0)
             return new NoAnswerException(reason, CommandReply.Denied);
         return answer.StatusCode == HttpStatusCode.RequestEntityTooLarge

@@ -20,14 +20,14 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 
     private static readonly Option<TimeSpan?> TimeoutOption = new("--timeout")
     {
-        Description = "for the connection and the whole command [default: 10 for the connection]",
+        Description = "time limit for the whole command [default: 10 to connect, then no limit]",
         HelpName = "SECONDS",
         CustomParser = SecondsIn,
     };
 
     private static readonly Option<string> CaOption = new("--ca")
     {
-        Description = "connects by HTTPS, trusting only the authorities in this PEM file [default: $KV_CA]",
+        Description = "connect over HTTPS, trusting only the authorities in this PEM file [default: $KV_CA]",
         HelpName = "FILE",
     };
 
@@ -36,9 +36,9 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
     private static readonly Command Own = new(
         "pbm",
         """
-        Gives a command to a running node, or reads commands from a prompt.
+        Sends a command to a running node, or reads commands from a prompt.
 
-          pbm 127.0.0.1:9110 help            the commands that this node has
+          pbm 127.0.0.1:9110 help            lists the node's commands
           pbm 127.0.0.1:9110 cluster show
           pbm 127.0.0.1:9110 cluster show -o json
 
@@ -53,13 +53,13 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
         VersionOption,
         new Argument<string>("host[:port]")
         {
-            Description = "of the node [default: 127.0.0.1:9110]. "
-                + "A name without a dot needs its port: it could be a command",
+            Description = "the node's command port [default: 127.0.0.1:9110]. "
+                + "A name without a dot needs a port, to tell it from a command",
             Arity = ArgumentArity.ZeroOrOne,
             // Only the words before the host are parsed, so a token here is an unknown option.
             Validators = { given => given.AddError($"pbm has no option {given.Tokens[0].Value}") },
         },
-        new Argument<string[]>("command") { Description = "all that follows is for the node" },
+        new Argument<string[]>("command") { Description = "the remaining words, which are sent to the node" },
     };
 
     public string Address => $"{Node.Host}:{Node.Port}";
@@ -99,7 +99,7 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
         else if (given.Errors.Count > 0)
             exitCode = Refuse(string.Join('\n', given.Errors.Select(error => error.Message)), errors);
         else if (NodeAt(saysHttps ? host[Https.Length..] : host, saysHttps || caFile is not null) is not { } node)
-            exitCode = Refuse($"'{host}' is no host:port", errors);
+            exitCode = Refuse($"'{host}' is not a valid host:port", errors);
         else if (key.AsSpan().ContainsAnyExceptInRange('!', '~'))
             exitCode = Refuse("KV_API_KEY must be the key alone: printable ASCII, without spaces", errors);
         else if (ReadAuthorities(caFile, out var authorities) is { } fault)
@@ -120,7 +120,7 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
         try
         {
             authorities?.ImportFromPemFile(file!);
-            return authorities is { Count: 0 } ? "it holds no PEM certificate" : null;
+            return authorities is { Count: 0 } ? "no PEM certificate found" : null;
         }
         catch (Exception e)
             when (e is IOException or UnauthorizedAccessException or ArgumentException or CryptographicException)
@@ -158,7 +158,7 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
             text.TrimEnd('s'), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var seconds)
             && seconds is > 0 and < 1_000_000)
             return TimeSpan.FromSeconds(seconds);
-        given.AddError("--timeout needs seconds, as in --timeout 5");
+        given.AddError("--timeout needs a positive number of seconds, as in --timeout 5");
         return null;
     }
 }

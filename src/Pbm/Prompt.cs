@@ -35,7 +35,7 @@ internal sealed class Prompt(NodeClient node)
             if (words is [])
                 continue;
             if (words is null)
-                await Console.Error.WriteLineAsync("a quote is not closed");
+                await Console.Error.WriteLineAsync("missing closing quote");
             var code = words is null ? Program.BadUsage : await run(words);
             exitCode = code == Program.Done ? exitCode : code;
         }

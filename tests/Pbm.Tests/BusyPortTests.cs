@@ -20,7 +20,7 @@ public sealed class BusyPortTests
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
         Assert.Null(await TestNode.StartAsync(TestNode.Settings with { Host = host, Port = port }, [], loggers));
         Assert.StartsWith(
-            $"No commands of pbm are taken at {host}:{port}", log.Collector.LatestRecord.Message,
+            $"Cannot listen for pbm commands on {host}:{port}", log.Collector.LatestRecord.Message,
             StringComparison.Ordinal);
     }
 }

@@ -22,13 +22,13 @@ public sealed class CommandTests
     [InlineData("text fail", 1, "it broke")]
     [InlineData("text refuse", 1, "not today")]
     [InlineData("text", 2, "text needs a command: count, echo, fail, idle, json, refuse")]
-    [InlineData("text sing", 2, "text has no command 'sing', only count, echo, fail, idle, json, refuse")]
-    [InlineData("song sing", 2, "pbm has no command 'song', only help, text")]
+    [InlineData("text sing", 2, "text has no command 'sing'; available: count, echo, fail, idle, json, refuse")]
+    [InlineData("song sing", 2, "pbm has no command 'song'; available: help, text")]
     [InlineData("text echo", 2, "echo needs --message: what to say")]
     [InlineData("text echo -m", 2, "echo needs --message: what to say")]
     [InlineData("text echo a -m b", 2, "--message was given 2 times")]
     [InlineData("text echo a b", 2, "Unrecognized command or argument 'b'.")]
-    [InlineData("help song", 2, "pbm has no command 'song', only help, text")]
+    [InlineData("help song", 2, "pbm has no command 'song'; available: help, text")]
     public async Task A_command_is_carried_out_or_the_reason_is_given(string command, int exitCode, string output)
     {
         await using var node = await TestNode.StartAsync();
@@ -80,7 +80,7 @@ public sealed class CommandTests
     public async Task A_command_that_takes_too_long_is_given_up()
     {
         await using var node = await TestNode.StartAsync();
-        Assert.Equal((1, "The answer was not complete after 0.5 s"), await node.RunAsync("text idle", timeout: 0.5));
+        Assert.Equal((1, "The command did not finish within 0.5 s"), await node.RunAsync("text idle", timeout: 0.5));
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class CommandTests
         await node.DisposeAsync();
         var (exitCode, output) = await counted.WaitAsync(Limit);
         Assert.Equal(1, exitCode);
-        Assert.EndsWith("the node stops", output, StringComparison.Ordinal);
+        Assert.EndsWith("the node is stopping", output, StringComparison.Ordinal);
 
         await using var next = await TestNode.StartAsync(TestNode.Settings with { Port = node.Url.Port });
         Assert.Equal((0, "hello"), await next.RunAsync("text echo hello"));
@@ -105,7 +105,7 @@ public sealed class CommandTests
         await node.DisposeAsync();
         var (exitCode, output) = await node.RunAsync("text echo hello");
         Assert.Equal(3, exitCode);
-        Assert.StartsWith($"No connection to {node.Address}: ", output, StringComparison.Ordinal);
+        Assert.StartsWith($"Cannot connect to {node.Address}: ", output, StringComparison.Ordinal);
     }
 
     private static Task CountsAsync(TestNode node, int clients) => Eventually.Holds(

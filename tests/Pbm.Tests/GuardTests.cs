@@ -74,7 +74,7 @@ public sealed class GuardTests
         var (exitCode, output) = await node.RunAsync($"text echo {new string('a', 2000)}");
         Assert.Equal(2, exitCode);
         Assert.Equal(
-            $"{node.Address} refuses: the command is too long (petabridge.cmd.max-command-size)", output);
+            $"{node.Address} refused the request: the command is too long (petabridge.cmd.max-command-size)", output);
     }
 
     [Fact]
@@ -87,7 +87,8 @@ public sealed class GuardTests
             await Eventually.Holds(
                 () => Task.FromResult(node.Text.Counting), counting => counting == 1, "the first one counts", Limit);
             Assert.Equal(
-                (3, $"{node.Address} refuses: the node has 1 clients already (petabridge.cmd.max-clients)"),
+                (3, $"{node.Address} refused the request: too many clients: the limit is 1 "
+                    + "(petabridge.cmd.max-clients)"),
                 await node.RunAsync("text echo hello"));
             await enough.CancelAsync();
             await first;
@@ -105,7 +106,8 @@ public sealed class GuardTests
         using var client = new TcpClient("127.0.0.1", node.Url.Port);
         using var greeting = new StreamReader(client.GetStream());
         var line = await greeting.ReadToEndAsync().WaitAsync(Limit);
-        Assert.StartsWith("{\"version\":1,\"refusal\":\"this node has a later release", line, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "{\"version\":1,\"refusal\":\"this node runs a newer release", line, StringComparison.Ordinal);
     }
 
     /// <summary>A node of an earlier release speaks first, and no HTTP.</summary>

@@ -57,7 +57,7 @@ public sealed class PaletteTests : IAsyncLifetime
         Assert.Equal((0, "none: not yet"), await _node.RunAsync("cluster leader"));
         Assert.Equal((1, "not yet"), await _node.RunAsync("cluster tail"));
 
-        Assert.Equal((0, $"{one} asks {one} to let it join"), await _node.RunAsync($"cluster join -a {one}"));
+        Assert.Equal((0, $"{one} is joining through {one}"), await _node.RunAsync($"cluster join -a {one}"));
         await ShowsAsync($"{one} | [store] | up |  | 1.2.3\nCount: 1 node");
         using var enough = new CancellationTokenSource();
         var followed = _node.RunAsync("cluster tail", interrupt: enough.Token);
@@ -66,7 +66,7 @@ public sealed class PaletteTests : IAsyncLifetime
         await ShowsAsync("Count: 2 nodes");
         Assert.Contains(
             $"{two} | active | ", (await _node.RunAsync("remote show")).Output, StringComparison.Ordinal);
-        Assert.Equal((0, $"{two} leaves"), await _node.RunAsync($"cluster leave {two}"));
+        Assert.Equal((0, $"{two} is leaving"), await _node.RunAsync($"cluster leave {two}"));
         await ShowsAsync("Count: 1 node");
         await enough.CancelAsync();
         Assert.Equal(
@@ -76,7 +76,7 @@ public sealed class PaletteTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("cluster join nowhere", "'nowhere' is no address of the form akka.tcp://system@host:port")]
+    [InlineData("cluster join nowhere", "'nowhere' is not an address of the form akka.tcp://system@host:port")]
     [InlineData("cluster leave", "not yet")]
     [InlineData("actor hierarchy -s /user/nobody", "this node has no actor /user/nobody")]
     public async Task What_cannot_be_done_is_said(string command, string reason) =>

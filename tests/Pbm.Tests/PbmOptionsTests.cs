@@ -24,14 +24,14 @@ public sealed class PbmOptionsTests
 
     [Theory]
     [InlineData("--timeout", "Required argument missing for option: '--timeout'.")]
-    [InlineData("--timeout soon", "--timeout needs seconds")]
+    [InlineData("--timeout soon", "--timeout needs a positive number of seconds")]
     [InlineData("--ca", "Required argument missing for option: '--ca'.")]
     [InlineData("--ca missing.pem help", "Cannot use 'missing.pem' (--ca or KV_CA): Could not find")]
-    [InlineData("--ca Pbm.dll help", "Cannot use 'Pbm.dll' (--ca or KV_CA): it holds no PEM certificate")]
+    [InlineData("--ca Pbm.dll help", "Cannot use 'Pbm.dll' (--ca or KV_CA): no PEM certificate found")]
     [InlineData("--verbose", "pbm has no option --verbose")]
-    [InlineData("db1:port", "'db1:port' is no host:port")]
-    [InlineData("db1:70000", "'db1:70000' is no host:port")]
-    [InlineData(":9110", "':9110' is no host:port")]
+    [InlineData("db1:port", "'db1:port' is not a valid host:port")]
+    [InlineData("db1:70000", "'db1:70000' is not a valid host:port")]
+    [InlineData(":9110", "':9110' is not a valid host:port")]
     public void What_is_wrong_is_named(string line, string fault)
     {
         using var errors = new StringWriter();

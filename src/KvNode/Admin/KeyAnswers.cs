@@ -62,6 +62,6 @@ internal sealed class KeyAnswers(Key key, HashRing ring, int from)
     {
         ReplicaFailed failed => failed.Reason,
         NotAsked failed => failed.Reason,
-        _ => $"it answers {reply?.GetType().Name ?? "nothing"}",
+        _ => $"unexpected reply: {reply?.GetType().Name ?? "nothing"}",
     };
 }

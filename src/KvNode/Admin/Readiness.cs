@@ -23,8 +23,8 @@ internal static class Readiness
         // Before the ring is read: a member is struck off only after the ring that tells of a loss is in use.
         if (repair.Status.Unheard is { Count: > 0 } unheard)
         {
-            return "this node has a new data folder, and waits to hear from "
-                + $"{string.Join(", ", unheard)} whether it has lost an earlier one";
+            return "this node has a new data folder, and is waiting for "
+                + $"{string.Join(", ", unheard)} to confirm whether an earlier one was lost";
         }
 
         var ring = repair.Ring;
@@ -51,5 +51,5 @@ internal static class Readiness
         + (progress?.TimeLeft is { TotalSeconds: >= 1 } time ? $", {Quantity.Duration(time)}" : "");
 
     private static string Wait(TransferProgress? progress) =>
-        progress?.WaitsFor is { } reason ? $"; it waits for {reason}" : "";
+        progress?.WaitsFor is { } reason ? $"; waiting for {reason}" : "";
 }

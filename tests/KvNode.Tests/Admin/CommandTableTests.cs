@@ -45,7 +45,7 @@ public sealed class CommandTableTests
         b:1   -      no         2           -        -      -      -        -     dead    -         -         it is gone
         c:1   ready  yes        3           0        0 B    0      -1.5 ms  0     member  -         -
         Repairs and moves since these nodes started: 7 entries copied (1 KiB), 2 rows purged
-        The ring has no identity yet: it gets one once all its nodes are up, and run this release
+        The ring has no identity yet: one is assigned when all its nodes are up and run this release
         """,
         ClusterTables.Status(Cluster));
 
@@ -89,7 +89,7 @@ public sealed class CommandTableTests
             ClusterTables.Health(Cluster, peer: null));
         Assert.DoesNotContain("9 ms", ClusterTables.Health(Cluster, "b:1"));
         Assert.Equal(
-            "d:1 is no node of the ring. These are: a:1, b:1, c:1",
+            "d:1 is not in the ring. Its nodes are: a:1, b:1, c:1",
             Assert.Throws<CommandFailedException>(() => ClusterTables.Health(Cluster, "d:1")).Message);
     }
 

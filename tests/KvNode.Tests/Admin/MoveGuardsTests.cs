@@ -37,7 +37,7 @@ public sealed class MoveGuardsTests
     {
         var guards = Guards(Reports.RingOf(4).Copying(new TakeIn("x:1")), "c:1", "d:1");
 
-        Assert.Contains("no majority (2 of 4)", guards.WhyNotRemove("c:1", isForced: false));
+        Assert.Contains("not a majority (2 of 4)", guards.WhyNotRemove("c:1", isForced: false));
         Assert.Null(guards.WhyNotRemove("c:1", isForced: true));
     }
 
@@ -89,7 +89,7 @@ public sealed class MoveGuardsTests
 
         Assert.Null(guards.WhyNotReplace("c:1", "x:1", isForced: false));
         Assert.Contains("Its nodes are: a:1, b:1, c:1", guards.WhyNotReplace("y:1", "x:1", isForced: false));
-        Assert.Contains("a member already", guards.WhyNotReplace("c:1", "b:1", isForced: false));
+        Assert.Contains("already a member", guards.WhyNotReplace("c:1", "b:1", isForced: false));
         Assert.Contains("empty folder", guards.WhyNotReplace("c:1", "c:1", isForced: false));
     }
 

@@ -51,7 +51,7 @@ public sealed class MoveNotesTests
 
         var notes = new MoveNotes(before, before.Copying(new CancelMove()), before.Report(), defaultFrom: 3);
 
-        Assert.Equal(["c:1 stays in the ring", "x:1 does not join"], notes.Effects([]));
+        Assert.Equal(["c:1 stays in the ring", "x:1 will not join"], notes.Effects([]));
     }
 
     private static IEnumerable<string> Join(NodeReport? joiner) =>

@@ -70,7 +70,7 @@ public sealed class MoveReportTests
             x:1   0 -> 256    256 (256 KiB)  -
             y:1   0 -> 256    256 (256 KiB)  -
             Copies of each key: 2 -> 3
-            To copy: about 512 KiB, in at least 64 s at 4 KiB/s for each node (kv.repair.move-rate)
+            To copy: about 512 KiB, in at least 64 s at 4 KiB/s per node (kv.repair.move-rate)
             """,
             MoveTables.Plan(plan));
     }

@@ -73,7 +73,7 @@ public sealed class StopRulesTests
         var survey = Reports.RingOf(4).Started().Moved(new TakeOut("d:1")).Survey();
 
         Assert.Null(Judge(survey, "d:1").Refusal);
-        Assert.Equal(new("it is no node of the ring (a:1, b:1, c:1)", IsFinal: true), Judge(survey, "y:1"));
+        Assert.Equal(new("it is not in the ring (a:1, b:1, c:1)", IsFinal: true), Judge(survey, "y:1"));
     }
 
     [Fact]

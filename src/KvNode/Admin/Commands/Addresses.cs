@@ -21,7 +21,7 @@ internal static class Addresses
     private static string[] Parse(ArgumentResult given)
     {
         foreach (var word in given.Tokens.Where(word => NodeAddress.Parse(word.Value) is null))
-            given.AddError($"'{word.Value}' is no node's address: write host:remote-port, as in 127.0.0.1:4053");
+            given.AddError($"'{word.Value}' is not a node address: use host:remote-port, as in 127.0.0.1:4053");
         return [.. given.Tokens.Select(word => NodeAddress.Canonical(word.Value)).Distinct()];
     }
 }

@@ -17,7 +17,7 @@ internal sealed class Clients(int most, int maxOpen, TimeProvider time)
 
     /// <summary>A refusal in the earlier protocol: the old client prints the reason and exits with 3.</summary>
     private static readonly byte[] Refusal =
-        """{"version":1,"refusal":"this node has a later release; use the pbm that came with it","palettes":[]}"""u8
+        """{"version":1,"refusal":"this node runs a newer release; use the pbm that came with it","palettes":[]}"""u8
             .ToArray().Append((byte)'\n').ToArray();
 
     private int _count;

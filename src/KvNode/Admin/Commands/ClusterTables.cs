@@ -59,7 +59,7 @@ internal static class ClusterTables
         peer = peer is null ? null : NodeAddress.Canonical(peer);
         var names = cluster.Members.Select(member => member.Address).ToList();
         if (peer is not null && !names.Contains(peer))
-            throw new CommandFailedException($"{peer} is no node of the ring. These are: {string.Join(", ", names)}");
+            throw new CommandFailedException($"{peer} is not in the ring. Its nodes are: {string.Join(", ", names)}");
         return TextTable.Of(
             ["NODE", "SEES", "STATE", "SILENT", "READ P50", "READ P95", "OPEN", "REASON"],
             cluster.Members.SelectMany(member => member.Report is { } report

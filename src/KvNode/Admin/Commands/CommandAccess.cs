@@ -12,7 +12,7 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
 {
     private static readonly Denial NeedsTls = new(
         "https-required", StatusCodes.Status403Forbidden, Challenge: null,
-        "this node takes commands only over HTTPS: use pbm --ca ca.pem (or KV_CA), with an API key in KV_API_KEY");
+        "this node accepts commands only over HTTPS: use pbm --ca ca.pem (or KV_CA), with an API key in KV_API_KEY");
 
     private static readonly Denial NoKey = new(
         "unauthorized", StatusCodes.Status401Unauthorized, "Bearer", "an API key is required: set KV_API_KEY");
@@ -23,7 +23,7 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
     public IServerAccess Server => access;
 
     public static Counter<long> CreateCounter(Meter meter) => meter.CreateCounter<long>(
-        "kv.access.command_refusals", "{command}", "Commands of pbm that failed an access check, by reason.");
+        "kv.access.command_refusals", "{command}", "pbm commands that failed an access check, by reason.");
 
     /// <summary>The check before the body is read.</summary>
     /// <returns>Null = go on.</returns>

@@ -26,7 +26,7 @@ internal sealed class CommandApplication(
         if (context.Features.Get<Clients.OneTooMany>() is { Most: var most })
             await RefuseAsync(
                 context, StatusCodes.Status503ServiceUnavailable,
-                $"the node has {most} clients already (petabridge.cmd.max-clients)");
+                $"too many clients: the limit is {most} (petabridge.cmd.max-clients)");
         else if (guard.Refusal(context) is var (status, reason))
             await RefuseAsync(context, status, reason);
         else if (access?.Authenticate(context) is { } denial)
@@ -47,7 +47,7 @@ internal sealed class CommandApplication(
                 await WriteAsync(context, JsonSerializer.Serialize(
                     commands.Complete(string.Join(' ', words)), WireTypes.Default.StringArray));
             else
-                await RefuseAsync(context, StatusCodes.Status404NotFound, "this release of the node cannot do that");
+                await RefuseAsync(context, StatusCodes.Status404NotFound, "this node's release has no such endpoint");
         }
         catch (BadHttpRequestException fault)
         {
@@ -58,7 +58,7 @@ internal sealed class CommandApplication(
         }
         catch (JsonException fault)
         {
-            await RefuseAsync(context, StatusCodes.Status400BadRequest, $"that is no command: {fault.Message}");
+            await RefuseAsync(context, StatusCodes.Status400BadRequest, $"malformed command: {fault.Message}");
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
@@ -96,7 +96,7 @@ internal sealed class CommandApplication(
         }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
         {
-            await Reply(new CommandReply("the node stops", CommandReply.Failed));
+            await Reply(new CommandReply("the node is stopping", CommandReply.Failed));
         }
         catch (CommandFailedException failure)
         {

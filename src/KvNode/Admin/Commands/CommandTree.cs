@@ -19,15 +19,15 @@ internal sealed class CommandTree
 
     public CommandTree(params IEnumerable<Command> palettes)
     {
-        _root = new Command("pbm", "The commands of this node come in palettes.")
+        _root = new Command("pbm", "The commands of this node, grouped into palettes.")
         {
             // Without the spellings /? and /h, which can be keys.
             new HelpOption("--help", "-h")
             {
                 Action = new HelpAction { MaxWidth = HelpWidth },
-                Description = "explains it",
+                Description = "show help",
             },
-            new Command(Help, "explains a palette or one of its commands, as in: help cluster"),
+            new Command(Help, "Shows help for a palette or command, as in: help cluster"),
         };
         foreach (var palette in palettes)
             _root.Subcommands.Add(palette);
@@ -96,7 +96,7 @@ internal sealed class CommandTree
         var known = string.Join(", ", command.Subcommands.Select(one => one.Name).Order(StringComparer.Ordinal));
         return unknown is null
             ? $"{command.Name} needs a command: {known}"
-            : $"{command.Name} has no command '{unknown}', only {known}";
+            : $"{command.Name} has no command '{unknown}'; available: {known}";
     }
 
     private static string TextOf(Answer answer, ParseResult given)

@@ -21,7 +21,7 @@ internal static class CopyCounts
             return RingCopies.All;
         if (!int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var copies)
             || copies is < 1 or > RingCopies.All)
-            given.AddError($"'{word}' is not a number of copies: write 1 to {RingCopies.All}, or all");
+            given.AddError($"'{word}' is not a number of copies: use 1 to {RingCopies.All}, or all");
         return copies;
     }
 }

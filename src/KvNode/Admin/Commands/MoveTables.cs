@@ -17,8 +17,8 @@ internal static class MoveTables
     /// <summary>A further line for each node whose refill waits for an operator; usually empty.</summary>
     public static string Losses(ClusterReport cluster) => string.Concat(cluster.Members.Select(member =>
         member.Report?.Transfer?.PartitionsLost is { } lost
-            ? $"\nDATA LOSS: {member.Address} cannot refill {Quantity.Partitions(lost)}, of which most copies are "
-                + "lost. See 'pbm kv accept-loss'"
+            ? $"\nDATA LOSS: {member.Address} cannot refill {Quantity.Partitions(lost)}: a majority of the copies "
+                + "is lost. See 'pbm kv accept-loss'"
             : ""));
 
     /// <summary>The stage, and the progress of all nodes together, in one line.</summary>
@@ -31,7 +31,7 @@ internal static class MoveTables
         var stages = string.Join(" and ", all.Select(transfer => transfer.Stage).Distinct());
         var head = cluster switch
         {
-            { Moving: false } => "No move, refill or shedding is under way",
+            { Moving: false } => "No move, refill or cleanup is in progress",
             { Ring.Stage: { } stage } => $"The ring is moving: {stage}",
             _ => all.Length > 0 ? $"Nodes are {stages}" : "The ring has just changed",
         };
@@ -42,7 +42,7 @@ internal static class MoveTables
     /// <summary>One node's stage and progress, for a single cell.</summary>
     public static string Brief(TransferReport? transfer) => transfer is null
         ? None
-        : transfer.Stage + Progress([transfer], withTime: true) + (transfer.WaitsFor is null ? "" : ", waits");
+        : transfer.Stage + Progress([transfer], withTime: true) + (transfer.WaitsFor is null ? "" : ", waiting");
 
     public static string Plan(MovePlan plan) => string.Join('\n', (string[])
     [
@@ -55,10 +55,10 @@ internal static class MoveTables
             ])),
         $"Copies of each key: {plan.CopiesBefore} -> {plan.CopiesAfter}",
         plan.Nodes.All(node => node.Gains + node.Sheds == 0)
-            ? "Nothing moves. Try a change with --join <address> or --leave <address>"
+            ? "No data would move. Try a change with --join <address> or --leave <address>"
             : $"To copy: about {Quantity.Bytes(plan.Nodes.Sum(node => node.GainsBytes))}, in at least "
                 + $"{Quantity.Duration(TimeSpan.FromSeconds(plan.LeastSeconds))} at "
-                + $"{Quantity.Bytes(plan.MoveRate)}/s for each node (kv.repair.move-rate)",
+                + $"{Quantity.Bytes(plan.MoveRate)}/s per node (kv.repair.move-rate)",
         .. plan.Warnings.Select(Warning),
     ]);
 
@@ -85,7 +85,7 @@ internal static class MoveTables
 
     /// <summary>When all nodes wait, the one with the most work left knows the cause.</summary>
     private static string Standstill(TransferReport[] all) => all.Length > 0 && all.All(one => one.WaitsFor is not null)
-        ? $"; waits for {all.MaxBy(one => one.Partitions - one.PartitionsDone)!.WaitsFor}"
+        ? $"; waiting for {all.MaxBy(one => one.Partitions - one.PartitionsDone)!.WaitsFor}"
         : "";
 
     /// <summary>Rounds up to seconds: the estimate is no better.</summary>

@@ -54,7 +54,7 @@ internal sealed class NodeCommand : Command
 
     private static Option<string> MakeForm()
     {
-        var form = new Option<string>("-o") { Description = "the form of the answer [default: text]" };
+        var form = new Option<string>("-o") { Description = "output format [default: text]" };
         return form.AcceptOnlyFromAmong("json", "text");
     }
 

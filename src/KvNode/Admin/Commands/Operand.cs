@@ -13,7 +13,7 @@ internal sealed class Operand
     public Operand(string name, string description, bool isRequired, string spelling, params string[] others)
     {
         _isRequired = isRequired;
-        _switch = new Option<string>(spelling, others) { Description = "likewise", HelpName = name };
+        _switch = new Option<string>(spelling, others) { Description = $"same as <{name}>", HelpName = name };
         _bare = new Argument<string>(name) { Description = description, Arity = ArgumentArity.ZeroOrOne };
     }
 

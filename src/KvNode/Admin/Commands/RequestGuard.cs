@@ -20,14 +20,14 @@ internal sealed class RequestGuard(IEnumerable<string> names)
     {
         var (request, host) = (context.Request, context.Request.Host.Host);
         if (request.Headers.Origin.Count > 0)
-            return (StatusCodes.Status403Forbidden, "web pages may give no commands");
+            return (StatusCodes.Status403Forbidden, "commands from web pages are not allowed");
         if (!_names.Contains(host) && !IsAddress(host, context.Connection.LocalIpAddress))
             return (
-                StatusCodes.Status403Forbidden, $"this node is not called '{host}': see petabridge.cmd.allowed-hosts");
+                StatusCodes.Status403Forbidden, $"unknown host name '{host}': add it to petabridge.cmd.allowed-hosts");
         if (!HttpMethods.IsPost(request.Method))
-            return (StatusCodes.Status405MethodNotAllowed, "commands are given with POST");
+            return (StatusCodes.Status405MethodNotAllowed, "commands must be sent with POST");
         if (!IsJson(request.ContentType))
-            return (StatusCodes.Status415UnsupportedMediaType, $"commands are given as {WireTypes.ContentType}");
+            return (StatusCodes.Status415UnsupportedMediaType, $"commands must be sent as {WireTypes.ContentType}");
         return null;
     }
 

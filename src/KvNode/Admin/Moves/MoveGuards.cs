@@ -50,12 +50,12 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         if (old == successor)
             return $"a node that keeps its address needs no command: start {old} with an empty folder and --join";
         if (ring.Find(successor) is not null)
-            return $"{successor} is a member already, so it cannot replace another one";
+            return $"{successor} is already a member, so it cannot replace another one";
         return cluster.ReportOf(old) is null ? WhyNotRemove(old, isForced) : WhyNotLeave(old);
     }
 
     public string? WhyNotCancel() =>
-        ring.IsMoving ? null : "nothing can be cancelled: no node is joining or leaving";
+        ring.IsMoving ? null : "nothing to cancel: no node is joining or leaving";
 
     /// <summary>What a forced removal gives up; null = nothing.</summary>
     public string? OnRemoval(string address) =>
@@ -69,8 +69,8 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         var answering = ring.Members.Count(node => !ring.IsDead(node) && cluster.ReportOf(node.Address) is not null);
         return IsMajority(answering, ring.Members.Length)
             ? null
-            : $"the members that answer are no majority ({answering} of {ring.Members.Length}), so the others may be "
-                + "alive behind a cut link, and the ring would split in two";
+            : $"the members that answer are not a majority ({answering} of {ring.Members.Length}), so the others "
+                + "may be alive behind a network partition, and the ring would split in two";
     }
 
     private string? RiskOfLoss(RingMember removed) => Harmed(removed) is > 0 and var harmed

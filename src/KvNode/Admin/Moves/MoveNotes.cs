@@ -33,10 +33,10 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
     private string EffectOn(string address) => after.Find(address) switch
     {
         null or { IsDead: true } => "is declared dead. Do not start it again with its data folder",
-        { Status: RingStatus.Joining, IsWanted: true } => "joins the ring",
-        { Status: RingStatus.Joining } => "does not join",
-        { IsWanted: false } => "leaves the ring. Keep it running until the move has ended",
-        _ => HasChanged(address) ? "stays in the ring" : "is a member already",
+        { Status: RingStatus.Joining, IsWanted: true } => "is joining the ring",
+        { Status: RingStatus.Joining } => "will not join",
+        { IsWanted: false } => "is leaving the ring. Keep it running until the move has finished",
+        _ => HasChanged(address) ? "stays in the ring" : "is already a member",
     };
 
     private string? OnEntry(string address, NodeReport? report) => report switch
@@ -55,8 +55,8 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
             return null;
         var difference = $"{report.Address} has {Setting} = {RingCopies.TextOf(report.DefaultFrom ?? RingCopies.All)}";
         return after.Header.Copies is null
-            ? $"{difference}, this node has {RingCopies.TextOf(Copies)}. The move waits until it is restarted with "
-                + "the same"
+            ? $"{difference}, this node has {RingCopies.TextOf(Copies)}. The move waits until that node restarts with "
+                + "the same value"
             : $"{difference}, but the ring's value applies: {RingCopies.TextOf(Copies)}";
     }
 

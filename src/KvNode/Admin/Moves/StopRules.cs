@@ -18,9 +18,9 @@ internal static class StopRules
     {
         var ring = survey.Ring;
         if (!ring.State!.Nodes.Any(node => node.Address == address))
-            return new Verdict($"it is no node of the ring ({string.Join(", ", ring.Nodes)})", IsFinal: true);
+            return new Verdict($"it is not in the ring ({string.Join(", ", ring.Nodes)})", IsFinal: true);
         if (ring.State.Find(address) is { Status: RingStatus.Up, IsDead: false, Incarnation: 0 })
-            return new Verdict("the asked node has never heard from it, so it may hold the only copy of some writes");
+            return new Verdict("this node has never heard from it, so it may hold the only copy of some writes");
 
         var answers = survey.Answers.ToDictionary(answer => answer.Node, answer => answer.Roots.Partitions);
         var endangered = (

@@ -7,13 +7,13 @@ namespace KvNode.Admin.Commands.Palettes;
 /// <summary>The palette <c>actor</c>.</summary>
 internal sealed class ActorPalette(ActorSystem system)
 {
-    private readonly Operand _start = new("path", "of the first one [default: /user]", false, "--start", "-s", "-S");
+    private readonly Operand _start = new("path", "root of the tree [default: /user]", false, "--start", "-s", "-S");
     private readonly Option<uint?> _depth =
-        new("--depth", "-d", "-D") { Description = "how many generations to show [default: all]", HelpName = "number" };
+        new("--depth", "-d", "-D") { Description = "number of levels to show [default: all]", HelpName = "number" };
 
     public Command Create() => new("actor", "The node's actors")
     {
-        new NodeCommand("hierarchy", "Shows the actors below one, as a tree", (given, _) =>
+        new NodeCommand("hierarchy", "Shows the actor tree", (given, _) =>
             Task.FromResult(new Answer(Draw(_start.In(given) ?? "/user", given.GetValue(_depth) ?? uint.MaxValue))))
             { _start, _depth }.ForMonitors(),
     };

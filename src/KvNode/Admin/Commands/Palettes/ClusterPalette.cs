@@ -20,24 +20,24 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
     private readonly Operand _member = AddressOf("the member", isRequired: true);
     private readonly Operand _memberOrSelf = AddressOf("the member [default: this node]", isRequired: false);
 
-    public Command Create() => new("cluster", "The cluster that the nodes form beside the store")
+    public Command Create() => new("cluster", "Akka.Cluster membership, which is separate from the ring")
     {
-        new NodeCommand("show", "Shows the members, a line each", (_, end) => TellAsync(
+        new NodeCommand("show", "Lists the members", (_, end) => TellAsync(
             cluster => ClusterText.Show(cluster.State), missing => RingText.Show(peers, missing), end)).ForMonitors(),
-        new NodeCommand("status", "Shows this node's place in the cluster", (_, end) => TellAsync(
+        new NodeCommand("status", "Shows this node's status, the leader and the member count", (_, end) => TellAsync(
             cluster => ClusterText.Status(cluster.SelfMember, cluster.State),
             missing => RingText.Status(peers, missing), end)).ForMonitors(),
         new NodeCommand("leader", "Shows the address of the leader", (_, end) => TellAsync(
             cluster => ClusterText.Leader(cluster.State), missing => $"none: {missing}", end)).ForMonitors(),
-        new NodeCommand("keepers", "Shows how many partition keepers run where", (_, end) => CountAsync(end))
+        new NodeCommand("keepers", "Shows the number of repair schedulers on each node", (_, end) => CountAsync(end))
             .ForMonitors(),
         new NodeCommand("join", "Makes this node join the cluster of a member", JoinAsync) { _member },
         new NodeCommand("leave", "Makes a member leave gracefully", LeaveAsync) { _memberOrSelf },
-        new NodeCommand("down", "Declares a member dead", async (given, end) =>
+        new NodeCommand("down", "Marks a member as down", async (given, end) =>
             Down(await FindClusterAsync(end), cluster => [Find(cluster, _member.In(given)!)])) { _member },
-        new NodeCommand("down-unreachable", "Declares all unreachable members dead", async (_, end) =>
+        new NodeCommand("down-unreachable", "Marks all unreachable members as down", async (_, end) =>
             Down(await FindClusterAsync(end), cluster => cluster.State.Unreachable.Select(lost => lost.Address))),
-        new NodeCommand("tail", "Shows what changes, until it is interrupted", (_, end) => FollowAsync(end))
+        new NodeCommand("tail", "Streams membership events until Ctrl+C", (_, end) => FollowAsync(end))
             .ForMonitors(),
     };
 
@@ -50,7 +50,7 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
         members.ForEach(cluster.Down);
         return new Answer(members.Count == 0
             ? "No member is unreachable"
-            : string.Join('\n', members.Select(member => $"{member} is declared dead").Order()));
+            : string.Join('\n', members.Select(member => $"{member} is marked as down").Order()));
     }
 
     /// <summary>By its address in the cluster or in the ring. Of two runs of a node, the unreachable one.</summary>
@@ -75,14 +75,14 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
     {
         if (!Address.TryParse(_member.In(given), out var member))
             throw new CommandFailedException(
-                $"'{_member.In(given)}' is no address of the form akka.tcp://system@host:port");
+                $"'{_member.In(given)}' is not an address of the form akka.tcp://system@host:port");
         var view = await ViewAsync(end);
         var own = view.Cluster ?? throw new CommandFailedException(view.Missing!);
         if (view.Missing is null)
             throw new CommandFailedException(
-                $"{own.SelfAddress} is in a cluster already; it has to leave that first");
+                $"{own.SelfAddress} is already in a cluster; run `cluster leave` first");
         own.Join(member);
-        return new Answer($"{own.SelfAddress} asks {member} to let it join");
+        return new Answer($"{own.SelfAddress} is joining through {member}");
     }
 
     private async Task<Answer> LeaveAsync(ParseResult given, CancellationToken end)
@@ -90,7 +90,7 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
         var cluster = await FindClusterAsync(end);
         var member = Find(cluster, _memberOrSelf.In(given) ?? cluster.SelfAddress.ToString());
         cluster.Leave(member);
-        return new Answer($"{member} leaves");
+        return new Answer($"{member} is leaving");
     }
 
     private async IAsyncEnumerable<Answer> FollowAsync([EnumeratorCancellation] CancellationToken end)

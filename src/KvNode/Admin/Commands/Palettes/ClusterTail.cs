@@ -30,6 +30,6 @@ internal sealed class ClusterTail : ReceiveActor
     protected override void PostStop()
     {
         _cluster.Unsubscribe(Self);
-        _news.TryComplete(new CommandFailedException("this node has lost its place in the cluster"));
+        _news.TryComplete(new CommandFailedException("this node is no longer a member of the cluster"));
     }
 }

@@ -13,33 +13,33 @@ internal sealed class KvPalette(KvSources sources)
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     private readonly Operand _key = new("key", "the key", isRequired: true, "--key", "-k");
-    private readonly Operand _peer = new("node", "only how they see this one, as host:port", false, "--peer", "-p");
+    private readonly Operand _peer = new("node", "show only this peer, given as host:port", false, "--peer", "-p");
     private readonly Operand _folder =
-        new("folder", "an empty or new folder on the node's machine, as a full path", isRequired: true, "--to");
+        new("folder", "an empty or new folder on the node's machine, as an absolute path", isRequired: true, "--to");
 
     private readonly Option<bool> _allReplicas =
-        new("--all-replicas") { Description = "what each replica holds instead", Arity = ArgumentArity.Zero };
+        new("--all-replicas") { Description = "show the entry of every replica", Arity = ArgumentArity.Zero };
 
     private TimeSpan Patience => sources.Settings.ReportTimeout + Grace;
 
-    public Command Create() => new("kv", "The store's own commands")
+    public Command Create() => new("kv", "Status and maintenance of the store")
     {
-        new NodeCommand("status", "Shows all nodes, a line each", (_, _) => TellOfClusterAsync(ClusterTables.Status))
+        new NodeCommand("status", "Shows the state of each node", (_, _) => TellOfClusterAsync(ClusterTables.Status))
             .ForMonitors(),
-        new NodeCommand("ring", "Shows how the partitions are shared out, and the ring's version",
+        new NodeCommand("ring", "Shows the distribution of partitions and the ring's version",
             (_, _) => TellOfClusterAsync(ClusterTables.Ring)).ForMonitors(),
-        new NodeCommand("owners", "Shows which nodes are a key's replicas, the first one first",
+        new NodeCommand("owners", "Lists a key's replicas in preference order",
             (given, _) => TellOfKeyAsync(given, KeyTables.Owners)) { _key }.ForReadersOf(_key),
-        new NodeCommand("get", "Shows version, time and size of the newest entry that is held of a key",
+        new NodeCommand("get", "Shows the version, time and size of a key's newest entry",
             (given, _) => TellOfKeyAsync(given, given.GetValue(_allReplicas) ? KeyTables.Replicas : KeyTables.Newest))
             { _key, _allReplicas }.ForReadersOf(_key),
-        new NodeCommand("hints", "Shows what the nodes keep for others that have missed it",
+        new NodeCommand("hints", "Shows each node's hint totals and pending hints",
             (_, _) => TellOfClusterAsync(ClusterTables.Hints)).ForMonitors(),
         new NodeCommand("health", "Shows how the nodes see each other",
             (given, _) => TellOfClusterAsync(cluster => ClusterTables.Health(cluster, _peer.In(given)))) { _peer }
             .ForMonitors(),
-        new NodeCommand("flush", "Brings what this node has in memory to its disk", (_, end) => FlushAsync(end)),
-        new NodeCommand("backup", "Copies this node's data while it serves",
+        new NodeCommand("flush", "Flushes this node's memtables to disk", (_, end) => FlushAsync(end)),
+        new NodeCommand("backup", "Backs up this node while it keeps serving",
             (given, _) => BackUp(_folder.In(given)!)) { _folder },
     };
 
@@ -69,18 +69,18 @@ internal sealed class KvPalette(KvSources sources)
         catch (TimeoutException)
         {
             throw new CommandFailedException(
-                $"not all was flushed within {Quantity.Duration(limit)}: it goes on, see the node's log");
+                $"the flush did not finish within {Quantity.Duration(limit)} and continues; see the node's log");
         }
 
         var took = sources.Time.GetElapsedTime(began);
         return new Answer(
-            $"{Quantity.Bytes(bytes)} were flushed from memory to the entry table in {Quantity.Duration(took)}",
+            $"Flushed {Quantity.Bytes(bytes)} from memory to the entry table in {Quantity.Duration(took)}",
             JsonSerializer.Serialize(new { bytes, milliseconds = took.TotalMilliseconds }));
     }
 
     private Task<Answer> BackUp(string folder) => Path.IsPathFullyQualified(folder)
         ? sources.BackUp(folder)
-        : throw new CommandFailedException($"{folder} is no full path: the folder is on the node's machine");
+        : throw new CommandFailedException($"{folder} is not an absolute path; the folder is on the node's machine");
 
     private async Task<T> AskAsync<T>(AdminRequest request)
     {
@@ -91,7 +91,7 @@ internal sealed class KvPalette(KvSources sources)
         catch (AskTimeoutException)
         {
             throw new CommandFailedException(
-                $"the node has made no report within {Quantity.Duration(Patience)}: it has too much to do, or stops");
+                $"no report within {Quantity.Duration(Patience)}: the node is overloaded or stopping");
         }
     }
 }

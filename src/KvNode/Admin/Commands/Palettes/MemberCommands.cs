@@ -22,29 +22,29 @@ internal sealed class MemberCommands(MoveSources sources)
         Addresses.Argument("address", "host:remote-port of the dead node", ArgumentArity.ExactlyOne);
 
     private readonly Argument<string[]> _old =
-        Addresses.Argument("old", "the node that goes; declared dead if nobody reaches it", ArgumentArity.ExactlyOne);
+        Addresses.Argument("old", "the node to replace; declared dead if unreachable", ArgumentArity.ExactlyOne);
 
     private readonly Argument<string[]> _new =
-        Addresses.Argument("new", "the node that comes, as host:remote-port", ArgumentArity.ExactlyOne);
+        Addresses.Argument("new", "host:remote-port of the new node", ArgumentArity.ExactlyOne);
 
-    private readonly Argument<int> _copies = CopyCounts.Argument("count", "a number, or all = one copy on every node");
+    private readonly Argument<int> _copies = CopyCounts.Argument("count", "a number, or all for a copy on every node");
 
     private readonly Option<bool> _force = new("--force")
     {
-        Description = "declares it dead even if the ring may split, or writes may be lost",
+        Description = "declare the node dead even if the ring may split or writes may be lost",
         Arity = ArgumentArity.Zero,
     };
 
     public Command[] Create() =>
     [
         new NodeCommand("join", "Adds nodes to the ring, and moves their share to them", JoinAsync) { _joiners },
-        new NodeCommand("leave", "Has nodes hand over their data and leave the ring", LeaveAsync) { _leavers },
-        new NodeCommand("remove", "Takes a dead node out of the ring, for good", RemoveAsync) { _dead, _force },
-        new NodeCommand("replace", "Takes a node out and another in, in one move", ReplaceAsync) { _old, _new, _force },
-        new NodeCommand("copies", "Changes how many copies of each key the ring keeps, by a move",
+        new NodeCommand("leave", "Takes nodes out of the ring after moving their data", LeaveAsync) { _leavers },
+        new NodeCommand("remove", "Permanently removes a dead node from the ring", RemoveAsync) { _dead, _force },
+        new NodeCommand("replace", "Replaces one node with another in one move", ReplaceAsync) { _old, _new, _force },
+        new NodeCommand("copies", "Changes the number of copies of each key, and moves the data",
             (given, end) => ChangeAsync([], [], (_, _) => new SetCopies(given.GetRequiredValue(_copies)), end))
             { _copies },
-        new NodeCommand("cancel", "Withdraws the changes that are still copying",
+        new NodeCommand("cancel", "Cancels the changes that are still in the copying stage",
             (_, end) => ChangeAsync([], [], (guards, _) => Unless(guards.WhyNotCancel(), new CancelMove()), end)),
     ];
 
@@ -98,7 +98,7 @@ internal sealed class MemberCommands(MoveSources sources)
             .Concat(losses.OfType<string>().Concat(notes.Warnings(joiners)).Select(MoveTables.Warning));
         if (RingMove.Advance(after).Version != after.Version)
             lines = lines.Append("Follow the move with 'pbm kv moves --wait'");
-        return new Answer(string.Join('\n', lines.DefaultIfEmpty("The ring is already set that way")));
+        return new Answer(string.Join('\n', lines.DefaultIfEmpty("No change: the ring already has this setting")));
     }
 
     private static RingChange Unless(string? refusal, RingChange change) =>

@@ -18,17 +18,17 @@ internal sealed class MoveCommands(MoveSources sources)
     private readonly Option<int?> _copies = CopyCounts.Option("--copies", "as if each key had this many copies");
     private readonly Option<bool> _wait = new("--wait")
     {
-        Description = "returns when no move, refill or shedding is left",
+        Description = "wait until every move, refill and cleanup has finished",
         Arity = ArgumentArity.Zero,
     };
 
     public Command[] Create() =>
     [
-        new NodeCommand("plan", "Shows what a change would move, or the one under way; changes nothing", PlanAsync)
+        new NodeCommand("plan", "Previews the data moved by a change, or by the current move", PlanAsync)
             { _join, _leave, _copies }.ForMonitors(),
         new NodeCommand("moves", "Shows each node's progress in a move or a refill", WatchAsync) { _wait }
             .ForMonitors(),
-        new NodeCommand("repair", "Compares all replicas now, and copies what they lack", (_, end) => RepairAsync(end)),
+        new NodeCommand("repair", "Repairs all partitions now, and waits for the result", (_, end) => RepairAsync(end)),
     ];
 
     private async Task<Answer> PlanAsync(ParseResult given, CancellationToken end)
@@ -45,13 +45,13 @@ internal sealed class MoveCommands(MoveSources sources)
             ? (ring.Former ?? ring, ring.State!)
             : (ring, sources.Preview(ring.State!, new Together(changes)));
         if (!survey.Answers.Any(answer => ring.Members.Contains(answer.Node)))
-            throw new CommandFailedException($"no member has told the sizes of its partitions: {survey.Absence}");
+            throw new CommandFailedException($"no member reported its partition sizes: {survey.Absence}");
 
         var notes =
             new MoveNotes(ring.State!, state, await sources.DescribeAsync(end), context.Shared.Settings.DefaultFrom);
         var warnings = notes.Warnings(new Dictionary<string, NodeReport?>());
         if (survey.Absence is { } absence && ring.Members.Except(survey.Answers.Select(one => one.Node)).Any())
-            warnings = warnings.Append($"the sizes may be too low, since they lack {absence}");
+            warnings = warnings.Append($"the sizes may be too low, with no answer from {absence}");
         var (after, copies) = (HashRing.Of(MovePlan.EndOf(state), ring), survey.CopiesIn(ring));
         var plan = MovePlan.Between(before, after, copies, SizesIn(survey), context.Settings.MoveRate);
         plan = plan with { Warnings = [.. warnings] };

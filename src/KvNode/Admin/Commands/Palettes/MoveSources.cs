@@ -24,7 +24,7 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
     public async Task<ClusterReport> DescribeAsync(CancellationToken end) =>
         await AskAsync<ClusterReport>(Context.Self.Address, new Reporter.DescribeAnew(), Patience, end)
         ?? throw new CommandFailedException(
-            $"the node has made no report within {Quantity.Duration(Patience)}: it has too much to do, or stops");
+            $"no report within {Quantity.Duration(Patience)}: the node is overloaded or stopping");
 
     /// <summary>The reports of those of the nodes that are no members; null for each that does not answer.</summary>
     public async Task<Dictionary<string, NodeReport?>> ProbeAsync(string[] nodes, CancellationToken end)
@@ -63,7 +63,8 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
         catch (AskTimeoutException)
         {
             throw new CommandFailedException(
-                $"the ring was not saved within {Quantity.Duration(Patience)}; it may yet be, see 'pbm kv moves'");
+                $"the ring was not saved within {Quantity.Duration(Patience)}, but the change may still apply; "
+                + "check 'pbm kv moves'");
         }
         catch (Exception e) when (e is InvalidOperationException or IOException or UnauthorizedAccessException)
         {

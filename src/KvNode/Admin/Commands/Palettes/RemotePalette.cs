@@ -9,9 +9,9 @@ internal static class RemotePalette
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     /// <param name="connections">A <see cref="RemoteConnections"/>.</param>
-    public static Command Create(IActorRef connections) => new("remote", "The node's connections with the others")
+    public static Command Create(IActorRef connections) => new("remote", "The node's connections to its peers")
     {
-        new NodeCommand("show", "Shows them, a line each", async (_, end) => new Answer(
+        new NodeCommand("show", "Lists the connections", async (_, end) => new Answer(
             await connections.Ask<string>(RemoteConnections.Show.Instance, Patience, end))).ForMonitors(),
     };
 }

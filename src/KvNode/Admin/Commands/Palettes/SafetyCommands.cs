@@ -15,21 +15,21 @@ internal sealed class SafetyCommands(MoveSources sources)
 
     private readonly Option<bool> _wait = new("--wait")
     {
-        Description = "returns when the node can stop",
+        Description = "wait until the node can stop",
         Arity = ArgumentArity.Zero,
     };
 
     private readonly Option<bool> _force = new("--force")
     {
-        Description = "gives the writes up; without it, the command only describes the loss",
+        Description = "give up the lost writes; without this option, only describe the loss",
         Arity = ArgumentArity.Zero,
     };
 
     public Command[] Create() =>
     [
-        new NodeCommand("can-stop", "Succeeds if every partition keeps an intact majority without a node", CanStopAsync)
+        new NodeCommand("can-stop", "Checks that every partition keeps an intact majority without a node", CanStopAsync)
             { _node, _wait }.ForMonitors(),
-        new NodeCommand("accept-loss", "Ends the refills of partitions that have lost most copies", AcceptLossAsync)
+        new NodeCommand("accept-loss", "Accepts the loss of most copies, so that refills can finish", AcceptLossAsync)
             { _force },
     ];
 
@@ -68,7 +68,7 @@ internal sealed class SafetyCommands(MoveSources sources)
         if (loss.Absent.Length > 0)
         {
             throw new CommandFailedException(
-                $"{Describe(loss)}\nNothing was accepted, because {survey.Absence}. A node that does not answer may "
+                $"{Describe(loss)}\nNothing was accepted: no answer from {survey.Absence}. Such a node may "
                 + "still hold these writes: bring it back, or remove it with 'pbm kv remove'");
         }
 
@@ -77,7 +77,7 @@ internal sealed class SafetyCommands(MoveSources sources)
         {
             throw new CommandFailedException(
                 $"{Describe(loss)}\nNothing was accepted. If one of these nodes has a backup, restore it first: the "
-                + "refills keep what it holds. To give the writes up for good, add --force");
+                + "refills keep what it holds. To give up the writes permanently, add --force");
         }
 
         await sources.ChangeAsync(loss.Acceptance, end);

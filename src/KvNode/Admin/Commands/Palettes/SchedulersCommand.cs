@@ -17,7 +17,7 @@ internal static class SchedulersCommand
         var others = (view.Missing, own.Region) switch
         {
             ({ } missing, _) => $"Count: unknown; {missing}",
-            (_, null) => "Count: unknown; sharding does not run on this node",
+            (_, null) => "Count: unknown; sharding is not running on this node",
             (_, { } region) => await CountAsync(view.Cluster!, region, patience, end)
                 ?? "Count: unknown; a member does not answer, or the cluster is changing",
         };
