@@ -11,15 +11,15 @@ internal static class AntiEntropyMetrics
         var status = repair.Status;
         meter.CreateObservableCounter(
             "kv.repair.copied_entries", () => status.Copied, "{entry}",
-            "Entries that this node's repairs, refills and moves have copied.");
+            "Entries copied by this node's repairs, refills and moves.");
         meter.CreateObservableCounter(
-            "kv.repair.copied", () => status.Bytes, "By", "The keys and values of the entries that were copied.");
+            "kv.repair.copied", () => status.Bytes, "By", "Size of the keys and values copied.");
         meter.CreateObservableCounter(
             "kv.repair.purged_rows", () => status.Purged, "{row}",
-            "Old tombstones, deleted values and shed copies that were removed.");
+            "Rows purged: old tombstones, deleted values, and copies that moved to other nodes.");
         meter.CreateObservableGauge(
             "kv.repair.oldest.age", () => OldestAge(repair), "s",
-            "The longest time that a partition has gone without a complete repair; at first, since the start.");
+            "Longest time since a partition's last complete repair; the node's uptime before the first one.");
     }
 
     /// <summary>It also grows on a node that was never repaired, so that one alert covers both cases.</summary>

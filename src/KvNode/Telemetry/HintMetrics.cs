@@ -18,27 +18,28 @@ internal static class HintMetrics
 
     public static void AddTo(Meter meter, HintCounters hints, TimeProvider time)
     {
-        meter.CreateObservableCounter("kv.hints.stored", () => hints.Stored, "{hint}", "Hints that were kept.");
+        meter.CreateObservableCounter("kv.hints.stored", () => hints.Stored, "{hint}", "Hints stored.");
         meter.CreateObservableCounter(
-            "kv.hints.delivered", () => hints[HintOutcome.Delivered], "{hint}", "Hints that their node has got.");
+            "kv.hints.delivered", () => hints[HintOutcome.Delivered], "{hint}", "Hints delivered to their target.");
         meter.CreateObservableCounter(
             "kv.hints.dropped",
             () => Drops.Select(drop => new Measurement<long>(
                 hints[drop.Outcome], new KeyValuePair<string, object?>("reason", drop.Reason))),
             "{hint}",
-            "Hints that nobody has got: reads and repairs have to mend it.");
+            "Hints dropped, by reason; read repair and anti-entropy have to deliver these writes.");
         meter.CreateObservableUpDownCounter(
             "kv.hints.pending",
             () => Pending(hints, backlog => backlog.Count),
             "{hint}",
-            "Hints that wait for their node.");
+            "Hints awaiting delivery, by peer.");
         meter.CreateObservableUpDownCounter(
             "kv.hints.pending.bytes",
             () => Pending(hints, backlog => backlog.Bytes),
             "By",
-            "What the hints that wait take on the disk.");
+            "Disk space used by pending hints, by peer.");
         meter.CreateObservableGauge(
-            "kv.hints.oldest.age", () => OldestAge(hints, time), "s", "No hint waits for longer; 0 without one.");
+            "kv.hints.oldest.age", () => OldestAge(hints, time), "s",
+            "Upper bound on the age of pending hints; 0 if none.");
     }
 
     private static IEnumerable<Measurement<long>> Pending(HintCounters hints, Func<HintBacklog, long> value) =>

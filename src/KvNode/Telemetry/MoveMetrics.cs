@@ -10,21 +10,21 @@ internal static class MoveMetrics
     public static void AddTo(Meter meter, RepairContext repair)
     {
         meter.CreateObservableGauge(
-            "kv.ring.moving", () => repair.Ring.IsMoving ? 1 : 0, unit: null, "1 = the members are changing.");
+            "kv.ring.moving", () => repair.Ring.IsMoving ? 1 : 0, unit: null, "1 while the ring is moving data.");
         meter.CreateObservableGauge(
             "kv.ring.place", () => Tagged(1, "place", Places.Of(repair.Ring, repair.Self.Address)), unit: null,
             "Always 1; this node's place in the ring.");
         meter.CreateObservableGauge(
             "kv.transfer.active", () => Stages(RepairReadings.Transfer(repair)), unit: null,
-            "1 = this node is in that stage of a move, or in a refill.");
+            "1 while this node is in the labelled stage of a move or refill.");
         Add("kv.transfer.remaining_partitions", now => now.Partitions - now.PartitionsDone, "{partition}",
-            "Partitions that are left in this stage.");
+            "Partitions remaining in the current stage.");
         Add("kv.transfer.remaining", now => now.Bytes - now.BytesDone, "By",
-            "An estimate of the keys and values that are left in this stage.");
+            "Estimated size of the keys and values remaining in the current stage.");
         Add("kv.transfer.time_left", now => (now.TimeLeftMs ?? 0) / 1000.0, "s",
-            "How long this stage will take at its pace so far; 0 without an estimate.");
+            "Estimated time remaining in the current stage; 0 if unknown.");
         Add("kv.transfer.waiting", now => now.WaitsFor is null ? 0 : 1, unit: null,
-            "1 = this node's move or refill waits, usually for another node.");
+            "1 while this node's move or refill is waiting, usually for another node.");
         Add("kv.transfer.lost_partitions", now => now.PartitionsLost ?? 0, "{partition}",
             "Partitions that have lost a majority of their copies; their refill waits for 'pbm kv accept-loss'.");
 

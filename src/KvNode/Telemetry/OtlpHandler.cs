@@ -31,7 +31,7 @@ internal sealed partial class OtlpHandler(OtlpTarget target, HttpClient client, 
         }
         catch (Exception e) when (e is HttpRequestException or OperationCanceledException)
         {
-            OnFailure(e is HttpRequestException http ? $"no answer ({http.HttpRequestError})" : "no answer in time");
+            OnFailure(e is HttpRequestException http ? $"no answer ({http.HttpRequestError})" : "timed out");
             throw;
         }
     }

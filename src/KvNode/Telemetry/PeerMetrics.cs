@@ -13,12 +13,12 @@ internal static class PeerMetrics
             "kv.peer.up",
             () => peers.Others.Select(peer => Of(peer, peer.State == HealthState.Closed ? 1 : 0)),
             unit: null,
-            "1 = the peer answers; 0 = it is down or slow, and not asked.");
+            "1 if the peer is up; 0 if it is down or slow, and requests avoid it.");
         meter.CreateObservableUpDownCounter(
             "kv.peer.open_questions",
             () => peers.Others.Select(peer => Of(peer, peer.Condition.InFlight)),
             "{question}",
-            "Questions to the peer's replicas that it has not answered yet.");
+            "Outstanding requests to the peer's replicas.");
     }
 
     private static Measurement<int> Of(Peer peer, int value) =>

@@ -14,10 +14,10 @@ internal static class ProcessMetrics
         using var process = Process.GetCurrentProcess();
         var started = new DateTimeOffset(process.StartTime).ToUnixTimeMilliseconds() / 1000.0;
         meter.CreateObservableCounter(
-            "process.cpu", () => Environment.CpuUsage.TotalTime.TotalSeconds, "s", "Processor time of the process.");
+            "process.cpu", () => Environment.CpuUsage.TotalTime.TotalSeconds, "s", "CPU time used by the process.");
         meter.CreateObservableUpDownCounter(
-            "process.resident_memory", () => Environment.WorkingSet, "By", "Memory that the process has.");
+            "process.resident_memory", () => Environment.WorkingSet, "By", "Resident memory of the process.");
         meter.CreateObservableGauge(
-            "process.start_time", () => started, "s", "When the process was started, since the Unix epoch.");
+            "process.start_time", () => started, "s", "Start time of the process, since the Unix epoch.");
     }
 }

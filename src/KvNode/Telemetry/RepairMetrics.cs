@@ -13,18 +13,18 @@ internal static class RepairMetrics
             "kv.read_repairs",
             () => extra.WriteBacks,
             "{entry}",
-            "Entries that reads gave to replicas which lacked them.");
+            "Entries written to stale replicas by read repair.");
         meter.CreateObservableCounter(
-            "kv.hedges", () => extra.Hedges, "{question}", "Replicas that were asked since another one was slow.");
+            "kv.hedges", () => extra.Hedges, "{question}", "Hedged requests, sent because a replica was slow.");
         meter.CreateObservableCounter(
             "kv.comparisons",
             () => extra.Comparisons,
             "{question}",
-            "Replicas that were asked after the client had its answer, to find stale ones.");
+            "Replica requests sent after the response to the client, to detect stale replicas.");
         meter.CreateObservableCounter(
             "kv.late_requests",
             () => late.Dropped,
             "{request}",
-            "Questions to this node's replicas that were dropped, since nobody waited any more.");
+            "Requests to this node's replicas that were dropped because their deadline had passed.");
     }
 }

@@ -10,24 +10,24 @@ internal static class RingMetrics
     public static void AddTo(Meter meter, Replication shared)
     {
         meter.CreateObservableUpDownCounter(
-            "kv.ring.members", () => shared.Ring.Members.Length, "{node}", "Nodes of the ring that serve requests.");
+            "kv.ring.members", () => shared.Ring.Members.Length, "{node}", "Ring members that serve requests.");
         meter.CreateObservableGauge(
             "kv.ring.info",
             () => Info(shared.Ring.Version.ToString("x16", null)),
             unit: null,
-            "Always 1; the version of the ring that this node works with.");
+            "Always 1; the ring version in use on this node.");
         meter.CreateObservableGauge(
             "kv.build.info", () => Info(Build.Version), unit: null, "Always 1; the version of the program.");
         meter.CreateObservableGauge(
             "kv.clock.ahead",
             () => shared.Clock.Ahead.TotalSeconds,
             "s",
-            "How far the newest version that this node knows is ahead of its wall clock.");
+            "Lead of the newest known version over this node's wall clock.");
         meter.CreateObservableCounter(
             "kv.clock.refused",
             () => shared.Clock.Refused,
             "{version}",
-            "Versions that were refused: further ahead than kv.clock.max-drift.");
+            "Versions refused for being further ahead than kv.clock.max-drift.");
     }
 
     private static Measurement<int> Info(string version) =>

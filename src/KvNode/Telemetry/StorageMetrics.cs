@@ -9,19 +9,19 @@ internal static class StorageMetrics
     public static void AddTo(Meter meter, LocalReplica store, long limit)
     {
         meter.CreateObservableUpDownCounter(
-            "kv.entry_table", () => store.State.Table.Size.Bytes, "By", "The entry table on the disk.");
+            "kv.entry_table", () => store.State.Table.Size.Bytes, "By", "Size of the entry table on disk.");
         meter.CreateObservableUpDownCounter(
             "kv.memtable", () => store.State.Unflushed, "By",
-            "What is in memory, and in the journal, and not flushed yet.");
+            "Size of the unflushed entries, held in memory and in the journal.");
         meter.CreateObservableUpDownCounter(
-            "kv.memtable.limit", () => limit, "By", "So much may be in memory and not flushed.");
+            "kv.memtable.limit", () => limit, "By", "Limit on the size of unflushed entries.");
         meter.CreateObservableUpDownCounter(
             "kv.damaged_rows",
             () => store.Damage.Count,
             "{row}",
-            "Damaged rows, and ranges of keys whose rows nobody can tell, in the entry table.");
+            "Damaged rows and unreadable key ranges in the entry table.");
         meter.CreateObservableGauge(
-            "kv.disk.free", () => store.Space.Reading.Free, "By", "Free space on the disk of the state.");
+            "kv.disk.free", () => store.Space.Reading.Free, "By", "Free space on the data disk.");
         meter.CreateObservableGauge(
             "kv.disk.floor", () => store.Space.Reading.Floor.Bytes, "By", "Free space below which values are refused.");
         meter.CreateObservableGauge(

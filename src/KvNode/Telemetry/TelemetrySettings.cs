@@ -17,7 +17,7 @@ public sealed record TelemetrySettings(Uri? OtlpEndpoint, double TraceShare)
             return null;
         if (Uri.TryCreate(text, UriKind.Absolute, out var uri) && uri.Scheme is "http" or "https")
             return uri;
-        reader.Fault(path, $"{path} = {Secrets.Masked(path, text)}: must be off, or as http://host:4318");
+        reader.Fault(path, $"{path} = {Secrets.Masked(path, text)}: must be off or a URL such as http://host:4318");
         return null;
     }
 }
