@@ -99,7 +99,7 @@ public sealed class CommandTests
     }
 
     [Fact]
-    public async Task Nobody_there_is_an_exit_code_of_its_own()
+    public async Task A_failed_connection_has_its_own_exit_code()
     {
         var node = await TestNode.StartAsync();
         await node.DisposeAsync();

@@ -12,14 +12,14 @@ public sealed class CommandWordsTests
     [InlineData("kv get \"\"", "kv|get|")]
     [InlineData("a\"b c\"d", "ab cd")]
     [InlineData("C:\\data \"C:\\new data\\\\\"", "C:\\data|C:\\new data\\")]
-    public void Words_are_parted_by_blanks_outside_of_quotes(string line, string words) =>
+    public void Words_are_split_at_whitespace_outside_quotes(string line, string words) =>
         Assert.Equal(words.Length == 0 ? [] : words.Split('|'), CommandWords.Split(line)!);
 
     [Theory]
     [InlineData("kv get \"a")]
     [InlineData("kv get 'a")]
     [InlineData("kv get \"a\\\"")]
-    public void A_quote_that_is_not_closed_is_no_line(string line) => Assert.Null(CommandWords.Split(line));
+    public void A_line_with_an_unclosed_quote_is_rejected(string line) => Assert.Null(CommandWords.Split(line));
 
     [Fact]
     public void A_long_line_takes_no_time() =>

@@ -112,7 +112,7 @@ public sealed class GuardTests
 
     /// <summary>A node of an earlier release speaks first, and no HTTP.</summary>
     [Fact]
-    public async Task A_node_of_an_earlier_release_is_no_connection()
+    public async Task A_node_of_an_earlier_release_counts_as_a_failed_connection()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();

@@ -34,10 +34,10 @@ public sealed class PaletteTests : IAsyncLifetime
         var ring = HashRing.Of("a:1", "b:1");
         var peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
             member, new HealthSettings(1, 1, Limit, Limit), TimeProvider.System, _ => ActorRefs.Nobody));
-        var keeper = _first.ActorOf(Props.Create<FakeClusterJoiner>(), "keeper");
+        var joiner = _first.ActorOf(Props.Create<FakeClusterJoiner>(), "joiner");
         var connections = _first.ActorOf(RemoteConnections.Props(), "connections");
         _node = await TestNode.StartAsync(
-            null, new ClusterPalette(keeper, peers).Create(), new ActorPalette(_first).Create(),
+            null, new ClusterPalette(joiner, peers).Create(), new ActorPalette(_first).Create(),
             RemotePalette.Create(connections));
     }
 
@@ -79,12 +79,12 @@ public sealed class PaletteTests : IAsyncLifetime
     [InlineData("cluster join nowhere", "'nowhere' is not an address of the form akka.tcp://system@host:port")]
     [InlineData("cluster leave", "not yet")]
     [InlineData("actor hierarchy -s /user/nobody", "this node has no actor /user/nobody")]
-    public async Task What_cannot_be_done_is_said(string command, string reason) =>
+    public async Task A_command_that_fails_gives_the_reason(string command, string reason) =>
         Assert.Equal((1, reason), await _node.RunAsync(command));
 
     [Fact]
     public async Task The_hierarchy_shows_actors_as_a_tree() => Assert.Equal(
-        (0, "akka://kv/user\n├─ connections\n└─ keeper"), await _node.RunAsync("actor hierarchy -d 1"));
+        (0, "akka://kv/user\n├─ connections\n└─ joiner"), await _node.RunAsync("actor hierarchy -d 1"));
 
     private Task ShowsAsync(string end) => Eventually.Holds(
         () => _node.RunAsync("cluster show"),

@@ -32,7 +32,7 @@ public sealed class PbmOptionsTests
     [InlineData("db1:port", "'db1:port' is not a valid host:port")]
     [InlineData("db1:70000", "'db1:70000' is not a valid host:port")]
     [InlineData(":9110", "':9110' is not a valid host:port")]
-    public void What_is_wrong_is_named(string line, string fault)
+    public void Bad_usage_is_explained(string line, string fault)
     {
         using var errors = new StringWriter();
         Assert.Null(PbmOptions.Read(line.Split(' '), _ => null, TextWriter.Null, errors, out var exitCode));
@@ -68,7 +68,7 @@ public sealed class PbmOptionsTests
     [Theory]
     [InlineData("--help", "cluster show")]
     [InlineData("--version", ".")]
-    public void What_tells_of_the_program_is_no_fault(string option, string told)
+    public void Help_and_version_exit_with_0(string option, string told)
     {
         using var output = new StringWriter();
         Assert.Null(PbmOptions.Read([option], _ => null, output, TextWriter.Null, out var exitCode));

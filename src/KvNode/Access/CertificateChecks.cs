@@ -13,7 +13,7 @@ internal static class CertificateChecks
     public const string ServerAuth = "1.3.6.1.5.5.7.3.1";
     public const string ClientAuth = "1.3.6.1.5.5.7.3.2";
 
-    private const int LeastRsaBits = 2048;
+    private const int MinRsaBits = 2048;
 
     public static string? Validity(X509Certificate2 certificate, DateTimeOffset now)
     {
@@ -44,9 +44,9 @@ internal static class CertificateChecks
     {
         using var rsa = certificate.GetRSAPublicKey();
         using var ecdsa = certificate.GetECDsaPublicKey();
-        return ecdsa is not null || rsa is { KeySize: >= LeastRsaBits }
+        return ecdsa is not null || rsa is { KeySize: >= MinRsaBits }
             ? null
-            : $"the certificate's key is not supported; reissue it with ECDSA, or RSA of at least {LeastRsaBits} bits";
+            : $"the certificate's key is not supported; reissue it with ECDSA, or RSA of at least {MinRsaBits} bits";
     }
 
     /// <param name="host">A name or an address; IPv6 may be in brackets.</param>

@@ -19,7 +19,7 @@ internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings setting
     {
         var timeout = settings.ReportTimeout;
         var scheduler = Context.System.Scheduler;
-        var question = new ReadReplica(key)
+        var request = new ReadReplica(key)
         {
             Ring = _answers.Ring.Version,
             Deadline = scheduler.MonotonicClock + timeout,
@@ -27,7 +27,7 @@ internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings setting
         for (var replica = 0; replica < _answers.Nodes.Count; replica++)
         {
             var peer = shared.Peers[_answers.Nodes[replica]];
-            Context.ActorOf(ReplicaAsk.Props(new AskArguments(peer, question, round: 0, replica)
+            Context.ActorOf(ReplicaAsk.Props(new AskArguments(peer, request, round: 0, replica)
             {
                 Ring = _answers.Ring,
                 Shared = shared,

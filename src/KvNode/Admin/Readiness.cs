@@ -46,9 +46,9 @@ internal static class Readiness
         + Wait(progress);
 
     private static string Left(int partitions, TransferProgress? progress) =>
-        $"{Quantity.Partitions(partitions)} left"
-        + (progress?.Bytes - progress?.BytesDone is > 0 and var bytes ? $", about {Quantity.Bytes(bytes)}" : "")
-        + (progress?.TimeLeft is { TotalSeconds: >= 1 } time ? $", {Quantity.Duration(time)}" : "");
+        $"{Display.Partitions(partitions)} left"
+        + (progress?.Bytes - progress?.BytesDone is > 0 and var bytes ? $", about {Display.Bytes(bytes)}" : "")
+        + (progress?.TimeLeft is { TotalSeconds: >= 1 } time ? $", {Display.Duration(time)}" : "");
 
     private static string Wait(TransferProgress? progress) =>
         progress?.WaitsFor is { } reason ? $"; waiting for {reason}" : "";

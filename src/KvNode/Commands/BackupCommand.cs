@@ -26,7 +26,7 @@ internal static class BackupCommand
             return ExitCode.BadUsage;
         }
 
-        using var loggers = HostLoggers.Create(settings.Log);
+        using var loggers = ConsoleLoggers.Create(settings.Log);
         var log = loggers.CreateLogger(typeof(BackupCommand));
         try
         {

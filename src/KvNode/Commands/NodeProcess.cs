@@ -11,7 +11,7 @@ internal sealed class NodeProcess : IDisposable
     private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(50);
 
     /// <summary>After this many "not ready" responses, the node is assumed to need an operator.</summary>
-    private const int MostRefusals = 100;
+    private const int MaxRefusals = 100;
 
     private readonly LocalCluster.Node _node;
     private readonly Process _process;
@@ -71,7 +71,7 @@ internal sealed class NodeProcess : IDisposable
                 var serves = await ServesAsync(http, deadline.Token);
                 if (serves == true)
                     return true;
-                if (serves == false && ++refusals == MostRefusals)
+                if (serves == false && ++refusals == MaxRefusals)
                 {
                     await Console.Error.WriteLineAsync($"{Name} is not ready; see its log above");
                     return false;

@@ -18,7 +18,7 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
     private const string SchemaKey = "kv.storage.postgres.schema";
 
     /// <summary>PostgreSQL silently truncates names to this many bytes.</summary>
-    private const int LongestName = 63;
+    private const int MaxNameLength = 63;
 
     internal static DatabaseSettings Read(SettingsReader reader)
     {
@@ -76,8 +76,8 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
             schema = OwnSchema(reader.Text("kv.node.host"), port);
         }
 
-        if (schema.Length == 0 || Encoding.UTF8.GetByteCount(schema) > LongestName)
-            reader.Fault(SchemaKey, $"{SchemaKey} = '{schema}': must be 1 to {LongestName} bytes long");
+        if (schema.Length == 0 || Encoding.UTF8.GetByteCount(schema) > MaxNameLength)
+            reader.Fault(SchemaKey, $"{SchemaKey} = '{schema}': must be 1 to {MaxNameLength} bytes long");
         return schema;
     }
 

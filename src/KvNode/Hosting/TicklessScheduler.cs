@@ -12,14 +12,14 @@ namespace KvNode.Hosting;
 /// </summary>
 internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeProvider, IDisposable
 {
-    private const int LeastSweep = 1024;
+    private const int MinSweep = 1024;
 
     private readonly object _gate = new();
     private readonly PriorityQueue<Job, (long Tick, long Order)> _jobs = new();
     private readonly TimeSpan _tick;
     private readonly Thread _thread;
     private long _order;
-    private int _sweepAt = LeastSweep;
+    private int _sweepAt = MinSweep;
     private bool _isStopped;
 
     public TicklessScheduler(Config config, ILoggingAdapter log)
@@ -102,7 +102,7 @@ internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeP
         var live = _jobs.UnorderedItems.Where(item => !item.Element.IsCancelled).ToList();
         _jobs.Clear();
         _jobs.EnqueueRange(live);
-        _sweepAt = Math.Max(LeastSweep, 2 * live.Count);
+        _sweepAt = Math.Max(MinSweep, 2 * live.Count);
     }
 
     private void Serve()

@@ -5,7 +5,7 @@ using KvMessages.Client;
 namespace KvNode.Lifecycle;
 
 /// <summary>
-/// The node's lifecycle state, the obstacles that keep it from serving, its URL and its traffic. Thread-safe.
+/// The node's lifecycle state, its reasons to refuse requests, its URL and its traffic. Thread-safe.
 /// </summary>
 /// <param name="startedAt">By its wall clock.</param>
 internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
@@ -51,7 +51,7 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
         set => _putRefusal = value;
     }
 
-    /// <summary>The reasons of all obstacles and failing checks; null when there are none.</summary>
+    /// <summary>The reasons of all refusals and failing checks; null when there are none.</summary>
     public string? Reason => string.Join("; ", Reasons) is { Length: > 0 } reasons ? reasons : null;
 
     private IEnumerable<string> Reasons => Refusals.Values.Select(refusal => refusal.Reason)
@@ -67,9 +67,9 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public void Stop() => _state = Stopping;
 
-    /// <summary>While an obstacle is set, the node is not ready and refuses the affected requests.</summary>
-    /// <param name="subject">The reporting part; each has at most one obstacle.</param>
-    /// <param name="refusal">Null clears the obstacle.</param>
+    /// <summary>While a refusal is set, the node is not ready and refuses the affected requests.</summary>
+    /// <param name="subject">The reporting part; each has at most one refusal.</param>
+    /// <param name="refusal">Null clears the refusal.</param>
     public void Set(string subject, Refusal? refusal) => ImmutableInterlocked.Update(
         ref _refusals,
         former => refusal is null ? former.Remove(subject) : former.SetItem(subject, refusal));

@@ -31,7 +31,7 @@ internal sealed class RemotingLines
     private static readonly string[] OfStart = ["Starting remoting", "Remoting now listens on addresses"];
 
     /// <summary>Bounds memory: texts with numbers in them would otherwise accumulate for ever.</summary>
-    private const int MostRemembered = 1000;
+    private const int MaxRemembered = 1000;
 
     private readonly Dictionary<(Type, string), DateTime> _logged = [];
 
@@ -66,7 +66,7 @@ internal sealed class RemotingLines
     {
         if (_logged.TryGetValue(line, out var last) && now - last < Pause)
             return false;
-        if (_logged.Count == MostRemembered)
+        if (_logged.Count == MaxRemembered)
             _logged.Clear();
         _logged[line] = now;
         return true;

@@ -31,39 +31,39 @@ internal sealed class SettingsReader(Config config)
 
     public bool Switch(string path) => Read(path, "on or off", Quantity.Switch, false);
 
-    public int Number(string path, int least, int most) =>
-        Within(path, Read(path, "a whole number", value => value.GetInt(), least), least, most);
+    public int Number(string path, int min, int max) =>
+        Within(path, Read(path, "a whole number", value => value.GetInt(), min), min, max);
 
-    public double Number(string path, double least, double most) =>
-        Within(path, Read(path, "a number", Quantity.Fraction, least), least, most);
+    public double Number(string path, double min, double max) =>
+        Within(path, Read(path, "a number", Quantity.Fraction, min), min, max);
 
-    /// <param name="most">A day, unless given.</param>
-    public TimeSpan Duration(string path, TimeSpan least, TimeSpan? most = null) =>
-        Within(path, Read(path, DurationAt(path), Quantity.Duration, least), least, most ?? TimeSpan.FromDays(1));
-
-    /// <summary>Null when the value is <paramref name="word"/>.</summary>
-    public TimeSpan? DurationOr(string word, string path, TimeSpan least, TimeSpan? most = null) =>
-        IsWord(word, path) ? null : Duration(path, least, most);
+    /// <param name="max">A day, unless given.</param>
+    public TimeSpan Duration(string path, TimeSpan min, TimeSpan? max = null) =>
+        Within(path, Read(path, DurationAt(path), Quantity.Duration, min), min, max ?? TimeSpan.FromDays(1));
 
     /// <summary>Null when the value is <paramref name="word"/>.</summary>
-    public int? NumberOr(string word, string path, int least, int most) =>
-        IsWord(word, path) ? null : Number(path, least, most);
+    public TimeSpan? DurationOr(string word, string path, TimeSpan min, TimeSpan? max = null) =>
+        IsWord(word, path) ? null : Duration(path, min, max);
 
     /// <summary>Null when the value is <paramref name="word"/>.</summary>
-    public double? NumberOr(string word, string path, double least, double most) =>
-        IsWord(word, path) ? null : Number(path, least, most);
+    public int? NumberOr(string word, string path, int min, int max) =>
+        IsWord(word, path) ? null : Number(path, min, max);
+
+    /// <summary>Null when the value is <paramref name="word"/>.</summary>
+    public double? NumberOr(string word, string path, double min, double max) =>
+        IsWord(word, path) ? null : Number(path, min, max);
 
     /// <summary>In bytes.</summary>
-    public int Size(string path, int least, int most) =>
-        (int)LargeSize(path, least, most);
+    public int Size(string path, int min, int max) =>
+        (int)LargeSize(path, min, max);
 
     /// <summary>In bytes; null when the value is <paramref name="word"/>.</summary>
-    public int? SizeOr(string word, string path, int least, int most) =>
-        IsWord(word, path) ? null : Size(path, least, most);
+    public int? SizeOr(string word, string path, int min, int max) =>
+        IsWord(word, path) ? null : Size(path, min, max);
 
     /// <summary>In bytes, also for 2 GiB and more.</summary>
-    public long LargeSize(string path, long least, long most) =>
-        Within(path, Read(path, "a size such as 128KiB", Quantity.Size, least), least, most);
+    public long LargeSize(string path, long min, long max) =>
+        Within(path, Read(path, "a size such as 128KiB", Quantity.Size, min), min, max);
 
     public T Choice<T>(string path, params (string Word, T Value)[] choices)
     {
@@ -96,13 +96,13 @@ internal sealed class SettingsReader(Config config)
         config.GetValue(path) is { } value && value.IsString()
         && word.Equals(value.GetString(), StringComparison.OrdinalIgnoreCase);
 
-    private T Within<T>(string path, T value, T least, T most)
+    private T Within<T>(string path, T value, T min, T max)
         where T : IComparable<T>
     {
-        if (value.CompareTo(least) >= 0 && value.CompareTo(most) <= 0)
+        if (value.CompareTo(min) >= 0 && value.CompareTo(max) <= 0)
             return value;
-        Fault(path, $"{path} = {value}: must be {least} to {most}");
-        return least;
+        Fault(path, $"{path} = {value}: must be {min} to {max}");
+        return min;
     }
 
     private string DurationAt(string path) =>

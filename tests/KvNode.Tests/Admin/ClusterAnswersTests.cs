@@ -62,7 +62,7 @@ public sealed class ClusterAnswersTests
     [InlineData(1_000, 1_010, 20, 0)]
     [InlineData(4_000, 1_000, 1, 3_000.5)]
     [InlineData(1_000, 4_000, 0.5, -2_999.8)]
-    public void What_a_clock_showed_is_half_a_round_trip_old(long theirs, long ours, double roundTrip, double skew) =>
+    public void Clock_skew_allows_for_half_a_round_trip(long theirs, long ours, double roundTrip, double skew) =>
         Assert.Equal(skew, ClusterAnswers.SkewOf(theirs, ours, TimeSpan.FromMilliseconds(roundTrip)));
 
     internal static NodeReport ReportOf(string address) => new()

@@ -66,7 +66,7 @@ public sealed class CommandTableTests
         ClusterTables.Ring(Cluster));
 
     [Fact]
-    public void Hints_show_what_each_node_keeps_for_whom() => Assert.Equal(
+    public void Hints_shows_the_pending_hints_by_node_and_peer() => Assert.Equal(
         """
         NODE  STORED  DELIVERED  DROPPED  KEEPS  SIZE   OLDEST  FOR
         a:1   9       5          1        3      2 KiB  60 s    b:1

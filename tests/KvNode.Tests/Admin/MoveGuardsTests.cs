@@ -29,7 +29,7 @@ public sealed class MoveGuardsTests
     }
 
     [Fact]
-    public void One_of_three_that_nobody_reaches_is_removed() =>
+    public void One_unreachable_node_of_three_can_be_removed() =>
         Assert.Null(Guards(Three, Three.Report("c:1").Seeing("b:1", "c:1", "down")).WhyNotRemove("c:1", false));
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class MoveReportTests
     }
 
     [Fact]
-    public void A_cluster_moves_while_a_node_sheds()
+    public void A_cluster_counts_as_moving_during_a_cleanup()
     {
         var answers = new ClusterAnswers(HashRing.Of("a:1"), new RingMember("a:1", 0));
 

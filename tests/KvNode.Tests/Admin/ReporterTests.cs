@@ -30,7 +30,7 @@ public sealed class ReporterTests : ActorTest
     }
 
     [Fact]
-    public void Who_asks_while_a_report_is_made_or_shortly_after_shares_it()
+    public void Requests_during_or_shortly_after_a_report_share_it()
     {
         var reporter = Start(Settings(Long, Long));
         reporter.Tell(DescribeCluster.Instance, TestActor);
@@ -45,7 +45,7 @@ public sealed class ReporterTests : ActorTest
     }
 
     [Fact]
-    public void Who_asks_later_gets_another_report()
+    public void A_later_request_gets_a_new_report()
     {
         var reporter = Start(Settings(Long, TimeSpan.Zero));
         for (var round = 0; round < 3; round++)
@@ -114,8 +114,8 @@ public sealed class ReporterTests : ActorTest
     private IActorRef Start(AdminSettings settings)
     {
         var node = TestNode.In(Sys, new FakeRemoting(address => _reporters[address].Ref));
-        var (state, marks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
-        var repair = new RepairContext(node, new RepairSettings(), _stage.Shared, state, marks);
+        var (state, watermarks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
+        var repair = new RepairContext(node, new RepairSettings(), _stage.Shared, state, watermarks);
         var self = new NodeDescription(repair, TestStore.Of(state), hints: null);
         return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Shared, self)));
     }

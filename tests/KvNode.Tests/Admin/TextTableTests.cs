@@ -23,7 +23,7 @@ public sealed class TextTableTests
     [InlineData(1_600_000, "1.5 MiB")]
     [InlineData(long.MaxValue, "8388608 TiB")]
     public void Bytes_have_the_unit_that_keeps_them_short(long bytes, string text) =>
-        Assert.Equal(text, Quantity.Bytes(bytes));
+        Assert.Equal(text, Display.Bytes(bytes));
 
     [Theory]
     [InlineData(0, "0 ms")]
@@ -33,9 +33,9 @@ public sealed class TextTableTests
     [InlineData(120_000, "2 min")]
     [InlineData(7_200_000, "2 h")]
     public void Durations_have_the_unit_that_keeps_them_short(double milliseconds, string text) =>
-        Assert.Equal(text, Quantity.Duration(TimeSpan.FromMilliseconds(milliseconds)));
+        Assert.Equal(text, Display.Duration(TimeSpan.FromMilliseconds(milliseconds)));
 
     [Fact]
     public void A_moment_is_in_universal_time() =>
-        Assert.Equal(("2023-11-14T22:13:20.005Z", "-"), (Quantity.Moment(1_700_000_000_005), Quantity.Moment(null)));
+        Assert.Equal(("2023-11-14T22:13:20.005Z", "-"), (Display.Moment(1_700_000_000_005), Display.Moment(null)));
 }

@@ -30,7 +30,7 @@ public sealed class DatabaseSettingsTests
     [InlineData("Host=db;Port=hush")]
     [InlineData("Host=db;hush=1")]
     [InlineData("hush")]
-    public void What_is_no_connection_string_is_refused_without_what_is_in_it(string connection)
+    public void A_malformed_connection_string_is_refused_without_quoting_it(string connection)
     {
         var error = Assert.Throws<SettingsException>(() => Read(connection)).Message;
 

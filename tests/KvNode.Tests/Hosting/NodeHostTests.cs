@@ -25,7 +25,7 @@ public sealed class NodeHostTests
     }
 
     [Fact]
-    public async Task A_node_whose_clock_cannot_save_its_ceiling_starts_and_refuses_writes_alone()
+    public async Task A_node_whose_clock_cannot_save_its_ceiling_starts_and_refuses_only_writes()
     {
         await using var node = await Start(typeof(MemoryStorage).AssemblyQualifiedName!, "kv.node.data=full");
 
@@ -40,7 +40,7 @@ public sealed class NodeHostTests
             () => Start(typeof(MemoryStorage).AssemblyQualifiedName!, "kv.node.data=broken"))).Message);
 
     [Fact]
-    public async Task A_node_that_ends_while_it_starts_is_waited_for_by_nobody() => Assert.StartsWith(
+    public async Task A_node_that_stops_during_its_start_fails_the_start() => Assert.StartsWith(
         "the node stopped before it was ready",
         (await Assert.ThrowsAsync<IOException>(() => Start(
             typeof(MemoryStorage).AssemblyQualifiedName!,
@@ -61,7 +61,7 @@ public sealed class NodeHostTests
     [Theory]
     [InlineData("No.Such.Class, KvNode", "class not found")]
     [InlineData("KvNode.NodeHost, KvNode", "must be an INodeStorage with a constructor that takes NodeSettings")]
-    public async Task A_storage_class_of_no_use_is_refused(string provider, string reason) =>
+    public async Task An_unusable_storage_class_is_refused(string provider, string reason) =>
         Assert.Contains(
             $"kv.storage.provider = {provider}: {reason}",
             (await Assert.ThrowsAsync<SettingsException>(() => Start(provider))).Message);

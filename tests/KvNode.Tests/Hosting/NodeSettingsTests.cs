@@ -96,7 +96,7 @@ public sealed class NodeSettingsTests
     [InlineData("kvs.http.port=1", "kvs, did you mean kv?")]
     [InlineData("Akka.loglevel=debug", "Akka, did you mean akka?")]
     [InlineData("petabridge.cmd.prot=1", "petabridge.cmd.prot is not a known key; did you mean petabridge.cmd.port?")]
-    public void Another_unknown_key_may_be_there_for_others_and_is_named(string assignment, string named)
+    public void An_unknown_key_outside_kv_is_accepted_and_reported(string assignment, string named)
     {
         var settings = NodeSettings.Read(ConfigLayers.Load([], [assignment]));
 
@@ -108,7 +108,7 @@ public sealed class NodeSettingsTests
         Assert.Contains(Environment.MachineName, NodeSettings.Read(ConfigLayers.Load([], [])).Pbm.Names);
 
     [Fact]
-    public void All_faults_are_told_at_once()
+    public void All_errors_are_reported_at_once()
     {
         var message = Refusal("kv.log.level=chatty", "kv.storage.durability=maybe", "kv.node.remote-port=-1");
 
@@ -181,7 +181,7 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
-    public void What_akka_is_told_follows_from_the_nodes_own_keys()
+    public void Akka_settings_are_derived_from_the_node_settings()
     {
         var settings = NodeSettings.Read(
             ConfigLayers.Load([], ["kv.node.remote-port=5000", "kv.node.data=/tmp/x", "kv.storage.durability=async"]));
@@ -196,7 +196,7 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
-    public void What_the_nodes_code_relies_on_no_configuration_changes()
+    public void Akka_settings_that_the_node_relies_on_cannot_be_overridden()
     {
         var akka = AkkaLayer.For(NodeSettings.Read(ConfigLayers.Load(
             ["Settings/Released/reference.conf"],
@@ -226,7 +226,7 @@ public sealed class NodeSettingsTests
     }
 
     [Fact]
-    public void A_file_may_set_what_else_follows_from_the_nodes_keys()
+    public void A_file_may_override_the_other_derived_settings()
     {
         var settings =
             NodeSettings.Read(ConfigLayers.Load([], ["akka.persistence.journal.sql.connection-string=elsewhere"]));

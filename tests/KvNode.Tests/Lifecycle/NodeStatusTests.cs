@@ -18,14 +18,14 @@ public sealed class NodeStatusTests
     public NodeStatusTests() => _status.Serve(url: null);
 
     [Fact]
-    public void A_node_without_an_obstacle_is_ready_and_refuses_nothing()
+    public void A_node_without_a_refusal_is_ready_and_accepts_all_requests()
     {
         Assert.Equal(("ready", true, null), (_status.State, _status.IsReady, _status.Reason));
         Assert.Null(_status.WhyRefused(Put));
     }
 
     [Fact]
-    public void An_obstacle_refuses_all_requests_until_it_is_gone()
+    public void A_refusal_applies_to_all_requests_until_it_is_cleared()
     {
         _status.Set("ring", new Refusal("another ring"));
 
@@ -40,7 +40,7 @@ public sealed class NodeStatusTests
     }
 
     [Fact]
-    public void An_obstacle_to_writes_lets_reads_pass()
+    public void A_refusal_of_writes_lets_reads_pass()
     {
         _status.Set("clock", new Refusal("a wrong clock", OnlyWrites: true));
 
@@ -65,7 +65,7 @@ public sealed class NodeStatusTests
     }
 
     [Fact]
-    public void Of_several_obstacles_each_is_named_and_the_last_one_to_go_frees_the_node()
+    public void All_refusals_are_reported_and_the_node_is_ready_once_the_last_is_cleared()
     {
         _status.Set("clock", new Refusal("a wrong clock", OnlyWrites: true));
         _status.Set("ring", new Refusal("another ring"));
@@ -80,7 +80,7 @@ public sealed class NodeStatusTests
     }
 
     [Fact]
-    public void A_node_that_stops_is_stopping_whatever_else_there_is()
+    public void The_state_stopping_overrides_any_refusal()
     {
         _status.Set("ring", new Refusal("another ring"));
         _status.Stop();

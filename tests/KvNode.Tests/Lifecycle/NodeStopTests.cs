@@ -48,7 +48,7 @@ public sealed class NodeStopTests
     }
 
     [Fact]
-    public async Task When_the_actors_have_ended_by_themselves_nobody_waits_for_what_they_should_do()
+    public async Task Steps_that_need_actors_are_not_awaited_once_the_system_has_terminated()
     {
         var stop = NodeStop.Of(_system);
         stop.Add(StopPhase.Flush, "flush", TimeSpan.Zero, () => new TaskCompletionSource().Task);
@@ -59,7 +59,7 @@ public sealed class NodeStopTests
     }
 
     [Fact]
-    public async Task What_remoting_runs_when_a_handshake_fails_takes_no_step_and_ends_nothing()
+    public async Task A_coordinated_shutdown_by_remoting_does_not_stop_the_node()
     {
         var stop = NodeStop.Of(_system);
         Add(StopPhase.Drain, "drain");
@@ -90,7 +90,7 @@ public sealed class NodeStopTests
     }
 
     [Fact]
-    public async Task A_start_that_fails_since_the_node_ends_says_why_that_ends()
+    public async Task A_start_that_fails_because_the_node_stops_reports_the_cause_of_the_stop()
     {
         using var stuck = new ManualResetEventSlim();
         _system.RegisterOnTermination(() => stuck.Wait());

@@ -17,7 +17,7 @@ public sealed partial class LogEventTests
     ];
 
     [Fact]
-    public void Each_text_is_an_event_of_its_own()
+    public void Ids_and_templates_are_unique()
     {
         Assert.All(All, text => Assert.NotNull(text.Event));
         Assert.Equal(All.Length, All.Select(text => text.Event.Id).Distinct().Count());
@@ -29,7 +29,7 @@ public sealed partial class LogEventTests
         Assert.Equal(text.Event.Id, LogEvents.Of(new Info(null, "source", typeof(LogEventTests), text.Text)).Id.Id));
 
     [Fact]
-    public void Each_hole_of_a_text_has_a_name() => Assert.All(All, text => Assert.Equal(
+    public void Each_placeholder_of_a_template_has_a_field_name() => Assert.All(All, text => Assert.Equal(
         text.Event.Names.Count,
         Hole().Matches(text.Text).Select(hole => hole.Groups[1].Value).Distinct().Count()));
 
@@ -50,7 +50,7 @@ public sealed partial class LogEventTests
     }
 
     [Fact]
-    public void A_text_of_somebody_else_has_no_id()
+    public void An_unregistered_template_has_no_id()
     {
         var logged = new Info(null, "source", typeof(LogEventTests), "hello");
 

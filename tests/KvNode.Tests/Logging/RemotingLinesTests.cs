@@ -16,7 +16,7 @@ public sealed class RemotingLinesTests
     [InlineData("AssociationError [akka.tcp://kv@a:1] -> akka.tcp://kv@b:1: Error [refused]")]
     [InlineData("No response from remote. Handshake timed out or transport failure detector triggered.")]
     [InlineData("Disassociated")]
-    public void That_a_connection_was_refused_or_closed_is_a_detail(string text) =>
+    public void Refused_and_closed_connections_go_to_debug_level(string text) =>
         Assert.False(_lines.TryAdmit(Of("akka://kv/system/endpointManager/x", typeof(OneForOneStrategyStandIn), text)));
 
     [Theory]
@@ -32,7 +32,7 @@ public sealed class RemotingLinesTests
     }
 
     [Fact]
-    public void Whatever_else_remoting_says_is_logged_and_not_again_and_again()
+    public void Other_lines_of_remoting_are_logged_without_repeats()
     {
         var line = Of("remoting (akka://kv)", typeof(DummyClassForStringSources), "Quarantining address.");
 
@@ -53,7 +53,7 @@ public sealed class RemotingLinesTests
     }
 
     [Fact]
-    public void What_others_say_is_never_a_detail()
+    public void Lines_from_outside_remoting_keep_their_level()
     {
         var line = Of("akka://kv/user/peers", typeof(RemotingLinesTests), "Disassociated");
 

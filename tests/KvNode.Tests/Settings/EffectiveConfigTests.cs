@@ -50,7 +50,7 @@ public sealed class EffectiveConfigTests
         Assert.Equal(expected, Secrets.Masked(path, value));
 
     [Fact]
-    public void What_came_from_a_variable_is_masked_too()
+    public void Secrets_from_variables_are_masked_too()
     {
         var config = ConfigLayers.Load(
             [], ["akka.x.password=${SECRET}"],

@@ -41,7 +41,7 @@ public sealed class LayersTests : IDisposable
     }
 
     [Fact]
-    public void Every_key_of_the_first_release_is_accepted_and_those_without_a_meaning_are_told()
+    public void Every_key_of_the_first_release_is_accepted_and_obsolete_ones_are_reported()
     {
         var config = ConfigLayers.Load(["Settings/Released/reference.conf", "Settings/Released/cmd.conf"], []);
 
@@ -51,7 +51,7 @@ public sealed class LayersTests : IDisposable
     }
 
     [Fact]
-    public void A_bad_value_is_told_with_its_file_and_line()
+    public void A_bad_value_is_reported_with_its_file_and_line()
     {
         var file = Write("one.conf", "kv {\n  http.port = many\n  htp.port = 1\n  node { host = a\n }\n}");
         var other = Write("two.conf", "kv.log {\n  level = chatty\n  format = text\n}");
@@ -76,7 +76,7 @@ public sealed class LayersTests : IDisposable
     [InlineData("kv.storage.provider = \"No.Such, Class\"")]
     [InlineData("kv.telemetry.otlp-endpoint = collector")]
     [InlineData("kv.node.data = \"\"")]
-    public void A_value_that_does_not_go_with_others_is_told_with_its_file_and_line(string line)
+    public void A_conflicting_value_is_reported_with_its_file_and_line(string line)
     {
         var file = Write("one.conf", $"\n{line}\n");
 
@@ -141,7 +141,7 @@ public sealed class LayersTests : IDisposable
         Assert.Contains(message, Refusal(Write("one.conf", line)));
 
     [Fact]
-    public void A_key_that_the_node_overrules_is_told()
+    public void A_key_that_the_node_overrules_is_reported()
     {
         var config = ConfigLayers.Load([], ["akka.coordinated-shutdown.exit-clr=on"]);
 

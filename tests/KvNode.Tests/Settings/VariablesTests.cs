@@ -23,7 +23,7 @@ public sealed class VariablesTests
     [InlineData(" /var/lib/kv\t")]
     [InlineData("\"/var/lib/kv\"")]
     [InlineData("'/var/lib/kv'\r")]
-    public void What_a_file_of_variables_leaves_around_a_value_is_none_of_it(string text) => Assert.Equal(
+    public void Quotes_and_whitespace_from_an_env_file_are_stripped(string text) => Assert.Equal(
         "/var/lib/kv", ConfigLayers.Load([], [], Variable.Of(("KV_DATA", text))).GetString("kv.node.data"));
 
     [Fact]

@@ -7,7 +7,7 @@ namespace KvNode.Admin.Commands;
 /// reason, and detects a <c>pbm</c> of an earlier release.
 /// </summary>
 /// <param name="maxOpen">Connections beyond this are closed without a reason.</param>
-internal sealed class Clients(int most, int maxOpen, TimeProvider time)
+internal sealed class Clients(int max, int maxOpen, TimeProvider time)
 {
     /// <summary>
     /// A current client sends its request within this time, even on a busy machine. A client of an earlier release
@@ -27,8 +27,8 @@ internal sealed class Clients(int most, int maxOpen, TimeProvider time)
     {
         if (Volatile.Read(ref _count) >= maxOpen)
             return false;
-        if (Interlocked.Increment(ref _count) > most)
-            connection.Features.Set(new OneTooMany(most));
+        if (Interlocked.Increment(ref _count) > max)
+            connection.Features.Set(new OneTooMany(max));
         return true;
     }
 
@@ -64,5 +64,5 @@ internal sealed class Clients(int most, int maxOpen, TimeProvider time)
     }
 
     /// <summary>Marks a connection beyond the limit.</summary>
-    internal sealed record OneTooMany(int Most);
+    internal sealed record OneTooMany(int Max);
 }

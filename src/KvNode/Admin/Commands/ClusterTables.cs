@@ -82,8 +82,8 @@ internal static class ClusterTables
             return [[.. totals, "0", "", "", ""]];
         return hints.Pending.Select((pending, i) => (string[])
         [
-            .. i == 0 ? totals : [report.Address, "", "", ""], Text(pending.Count), Quantity.Bytes(pending.Bytes),
-            pending.OldestAt is { } at ? Quantity.Duration(TimeSpan.FromMilliseconds(report.Time - at)) : Unknown,
+            .. i == 0 ? totals : [report.Address, "", "", ""], Text(pending.Count), Display.Bytes(pending.Bytes),
+            pending.OldestAt is { } at ? Display.Duration(TimeSpan.FromMilliseconds(report.Time - at)) : Unknown,
             pending.Peer,
         ]);
     }
@@ -103,11 +103,11 @@ internal static class ClusterTables
         return copied + purged == 0
             ? ""
             : $"\nRepairs and moves since these nodes started: {copied} entries copied "
-                + $"({Quantity.Bytes(all.Sum(one => one.CopiedBytes))}), {purged} rows purged";
+                + $"({Display.Bytes(all.Sum(one => one.CopiedBytes))}), {purged} rows purged";
     }
 
     private static string SizeOf(StorageReport? storage) =>
-        storage is null ? Unknown : Quantity.Bytes(storage.TableBytes + storage.MemtableBytes);
+        storage is null ? Unknown : Display.Bytes(storage.TableBytes + storage.MemtableBytes);
 
     private static string ShareOf(int part, int whole) =>
         string.Create(CultureInfo.InvariantCulture, $"{100.0 * part / whole:0.#} %");
@@ -115,7 +115,7 @@ internal static class ClusterTables
     private static int PartitionsOf(ClusterReport cluster, int index) =>
         cluster.Ring.Owners.Count(list => list.Contains(index));
 
-    private static string Milliseconds(double time) => Quantity.Duration(TimeSpan.FromMilliseconds(time));
+    private static string Milliseconds(double time) => Display.Duration(TimeSpan.FromMilliseconds(time));
 
     private static string Text(long? number) => number?.ToString(CultureInfo.InvariantCulture) ?? Unknown;
 }

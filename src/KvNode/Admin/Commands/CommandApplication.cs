@@ -23,10 +23,10 @@ internal sealed class CommandApplication(
 
     public async Task ProcessRequestAsync(HttpContext context)
     {
-        if (context.Features.Get<Clients.OneTooMany>() is { Most: var most })
+        if (context.Features.Get<Clients.OneTooMany>() is { Max: var max })
             await RefuseAsync(
                 context, StatusCodes.Status503ServiceUnavailable,
-                $"too many clients: the limit is {most} (petabridge.cmd.max-clients)");
+                $"too many clients: the limit is {max} (petabridge.cmd.max-clients)");
         else if (guard.Refusal(context) is var (status, reason))
             await RefuseAsync(context, status, reason);
         else if (access?.Authenticate(context) is { } denial)

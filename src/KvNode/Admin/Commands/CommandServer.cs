@@ -19,10 +19,10 @@ internal sealed class CommandServer : IAsyncDisposable
     public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Kestrel looks for slow clients once a second.</summary>
-    private static readonly TimeSpan LeastGrace = TimeSpan.FromMilliseconds(1001);
+    private static readonly TimeSpan MinGrace = TimeSpan.FromMilliseconds(1001);
 
     /// <summary>The longest TCP keep-alive time that Linux accepts.</summary>
-    private static readonly TimeSpan MostSilence = TimeSpan.FromSeconds(short.MaxValue);
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(short.MaxValue);
 
     private readonly CancellationTokenSource _stopping = new();
     private readonly KestrelServer _server;
@@ -107,7 +107,7 @@ internal sealed class CommandServer : IAsyncDisposable
         limits.KeepAliveTimeout = settings.IdleTimeout;
         limits.MaxRequestBodySize = settings.MaxCommandSize;
         limits.MaxResponseBufferSize = settings.MaxUnsentSize;
-        var grace = settings.IdleTimeout > LeastGrace ? settings.IdleTimeout : LeastGrace;
+        var grace = settings.IdleTimeout > MinGrace ? settings.IdleTimeout : MinGrace;
         limits.MinResponseDataRate = new MinDataRate(limits.MinResponseDataRate!.BytesPerSecond, grace);
         var sockets = new SocketTransportOptions { CreateBoundListenSocket = end => Listen(end, grace) };
         var transport = new CommandTransport(new SocketTransportFactory(Options.Create(sockets), loggers), clients);
@@ -119,7 +119,7 @@ internal sealed class CommandServer : IAsyncDisposable
     {
         var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(end);
         socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
-        var seconds = (int)(silence < MostSilence ? silence : MostSilence).TotalSeconds;
+        var seconds = (int)(silence < MaxSilence ? silence : MaxSilence).TotalSeconds;
         socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, seconds);
         return socket;
     }

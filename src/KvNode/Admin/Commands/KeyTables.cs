@@ -37,8 +37,8 @@ internal static class KeyTables
             [
                 replica.Node, replica.State, replica.IsNewest ? "yes" : "no", replica.Version ?? None,
                 .. Enumerable.Repeat(replica.Tag ?? replica.Version ?? None, tagColumns),
-                Quantity.Moment(replica.WrittenAt), Quantity.Moment(replica.ExpiresAt),
-                replica.Size is { } size ? Quantity.Bytes(size) : None, replica.Reason ?? "",
+                Display.Moment(replica.WrittenAt), Display.Moment(replica.ExpiresAt),
+                replica.Size is { } size ? Display.Bytes(size) : None, replica.Reason ?? "",
             ]));
     }
 }

@@ -17,7 +17,7 @@ internal static class MoveTables
     /// <summary>A further line for each node whose refill waits for an operator; usually empty.</summary>
     public static string Losses(ClusterReport cluster) => string.Concat(cluster.Members.Select(member =>
         member.Report?.Transfer?.PartitionsLost is { } lost
-            ? $"\nDATA LOSS: {member.Address} cannot refill {Quantity.Partitions(lost)}: a majority of the copies "
+            ? $"\nDATA LOSS: {member.Address} cannot refill {Display.Partitions(lost)}: a majority of the copies "
                 + "is lost. See 'pbm kv accept-loss'"
             : ""));
 
@@ -56,9 +56,9 @@ internal static class MoveTables
         $"Copies of each key: {plan.CopiesBefore} -> {plan.CopiesAfter}",
         plan.Nodes.All(node => node.Gains + node.Sheds == 0)
             ? "No data would move. Try a change with --join <address> or --leave <address>"
-            : $"To copy: about {Quantity.Bytes(plan.Nodes.Sum(node => node.GainsBytes))}, in at least "
-                + $"{Quantity.Duration(TimeSpan.FromSeconds(plan.LeastSeconds))} at "
-                + $"{Quantity.Bytes(plan.MoveRate)}/s per node (kv.repair.move-rate)",
+            : $"To copy: about {Display.Bytes(plan.Nodes.Sum(node => node.GainsBytes))}, in at least "
+                + $"{Display.Duration(TimeSpan.FromSeconds(plan.LeastSeconds))} at "
+                + $"{Display.Bytes(plan.MoveRate)}/s per node (kv.repair.move-rate)",
         .. plan.Warnings.Select(Warning),
     ]);
 
@@ -70,7 +70,7 @@ internal static class MoveTables
         { Transfer: { Partitions: > 0 } now } =>
         [
             now.Stage, $"{now.PartitionsDone} of {now.Partitions}",
-            $"{Quantity.Bytes(now.BytesDone)} of {Quantity.Bytes(now.Bytes)}", TimeOf(now.TimeLeftMs) ?? None,
+            $"{Display.Bytes(now.BytesDone)} of {Display.Bytes(now.Bytes)}", TimeOf(now.TimeLeftMs) ?? None,
             now.WaitsFor ?? "",
         ],
         { Transfer: var idle } => [idle?.Stage ?? None, None, None, None, idle?.WaitsFor ?? ""],
@@ -90,8 +90,8 @@ internal static class MoveTables
 
     /// <summary>Rounds up to seconds: the estimate is no better.</summary>
     private static string? TimeOf(long? milliseconds) =>
-        milliseconds > 0 ? Quantity.Duration(TimeSpan.FromSeconds(Math.Ceiling(milliseconds.Value / 1000.0))) : null;
+        milliseconds > 0 ? Display.Duration(TimeSpan.FromSeconds(Math.Ceiling(milliseconds.Value / 1000.0))) : null;
 
     private static string Share(int partitions, long bytes) =>
-        partitions == 0 ? None : $"{partitions} ({Quantity.Bytes(bytes)})";
+        partitions == 0 ? None : $"{partitions} ({Display.Bytes(bytes)})";
 }

@@ -17,7 +17,7 @@ internal static class Sightings
             .Select(member => member.Address),
     ];
 
-    /// <summary>No move, refill or shedding is left. A live node that was too busy to answer may have one.</summary>
+    /// <summary>No move, refill or cleanup is left. A live node that was too busy to answer may have one.</summary>
     public static bool IsAtRest(this ClusterReport cluster) => !cluster.Moving
         && cluster.Members.All(member => member.IsReachable || cluster.WhoReaches(member.Address).Length == 0);
 }

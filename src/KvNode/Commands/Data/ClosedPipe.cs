@@ -13,7 +13,7 @@ internal static class ClosedPipe
     private const short HungUp = 0x10;
     private const int Interrupted = 4;
 
-    /// <summary>Completes when nobody reads any more; for a file, or on Windows, never.</summary>
+    /// <summary>Completes when the reader has gone; for a file, or on Windows, never.</summary>
     public static Task WaitAsync()
     {
         var closed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -7,7 +7,7 @@ namespace KvNode.Commands.Transfer;
 internal sealed record RingFingerprint(IReadOnlyList<Uri> Nodes, string? Identity = null)
 {
     /// <summary>Identities decide if both are known. Otherwise one shared URL has to do.</summary>
-    /// <returns>The mark to keep from now on.</returns>
+    /// <returns>The fingerprint to keep from now on.</returns>
     /// <exception cref="CommandFailure">This is, or may be, another ring.</exception>
     public RingFingerprint Continue(RingFingerprint earlier)
     {

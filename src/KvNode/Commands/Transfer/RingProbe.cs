@@ -8,10 +8,10 @@ namespace KvNode.Commands.Transfer;
 /// <summary>Asks nodes what the client does not tell: which ring they are, and whether one of them hangs.</summary>
 internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler handler) : IDisposable
 {
-    private const int LargestAnswer = 16 << 20;
+    private const int MaxAnswerSize = 16 << 20;
 
     private readonly HttpClient _http =
-        new(handler) { Timeout = options.AttemptTimeout, MaxResponseContentBufferSize = LargestAnswer };
+        new(handler) { Timeout = options.AttemptTimeout, MaxResponseContentBufferSize = MaxAnswerSize };
 
     /// <param name="options">Those that a client has accepted.</param>
     public static RingProbe For(KvClientOptions options)

@@ -13,10 +13,10 @@ public sealed class RingFingerprintTests
     public void The_same_identity_or_else_a_shared_url_is_the_same_ring(
         string oldUrls, string? oldIdentity, string urls, string? identity, string? kept)
     {
-        var mark = Mark(urls, identity).Continue(Mark(oldUrls, oldIdentity));
+        var fingerprint = Of(urls, identity).Continue(Of(oldUrls, oldIdentity));
 
-        Assert.Equal(kept, mark.Identity);
-        Assert.Equal(Mark(urls, identity).Nodes, mark.Nodes);
+        Assert.Equal(kept, fingerprint.Identity);
+        Assert.Equal(Of(urls, identity).Nodes, fingerprint.Nodes);
     }
 
     [Theory]
@@ -26,8 +26,8 @@ public sealed class RingFingerprintTests
     public void Any_other_ring_is_refused(string? oldIdentity, string urls, string? identity, string message) =>
         Assert.Contains(
             message,
-            Assert.Throws<CommandFailure>(() => Mark(urls, identity).Continue(Mark("http://a", oldIdentity))).Message);
+            Assert.Throws<CommandFailure>(() => Of(urls, identity).Continue(Of("http://a", oldIdentity))).Message);
 
-    private static RingFingerprint Mark(string urls, string? identity) =>
+    private static RingFingerprint Of(string urls, string? identity) =>
         new([.. urls.Split(' ').Select(url => new Uri(url))], identity);
 }

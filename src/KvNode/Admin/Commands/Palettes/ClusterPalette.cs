@@ -11,9 +11,9 @@ using KvNode.Ring;
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>The palette <c>cluster</c>.</summary>
-/// <param name="keeper">The <see cref="ClusterJoiner"/>: only it knows which cluster the node is in now.</param>
+/// <param name="joiner">The <see cref="ClusterJoiner"/>: only it knows which cluster the node is in now.</param>
 /// <param name="peers">Shown instead of the members while the node is in no cluster.</param>
-internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
+internal sealed class ClusterPalette(IActorRef joiner, PeerTable peers)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
@@ -23,10 +23,11 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
     public Command Create() => new("cluster", "Akka.Cluster membership, which is separate from the ring")
     {
         new NodeCommand("show", "Lists the members", (_, end) => TellAsync(
-            cluster => ClusterText.Show(cluster.State), missing => RingText.Show(peers, missing), end)).ForMonitors(),
+            cluster => ClusterText.Show(cluster.State),
+            missing => NoClusterText.Show(peers, missing), end)).ForMonitors(),
         new NodeCommand("status", "Shows this node's status, the leader and the member count", (_, end) => TellAsync(
             cluster => ClusterText.Status(cluster.SelfMember, cluster.State),
-            missing => RingText.Status(peers, missing), end)).ForMonitors(),
+            missing => NoClusterText.Status(peers, missing), end)).ForMonitors(),
         new NodeCommand("leader", "Shows the address of the leader", (_, end) => TellAsync(
             cluster => ClusterText.Leader(cluster.State), missing => $"none: {missing}", end)).ForMonitors(),
         new NodeCommand("keepers", "Shows the number of repair schedulers on each node", (_, end) => CountAsync(end))
@@ -67,7 +68,7 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
 
     private async Task<Answer> CountAsync(CancellationToken end)
     {
-        var own = await keeper.Ask<SchedulerCount>(new SchedulerCount.Get(), Patience, end);
+        var own = await joiner.Ask<SchedulerCount>(new SchedulerCount.Get(), Patience, end);
         return new Answer(await SchedulersCommand.ShowAsync(await ViewAsync(end), own, Patience / 2, end));
     }
 
@@ -124,5 +125,5 @@ internal sealed class ClusterPalette(IActorRef keeper, PeerTable peers)
     }
 
     private Task<ClusterView> ViewAsync(CancellationToken end) =>
-        keeper.Ask<ClusterView>(ClusterView.Get.Instance, Patience, end);
+        joiner.Ask<ClusterView>(ClusterView.Get.Instance, Patience, end);
 }

@@ -69,12 +69,12 @@ internal sealed class KvPalette(KvSources sources)
         catch (TimeoutException)
         {
             throw new CommandFailedException(
-                $"the flush did not finish within {Quantity.Duration(limit)} and continues; see the node's log");
+                $"the flush did not finish within {Display.Duration(limit)} and continues; see the node's log");
         }
 
         var took = sources.Time.GetElapsedTime(began);
         return new Answer(
-            $"Flushed {Quantity.Bytes(bytes)} from memory to the entry table in {Quantity.Duration(took)}",
+            $"Flushed {Display.Bytes(bytes)} from memory to the entry table in {Display.Duration(took)}",
             JsonSerializer.Serialize(new { bytes, milliseconds = took.TotalMilliseconds }));
     }
 
@@ -91,7 +91,7 @@ internal sealed class KvPalette(KvSources sources)
         catch (AskTimeoutException)
         {
             throw new CommandFailedException(
-                $"no report within {Quantity.Duration(Patience)}: the node is overloaded or stopping");
+                $"no report within {Display.Duration(Patience)}: the node is overloaded or stopping");
         }
     }
 }

@@ -86,7 +86,7 @@ internal sealed class MoveCommands(MoveSources sources)
         var began = time.GetTimestamp();
         var (partitions, repaired, copied, fault) = await sources.RepairAsync(end);
         var took = time.GetElapsedTime(began);
-        var text = $"{repaired} of {partitions} partitions were repaired with all nodes in {Quantity.Duration(took)}; "
+        var text = $"{repaired} of {partitions} partitions were repaired with all nodes in {Display.Duration(took)}; "
             + $"entries copied: {copied}";
         var json = JsonSerializer.Serialize(new { partitions, copied, milliseconds = took.TotalMilliseconds });
         return fault is null

@@ -24,7 +24,7 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
     public async Task<ClusterReport> DescribeAsync(CancellationToken end) =>
         await AskAsync<ClusterReport>(Context.Self.Address, new Reporter.DescribeAnew(), Patience, end)
         ?? throw new CommandFailedException(
-            $"no report within {Quantity.Duration(Patience)}: the node is overloaded or stopping");
+            $"no report within {Display.Duration(Patience)}: the node is overloaded or stopping");
 
     /// <summary>The reports of those of the nodes that are no members; null for each that does not answer.</summary>
     public async Task<Dictionary<string, NodeReport?>> ProbeAsync(string[] nodes, CancellationToken end)
@@ -35,7 +35,7 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
         return (await Task.WhenAll(asked)).ToDictionary();
     }
 
-    /// <summary>Of all partitions on all nodes. Its questions have their own timeout.</summary>
+    /// <summary>Of all partitions on all nodes. Its requests have their own timeout.</summary>
     public async Task<Survey> SurveyAsync(CancellationToken end) =>
         (await repair.Surveys.Ask<Surveyor.Taken>(new Surveyor.Take(), Timeout.InfiniteTimeSpan, end)).Survey;
 
@@ -63,7 +63,7 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
         catch (AskTimeoutException)
         {
             throw new CommandFailedException(
-                $"the ring was not saved within {Quantity.Duration(Patience)}, but the change may still apply; "
+                $"the ring was not saved within {Display.Duration(Patience)}, but the change may still apply; "
                 + "check 'pbm kv moves'");
         }
         catch (Exception e) when (e is InvalidOperationException or IOException or UnauthorizedAccessException)
@@ -80,12 +80,12 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
     public Task PauseAsync(CancellationToken end) =>
         Pause.For(new[] { settings.ShareReportFor, Context.Settings.LookInterval }.Max(), Context.Node).WaitAsync(end);
 
-    private async Task<T?> AskAsync<T>(string node, object question, TimeSpan limit, CancellationToken end)
+    private async Task<T?> AskAsync<T>(string node, object request, TimeSpan limit, CancellationToken end)
         where T : class
     {
         try
         {
-            return await Context.Node.Remoting.Resolve(node, Reporter.Name).Ask<T>(question, limit, end);
+            return await Context.Node.Remoting.Resolve(node, Reporter.Name).Ask<T>(request, limit, end);
         }
         catch (AskTimeoutException)
         {

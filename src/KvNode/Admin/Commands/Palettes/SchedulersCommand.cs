@@ -34,10 +34,10 @@ internal static class SchedulersCommand
                 return null;
             var counts = cluster.State.Members.Select(member => (
                 Node: ClusterSystem.NodeOf(member),
-                Keepers: stats.Regions.GetValueOrDefault(member.Address)?.Stats.Values.Sum() ?? 0)).ToList();
-            return string.Join('\n', counts.Select(count => $"{count.Node} | {count.Keepers}")
+                Schedulers: stats.Regions.GetValueOrDefault(member.Address)?.Stats.Values.Sum() ?? 0)).ToList();
+            return string.Join('\n', counts.Select(count => $"{count.Node} | {count.Schedulers}")
                 .Order(StringComparer.Ordinal)
-                .Append($"Count: {counts.Sum(count => count.Keepers)} of {Key.Partitions} keepers are sharded"));
+                .Append($"Count: {counts.Sum(count => count.Schedulers)} of {Key.Partitions} keepers are sharded"));
         }
         catch (AskTimeoutException)
         {

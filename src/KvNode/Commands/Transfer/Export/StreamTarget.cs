@@ -8,7 +8,7 @@ namespace KvNode.Commands.Transfer.Export;
 /// A pipe or device. The end of the latest line is held back until more follows, so that an export that breaks off
 /// ends with a line that import refuses.
 /// </summary>
-/// <param name="closed">Completes when nobody reads any more, for a stream that hides this.</param>
+/// <param name="closed">Completes when the reader has gone, for a stream that hides this.</param>
 internal sealed class StreamTarget(Stream stream, ExportState start, Task? closed = null) : IExportTarget
 {
     private byte[] _held = [];

@@ -6,7 +6,7 @@ namespace KvNode.Commands.Transfer.Formats;
 /// <summary>How all formats spell bytes and times. A <see cref="FormatException"/> is for the user.</summary>
 internal static class Cells
 {
-    private const int LongestQuote = 60;
+    private const int MaxQuoteLength = 60;
 
     private static readonly string[] TimeFormats =
     [
@@ -63,5 +63,5 @@ internal static class Cells
 
     /// <summary>A piece of the input, short enough for a message.</summary>
     public static string Quote(string text) =>
-        text.Length > LongestQuote ? $"'{text[..LongestQuote]}...'" : $"'{text}'";
+        text.Length > MaxQuoteLength ? $"'{text[..MaxQuoteLength]}...'" : $"'{text}'";
 }

@@ -6,7 +6,7 @@ namespace KvNode.Commands.Transfer.Formats;
 /// <summary>The members of an entry's JSON object. A <see cref="FormatException"/> is for the user.</summary>
 internal sealed class JsonMembers
 {
-    private const int LongestReason = 160;
+    private const int MaxReasonLength = 160;
 
     private readonly Dictionary<string, JsonElement> _members = new(StringComparer.Ordinal);
 
@@ -48,8 +48,8 @@ internal sealed class JsonMembers
     /// <summary>The parser's message without its position, which counts from 0.</summary>
     /// <remarks>For a wrong literal, it quotes all the input that follows.</remarks>
     public static string Reason(JsonException error) =>
-        error.Message.Split(" LineNumber:")[0] is var reason && reason.Length > LongestReason
-            ? $"{reason[..(LongestReason / 2)]}...{reason[^(LongestReason / 2)..]}"
+        error.Message.Split(" LineNumber:")[0] is var reason && reason.Length > MaxReasonLength
+            ? $"{reason[..(MaxReasonLength / 2)]}...{reason[^(MaxReasonLength / 2)..]}"
             : reason;
 
     private static string Unescape(Func<string> read)

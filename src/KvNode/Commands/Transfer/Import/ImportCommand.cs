@@ -7,7 +7,7 @@ namespace KvNode.Commands.Transfer.Import;
 /// <summary><c>akka-kv import</c>.</summary>
 internal static class ImportCommand
 {
-    private const int LargestLineMiB = 256;
+    private const int MaxLineMiB = 256;
 
     private static readonly Argument<string?> Source =
         new("file") { Description = "omit it or use - for standard input", Arity = ArgumentArity.ZeroOrOne };
@@ -68,9 +68,9 @@ internal static class ImportCommand
         var encoding = parsed.GetValue(TextEncoding) is { } name
             ? CommandFailure.FromOptions(() => InputEncoding.Named(name))
             : null;
-        var limit = parsed.GetValue(MaxLineSize) is var size and >= 1 and <= LargestLineMiB
+        var limit = parsed.GetValue(MaxLineSize) is var size and >= 1 and <= MaxLineMiB
             ? size << 20
-            : throw CommandFailure.Usage($"--max-line-size must be from 1 to {LargestLineMiB}.");
+            : throw CommandFailure.Usage($"--max-line-size must be from 1 to {MaxLineMiB}.");
 
         await using var stream = Open(path, parsed);
         var length = stream.CanSeek ? stream.Length : 0;

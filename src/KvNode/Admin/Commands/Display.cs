@@ -3,7 +3,7 @@ using System.Globalization;
 namespace KvNode.Admin.Commands;
 
 /// <summary>Numbers with their unit, for people.</summary>
-internal static class Quantity
+internal static class Display
 {
     private const int Step = 1024;
 

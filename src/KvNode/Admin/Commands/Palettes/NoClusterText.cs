@@ -4,7 +4,7 @@ using KvNode.Peers.Health;
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary>The output of the <c>cluster</c> commands outside a cluster: the node's view of the ring.</summary>
-internal static class RingText
+internal static class NoClusterText
 {
     /// <param name="missing">Why there is no cluster.</param>
     public static string Show(PeerTable peers, string missing) => string.Join('\n',

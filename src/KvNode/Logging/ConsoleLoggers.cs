@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Console;
 namespace KvNode.Logging;
 
 /// <summary>Makes the process's loggers: to stderr, as text or JSON.</summary>
-internal static class HostLoggers
+internal static class ConsoleLoggers
 {
     public static ILoggerFactory Create(LogSettings settings) =>
         LoggerFactory.Create(builder => builder.AddNodeConsole(settings));
