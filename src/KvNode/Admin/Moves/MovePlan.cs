@@ -39,3 +39,10 @@ internal sealed record MovePlan(IReadOnlyList<NodeShare> Nodes, int CopiesBefore
     public static RingState EndOf(RingState ring) =>
         RingMove.Advance(ring) is var next && next.Version != ring.Version ? EndOf(next) : ring;
 }
+
+/// <summary>What a move does to one node. Counts are partitions; bytes are keys and values.</summary>
+/// <param name="Before">The partitions that it owns before the move.</param>
+internal sealed record NodeShare(string Node, int Before, int Gains, long GainsBytes, int Sheds, long ShedsBytes)
+{
+    public int After => Before + Gains - Sheds;
+}

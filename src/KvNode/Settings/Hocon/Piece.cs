@@ -16,3 +16,20 @@ internal readonly record struct Piece(PieceKind Kind, int Start, string Text, bo
 
     public bool Is(char symbol) => Kind == PieceKind.Symbol && Text[0] == symbol;
 }
+
+internal enum PieceKind
+{
+    End,
+    Line,
+    Blank,
+
+    /// <summary>A text without quotes.</summary>
+    Bare,
+    Quoted,
+
+    /// <summary><c>${name}</c> or <c>${?name}</c>.</summary>
+    Reference,
+
+    /// <summary>One of <c>{ } [ ] , = :</c>.</summary>
+    Symbol,
+}
