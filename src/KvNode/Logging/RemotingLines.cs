@@ -27,8 +27,15 @@ internal sealed class RemotingLines
         "Tried to associate with unreachable",
     ];
 
-    /// <summary>Akka.Remote announces its start three times. The line "Remoting started" has the address.</summary>
-    private static readonly string[] OfStart = ["Starting remoting", "Remoting now listens on addresses"];
+    /// <summary>Steps of the start and the stop. The line "Remoting started" stays, since it has the address.</summary>
+    private static readonly string[] OfLifecycle =
+    [
+        "Starting remoting",
+        "Remoting now listens on addresses",
+        "Shutting down remote daemon",
+        "Remote daemon shut down",
+        "Remoting shut down",
+    ];
 
     /// <summary>Bounds memory: texts with numbers in them would otherwise accumulate for ever.</summary>
     private const int MaxRemembered = 1000;
@@ -42,7 +49,7 @@ internal sealed class RemotingLines
             return true;
         var message = line.Message as LogMessage;
         var text = message?.Format ?? line.Message?.ToString() ?? "";
-        if (line is Info && BeginsWith(OfStart, text))
+        if (line is Info && BeginsWith(OfLifecycle, text))
             return false;
         // Tell refused certificates apart by subject: the peer's port changes with every attempt.
         if (LogEvents.Of(line).Names is [_, "subject", ..])

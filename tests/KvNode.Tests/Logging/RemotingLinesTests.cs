@@ -23,7 +23,8 @@ public sealed class RemotingLinesTests
     [InlineData("Starting remoting", false)]
     [InlineData("Remoting started; listening on addresses : [{0}]", true)]
     [InlineData("Remoting now listens on addresses: [{0}]", false)]
-    public void The_start_of_remoting_is_logged_once_and_hides_no_warning(string text, bool isLogged)
+    [InlineData("Shutting down remote daemon.", false)]
+    public void Only_the_address_is_logged_of_the_start_and_stop_unless_a_line_is_a_warning(string text, bool isLogged)
     {
         var (source, type) = ("remoting (akka://kv)", typeof(DummyClassForStringSources));
 
