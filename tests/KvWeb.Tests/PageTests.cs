@@ -1,4 +1,6 @@
+using System.Security.Cryptography;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using static Microsoft.Playwright.Assertions;
 
 namespace KvWeb.Tests;
@@ -16,6 +18,18 @@ public sealed class PageTests(WebCluster cluster)
         foreach (var node in cluster.Nodes.Nodes)
             await Expect(open.NodeAt(node)).ToContainTextAsync("ready");
         await Expect(open.Page.Locator("#ring svg .track")).ToHaveCountAsync(3);
+    }
+
+    [Fact]
+    public async Task The_data_size_includes_entries_that_are_only_in_the_journal()
+    {
+        using var client = new HttpClient { BaseAddress = cluster.Nodes[0].Url };
+        using var value = new ByteArrayContent(RandomNumberGenerator.GetBytes(1 << 20));
+        (await client.PutAsync(new Uri("/v0/entity?id=unflushed", UriKind.Relative), value)).EnsureSuccessStatusCode();
+
+        await using var open = await cluster.Open();
+
+        await Expect(open.NodeAt(cluster.Nodes[0])).ToContainTextAsync(new Regex(@"Data size[\d.]+ MiB"));
     }
 
     [Fact]

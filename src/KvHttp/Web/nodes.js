@@ -73,7 +73,8 @@ function facts({ clockSkewMs, report }, first) {
     const list = [
         ['First replica of', counted(first, 'partition')],
         ['Entries', count(storage.entries)],
-        ['On disk', bytes(storage.tableBytes)],
+        // Until the next flush, new entries are in the journal and the memtable, not in the table.
+        ['Data size', bytes(storage.tableBytes + storage.memtableBytes)],
         ['Memory', bytes(storage.memoryBytes)],
         ['Clock', clockSkewMs === undefined ? 'not compared' : skew(clockSkewMs)],
         ['Up', span(report.time - report.startedAt)],
