@@ -66,7 +66,7 @@ public sealed class HttpFrontTests : TestKit
         var first = LastSender;
 
         front.Tell(Range, TestActor);
-        Assert.Contains("1 ranges", ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);
+        Assert.Contains("1 open ranges", ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);
         front.Tell(Request, TestActor);
         ExpectMsg<Started>();
 

@@ -62,7 +62,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(text);
 
-        var answer = await IsRefusedAsync(client, 400, "no path");
+        var answer = await IsRefusedAsync(client, 400, "not a path");
         Assert.EndsWith("no-such-route", answer.Problem().GetProperty("type").GetString());
         Assert.Null(answer["Allow"]);
     }

@@ -12,7 +12,7 @@ public sealed class RangeRefusalTests
     [InlineData("?start=a&end=", "end", "the key is empty")]
     [InlineData("?start=b&end=a", "end", "end is before start")]
     [InlineData("?start=%C3%B6&end=z", "end", "end is before start")]
-    [InlineData("?start=%FF", "start", "no valid UTF-8")]
+    [InlineData("?start=%FF", "start", "not valid UTF-8")]
     [InlineData("?start=%2", "start", "two hexadecimal digits")]
     [InlineData("?start=a&start=a", "start", "given twice")]
     [InlineData("?start=a&limit=0", "limit", "a number from 1")]

@@ -61,7 +61,7 @@ public sealed class RangeStreamTests
         Assert.Equal(200, (await client.ReadAsync()).Status);
         await Assert.ThrowsAsync<EndOfStreamException>(client.ReadChunksAsync);
         await Eventually.Holds(
-            () => listener.Log.Lines.Any(line => line.Contains("took no chunk", StringComparison.Ordinal)),
+            () => listener.Log.Lines.Any(line => line.Contains("did not read a chunk", StringComparison.Ordinal)),
             "the log says why");
     }
 

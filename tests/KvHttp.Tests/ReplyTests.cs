@@ -76,7 +76,8 @@ public sealed class ReplyTests : IAsyncLifetime
 
         Assert.Equal(500, (await SendAsync("PUT")).Status);
         Assert.Contains(
-            _listener.Log.Lines, line => line.Contains("Found is no answer to PutEntity", StringComparison.Ordinal));
+            _listener.Log.Lines,
+            line => line.Contains("Found is not a valid reply to PutEntity", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -26,7 +26,7 @@ public sealed class SlowClientTests
 
         Assert.Equal(200, (await idle.ReadAsync()).Status);
         await IsTooSlowAsync(header, "2 s");
-        await IsTooSlowAsync(body, "240 bytes a second");
+        await IsTooSlowAsync(body, "240 bytes per second");
         Assert.True(await header.IsClosedAsync(), "the half header's connection was kept");
         Assert.True(await body.IsClosedAsync(), "the half body's connection was kept");
         Assert.True(await idle.IsClosedAsync(), "the idle connection was kept");

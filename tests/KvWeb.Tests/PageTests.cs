@@ -51,7 +51,7 @@ public sealed class PageTests(WebCluster cluster)
 
         await open.Send("DELETE", "it's & more");
         await Expect(open.Status).ToContainTextAsync("202 Accepted");
-        await Expect(open.Replicas.Filter(new() { HasText = "knows that it was deleted" })).ToHaveCountAsync(3);
+        await Expect(open.Replicas.Filter(new() { HasText = "has a tombstone" })).ToHaveCountAsync(3);
 
         await open.Send("GET", "it's & more");
         await Expect(open.Status).ToContainTextAsync("404 Not Found");
@@ -146,7 +146,7 @@ public sealed class PageTests(WebCluster cluster)
 
         var node = open.NodeAt(cluster.Nodes[0]);
         await Expect(node).ToContainTextAsync("Copying 1 of 4 partitions, 1 KiB of 4 KiB, about 3 s left");
-        await Expect(node).ToContainTextAsync("waits for <b>x</b>");
+        await Expect(node).ToContainTextAsync("waiting for <b>x</b>");
         await Expect(node).ToContainTextAsync("Data loss: most copies of 2 partitions are gone");
         await Expect(open.Page.Locator(".place")).ToHaveTextAsync("leaving");
         await Expect(open.Page.Locator("#summary")).ToContainTextAsync("The members are changing");
@@ -164,7 +164,7 @@ public sealed class PageTests(WebCluster cluster)
         await Expect(open.Page.Locator("#summary")).ToContainTextAsync("1 of 3 nodes not reachable");
         await open.Send("PUT", "while one is down", "v");
         await Expect(open.Status).ToContainTextAsync("201 Created");
-        await Expect(open.Replicas.Filter(new() { HasText = "has not answered" })).ToHaveCountAsync(1);
+        await Expect(open.Replicas.Filter(new() { HasText = "did not answer" })).ToHaveCountAsync(1);
 
         await cluster.Nodes.Restart(node);
         await Expect(open.NodeAt(node)).ToContainTextAsync("ready");
@@ -188,7 +188,7 @@ public sealed class PageTests(WebCluster cluster)
         await browser.Click("Save");
         await Expect(browser.Status).ToContainTextAsync("Not saved");
         await browser.Put("outage/during", "");
-        await Expect(open.Notice).ToContainTextAsync("lost its node");
+        await Expect(open.Notice).ToContainTextAsync("lost the connection to its node");
         await Expect(open.Notice).ToContainTextAsync(cluster.Nodes[1].Url.Authority);
 
         await cluster.Nodes.Restart(cluster.Nodes[0]);

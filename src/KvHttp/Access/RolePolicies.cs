@@ -56,7 +56,7 @@ internal static class RolePolicies
     {
         var stated = endpoint?.Metadata.GetMetadata<AuthorizationPolicy>()?.Requirements;
         var role = stated is [RoleRequirement requirement] ? requirement.Role : Role.Admin;
-        return endpoint is null ? "no route that this API key may use has this path"
+        return endpoint is null ? "this path is not a route that the API key may use"
             : role is Role.Read ? "this route needs an API key with the role read or write"
             : $"this route needs an API key with the role {role.ToString().ToLowerInvariant()}";
     }

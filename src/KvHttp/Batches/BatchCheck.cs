@@ -42,14 +42,14 @@ internal sealed class BatchCheck(HttpSettings settings)
         if (QueryText.ReadAll(parameters.Value, ref query) is { } malformed)
             return Problems.BadParameter(malformed);
         return query.Ttl != 0
-            ? Problems.BadParameter(new ParameterError("ttl", "a batch has no ttl: give each put its own"))
+            ? Problems.BadParameter(new ParameterError("ttl", "ttl does not apply to a batch: set it on each put"))
             : _entities.Resolve(Operation.Get, query, out common);
     }
 
     private ProblemDocument? CheckHeaders(IHeaderDictionary headers)
     {
         if (headers.IfMatch.Count + headers.IfNoneMatch.Count + headers.IfUnmodifiedSince.Count > 0)
-            return Problems.BadBatch("a batch takes no conditional headers: use ifMatch or ifNoneMatch in operations");
+            return Problems.BadBatch("a batch cannot have conditional headers: use ifMatch or ifNoneMatch instead");
         if (!EntityCheck.IsPlain(headers.ContentEncoding))
             return Problems.ContentEncodingUnsupported.WithDetail("send the batch without a Content-Encoding");
         if (headers is { ContentLength: null, TransferEncoding.Count: 0 })

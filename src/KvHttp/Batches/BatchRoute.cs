@@ -19,7 +19,7 @@ namespace KvHttp.Batches;
 /// </summary>
 internal sealed class BatchRoute
 {
-    public const string Stopping = "the node is stopping: use another one";
+    public const string Stopping = "the node is stopping: use another node";
 
     /// <summary>Results are sent after so many bytes, so their text is never in memory all at once.</summary>
     private const int FlushSize = 16 * 1024;
@@ -44,7 +44,7 @@ internal sealed class BatchRoute
         _check = new BatchCheck(settings);
         _bodies = new BodyReader(settings, budget, _check.MaxBodySize, _check.TooLarge);
         _open = new Admission(settings.Batch.MaxOpen);
-        _full = Unavailable($"{_open.Limit} batches are running on this node, which is its limit (kv.batch.max-open)");
+        _full = Unavailable($"the node has reached its limit of {_open.Limit} running batches (kv.batch.max-open)");
         meter.CreateObservableUpDownCounter("kv.batches.open", () => _open.Inside, "{batch}", "Running batches.");
         meter.CreateObservableCounter(
             "kv.batch.operations", () => Volatile.Read(ref _operations), "{operation}",

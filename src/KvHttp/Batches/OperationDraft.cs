@@ -36,7 +36,7 @@ internal struct OperationDraft
         if (operation == Operation.Put && _value is null)
             throw Fault("value", "a put needs a value");
         if (operation != Operation.Put && (_value is not null || _ttl != 0))
-            throw Fault(_value is null ? "ttl" : "value", "only a put takes this member");
+            throw Fault(_value is null ? "ttl" : "value", "only a put may have this member");
 
         var options = check.WithTimeToLive(common with { Operation = operation, Key = key }, _ttl);
         if (operation == Operation.Get)
@@ -51,5 +51,5 @@ internal struct OperationDraft
     private readonly Condition? WriteCondition() =>
         _ifNoneMatch is null ? _ifMatch
         : _ifMatch is null && _ifNoneMatch == Condition.Present ? Condition.Absent
-        : throw Fault("ifNoneMatch", "a write takes either ifMatch, or ifNoneMatch with *");
+        : throw Fault("ifNoneMatch", "a write accepts either ifMatch, or ifNoneMatch with *");
 }

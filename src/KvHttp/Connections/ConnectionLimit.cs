@@ -75,7 +75,7 @@ internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogge
             return route(context);
         context.CloseAfterwards();
         return isProbe ? route(context) : context.RefuseAsync(Problems.Unavailable(
-            $"{settings.MaxConnections} connections are in use on this node, which is its limit", settings.RetryAfter,
+            $"the node has reached its limit of {settings.MaxConnections} connections", settings.RetryAfter,
             isWrite: context.Request.Method is "PUT" or "DELETE" or "POST"));
     }
 

@@ -20,9 +20,9 @@ public sealed class HttpFront : UntypedActor
         _settings = settings;
         _coordinators = coordinators;
         _full = new Unavailable(
-            $"{settings.MaxInFlight} requests are at work on this node, which is its limit", settings.RetryAfter);
+            $"the node has reached its limit of {settings.MaxInFlight} requests in flight", settings.RetryAfter);
         _fullOfRanges = new Unavailable(
-            $"{settings.MaxRanges} ranges are open on this node, which is its limit", settings.RetryAfter);
+            $"the node has reached its limit of {settings.MaxRanges} open ranges", settings.RetryAfter);
     }
 
     public static Props Props(HttpFrontSettings settings, ICoordinators coordinators) =>
@@ -36,7 +36,7 @@ public sealed class HttpFront : UntypedActor
                 Sender.Tell(new Unavailable(reason, _settings.RetryAfter));
                 break;
             case WatchRequest when _settings.Watches is null:
-                Sender.Tell(new Unsupported("this node serves no watches"));
+                Sender.Tell(new Unsupported("this node does not serve watches"));
                 break;
             case WatchRequest or CancelWatch:
                 _settings.Watches?.Forward(message);

@@ -22,8 +22,8 @@ internal static partial class HttpLog
     public static partial void AddressMissing(ILogger log, string address, string reason);
 
     [LoggerMessage(1031, LogLevel.Warning,
-        "At the limit of {Limit} connections; {Count} were refused or closed so far. Look for a client that leaks "
-        + "connections, or raise kv.http.max-connections and the limit on open files")]
+        "At the limit of {Limit} connections; {Count} were refused or closed so far. Check for a client that leaks "
+        + "connections, or raise kv.http.max-connections and the open file limit")]
     public static partial void AtConnectionLimit(ILogger log, int limit, long count);
 
     [LoggerMessage(1045, LogLevel.Warning, "Closed a watch of {Client}, which did not read its events for {Timeout}")]
@@ -37,7 +37,7 @@ internal static partial class HttpLog
     [LoggerMessage(1011, LogLevel.Debug, "{Method} {Path} is malformed: {Reason}")]
     public static partial void BadRequest(ILogger log, string method, string path, string reason);
 
-    [LoggerMessage(1012, LogLevel.Debug, "The client of {Method} {Path} has gone: {Reason}")]
+    [LoggerMessage(1012, LogLevel.Debug, "The client of {Method} {Path} disconnected: {Reason}")]
     public static partial void ClientGone(ILogger log, string method, string path, string reason);
 
     [LoggerMessage(1013, LogLevel.Error, "{Method} {Path} failed")]
@@ -46,6 +46,6 @@ internal static partial class HttpLog
     [LoggerMessage(1015, LogLevel.Warning, "The range {Query} was cut off: {Reason}")]
     public static partial void RangeCutOff(ILogger log, string query, string reason);
 
-    [LoggerMessage(1014, LogLevel.Warning, "{Request} was answered by nobody within {Timeout}")]
+    [LoggerMessage(1014, LogLevel.Warning, "{Request} got no reply within {Timeout}")]
     public static partial void NotAnswered(ILogger log, string request, TimeSpan timeout);
 }

@@ -47,7 +47,7 @@ internal struct EntityQuery : IQueryParameters
         parsed = default;
         if (QueryText.ReadAll(query, ref parsed) is { } error)
             return error;
-        return parsed.Key is null ? new ParameterError("id", "id is missing: it names the entity") : null;
+        return parsed.Key is null ? new ParameterError("id", "id is missing: set it to the key") : null;
     }
 
     public ParameterError? Take(ReadOnlySpan<char> name, ReadOnlySpan<char> value, Span<byte> buffer) => name switch

@@ -10,6 +10,6 @@ internal sealed record ParameterError(string Parameter, string Detail)
     public static ParameterError Undecodable(string name, PercentDecoder.Outcome outcome) => new(
         name,
         outcome == PercentDecoder.Outcome.BadEscape
-            ? $"{name} has a % that two hexadecimal digits do not follow"
-            : $"{name} has characters beyond ASCII that are not percent-encoded");
+            ? $"{name} has a % that is not followed by two hexadecimal digits"
+            : $"{name} has non-ASCII characters that are not percent-encoded");
 }

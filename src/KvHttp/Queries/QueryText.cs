@@ -74,7 +74,7 @@ internal static class QueryText
         if (length == 0)
             return new ParameterError(name, "the key is empty");
         if (!Utf8.IsValid(buffer[..length]))
-            return new ParameterError(name, "the key is no valid UTF-8");
+            return new ParameterError(name, "the key is not valid UTF-8");
         key = Key.FromUtf8(buffer[..length]);
         return null;
     }

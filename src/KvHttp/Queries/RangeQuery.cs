@@ -44,7 +44,7 @@ internal struct RangeQuery : IQueryParameters
         if (QueryText.ReadAll(query, ref parsed) is { } error)
             return error;
         if (parsed.Start is null)
-            return new ParameterError("start", "start is missing: it is the first key of the range");
+            return new ParameterError("start", "start is missing: set it to the first key of the range");
         return parsed.End?.CompareTo(parsed.Start) < 0
             ? new ParameterError("end", "end is before start: keys are ordered by their bytes")
             : null;

@@ -20,7 +20,7 @@ internal static class WebFiles
         ".js" => "text/javascript; charset=utf-8",
         ".json" => "application/json",
         ".svg" => "image/svg+xml",
-        _ => throw new InvalidOperationException($"{name} is built in, but nobody knows its media type"),
+        _ => throw new InvalidOperationException($"the embedded file {name} has no known media type"),
     };
 
     private static byte[] Read(string name)

@@ -31,17 +31,17 @@ internal sealed class RequestMeter
     {
         (_time, _traffic) = (time, traffic);
         _ofStore = Durations.Histogram(
-            meter, "kv.request.duration", "Time of requests to the store, from their headers to the answer.");
+            meter, "kv.request.duration", "Duration of a store request, from headers to response.");
         _ofHttp = Durations.Histogram(
-            meter, "http.server.request.duration", "Time of all HTTP requests, from their headers to the answer.");
+            meter, "http.server.request.duration", "Duration of an HTTP request, from headers to response.");
         _watches = meter.CreateCounter<long>(
             "kv.watch.requests", "{request}", "Finished long polls and streams, by status.");
         meter.CreateObservableCounter(
-            "kv.requests", Counts, "{request}", "Requests to the store, by operation and outcome.");
+            "kv.requests", Counts, "{request}", "Store requests, by operation and outcome.");
         meter.CreateObservableCounter(
-            "kv.requests.refused", Refused, "{request}", "Requests that were turned away since the node was full.");
+            "kv.requests.refused", Refused, "{request}", "Store requests refused with 429 or 503.");
         meter.CreateObservableUpDownCounter(
-            "kv.requests.in_flight", () => traffic.InFlight, "{request}", "Requests to the store at work now.");
+            "kv.requests.in_flight", () => traffic.InFlight, "{request}", "Store requests in flight.");
     }
 
     public void Begin(Exchange exchange)

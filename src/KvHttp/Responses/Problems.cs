@@ -30,7 +30,7 @@ internal static class Problems
         new(Kind + "bad-parameter", "Bad Parameter", 400, error.Detail) { Parameter = error.Parameter };
 
     public static ProblemDocument NoSuchRoute(string path) =>
-        new(Kind + "no-such-route", "No Such Route", 400, $"{path} is no route of this API");
+        new(Kind + "no-such-route", "No Such Route", 400, $"{path} is not a route of this API");
 
     public static ProblemDocument ConditionUnsupported(string condition) => new(
         Kind + "condition-unsupported", "Condition Unsupported", 400,
@@ -38,7 +38,7 @@ internal static class Problems
 
     public static readonly ProblemDocument BadCondition = new(
         Kind + "bad-condition", "Bad Condition", 400,
-        "If-Match must be * or a list of ETags, each in its double quotes");
+        "If-Match must be * or a list of ETags, each in double quotes");
 
     public static readonly ProblemDocument ReadConditionFailed =
         ConditionFailed("the condition in If-Match or If-Unmodified-Since does not hold");
@@ -58,23 +58,23 @@ internal static class Problems
     /// <summary>The bytes are a part of a value, and would replace the whole.</summary>
     public static readonly ProblemDocument PartUnsupported = new(
         Kind + "part-unsupported", "Part Unsupported", 400,
-        "a PUT replaces the whole value: this server does not write a part of one (Content-Range)");
+        "a PUT replaces the whole value: Content-Range is not supported");
 
     public static readonly ProblemDocument ContentEncodingUnsupported = new(
         Kind + "content-encoding-unsupported", "Content Encoding Unsupported", 415,
-        "the Content-Encoding of a value is not kept, and a GET would return the bytes without it: send none")
+        "Content-Encoding is not stored with a value, so a GET could not return it: omit the header")
     {
         AcceptEncoding = "identity",
     };
 
     public static readonly ProblemDocument TransferEncodingUnsupported = new(
         Kind + "transfer-encoding-unsupported", "Transfer Encoding Unsupported", 501,
-        "this server understands the Transfer-Encoding chunked, and no other");
+        "the only supported Transfer-Encoding is chunked");
 
     /// <summary>The request target is <c>*</c>, or the authority of a CONNECT.</summary>
     public static readonly ProblemDocument NoPath = new(
         Kind + "no-such-route", "No Such Route", 400,
-        "the target of the request is no path, so it names no route of this API");
+        "the request target is not a path");
 
     /// <summary>In the binary form of a range, only chunks separate the entries.</summary>
     public static readonly ProblemDocument NeedsChunks = VersionNotSupported(
@@ -88,14 +88,14 @@ internal static class Problems
             // Kestrel requires OPTIONS for * and CONNECT for an authority; this API has neither.
             405 => NoPath,
             408 => BadRequest(
-                408, $"the request line and the headers took longer than {Seconds(limits.HeadersTimeout)}"),
+                408, $"the request line and headers did not arrive within {Seconds(limits.HeadersTimeout)}"),
             414 => new(
                 Kind + "request-line-too-long", "Request Line Too Long", 414,
-                $"a request line has at most {limits.MaxRequestLineSize} bytes"),
+                $"the request line exceeds the limit of {limits.MaxRequestLineSize} bytes"),
             431 => new(
                 Kind + "headers-too-large", "Headers Too Large", 431,
-                $"the headers of a request have at most {limits.MaxHeadersSize} bytes together"),
-            505 => VersionNotSupported("this server understands HTTP/1.1 and HTTP/1.0"),
+                $"the request headers exceed the limit of {limits.MaxHeadersSize} bytes in total"),
+            505 => VersionNotSupported("only HTTP/1.1 and HTTP/1.0 are supported"),
             var status => BadRequest(status, WithoutEmptyQuotes(error.Message)),
         };
 
@@ -103,11 +103,11 @@ internal static class Problems
     public static ProblemDocument MalformedBody(BadHttpRequestException error, HttpSettings limits) => BadRequest(
         error.StatusCode,
         error.StatusCode == 408
-            ? $"for {Seconds(limits.MinDataRateGrace)} the body came at less than {limits.MinDataRate} bytes a second"
+            ? $"the body arrived at under {limits.MinDataRate} bytes per second for {Seconds(limits.MinDataRateGrace)}"
             : WithoutEmptyQuotes(error.Message));
 
     public static ProblemDocument MethodNotAllowed(string method, string allow) =>
-        new(Kind + "method-not-allowed", "Method Not Allowed", 405, $"the route does not know the method {method}")
+        new(Kind + "method-not-allowed", "Method Not Allowed", 405, $"this route does not support the method {method}")
         {
             Allow = allow,
         };
@@ -117,7 +117,7 @@ internal static class Problems
         "a PUT must have a Content-Length (0 for an empty value) or Transfer-Encoding: chunked");
 
     public static ProblemDocument TooLarge(int maxValueSize) =>
-        new(Kind + "value-too-large", "Value Too Large", 413, $"a value has at most {maxValueSize} bytes")
+        new(Kind + "value-too-large", "Value Too Large", 413, $"the value exceeds the limit of {maxValueSize} bytes")
         {
             MaxValueSize = maxValueSize,
         };
@@ -138,7 +138,7 @@ internal static class Problems
 
     public static ProblemDocument ResultsTooLarge(int maxSize) => new(
         Kind + "results-too-large", "Results Too Large", 413,
-        $"the values read have reached {maxSize} bytes (kv.batch.max-result-size): ask for this key again");
+        $"the values read have reached {maxSize} bytes (kv.batch.max-result-size): request this key again");
 
     public static ProblemDocument MediaTypeUnsupported(string detail) =>
         new(Kind + "media-type-unsupported", "Media Type Unsupported", 415, detail);
@@ -146,7 +146,7 @@ internal static class Problems
     public static ProblemDocument TooManyRequests(string method, HttpSettings settings) =>
         new(
             Kind + "too-many-requests", "Too Many Requests", 429,
-            $"a client may have {settings.MaxInFlightPerClient} requests at work on this node at the same time")
+            $"this client has reached its limit of {settings.MaxInFlightPerClient} concurrent requests on this node")
         {
             RetryAfter = settings.RetryAfter,
             Outcome = method is "PUT" or "DELETE" or "POST" ? "not-applied" : null,
@@ -154,7 +154,7 @@ internal static class Problems
 
     public static readonly ProblemDocument Internal = new(
         Kind + "internal-error", "Internal Server Error", 500,
-        "the node failed to handle the request; its log says why");
+        "the node failed to handle the request; see its log for the cause");
 
     public static ProblemDocument NotLive(string reason) => new(Kind + "not-live", "Not Live", 503, reason);
 
@@ -182,7 +182,7 @@ internal static class Problems
         };
 
     public static ProblemDocument NoReport(TimeSpan patience) =>
-        new(Kind + "no-report", "No Report", 504, $"the node has made no report within {Seconds(patience)}");
+        new(Kind + "no-report", "No Report", 504, $"the report was not ready within {Seconds(patience)}");
 
     private static ProblemDocument ConditionFailed(string detail, string? outcome = null) =>
         new(Kind + "precondition-failed", "Precondition Failed", 412, detail) { Outcome = outcome };

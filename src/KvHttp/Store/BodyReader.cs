@@ -15,7 +15,7 @@ internal sealed class BodyReader(HttpSettings settings, MemoryBudget budget, int
 {
     private readonly Body _tooLarge = new([], tooLarge);
     private readonly Body _noMemory = Unavailable(MemoryLease.Refusal, settings);
-    private readonly Body _tooSlow = Unavailable("the body came too slowly while memory was short", settings);
+    private readonly Body _tooSlow = Unavailable("the body arrived too slowly while memory was low", settings);
 
     /// <summary>
     /// Charges a large body before reading it, a chunked one as it arrives, and a small one once it is complete. Until

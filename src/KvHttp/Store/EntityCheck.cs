@@ -45,7 +45,7 @@ internal sealed class EntityCheck(HttpSettings settings)
 
         var nodes = settings.NodesInRing();
         if (nodes < 1)
-            return Problems.NotReady("the node does not know its ring yet", settings.RetryAfter);
+            return Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter);
         var defaultFrom = settings.CurrentDefaultFrom;
         if (QuorumRule.Resolve(query.Ack, query.From, defaultFrom, nodes, out var quorum) is { } unfit)
             return Problems.BadParameter(unfit);

@@ -50,7 +50,7 @@ internal sealed class EntityGate(HttpSettings settings, IActorRef front, ILogger
 
     /// <summary>Built once, since an overloaded node refuses thousands of requests per second.</summary>
     private static ProblemDocument Overloaded(HttpSettings settings, bool isWrite) => Problems.Unavailable(
-        "as many requests wait on this node as it can answer in time", settings.RetryAfter, isWrite);
+        "the node is overloaded and cannot answer more requests in time", settings.RetryAfter, isWrite);
 
     private NotEnoughReplicas Unanswered(ClientRequest request)
     {

@@ -30,7 +30,7 @@ internal sealed class KeysRoute(
             return context.RefuseAsync(refusal);
         var nodes = settings.NodesInRing();
         if (nodes < 1)
-            return context.RefuseAsync(Problems.NotReady("the node does not know its ring yet", settings.RetryAfter));
+            return context.RefuseAsync(Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter));
         var status = ReadConditions.Evaluate(context.Request.Headers, tag: null, modified: null);
         return status == 200 ? AnswerAsync(context, RequestOf(query, nodes)) : EntityReply.WriteUnmet(context, status);
     }

@@ -48,7 +48,7 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IT
             _reply.SetResult(reply);
         else
             _reply.SetException((_outcome as Status.Failure)?.Cause
-                ?? new InvalidOperationException($"a coordinator has answered {_outcome}"));
+                ?? new InvalidOperationException($"unexpected reply from a coordinator: {_outcome}"));
     }
 
     protected override void TellInternal(object message, IActorRef? sender) => End(message);

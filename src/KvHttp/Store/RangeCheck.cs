@@ -23,7 +23,7 @@ internal sealed class RangeCheck(HttpSettings settings)
             return Problems.NeedsChunks;
         var nodes = settings.NodesInRing();
         if (nodes < 1)
-            return Problems.NotReady("the node does not know its ring yet", settings.RetryAfter);
+            return Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter);
 
         var quorum = query.IsCluster
             ? Quorum.Majority(Math.Min(settings.CurrentDefaultFrom ?? nodes, nodes))

@@ -141,11 +141,11 @@ internal sealed class RangeRoute(
             var isConnected = context.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket.Connected;
             if (isConnected && !flushed.IsCompleted && !context.RequestAborted.IsCancellationRequested)
                 return true;
-            HttpLog.ClientGone(log, context.Request.Method, context.Request.Path.Value!, "it does not take the range");
+            HttpLog.ClientGone(log, context.Request.Method, context.Request.Path.Value!, "the range was abandoned");
         }
         catch (OperationCanceledException)
         {
-            var reason = $"the client took no chunk for {settings.RangeIdleTimeout}";
+            var reason = $"the client did not read a chunk within {settings.RangeIdleTimeout}";
             HttpLog.RangeCutOff(log, context.Request.QueryString.Value!, reason);
         }
 
@@ -157,6 +157,6 @@ internal sealed class RangeRoute(
     {
         NotEnoughReplicas few => few.Detail,
         Unavailable unavailable => unavailable.Detail,
-        _ => throw new InvalidOperationException($"{reply.GetType().Name} is no answer to a range"),
+        _ => throw new InvalidOperationException($"unexpected reply to a range: {reply.GetType().Name}"),
     };
 }

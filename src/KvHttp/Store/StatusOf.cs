@@ -16,6 +16,7 @@ internal static class StatusOf
         (_, Unsupported) => 501,
         (_, Unavailable) => 503,
         (_, NotEnoughReplicas) => 504,
-        _ => throw new InvalidOperationException($"{reply.GetType().Name} is no answer to {request.GetType().Name}"),
+        _ => throw new InvalidOperationException(
+            $"{reply.GetType().Name} is not a valid reply to {request.GetType().Name}"),
     };
 }

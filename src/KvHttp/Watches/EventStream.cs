@@ -74,7 +74,7 @@ internal sealed class EventStream(
         {
             NotEnoughReplicas few => Problems.NotEnoughReplicas(watch.Request, few),
             Unavailable unavailable => Problems.Unavailable(watch.Request, unavailable),
-            _ => throw new InvalidOperationException($"{reply.GetType().Name} is no answer to a stream"),
+            _ => throw new InvalidOperationException($"unexpected reply to a stream: {reply.GetType().Name}"),
         });
         await TryFlushAsync();
     }

@@ -67,11 +67,11 @@ internal sealed class WatchRoute(
     private ProblemDocument? Admit()
     {
         if (settings.NodesInRing() < 1)
-            return Problems.NotReady("the node does not know its ring yet", settings.RetryAfter);
+            return Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter);
         if (stopping.IsCancellationRequested)
             return Problems.Unavailable(OpenWatch.Stopping, settings.RetryAfter, isWrite: false);
         return _connections.TryEnter() ? null : Problems.Unavailable(
-            $"{_connections.Limit} watches are open on this node, which is half of its limit on connections",
+            $"the node has reached its limit of {_connections.Limit} open watches, half of its connection limit",
             settings.RetryAfter, isWrite: false);
     }
 

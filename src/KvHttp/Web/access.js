@@ -44,7 +44,7 @@ export async function fetchWithKey(url, request) {
     const response = await fetch(url, { ...request, headers, cache: 'no-store' });
     const wantsKey = response.status === 401 && /^Bearer\b/i.test(response.headers.get('WWW-Authenticate'));
     if (wantsKey && sent === apiKey && !isLocked)
-        lock(sent && 'The node does not accept this API key. It may be mistyped, or have been revoked.');
+        lock(sent && 'The node does not accept this API key. It may be mistyped or revoked.');
     return response;
 }
 
@@ -57,7 +57,7 @@ function faultOf(key) {
     if (odd)
         return `An API key cannot contain ${JSON.stringify(odd)}. Copy it again.`;
     if (key.length > maxLength)
-        return `This has ${key.length} characters, too many for an API key. Copy it again.`;
+        return `The input has ${key.length} characters, too many for an API key. Copy it again.`;
     return key === '' ? 'Paste an API key first.' : null;
 }
 

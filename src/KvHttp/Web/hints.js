@@ -1,19 +1,19 @@
-// What nodes keep for replicas that missed it, and how much was mended.
+// Pending hints, and the totals of hints and repairs.
 
 import { h } from './dom.js';
 import { bytes, count, counted, span } from './format.js';
 
 const totals = [
-    ['Hints stored', report => report.hints.stored, 'writes that a replica missed, kept for it'],
-    ['Hints delivered', report => report.hints.delivered, 'the replica has them now'],
-    ['Hints dropped', report => report.hints.dropped, 'too old or too many: repairs mend these'],
-    ['Write-backs', report => report.repairs.writeBacks, 'stale replicas that a read has brought up to date'],
-    ['Hedges', report => report.repairs.hedges, 'a further replica asked, since one was slow'],
-    ['Comparisons', report => report.repairs.comparisons, 'further replicas asked afterwards, to find stale ones'],
-    ['Late requests', report => report.repairs.lateRequests, 'dropped by a replica, since nobody waited any more'],
+    ['Hints stored', report => report.hints.stored, 'writes kept for a replica that missed them'],
+    ['Hints delivered', report => report.hints.delivered, 'missed writes that reached their replica'],
+    ['Hints dropped', report => report.hints.dropped, 'not delivered; repairs restore these writes'],
+    ['Write-backs', report => report.repairs.writeBacks, 'stale replicas updated by a read'],
+    ['Hedges', report => report.repairs.hedges, 'extra replica reads because a replica was slow'],
+    ['Comparisons', report => report.repairs.comparisons, 'background replica reads that check for stale copies'],
+    ['Late requests', report => report.repairs.lateRequests, 'dropped by a replica because their deadline had passed'],
     ['Entries copied', report => report.antiEntropy?.copiedEntries ?? 0, 'by repairs, refills and moves'],
     ['Data copied', report => report.antiEntropy?.copiedBytes ?? 0, 'the keys and values of those entries', bytes],
-    ['Rows purged', report => report.antiEntropy?.purgedRows ?? 0, 'old tombstones, and copies shed after a move'],
+    ['Rows purged', report => report.antiEntropy?.purgedRows ?? 0, 'old tombstones, and copies cleaned up after a move'],
 ];
 
 export function hints({ members }) {
@@ -21,7 +21,7 @@ export function hints({ members }) {
     const pending = reports.flatMap(report => report.hints.pending.map(hint => [report, hint]));
     return [
         pending.length === 0
-            ? h('p', null, 'No node waits for a write that it has missed.')
+            ? h('p', null, 'No missed writes are waiting for delivery.')
             : h('ul', null, pending.map(([report, hint]) => h('li', null, line(report, hint)))),
         h('dl', { class: 'totals' }, totals.map(([name, value, meaning, format = count]) => h('div', null,
             h('dt', null, name),
@@ -29,7 +29,7 @@ export function hints({ members }) {
             h('dd', { class: 'quiet' }, meaning)))),
         h('p', { class: 'quiet' }, reports.length === members.length
             ? 'Totals of all nodes, each since its start.'
-            : `Totals of the nodes that answer (${reports.length} of ${members.length}), each since its start.`),
+            : `Totals of the reachable nodes (${reports.length} of ${members.length}), each since its start.`),
     ];
 }
 
@@ -39,6 +39,6 @@ export const pendingHints = members => members
     .reduce((sum, hint) => sum + hint.count, 0);
 
 function line(report, hint) {
-    const age = hint.oldestAt === undefined ? '' : `, the oldest ${span(report.time - hint.oldestAt)} ago`;
+    const age = hint.oldestAt === undefined ? '' : `, the oldest from ${span(report.time - hint.oldestAt)} ago`;
     return `${report.address} keeps ${counted(hint.count, 'write')} (${bytes(hint.bytes)}) for ${hint.peer}${age}.`;
 }

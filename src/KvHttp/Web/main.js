@@ -55,7 +55,7 @@ function hideCluster(reason) {
     found();
     document.body.classList.add('unmonitored');
     render(byId('place'));
-    render(byId('summary'), `The node refuses its cluster report: ${reason}.`);
+    render(byId('summary'), `The node refused the cluster report: ${reason}.`);
 }
 
 async function showReplicas(asked) {
@@ -103,7 +103,7 @@ function figures(members) {
     return [
         ['Requests', rate(sum(last, sample => sample.requests / sample.seconds))],
         ['Refused or failed, 10 min', count(failed)],
-        ['Missed writes that wait', count(pendingHints(members))],
+        ['Pending hints', count(pendingHints(members))],
     ].map(([name, value]) => h('div', null, h('dt', null, name), h('dd', null, value)));
 }
 
@@ -118,8 +118,8 @@ function lost(reason) {
     lostAt ??= Date.now();
     const others = report?.members.filter(member => member.report?.url && member.address !== report.node) ?? [];
     render(byId('notice'),
-        h('strong', null, 'This page has lost its node'), ` (${time(lostAt)}): ${reason}. `,
-        report ? 'Below is what was known last. ' : '', 'It tries again every 2 seconds.',
+        h('strong', null, 'This page has lost the connection to its node'), ` (${time(lostAt)}): ${reason}. `,
+        report ? 'Showing the last known state. ' : '', 'Retrying every 2 seconds.',
         others.length > 0 && [' Other nodes: ', others.map((member, index) =>
             [index > 0 && ', ', h('a', { href: member.report.url }, member.report.url)]), '.']);
     byId('notice').hidden = false;

@@ -1,15 +1,15 @@
-// How far moves and refills have come: for the cluster, and for each node.
+// The progress of moves and refills: for the cluster, and for each node.
 
 import { h } from './dom.js';
 import { bytes, count, counted, span } from './format.js';
 
-const stages = { refilling: 'Refilling', copying: 'Copying', 'catching-up': 'Catching up', shedding: 'Shedding' };
+const stages = { refilling: 'Refilling', copying: 'Copying', 'catching-up': 'Catching up', shedding: 'Cleaning up' };
 
 const meanings = {
-    refilling: 'A node has lost its data, and fetches it from the others.',
-    copying: 'The members are changing: the new owners copy their partitions, while the old ones serve.',
-    'catching-up': 'The members are changing: the new owners serve, and fetch what was written during the copy.',
-    shedding: 'Nodes delete the partitions that they no longer own.',
+    refilling: 'A node has lost its data and is fetching it from the others.',
+    copying: 'The members are changing: the new owners are copying their partitions while the old ones serve.',
+    'catching-up': 'The members are changing: the new owners are serving, and fetching the writes made during the copy.',
+    shedding: 'Nodes are deleting the partitions that they no longer own.',
 };
 
 /** What is going on. It has no figures, so that a screen reader says it once for each stage. */
@@ -35,5 +35,5 @@ export function transfer(report) {
         partitions > 0 && h('progress', { max: partitions, value: partitionsDone, 'aria-label': name }),
         partitionsLost > 0 && h('p', { class: 'loss' },
             `Data loss: most copies of ${counted(partitionsLost, 'partition')} are gone. See pbm kv accept-loss.`),
-        waitsFor && h('p', { class: 'quiet' }, `${name} waits for ${waitsFor}`));
+        waitsFor && h('p', { class: 'quiet' }, `${name}: waiting for ${waitsFor}`));
 }

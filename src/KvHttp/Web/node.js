@@ -1,4 +1,4 @@
-// Requests to the node that has served the page.
+// Requests to the node that served the page.
 
 import { fetchWithKey, needsApiKey } from './access.js';
 
@@ -11,7 +11,7 @@ export class NoAnswer extends Error {
     }
 }
 
-/** Only what the node is to blame for is shown as a reason: a defect of the page goes to the console. */
+/** Only a failed request is shown as a reason: a bug in the page goes to the console. */
 export function reasonOf(error) {
     if (error instanceof NoAnswer)
         return error.message;
@@ -28,7 +28,7 @@ const report = path => ask(path, { patience: 5000 }, response => response.json()
 /** Passes a successful or `expected` response to `take`. Throws NoAnswer otherwise, also when `signal` aborts. */
 export async function ask(path, { patience, signal, expected = [], ...request }, take) {
     if (needsApiKey())
-        throw new NoAnswer('it needs an API key', { status: 401 });
+        throw new NoAnswer('an API key is required', { status: 401 });
     const isWrite = request.method !== undefined;
     const timeout = AbortSignal.timeout(patience);
     let response;
@@ -41,17 +41,17 @@ export async function ask(path, { patience, signal, expected = [], ...request },
             return taken;
         }
     } catch {
-        const reason = timeout.aborted ? `it has not answered within ${patience / 1000} s` : 'it cannot be reached';
+        const reason = timeout.aborted ? `no response within ${patience / 1000} s` : 'the node is unreachable';
         throw new NoAnswer(reason, { mayHaveWritten: isWrite });
     }
     const { status } = response;
     if (status === 502)
-        throw new NoAnswer('the proxy cannot reach it', { mayHaveWritten: isWrite });
+        throw new NoAnswer('the proxy cannot reach the node', { mayHaveWritten: isWrite });
     const { type, detail, outcome } = await problemOf(response);
     if (type === 'urn:akka-kv:problem:forbidden')
         throw new NoAnswer(detail, { status });
     const mayHaveWritten = isWrite && status >= 500 && outcome !== 'not-applied';
-    throw new NoAnswer(`it says ${status}: ${detail}`, { status, mayHaveWritten });
+    throw new NoAnswer(`${detail} (status ${status})`, { status, mayHaveWritten });
 }
 
 async function problemOf(response) {

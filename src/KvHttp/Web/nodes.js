@@ -1,4 +1,4 @@
-// What each node of the ring tells of itself, and what the others say of it.
+// Each node's own report, and its peers' view of it.
 
 import { bars, latencies, period } from './chart.js';
 import { h } from './dom.js';
@@ -43,7 +43,7 @@ function reasons(members, member) {
     for (const { address, report } of members) {
         const peer = report?.peers.find(other => other.address === member.address);
         if (peer && peer.state !== 'up')
-            lines.push(`${address} sees it ${peer.state}: ${peer.reason ?? 'no reason given'}`);
+            lines.push(`${address} reports this node as ${peer.state}: ${peer.reason ?? 'no reason given'}`);
     }
     return lines.length > 0 && h('ul', { class: 'reasons' }, lines.map(line => h('li', null, line)));
 }
@@ -54,19 +54,19 @@ function traffic(report, top) {
     const now = last && report.time - last.at < 3000 * last.seconds ? last : null;
     const perSecond = rate(now ? now.requests / now.seconds : 0);
     const latency = now?.p50Ms === undefined
-        ? 'no request now'
+        ? 'no requests'
         : `${milliseconds(now.p50Ms)} (${milliseconds(now.p99Ms)})`;
     return h('div', { class: 'traffic' },
         h('p', null, h('span', { class: 'quiet' }, 'Requests'), h('br'), perSecond),
-        h('p', null, h('span', { class: 'quiet' }, 'Latency (99 %)'), h('br'), latency),
-        bars(samples, report.time, top.rate, `Requests a second in the last 10 minutes, now ${perSecond}`),
+        h('p', null, h('span', { class: 'quiet' }, 'Latency (p99)'), h('br'), latency),
+        bars(samples, report.time, top.rate, `Requests per second in the last 10 minutes, now ${perSecond}`),
         latencies(samples, report.time, top.latency, `Median latency (99th percentile) in the last 10 minutes, now ${latency}`),
         h('p', { class: 'quiet' }, scale(top.rate, rate)),
         h('p', { class: 'quiet' }, scale(top.latency, milliseconds)));
 }
 
 /** What the charts show, which is the same for all nodes. */
-const scale = (top, format) => top > 0 ? `10 min, up to ${format(top)}` : 'no request in 10 min';
+const scale = (top, format) => top > 0 ? `10 min, up to ${format(top)}` : 'no requests in 10 min';
 
 function facts({ clockSkewMs, report }, first) {
     const { storage, antiEntropy } = report;
@@ -77,7 +77,7 @@ function facts({ clockSkewMs, report }, first) {
         ['Data size', bytes(storage.tableBytes + storage.memtableBytes)],
         ['Memory', bytes(storage.memoryBytes)],
         ['Clock', clockSkewMs === undefined ? 'not compared' : skew(clockSkewMs)],
-        ['Up', span(report.time - report.startedAt)],
+        ['Uptime', span(report.time - report.startedAt)],
     ];
     if (antiEntropy)
         list.push(['Fully repaired', ago(report.time, antiEntropy.repairedAt)]);
@@ -92,4 +92,4 @@ function facts({ clockSkewMs, report }, first) {
 
 const ago = (now, then) => then === undefined ? 'not yet' : `${span(now - then)} ago`;
 
-const skew = ms => Math.abs(ms) < 1 ? 'in time' : `${milliseconds(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;
+const skew = ms => Math.abs(ms) < 1 ? 'in sync' : `${milliseconds(Math.abs(ms))} ${ms > 0 ? 'ahead' : 'behind'}`;

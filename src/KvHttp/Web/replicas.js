@@ -5,10 +5,10 @@ import { bytes, count, date } from './format.js';
 
 const states = {
     value: 'has a value',
-    tombstone: 'knows that it was deleted',
-    expired: 'has a value that has expired',
-    none: 'has nothing',
-    unknown: 'has not answered',
+    tombstone: 'has a tombstone (deleted)',
+    expired: 'has an expired value',
+    none: 'has no entry',
+    unknown: 'did not answer',
 };
 
 export function replicas({ key, partition, replicas: list }) {
@@ -30,10 +30,10 @@ function verdict(list) {
     const answered = list.filter(replica => replica.state !== 'unknown');
     const behind = answered.filter(replica => !replica.isNewest).length;
     if (answered.length === 0)
-        return 'No replica has answered.';
+        return 'No replica answered.';
     const silent = list.length - answered.length;
-    return (behind === 0 ? 'All that have answered agree' : `Behind: ${count(behind)} of ${count(list.length)}`)
-        + (silent === 0 ? '.' : `; not answered: ${count(silent)} of ${count(list.length)}.`);
+    return (behind === 0 ? 'All replicas that answered agree' : `Behind: ${count(behind)} of ${count(list.length)}`)
+        + (silent === 0 ? '.' : `; no answer: ${count(silent)} of ${count(list.length)}.`);
 }
 
 function details({ reason, version, tag, writtenAt, expiresAt, size }) {

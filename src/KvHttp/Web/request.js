@@ -62,7 +62,7 @@ async function send(request) {
         show(request, response, body, performance.now() - began);
         rememberTag(request, response);
     } catch {
-        render(status, h('strong', null, 'No answer'), ': the node is gone, or the connection broke.');
+        render(status, h('strong', null, 'No response'), ': the node is down, or the connection was lost.');
         render(answer,
             request.method !== 'GET' && h('p', null, 'The outcome is unknown: the write may still become visible.'),
             curl(request));
@@ -88,7 +88,7 @@ function content(response, body) {
     const { isText, content: text, isWhole } = readable(body);
     return [
         h('pre', { tabindex: 0, 'aria-label': 'Value' }, text),
-        h('p', { class: 'quiet' }, bytes(body.byteLength), isText ? '' : ', no text: shown in hexadecimal',
+        h('p', { class: 'quiet' }, bytes(body.byteLength), isText ? '' : ', not text: shown in hexadecimal',
             isWhole ? '.' : '. Only the beginning is shown.'),
     ];
 }
@@ -107,7 +107,7 @@ function curl({ method, url, headers, body }) {
     const access = hasApiKey() ? ' -H "Authorization: Bearer $KV_API_KEY"' : '';
     const data = body === undefined ? '' : ` --data-raw ${quoted(body)}`;
     return [
-        h('p', { class: 'label', id: 'curl-label' }, 'The same with curl'),
+        h('p', { class: 'label', id: 'curl-label' }, 'The same request with curl'),
         h('pre', { class: 'curl', tabindex: 0, 'aria-labelledby': 'curl-label' },
             `curl -i${method === 'GET' ? '' : ` -X ${method}`}${access}${lines}${data} ${quoted(url)}`),
     ];

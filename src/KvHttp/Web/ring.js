@@ -14,7 +14,7 @@ const heights = [1, 0.55, 0.2];
 
 /**
  * @param report A cluster report.
- * @param marked The partition of the key that is looked at, or null.
+ * @param marked The partition of the selected key, or null.
  */
 export function ring({ ring: { owners }, members }, marked) {
     const track = (outer - inner) / members.length;
@@ -25,9 +25,9 @@ export function ring({ ring: { owners }, members }, marked) {
             svg('text', { y: marked === null ? -3 : 3, class: 'total' }, marked ?? owners.length),
             svg('text', { y: marked === null ? 10 : -10, 'font-size': 6.5 }, marked === null ? 'partitions' : 'partition')),
         h('figcaption', { id: 'ring-text' },
-            `${counted(owners.length, 'partition')} on ${counted(members.length, 'node')}, a track for each. `
-            + 'High bars are first replicas, lower ones the second and further ones.',
-            members.some(member => !member.isReachable) && ' Outlined bars are on nodes that do not answer.'),
+            `${counted(owners.length, 'partition')} on ${counted(members.length, 'node')}, one track per node. `
+            + 'Tall bars are first replicas; shorter bars are second and later replicas.',
+            members.some(member => !member.isReachable) && ' Outlined bars are on unreachable nodes.'),
     ];
 }
 

@@ -58,7 +58,7 @@ async function timeToLive(id, tag) {
     if (current.tag !== tag)
         return null;
     if (!held)
-        throw new NoAnswer('no replica has reported when the value expires');
+        throw new NoAnswer('no replica reported the value\'s expiry');
     return Math.min(Math.max(1, held.expiresAt - current.readAt), Number.MAX_SAFE_INTEGER);
 }
 

@@ -69,7 +69,7 @@ public sealed class LongPollTests
         await using var listener = await Listener.StartAsync(Listener.Settings with { MaxConnections = 3 });
         using var waiting = await WaitAsync(listener);
 
-        Assert.Contains("half of its limit", (await listener.SendAsync("GET", Target)).Text);
+        Assert.Contains("half of its connection limit", (await listener.SendAsync("GET", Target)).Text);
         Assert.Equal(404, (await listener.SendAsync("GET", "/v0/entity?id=k")).Status);
     }
 
