@@ -1,4 +1,4 @@
-# Alerts for Prometheus. They expect the nodes in the job "kv". docs/metrics.md says what each metric means.
+# Prometheus alerting rules. They expect the nodes in the job "kv". docs/metrics.md describes each metric.
 groups:
   - name: kv
     rules:
@@ -8,8 +8,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
-          description: "Requests go on as long as a majority of a key's replicas is up. Start the node again; the others keep its writes meanwhile."
+          summary: "{{ $labels.instance }} is down"
+          description: "Requests succeed while a majority of each key's replicas is up. Restart the node; its peers store hints for the writes it misses."
 
       - alert: KvPeerUnreachable
         expr: kv_peer_up == 0
@@ -17,8 +17,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} does not reach {{ $labels.peer }}"
-          description: "If that node itself answers, the network between the two is cut."
+          summary: "{{ $labels.instance }} cannot reach {{ $labels.peer }}"
+          description: "The peer is down or too slow. If it is running and healthy, check the network between the two nodes."
 
       - alert: KvRequestsFail
         expr: sum by (instance) (rate(kv_requests_total{outcome="failed"}[5m])) > 0.001 * sum by (instance) (rate(kv_requests_total[5m]))
@@ -26,8 +26,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} fails more than 1 of 1000 requests"
-          description: "Too few replicas answer in time. See which peers are down or slow."
+          summary: "{{ $labels.instance }} is failing more than 0.1% of requests"
+          description: "Too few replicas are answering in time. Check which peers are down or slow."
 
       - alert: KvRequestsRefused
         expr: rate(kv_requests_refused_total[5m]) > 0
@@ -35,8 +35,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} turns away {{ $value | humanize }} requests a second"
-          description: "The node is overloaded. See docs/overload.md."
+          summary: "{{ $labels.instance }} is refusing {{ $value | humanize }} requests per second"
+          description: "The node is answering 429 or 503, usually because of overload; the responses give the reason. See docs/overload.md."
 
       - alert: KvHintsDropped
         expr: sum by (instance, reason) (increase(kv_hints_dropped_total{reason!="moved"}[15m])) > 0
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has dropped hints: {{ $labels.reason }}"
-          description: "A replica has missed writes. Reading the keys repairs it."
+          description: "A replica has missed writes, and stays stale until the next repair or a read of the keys. See docs/hints.md."
 
       - alert: KvHintsOld
         expr: kv_hints_oldest_age_seconds > 3600
@@ -52,16 +52,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has kept hints for {{ $value | humanizeDuration }}"
-          description: "They are dropped after kv.hints.window, 3 h unless configured. Bring their node back before that."
+          summary: "{{ $labels.instance }} has had undelivered hints for {{ $value | humanizeDuration }}"
+          description: "Hints are dropped after kv.hints.window (3 h by default). Bring the missing node back before then."
 
       - alert: KvDamagedRows
         expr: kv_damaged_rows > 0
         labels:
           severity: critical
         annotations:
-          summary: "The entry table of {{ $labels.instance }} has {{ $value }} damaged rows"
-          description: "Other replicas still have these keys. See docs/storage.md, and the disk."
+          summary: "{{ $labels.instance }} has {{ $value }} damaged rows"
+          description: "Other replicas normally still have these keys. Check the disk, and see docs/storage.md."
 
       - alert: KvClockAhead
         expr: kv_clock_ahead_seconds > 5
@@ -70,7 +70,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has seen versions {{ $value | humanizeDuration }} ahead of its clock"
-          description: "The clock of a node is wrong. Beyond kv.clock.max-drift its writes are refused."
+          description: "A node's clock is wrong. Check time synchronization: beyond kv.clock.max-drift, that node's writes are refused."
 
       - alert: KvSlowSyncs
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(kv_journal_sync_duration_seconds_bucket[5m]))) > 0.1
@@ -78,8 +78,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Syncs of {{ $labels.instance }} take {{ $value | humanizeDuration }}"
-          description: "Every write waits for one. See what else uses the disk."
+          summary: "Journal syncs on {{ $labels.instance }} take {{ $value | humanizeDuration }} (99th percentile)"
+          description: "Every write waits for a sync. Check for other load on the disk."
 
       - alert: KvMemtablesFull
         expr: kv_memtable_bytes > 0.9 * kv_memtable_limit_bytes
@@ -88,7 +88,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is about to delay or refuse writes"
-          description: "Flushes fail or do not keep up. The log says why."
+          description: "Flushes are failing or falling behind. See the node's log for the cause."
 
       - alert: KvDiskLow
         expr: kv_disk_free_bytes < 2 * kv_disk_floor_bytes
@@ -105,7 +105,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} refuses new values: its disk is nearly full"
+          summary: "{{ $labels.instance }} is refusing new values: its disk is nearly full"
           description: "Reads and deletes still work. Delete keys or add space. See docs/storage.md."
 
       - alert: KvRingsDiffer
@@ -114,8 +114,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The nodes work with {{ $value }} different rings"
-          description: "Nodes tell each other of changes within seconds, unless they cannot reach each other. See docs/ring.md."
+          summary: "The nodes report {{ $value }} different ring versions"
+          description: "Ring changes normally spread within seconds. Check that the nodes can reach each other. See docs/ring.md."
 
       # The hour suits the default kv.repair.interval of 10 minutes.
       - alert: KvRepairOverdue
@@ -125,7 +125,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has had no complete repair for {{ $value | humanizeDuration }}"
-          description: "Replicas may differ, and tombstones stay. 'pbm kv repair' says which node is missing."
+          description: "Replicas may differ, and tombstones are not purged. 'pbm kv repair' shows which node is missing."
 
       - alert: KvPartitionsLost
         expr: max_over_time(kv_transfer_lost_partitions[2m]) > 0
@@ -133,7 +133,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot refill {{ $value }} partitions: a majority of their copies is lost"
-          description: "Their requests fail, and acknowledged writes may be gone. Restore a backup if there is one, then run 'pbm kv accept-loss'. See docs/repair.md."
+          description: "Requests for these partitions fail, and acknowledged writes may be lost. Restore a backup if there is one, then run 'pbm kv accept-loss'. See docs/repair.md."
 
       - alert: KvMoveStalled
         expr: sum(kv_transfer_waiting) > 0 and sum(kv_transfer_waiting) == sum(kv_transfer_active)
@@ -141,8 +141,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A move or a refill makes no progress"
-          description: "'pbm kv moves' says which node it waits for. Bring that back, or remove it."
+          summary: "A move or refill is stalled"
+          description: "'pbm kv moves' shows which node it is waiting for. Bring that node back, or remove it."
 
       # Lower the threshold for certificates that are renewed with less than 14 days left.
       - alert: KvCertificateExpiring
@@ -169,4 +169,4 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has rejected a changed certificate or access.conf"
-          description: "Revoked API keys may still work, and the next start will fail. Log events 3003 and 3004 name the fault."
+          description: "Revoked API keys may still work, and the next start will fail. Log events 3003 and 3004 give the reason."
