@@ -25,7 +25,7 @@ public sealed class AdminTests : IAsyncLifetime
     public async Task DisposeAsync() => await _listener.DisposeAsync();
 
     [Fact]
-    public async Task The_cluster_is_told_as_JSON_that_nobody_keeps()
+    public async Task The_cluster_report_is_JSON_and_may_not_be_cached()
     {
         var get = await _listener.SendAsync("GET", "/v0/cluster");
         var head = await _listener.SendAsync("HEAD", "/v0/cluster");
@@ -36,7 +36,7 @@ public sealed class AdminTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_key_is_asked_for_as_an_entity_is()
+    public async Task A_key_report_parses_id_like_an_entity_request()
     {
         var answer = await _listener.SendAsync("GET", "/v0/replicas?id=a%2Bb+c");
 
@@ -50,7 +50,7 @@ public sealed class AdminTests : IAsyncLifetime
     [InlineData("/v0/replicas?id=")]
     [InlineData("/v0/replicas?id=%ff")]
     [InlineData("/v0/replicas?id=a&id=b")]
-    public async Task A_bad_key_is_refused_as_an_entity_s_is(string target)
+    public async Task A_bad_key_is_refused_as_it_is_for_an_entity(string target)
     {
         var answer = await _listener.SendAsync("GET", target);
         var entity = await _listener.SendAsync("GET", target.Replace("replicas", "entity", StringComparison.Ordinal));

@@ -5,7 +5,7 @@ namespace KvHttp.Tests;
 public sealed class AdmissionTests
 {
     [Fact]
-    public void AsManyEnterAsTheLimitSaysAndOneMoreForEachThatLeaves()
+    public void Requests_are_admitted_up_to_the_limit_and_then_as_others_leave()
     {
         var admission = new Admission(2);
 
@@ -20,7 +20,7 @@ public sealed class AdmissionTests
     }
 
     [Fact]
-    public void ManyThreadsAtOnceNeverExceedTheLimit()
+    public void Concurrent_threads_never_exceed_the_limit()
     {
         var admission = new Admission(3);
         var inside = 0;

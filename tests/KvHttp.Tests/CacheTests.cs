@@ -19,14 +19,14 @@ public sealed class CacheTests : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Answers))]
-    public async Task No_answer_of_the_store_is_kept(string method, string path, string status, string problem) =>
+    public async Task No_store_response_may_be_cached(string method, string path, string status, string problem) =>
         Assert.Equal("no-store", (await Provocation.ProvokeAsync(method, path, status, problem))["Cache-Control"]);
 
     [Theory]
     [InlineData("GET /v0/entity?id=k HTTP/9.9\r\n\r\n")]
     [InlineData("POST /v0/entity?id=k HTTP/1.1\r\nHost: kv\r\nContent-Length: 0\r\n\r\n")]
     [InlineData("GET /nowhere HTTP/1.1\r\nHost: kv\r\n\r\n")]
-    public async Task Nor_is_the_answer_to_what_is_no_request_of_it(string request)
+    public async Task No_response_outside_the_store_may_be_cached_either(string request)
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(request);
@@ -38,7 +38,7 @@ public sealed class CacheTests : IAsyncLifetime
     [InlineData(-1_500, -2)]
     [InlineData(0, 0)]
     [InlineData(90_000, 0)]
-    public async Task A_value_is_not_modified_after_its_answer_was_made(int aheadMs, int seconds)
+    public async Task Last_Modified_is_never_later_than_Date(int aheadMs, int seconds)
     {
         var clock = new FakeTimeProvider(DateTimeOffset.FromUnixTimeSeconds(1_000_000_000));
         await using var listener = await Listener.StartAsync(Listener.Settings with { TimeProvider = clock });

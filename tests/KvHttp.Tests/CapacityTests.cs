@@ -8,7 +8,7 @@ public sealed class CapacityTests
     private static readonly Written Done = new(new Version(1), 2, 3);
 
     [Fact]
-    public async Task WhatExceedsTheRequestsInFlightIsTurnedAwayAndEachThatEndsMakesRoom()
+    public async Task Requests_beyond_the_in_flight_limit_are_refused_until_one_finishes()
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { MaxInFlight = 2 });
         var front = listener.Front;
@@ -34,7 +34,7 @@ public sealed class CapacityTests
     }
 
     [Fact]
-    public async Task ARingThatIsNotKnownYetIs503()
+    public async Task A_request_gets_503_until_the_ring_is_loaded()
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { NodesInRing = () => 0 });
 
@@ -46,7 +46,7 @@ public sealed class CapacityTests
     }
 
     [Fact]
-    public async Task TheRingsSizeIsLookedUpForEachRequest()
+    public async Task The_ring_size_is_read_for_each_request()
     {
         var nodes = 1;
         await using var listener = await Listener.StartAsync(Listener.Settings with { NodesInRing = () => nodes });

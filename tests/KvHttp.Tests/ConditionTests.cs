@@ -102,7 +102,7 @@ public sealed class ConditionTests : IAsyncLifetime
     [InlineData("&ack=1", "ack")]
     [InlineData("&ack=3", "ack")]
     [InlineData("&from=2", "from")]
-    public async Task A_conditional_write_takes_only_the_default_quorum(string query, string? wrong)
+    public async Task A_conditional_write_accepts_only_the_default_quorum(string query, string? wrong)
     {
         var answer = await _listener.SendAsync("PUT", Target + query, "v", "If-Match: *");
 

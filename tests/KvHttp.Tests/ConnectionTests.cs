@@ -25,7 +25,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task OneConnectionServesManyRequests()
+    public async Task One_connection_serves_many_requests()
     {
         using var client = await _listener.ConnectAsync();
         for (var i = 0; i < 50; i++)
@@ -38,7 +38,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task PipelinedRequestsAreAnsweredInOrder()
+    public async Task Pipelined_requests_are_answered_in_order()
     {
         using var client = await _listener.ConnectAsync();
         var all = new StringBuilder();
@@ -63,7 +63,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AnUpgradeIsIgnoredAndTheConnectionStaysOpen()
+    public async Task An_upgrade_is_ignored_and_the_connection_stays_open()
     {
         using var client = await _listener.ConnectAsync();
         for (var i = 0; i < 3; i++)
@@ -88,7 +88,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task PipelinedRequestsWithUpgradesAreNotTakenForABody()
+    public async Task Pipelined_requests_with_upgrades_are_not_mistaken_for_a_body()
     {
         using var client = await _listener.ConnectAsync();
 
@@ -103,7 +103,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AClientThatFinishedSendingGetsItsAnswers()
+    public async Task A_client_that_finished_sending_gets_its_answers()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(
@@ -116,7 +116,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AClientThatFinishedSendingGetsALateAnswerToo()
+    public async Task A_client_that_finished_sending_gets_a_late_answer_too()
     {
         _listener.Front.Answer = _ => null;
         using var client = await _listener.ConnectAsync();
@@ -131,7 +131,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Http2WithoutAnUpgradeIsToldThatThereIsNone()
+    public async Task HTTP_2_with_prior_knowledge_is_rejected()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
@@ -141,7 +141,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ARequestMayComeByteByByte()
+    public async Task A_request_may_come_byte_by_byte()
     {
         using var client = await _listener.ConnectAsync();
         foreach (var octet in Encoding.ASCII.GetBytes(Listener.Request("PUT", "/v0/entity?id=k", "value1")))
@@ -153,7 +153,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     [Theory]
     [InlineData("GET /v0/entity?id=k HTTP/1.0\r\n\r\n", 404)]
     [InlineData("GET /v0/entity?id=k HTTP/1.1\r\nHost: kv\r\nConnection: close\r\n\r\n", 404)]
-    public async Task AClientThatWantsTheConnectionClosedGetsIt(string request, int status)
+    public async Task The_connection_is_closed_when_the_client_asks_for_it(string request, int status)
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(request);
@@ -165,7 +165,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     [Theory]
     [InlineData(1, 30_000)]
     [InlineData(2500, 1)]
-    public async Task HeadersMayBeFewAndLongOrManyAndShort(int count, int length)
+    public async Task Headers_may_be_few_and_long_or_many_and_short(int count, int length)
     {
         var headers = Enumerable.Range(0, count).Select(i => $"X-{i}: " + new string('h', length)).ToArray();
 
@@ -173,7 +173,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task TheListenerIsOnIpv4AndOnIpv6()
+    public async Task The_listener_serves_IPv4_and_IPv6()
     {
         using var four = await _listener.ConnectAsync(IPAddress.Loopback);
         await four.SendAsync(Listener.Request("PUT", "/v0/entity?id=k", "value1"));
@@ -187,7 +187,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ServerTimingIsThereOnlyWhenItIsAskedFor()
+    public async Task Server_Timing_is_sent_only_when_enabled()
     {
         await using var timed = await Listener.StartAsync(Listener.Settings with { ServerTiming = true });
 

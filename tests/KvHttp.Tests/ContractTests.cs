@@ -18,7 +18,7 @@ public sealed class ContractTests : IAsyncLifetime
     [InlineData("", 2, 3)]
     [InlineData("&ack=3", 3, 3)]
     [InlineData("&from=5", 3, 5)]
-    public async Task WithANumberAsDefaultThatManyReplicasAreAsked(string query, int ack, int from)
+    public async Task A_numeric_default_sets_how_many_replicas_are_asked(string query, int ack, int from)
     {
         await _listener.SendAsync("GET", "/v0/entity?id=k" + query);
 
@@ -26,7 +26,7 @@ public sealed class ContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task MoreAcksThanTheDefaultAsksForAreRefused()
+    public async Task An_ack_above_the_default_from_is_refused()
     {
         var answer = await _listener.SendAsync("GET", "/v0/entity?id=k&ack=4");
 
@@ -35,7 +35,7 @@ public sealed class ContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task TheGreatestTimeoutIsTaken()
+    public async Task The_maximum_timeout_is_accepted()
     {
         Assert.Equal(404, (await _listener.SendAsync("GET", "/v0/entity?id=k&timeout=10000")).Status);
 
@@ -43,7 +43,7 @@ public sealed class ContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AnEmptyChunkedBodyIsAnEmptyValue()
+    public async Task An_empty_chunked_body_is_an_empty_value()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(
@@ -54,7 +54,7 @@ public sealed class ContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AClientThatWaitsToContinueIsToldTo()
+    public async Task A_client_that_expects_100_Continue_gets_it()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(
@@ -76,7 +76,7 @@ public sealed class ContractTests : IAsyncLifetime
     [InlineData("PUT", 201, "Content-Type: text/plain")]
     [InlineData("PUT", 201, "Content-Encoding: Identity")]
     [InlineData("PUT", 201, "Content-Encoding: ")]
-    public async Task OtherConditionsRangesAndMediaTypesAreIgnored(string method, int status, string header)
+    public async Task Other_conditions_ranges_and_media_types_are_ignored(string method, int status, string header)
     {
         await _listener.SendAsync("PUT", "/v0/entity?id=k", "value1");
 
@@ -87,7 +87,7 @@ public sealed class ContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AHeadOfAKnownVersionIsNotModified()
+    public async Task A_HEAD_of_a_known_version_is_not_modified()
     {
         var tag = (await _listener.SendAsync("PUT", "/v0/entity?id=k", "value1"))["ETag"]!;
 
@@ -100,7 +100,7 @@ public sealed class ContractTests : IAsyncLifetime
     [InlineData("/v0/entity?id=", 400)]
     [InlineData("/v0/entity?id=none", 404)]
     [InlineData("/nowhere", 400)]
-    public async Task TheErrorOfAHeadHasTheHeadersOfItsBodyAndNoBody(string target, int status)
+    public async Task An_error_for_HEAD_has_the_content_headers_but_no_body(string target, int status)
     {
         var get = await _listener.SendAsync("GET", target);
         using var client = await _listener.ConnectAsync();
@@ -114,7 +114,7 @@ public sealed class ContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task TheMostBytesOfAKeyAreTakenHoweverTheyAreEscaped()
+    public async Task The_longest_key_is_accepted_however_it_is_escaped()
     {
         var key = new string('\u20ac', 341) + "x";
         Assert.Equal(1024, Encoding.UTF8.GetByteCount(key));
@@ -125,7 +125,7 @@ public sealed class ContractTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AnErrorSaysHowLongItTookToo()
+    public async Task An_error_has_a_Server_Timing_header_too()
     {
         await using var timed = await Listener.StartAsync(Listener.Settings with { ServerTiming = true });
         timed.Front.Answer = _ => new NotEnoughReplicas(2, 1, 3, OutcomeUnknown: true, "node-b is down");

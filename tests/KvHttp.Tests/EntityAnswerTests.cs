@@ -16,7 +16,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     public async Task DisposeAsync() => await _listener.DisposeAsync();
 
     [Fact]
-    public async Task APutIsCreatedAndTheGetReturnsItsBytes()
+    public async Task A_PUT_gets_201_and_a_GET_returns_its_bytes()
     {
         var put = await _listener.SendAsync("PUT", "/v0/entity?id=k", "value1");
         var get = await _listener.SendAsync("GET", "/v0/entity?id=k");
@@ -33,7 +33,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AHeadIsAGetWithoutTheBody()
+    public async Task A_HEAD_is_a_GET_without_the_body()
     {
         await _listener.SendAsync("PUT", "/v0/entity?id=k", "value1");
         using var client = await _listener.ConnectAsync();
@@ -53,7 +53,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ADeleteIsAcceptedAndTheGetThenFindsNothing()
+    public async Task A_DELETE_gets_202_and_a_GET_then_finds_nothing()
     {
         await _listener.SendAsync("PUT", "/v0/entity?id=k", "value1");
 
@@ -67,7 +67,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AnEmptyBodyIsAnEmptyValue()
+    public async Task An_empty_body_is_an_empty_value()
     {
         var put = await _listener.SendAsync("PUT", "/v0/entity?id=k", "");
         var get = await _listener.SendAsync("GET", "/v0/entity?id=k");
@@ -78,7 +78,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ValuesAreBytesNotText()
+    public async Task Values_are_bytes_not_text()
     {
         var bytes = Enumerable.Range(0, 256).Select(octet => (byte)octet).ToArray();
         await _listener.SendAsync("PUT", "/v0/entity?id=k", Encoding.Latin1.GetString(bytes));
@@ -87,7 +87,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AChunkedBodyIsTakenWhole()
+    public async Task A_chunked_body_is_stored_whole()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync("PUT /v0/entity?id=k HTTP/1.1\r\nHost: kv\r\nTransfer-Encoding: chunked\r\n\r\n");
@@ -101,7 +101,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     [Theory]
     [InlineData("")]
     [InlineData("Transfer-Encoding: chunked")]
-    public async Task TheLongestValueIsTakenAndReturned(string chunked)
+    public async Task The_longest_value_is_accepted_and_returned(string chunked)
     {
         var value = new string('v', Listener.Settings.MaxValueSize);
         using var client = await _listener.ConnectAsync();
@@ -119,7 +119,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     [InlineData("W/\"{0}\"", 304)]
     [InlineData("*", 304)]
     [InlineData("\"0000000000000000\"", 200)]
-    public async Task AGetOfAKnownVersionIsNotModified(string condition, int status)
+    public async Task A_GET_of_a_known_version_is_not_modified(string condition, int status)
     {
         var tag = (await _listener.SendAsync("PUT", "/v0/entity?id=k", "value1"))["ETag"]!;
 
@@ -137,7 +137,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     [InlineData("&replicas=3/3", 3, 3)]
     [InlineData("&ack=3", 3, 3)]
     [InlineData("&from=2", 2, 2)]
-    public async Task TheFrontIsAskedWithTheQuorumThatIsMeant(string query, int ack, int from)
+    public async Task The_front_gets_the_requested_quorum(string query, int ack, int from)
     {
         await _listener.SendAsync("GET", "/v0/entity?id=some%20key" + query);
 
@@ -148,7 +148,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ThePathMayBeEscapedAndTheParametersInAnyOrder()
+    public async Task The_path_may_be_escaped_and_the_parameters_in_any_order()
     {
         var put = await _listener.SendAsync("PUT", "/v0/%65ntity?timeout=1500&from=2&id=k&ack=1", "v");
 

@@ -22,7 +22,7 @@ public sealed class EntityQueryProperties
         select string.Concat(pieces);
 
     [Fact]
-    public void AnyKeyComesBackFromBothWaysToEncodeIt() => Prop.ForAll(Keys.ToArbitrary(), key =>
+    public void Any_key_survives_both_ways_of_encoding_it() => Prop.ForAll(Keys.ToArbitrary(), key =>
     {
         var strict = EntityQuery.Parse("?id=" + Uri.EscapeDataString(key), out var first);
         var form = EntityQuery.Parse("?id=" + WebUtility.UrlEncode(key), out var second);
@@ -32,7 +32,7 @@ public sealed class EntityQueryProperties
     }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void ParametersMeanTheSameInAnyOrder()
+    public void Parameters_mean_the_same_in_any_order()
     {
         var parameters = new[] { "id=k", "ack=2", "from=3", "ttl=4", "timeout=5", "other=6" };
         Prop.ForAll(Gen.Shuffle(parameters).ToArbitrary(), order =>
@@ -42,14 +42,14 @@ public sealed class EntityQueryProperties
     }
 
     [Fact]
-    public void NumbersAreTakenExactlyWhenTheyAreInRange() => Prop.ForAll<long>(number =>
+    public void Numbers_are_accepted_exactly_when_they_are_in_range() => Prop.ForAll<long>(number =>
     {
         var taken = EntityQuery.Parse($"?id=k&ack={number}", out var parsed) is null;
         return taken == number is > 0 and <= int.MaxValue && (!taken || parsed.Ack == number);
     }).QuickCheckThrowOnFailure();
 
     [Fact]
-    public void NothingMakesTheParserThrow() => Check.One(
+    public void Nothing_makes_the_parser_throw() => Check.One(
         Config.QuickThrowOnFailure.WithMaxTest(5000),
         Prop.ForAll(Garbage.ToArbitrary(), query =>
         {

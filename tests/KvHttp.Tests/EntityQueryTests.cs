@@ -30,7 +30,7 @@ public sealed class EntityQueryTests
     [InlineData("?id=%F0%9F%94%91", "\U0001F511", 0, 0, 0, 0)]
     [InlineData("?%69d=k&a%63k=2", "k", 2, 0, 0, 0)]
     [InlineData("?id=k&unknown=1&unknown=2&%zz=1&ID=x&un+known", "k", 0, 0, 0, 0)]
-    public void TakesWhatIsWellFormed(string query, string key, int ack, int from, long ttl, long timeout)
+    public void A_well_formed_query_is_accepted(string query, string key, int ack, int from, long ttl, long timeout)
     {
         Assert.Null(EntityQuery.Parse(query, out var parsed));
 
@@ -99,7 +99,7 @@ public sealed class EntityQueryTests
     [InlineData("?id=k&timeout=-5", "timeout")]
     [InlineData("?id=k&timeout=soon", "timeout")]
     [InlineData("?id=k&timeout=9223372036854775808", "timeout")]
-    public void RefusesWhatIsNotAndNamesTheParameter(string query, string parameter)
+    public void A_malformed_query_is_refused_and_the_parameter_is_named(string query, string parameter)
     {
         var error = EntityQuery.Parse(query, out _);
 
@@ -112,7 +112,7 @@ public sealed class EntityQueryTests
     [InlineData(1024, true)]
     [InlineData(1025, false)]
     [InlineData(5000, false)]
-    public void AKeyHasUpTo1024BytesAfterDecoding(int bytes, bool taken)
+    public void A_key_has_up_to_1024_bytes_after_decoding(int bytes, bool taken)
     {
         var plain = new string('k', bytes);
         var escaped = string.Concat(Enumerable.Repeat("%6B", bytes));
@@ -124,7 +124,7 @@ public sealed class EntityQueryTests
     }
 
     [Fact]
-    public void TheLengthOfAKeyIsCountedInBytesNotCharacters()
+    public void The_length_of_a_key_is_counted_in_bytes_not_characters()
     {
         var key = string.Concat(Enumerable.Repeat("\u20ac", 341)) + "x";
         Assert.Equal(1024, Encoding.UTF8.GetByteCount(key));

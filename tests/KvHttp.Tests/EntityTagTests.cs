@@ -8,7 +8,7 @@ public sealed class EntityTagTests
     private const string Tag = "\"00000000000000ff\"";
 
     [Fact]
-    public void ATagIsTheVersionIn16HexDigitsInQuotes()
+    public void A_tag_is_the_version_in_16_hex_digits_in_quotes()
     {
         Assert.Equal(Tag, EntityTag.Of(new Version(255)));
         Assert.Equal("\"ffffffffffffffff\"", EntityTag.Of(new Version(ulong.MaxValue)));
@@ -27,6 +27,6 @@ public sealed class EntityTagTests
     [InlineData(false, "00000000000000ff")]
     [InlineData(false, "\"00000000000000fe\"")]
     [InlineData(false, "\"00000000000000FF\"")]
-    public void AConditionMatchesIfOneOfItsTagsDoes(bool matches, params string[] lines) =>
+    public void A_condition_matches_if_one_of_its_tags_does(bool matches, params string[] lines) =>
         Assert.Equal(matches, EntityTag.Matches(new StringValues(lines), Tag));
 }

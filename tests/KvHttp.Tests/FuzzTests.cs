@@ -23,7 +23,7 @@ public sealed class FuzzTests
     ];
 
     [Fact]
-    public async Task NoSequenceOfBytesStopsTheListenerOrABystander()
+    public async Task No_byte_sequence_stops_the_listener_or_disturbs_another_client()
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { MaxValueSize = 1000 });
         var random = new Random(Seed);

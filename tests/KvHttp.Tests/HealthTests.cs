@@ -11,7 +11,7 @@ public sealed class HealthTests : IAsyncLifetime
     [Theory]
     [InlineData("/health/live", "{\"status\":\"live\"}")]
     [InlineData("/health/ready", "{\"status\":\"ready\"}")]
-    public async Task AGoodNodeIs200(string path, string body)
+    public async Task A_healthy_node_answers_200(string path, string body)
     {
         var get = await _listener.SendAsync("GET", path);
         var head = await _listener.SendAsync("HEAD", path);
@@ -21,7 +21,7 @@ public sealed class HealthTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ANodeThatIsNotReadyIs503WithTheReasonAndStillLive()
+    public async Task A_node_that_is_not_ready_is_503_with_the_reason_and_still_live()
     {
         _listener.Health.Ready = false;
         _listener.Health.Reason = "waiting for the hints of node-b";
@@ -34,7 +34,7 @@ public sealed class HealthTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ANodeThatIsNotLiveIs503WithTheReason()
+    public async Task A_node_that_is_not_live_is_503_with_the_reason()
     {
         _listener.Health.Live = false;
         _listener.Health.Reason = "the journal cannot be written";
@@ -48,7 +48,7 @@ public sealed class HealthTests : IAsyncLifetime
     [Theory]
     [InlineData("/health/live")]
     [InlineData("/health/ready")]
-    public async Task OtherMethodsAreNotAllowed(string path)
+    public async Task Other_methods_are_not_allowed(string path)
     {
         var answer = await _listener.SendAsync("PUT", path, "v");
 

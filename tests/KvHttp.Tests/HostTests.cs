@@ -10,7 +10,7 @@ public sealed class HostTests
     [InlineData("*")]
     [InlineData("any")]
     [InlineData("localhost")]
-    public async Task EveryFamilyIsServedOnTheSamePort(string host)
+    public async Task Every_address_family_is_served_on_the_same_port(string host)
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { Host = host });
 
@@ -21,7 +21,7 @@ public sealed class HostTests
     }
 
     [Fact]
-    public async Task AnAddressIsThatAddressOnly()
+    public async Task A_specific_address_binds_only_that_address()
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { Host = "127.0.0.1" });
 
@@ -34,7 +34,7 @@ public sealed class HostTests
     [Theory]
     [InlineData("192.0.2.1")]
     [InlineData("no-such-host.invalid")]
-    public async Task AnAddressThatIsNotHereIsAnErrorThatNamesIt(string host)
+    public async Task An_address_that_the_machine_lacks_is_named_in_the_error(string host)
     {
         var error =
             await Assert.ThrowsAsync<IOException>(() => Listener.StartAsync(Listener.Settings with { Host = host }));

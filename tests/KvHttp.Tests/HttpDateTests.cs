@@ -8,7 +8,7 @@ public sealed class HttpDateTests
     [InlineData(0, "Thu, 01 Jan 1970 00:00:00 GMT")]
     [InlineData(1_000_000_000, "Sun, 09 Sep 2001 01:46:40 GMT")]
     [InlineData(1_000_000_001, "Sun, 09 Sep 2001 01:46:41 GMT")]
-    public void ATimeIsWrittenInWholeSeconds(long second, string text)
+    public void A_time_is_written_in_whole_seconds(long second, string text)
     {
         var dates = new HttpDate();
 

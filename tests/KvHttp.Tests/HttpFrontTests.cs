@@ -21,7 +21,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void EachRequestGetsACoordinatorThatAnswersTheAsker()
+    public void Each_request_gets_a_coordinator_that_answers_the_sender()
     {
         var front = Front(maxInFlight: 2);
 
@@ -33,7 +33,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void MoreThanTheLimitAreTurnedAwayUntilACoordinatorEnds()
+    public void Requests_beyond_the_limit_are_refused_until_a_coordinator_stops()
     {
         var front = Front(maxInFlight: 2);
         front.Tell(Request, TestActor);
@@ -58,7 +58,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void RangesAreBoundedByThemselvesAndLeaveRoomForOthers()
+    public void Ranges_have_their_own_limit_and_leave_room_for_other_requests()
     {
         var front = Front(maxInFlight: 1);
         front.Tell(Range, TestActor);
@@ -83,7 +83,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void ACoordinatorThatAnsweredButIsStillAtWorkCounts()
+    public void A_coordinator_that_has_answered_counts_until_it_stops()
     {
         var front = Front(maxInFlight: 1);
         front.Tell(Request, TestActor);
@@ -97,7 +97,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void ARangeThatFailsIsStoppedAndMakesRoom()
+    public void A_failed_range_is_stopped_and_frees_its_slot()
     {
         var front = Front(maxInFlight: 1);
         front.Tell(Range, TestActor);
@@ -116,7 +116,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void AFrontThatStopsEndsItsCoordinators()
+    public void A_stopping_front_stops_its_coordinators()
     {
         var front = Front(maxInFlight: 1);
         front.Tell(Request, TestActor);
@@ -129,7 +129,7 @@ public sealed class HttpFrontTests : TestKit
     }
 
     [Fact]
-    public void WhatTheNodeMustNotCarryOutIsTurnedAwayWithItsReason()
+    public void A_request_that_the_node_must_not_run_is_refused_with_the_reason()
     {
         var front = Front(maxInFlight: 1, request => request is GetEntity ? null : "a wrong clock");
 
@@ -144,7 +144,7 @@ public sealed class HttpFrontTests : TestKit
     /// The first request gets 500, since <c>Started</c> is not a client reply. The second finds the front full.
     /// </summary>
     [Fact]
-    public async Task TheListenerTellsItsClientWhatTheFrontTurnsAway()
+    public async Task A_refusal_by_the_front_reaches_the_HTTP_client()
     {
         using var meter = new Meter("node");
         var node = new NodeParts

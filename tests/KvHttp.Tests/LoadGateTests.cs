@@ -14,7 +14,7 @@ public sealed class LoadGateTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     [Fact]
-    public void ThreeTimesTheLoadLeavesTheNodeAtWorkAndNothingBehind()
+    public void At_three_times_its_capacity_the_node_keeps_serving_and_leaves_no_backlog()
     {
         var node = new Node(new LoadGate(Most, TimeSpan.FromMilliseconds(500)));
 
@@ -26,7 +26,7 @@ public sealed class LoadGateTests
     }
 
     [Fact]
-    public void WithoutALimitTheNodeWorksForClientsThatHaveGone()
+    public void Without_a_limit_the_node_works_for_clients_that_have_given_up()
     {
         var node = new Node(new LoadGate(Most, tooLong: null));
 
@@ -35,7 +35,7 @@ public sealed class LoadGateTests
     }
 
     [Fact]
-    public void WhatFailsAtOnceDoesNotHideAQueue()
+    public void Requests_that_fail_immediately_do_not_hide_a_queue()
     {
         var gate = new LoadGate(Most, TimeSpan.FromMilliseconds(500));
         for (var request = 0; request < 200; request++)

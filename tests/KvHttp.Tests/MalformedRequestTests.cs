@@ -43,7 +43,8 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     [InlineData(Put + Host + "Transfer-Encoding: gzip\r\n\r\n", 400, "chunked")]
     [InlineData("PUT /v0/entity?id=k HTTP/1.0\r\n\r\n", 400, "Content-Length")]
     [InlineData("\u0016\u0003\u0001\u0002\0\u0001\0\u0001\u00fc\u0003\u0003\r\n", 400, "TLS")]
-    public async Task WhatIsNoRequestIsRefusedInWordsAndTheConnectionEnds(string text, int status, string detail)
+    public async Task Malformed_HTTP_gets_a_problem_document_and_the_connection_closes(
+        string text, int status, string detail)
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(text);
@@ -57,7 +58,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     [InlineData("GET * HTTP/1.1\r\n" + Host + "\r\n")]
     [InlineData("CONNECT kv:80 HTTP/1.1\r\nHost: kv:80\r\n\r\n")]
     [InlineData("GET kv:80 HTTP/1.1\r\nHost: kv:80\r\n\r\n")]
-    public async Task ATargetThatIsNoPathIsNoRoute(string text)
+    public async Task A_target_that_is_not_a_path_matches_no_route(string text)
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(text);
@@ -71,7 +72,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     [InlineData("GET http://kv/health/live HTTP/1.1\r\n" + Host + "\r\n", 200)]
     [InlineData("GET http://kv/v0/entity?id=k HTTP/1.1\r\n" + Host + "\r\n", 404)]
     [InlineData("GET http://kv HTTP/1.1\r\n" + Host + "\r\n", 200)]
-    public async Task ATargetMayBeAWholeUrl(string text, int status)
+    public async Task A_target_may_be_an_absolute_URL(string text, int status)
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(text + Listener.Request("GET", "/health/live"));
@@ -81,7 +82,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ARequestLineThatIsTooLongIs414WithTheLimit()
+    public async Task A_request_line_that_is_too_long_is_414_with_the_limit()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(Listener.Request("GET", "/v0/entity?id=" + new string('k', 10_000)));
@@ -92,7 +93,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     [Theory]
     [InlineData(1, 40_000)]
     [InlineData(5000, 1)]
-    public async Task HeadersThatAreTooLargeTogetherAre431WithTheLimit(int count, int length)
+    public async Task Headers_that_are_too_large_together_are_431_with_the_limit(int count, int length)
     {
         var headers = Enumerable.Range(0, count).Select(i => $"X-{i}: " + new string('h', length)).ToArray();
         using var client = await _listener.ConnectAsync();
@@ -102,7 +103,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AMalformedHeadIsRefusedWithoutABody()
+    public async Task A_malformed_HEAD_is_refused_without_a_body()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync("HEAD /v0/entity?id=k HTTP/1.1\r\n\r\n");
@@ -113,7 +114,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task WhatCameBeforeIsAnsweredAndWhatComesAfterIsNotCarriedOut()
+    public async Task Requests_before_a_malformed_one_are_answered_and_later_ones_are_not_run()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(
@@ -131,7 +132,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task TheRefusalFollowsWhatTheClientHasYetToRead()
+    public async Task The_refusal_follows_the_responses_that_the_client_has_not_read_yet()
     {
         var value = new string('v', Listener.Settings.MaxValueSize);
         await _listener.SendAsync("PUT", "/v0/entity?id=k", value);
@@ -147,7 +148,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task OtherConnectionsGoOn()
+    public async Task Other_connections_are_unaffected()
     {
         using var bystander = await _listener.ConnectAsync();
         for (var i = 0; i < 20; i++)

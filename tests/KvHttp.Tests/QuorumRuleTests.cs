@@ -12,7 +12,7 @@ public sealed class QuorumRuleTests
     [InlineData(4, 3, 4)]
     [InlineData(5, 3, 5)]
     [InlineData(1000, 501, 1000)]
-    public void WithoutParametersAMajorityOfAllNodesIsMeant(int nodes, int ack, int from)
+    public void The_default_quorum_is_a_majority_of_all_nodes(int nodes, int ack, int from)
     {
         Assert.Null(QuorumRule.Resolve(0, 0, defaultFrom: null, nodes, out var quorum));
         Assert.Equal(new Quorum(ack, from), quorum);
@@ -22,7 +22,7 @@ public sealed class QuorumRuleTests
     [InlineData(3, 5, 2, 3)]
     [InlineData(3, 2, 2, 2)]
     [InlineData(1, 5, 1, 1)]
-    public void ANumberAsDefaultFromIsBoundedByTheRing(int defaultFrom, int nodes, int ack, int from)
+    public void A_numeric_default_from_is_capped_at_the_ring_size(int defaultFrom, int nodes, int ack, int from)
     {
         Assert.Null(QuorumRule.Resolve(0, 0, defaultFrom, nodes, out var quorum));
         Assert.Equal(new Quorum(ack, from), quorum);
@@ -36,7 +36,7 @@ public sealed class QuorumRuleTests
     [InlineData(0, 4, 3, 4)]
     [InlineData(1, 3, 1, 3)]
     [InlineData(3, 3, 3, 3)]
-    public void WhatIsNotGivenTakesItsDefault(int ack, int from, int meantAck, int meantFrom)
+    public void An_omitted_parameter_gets_its_default(int ack, int from, int meantAck, int meantFrom)
     {
         Assert.Null(QuorumRule.Resolve(ack, from, defaultFrom: null, nodes: 5, out var quorum));
         Assert.Equal(new Quorum(meantAck, meantFrom), quorum);
@@ -50,6 +50,6 @@ public sealed class QuorumRuleTests
     [InlineData(4, 0, "ack")]
     [InlineData(2, 1, "ack")]
     [InlineData(int.MaxValue, 3, "ack")]
-    public void WhatTheRingCannotGiveIsRefused(int ack, int from, string parameter) =>
+    public void A_quorum_that_the_ring_cannot_provide_is_refused(int ack, int from, string parameter) =>
         Assert.Equal(parameter, QuorumRule.Resolve(ack, from, defaultFrom: null, nodes: 3, out _)?.Parameter);
 }

@@ -11,7 +11,7 @@ public sealed class RangeAnswerTests
     private const string All = "/v0/entities?start=a";
 
     [Fact]
-    public async Task EachEntryIsAChunkOfItsOwnInTheOrderOfTheRange()
+    public async Task Each_entry_is_a_chunk_of_its_own_in_the_order_of_the_range()
     {
         await using var listener = await StartAsync(
             [E("a", "1"), E("b", ""), E("ö/ü", "three")], [E("x", "line\nline\r\n0\r\n\r\n"), E("y", "\0")]);
@@ -30,7 +30,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task TheConnectionStaysForTheNextRequests()
+    public async Task The_connection_stays_open_for_further_requests()
     {
         await using var listener = await StartAsync([E("a", "1")], [E("b", "2")]);
         using var client = await listener.ConnectAsync();
@@ -46,7 +46,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task AnEmptyRangeIsAnEmptyBody()
+    public async Task An_empty_range_is_an_empty_body()
     {
         await using var listener = await StartAsync([]);
         using var client = await listener.ConnectAsync();
@@ -58,7 +58,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task AChunkWithoutEntriesIsNotTheEnd()
+    public async Task A_chunk_without_entries_is_not_the_end()
     {
         await using var listener = await StartAsync([], [], [E("a", "1")], [], [E("b", "2")], []);
 
@@ -66,7 +66,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task TheLongestKeyAndALongValueArrive()
+    public async Task The_longest_key_and_a_long_value_arrive()
     {
         var (key, value) = (new string('k', Key.MaxBytes), new string('v', Listener.Settings.MaxValueSize));
         await using var listener = await StartAsync([E(key, value), E("z", "end")]);
@@ -77,7 +77,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task ThousandsOfEntriesArriveInTheirOrder()
+    public async Task Thousands_of_entries_arrive_in_their_order()
     {
         var entries = Enumerable.Range(0, 20_000).Select(i => E($"key{i:D6}", $"value{i}")).ToArray();
         await using var listener = await StartAsync([.. entries.Chunk(3_000)]);
@@ -93,7 +93,7 @@ public sealed class RangeAnswerTests
     [InlineData("application/json", false)]
     [InlineData("*/*", false)]
     [InlineData("what is this;;", false)]
-    public async Task JsonLinesAreForThoseWhoNameThem(string accept, bool lines)
+    public async Task JSON_lines_are_sent_only_when_the_client_accepts_them(string accept, bool lines)
     {
         await using var listener = await StartAsync([E("a", "1")]);
         using var client = await listener.ConnectAsync();
@@ -107,7 +107,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task KeysAndValuesOfAnyBytesSurviveJsonLines()
+    public async Task Keys_and_values_of_any_bytes_survive_JSON_lines()
     {
         string[] keys = ["\"\\/", "\0\u0001\u001f\u007f", "a\r\nb\tc", "ö€😀", "\u2028\ufeff", new('\u0001', 1024)];
         var value = new string([.. Enumerable.Range(0, 128).Select(i => (char)i)]);
@@ -126,7 +126,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task HeadHasTheHeadersOfGetAndReadsOneEntryAtMost()
+    public async Task HEAD_has_the_headers_of_GET_and_reads_one_entry_at_most()
     {
         await using var listener = await StartAsync([E("a", "1")], [E("b", "2")]);
         using var client = await listener.ConnectAsync();
@@ -140,7 +140,7 @@ public sealed class RangeAnswerTests
     }
 
     [Fact]
-    public async Task AClusterRangeTellsHowManyNodesWereScanned()
+    public async Task A_cluster_range_tells_how_many_nodes_were_scanned()
     {
         await using var listener = await Listener.StartAsync();
         listener.Front.Answer = _ => new RangeChunk([], IsLast: true, Akka.Actor.ActorRefs.Nobody, Acks: 2, From: 3);

@@ -25,7 +25,7 @@ public sealed class RangeRefusalTests
     [InlineData("?start=a&cluster=2", "cluster", "a number from 0 to 1")]
     [InlineData("?start=a&cluster=true", "cluster", "a number from 0 to 1")]
     [InlineData("?start=a&%63luster=yes", "cluster", "a number from 0 to 1")]
-    public async Task AParameterThatIsWrongIs400(string query, string parameter, string detail)
+    public async Task A_bad_parameter_gets_400(string query, string parameter, string detail)
     {
         await using var listener = await Listener.StartAsync();
 
@@ -38,7 +38,7 @@ public sealed class RangeRefusalTests
     }
 
     [Fact]
-    public async Task AKeyThatIsTooLongIs400()
+    public async Task A_key_that_is_too_long_is_400()
     {
         await using var listener = await Listener.StartAsync();
 
@@ -53,7 +53,7 @@ public sealed class RangeRefusalTests
     [InlineData("?limit=5&end=b&start=a&cluster=0", "a", "b", 5, false, "1/1")]
     [InlineData("?start=a+b%2F&end=a+b%2f&color=red", "a b/", "a b/", long.MaxValue, false, "1/1")]
     [InlineData("?start=a&cluster=1", "a", null, long.MaxValue, true, "2/3")]
-    public async Task TheFrontIsAskedForWhatTheQuerySays(
+    public async Task The_front_gets_the_range_that_the_query_describes(
         string query, string start, string? end, long limit, bool cluster, string quorum)
     {
         await using var listener = await Listener.StartAsync();
@@ -73,7 +73,7 @@ public sealed class RangeRefusalTests
     [InlineData("DELETE")]
     [InlineData("POST")]
     [InlineData("get")]
-    public async Task AnotherMethodIs405(string method)
+    public async Task Another_method_is_405(string method)
     {
         await using var listener = await Listener.StartAsync();
 
@@ -84,7 +84,7 @@ public sealed class RangeRefusalTests
     }
 
     [Fact]
-    public async Task HttpWithoutChunksIs505()
+    public async Task The_binary_form_gets_505_in_HTTP_1_0()
     {
         await using var listener = await Listener.StartAsync();
         using var client = await listener.ConnectAsync();
@@ -97,7 +97,7 @@ public sealed class RangeRefusalTests
     }
 
     [Fact]
-    public async Task ARangeThatCannotBeCompleteIs504BeforeItBegins()
+    public async Task A_range_that_cannot_be_complete_gets_504_before_it_begins()
     {
         await using var listener = await Listener.StartAsync();
         listener.Front.Answer = _ => new NotEnoughReplicas(2, 1, 3, OutcomeUnknown: false, "two nodes are down");
@@ -111,7 +111,7 @@ public sealed class RangeRefusalTests
     }
 
     [Fact]
-    public async Task ARangeTooManyIs503()
+    public async Task A_range_beyond_the_limit_gets_503()
     {
         await using var listener = await Listener.StartAsync();
         listener.Front.Answer = _ => new Unavailable("16 ranges are open", TimeSpan.FromSeconds(2));
@@ -123,7 +123,7 @@ public sealed class RangeRefusalTests
     }
 
     [Fact]
-    public async Task ARingThatIsNotKnownYetIs503()
+    public async Task A_request_gets_503_until_the_ring_is_loaded()
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { NodesInRing = () => 0 });
 

@@ -12,7 +12,7 @@ public sealed class RangeStreamTests
     private static readonly string Request = Listener.Request("GET", "/v0/entities?start=a");
 
     [Fact]
-    public async Task AClientThatDoesNotReadCostsAFewChunksAndGetsTheRestWhenItReads()
+    public async Task A_client_that_does_not_read_costs_a_few_chunks_and_gets_the_rest_when_it_reads()
     {
         const int Chunks = 400;
         var range = new ScriptedRange(Forever().Take(Chunks));
@@ -31,7 +31,7 @@ public sealed class RangeStreamTests
     }
 
     [Fact]
-    public async Task AClientThatGoesAwayEndsTheRange()
+    public async Task A_disconnect_ends_the_range()
     {
         var range = new ScriptedRange(Forever());
         await using var listener = await StartAsync(range);
@@ -48,7 +48,7 @@ public sealed class RangeStreamTests
     }
 
     [Fact]
-    public async Task AClientThatTakesNothingForTooLongIsCutOff()
+    public async Task A_client_that_reads_nothing_for_too_long_is_cut_off()
     {
         var range = new ScriptedRange(Forever());
         await using var listener =
@@ -66,7 +66,7 @@ public sealed class RangeStreamTests
     }
 
     [Fact]
-    public async Task ARangeThatFailsMidwayIsCutOffAndNeverLooksComplete()
+    public async Task A_range_that_fails_midway_is_cut_off_and_never_looks_complete()
     {
         var range = new ScriptedRange([Chunk("a"), Chunk("b"), new Unavailable("the disk broke", TimeSpan.Zero)]);
         await using var listener = await StartAsync(range);
@@ -83,7 +83,7 @@ public sealed class RangeStreamTests
     }
 
     [Fact]
-    public async Task ARangeThatFallsSilentIsCutOff()
+    public async Task A_range_that_falls_silent_is_cut_off()
     {
         var range = new ScriptedRange([Chunk("a"), null]);
         await using var listener =
@@ -97,7 +97,7 @@ public sealed class RangeStreamTests
     }
 
     [Fact]
-    public async Task AListenerThatStopsCutsOffWhatIsNotDoneInTime()
+    public async Task A_stopping_listener_cuts_off_ranges_that_do_not_finish_in_time()
     {
         var range = new ScriptedRange(Forever());
         await using var listener = await StartAsync(range);
@@ -112,7 +112,7 @@ public sealed class RangeStreamTests
     }
 
     [Fact]
-    public async Task ARangeThatNobodyReadsStopsNobodyElse()
+    public async Task An_unread_range_blocks_no_other_client()
     {
         await using var listener = await StartAsync(new ScriptedRange(Forever()));
         using var deaf = await listener.ConnectAsync();

@@ -35,7 +35,7 @@ public sealed class RefusalTests : IAsyncLifetime
     [InlineData("/v0/entity?id=k&ttl=-1", "ttl")]
     [InlineData("/v0/entity?id=k&timeout=0", "timeout")]
     [InlineData("/v0/entity?id=k&timeout=10001", "timeout")]
-    public async Task ABadParameterIsNamed(string target, string parameter)
+    public async Task The_problem_names_the_bad_parameter(string target, string parameter)
     {
         foreach (var method in new[] { "GET", "PUT", "DELETE" })
         {
@@ -47,7 +47,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AKeyThatIsTooLongIsRefused()
+    public async Task A_key_that_is_too_long_is_refused()
     {
         var answer = await _listener.SendAsync("GET", "/v0/entity?id=" + new string('k', 1025));
 
@@ -72,7 +72,7 @@ public sealed class RefusalTests : IAsyncLifetime
     [InlineData("/health/")]
     [InlineData("/abracadabra")]
     [InlineData("/%00?id=k")]
-    public async Task APathThatIsNoRouteIsABadRequest(string target)
+    public async Task An_unknown_path_gets_400(string target)
     {
         foreach (var method in new[] { "GET", "HEAD", "PUT", "DELETE", "POST", "OPTIONS", "PATCH" })
         {
@@ -90,7 +90,7 @@ public sealed class RefusalTests : IAsyncLifetime
     [InlineData("TRACE")]
     [InlineData("PROPFIND")]
     [InlineData("get")]
-    public async Task AnyOtherMethodIsNotAllowedAndTheAnswerSaysWhichAre(string method)
+    public async Task An_unsupported_method_gets_405_with_the_allowed_ones(string method)
     {
         var answer = await _listener.SendAsync(method, "/v0/entity?id=k", method == "POST" ? "value" : null);
 
@@ -99,7 +99,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task APutWithoutLengthOrChunksLacksALength()
+    public async Task A_PUT_without_a_length_or_chunks_gets_411()
     {
         var answer = await _listener.SendAsync("PUT", "/v0/entity?id=k");
 
@@ -108,7 +108,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AnAnnouncedValueThatIsTooLargeIsRefusedBeforeItIsSent()
+    public async Task An_announced_value_that_is_too_large_is_refused_before_it_is_sent()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync("PUT /v0/entity?id=k HTTP/1.1\r\nHost: kv\r\nContent-Length: 101\r\n\r\n");
@@ -122,7 +122,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AClientThatWaitsToContinueIsRefusedAndTheConnectionEnds()
+    public async Task A_refusal_before_100_Continue_closes_the_connection()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(
@@ -133,7 +133,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AChunkedValueIsRefusedOnceItIsTooLarge()
+    public async Task A_chunked_value_is_refused_once_it_is_too_large()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync("PUT /v0/entity?id=k HTTP/1.1\r\nHost: kv\r\nTransfer-Encoding: chunked\r\n\r\n");
@@ -175,7 +175,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task APartOfAValueDoesNotReplaceTheWhole()
+    public async Task A_part_of_a_value_does_not_replace_the_whole()
     {
         var answer = await _listener.SendAsync("PUT", "/v0/entity?id=k", "01234", "Content-Range: bytes 0-4/10");
 
@@ -187,7 +187,7 @@ public sealed class RefusalTests : IAsyncLifetime
     [InlineData("Content-Encoding: gzip")]
     [InlineData("Content-Encoding: identity, br")]
     [InlineData("Content-Encoding: identity\r\nContent-Encoding: zstd")]
-    public async Task AnEncodingThatAGetCouldNotReturnIsRefused(string header)
+    public async Task An_encoding_that_a_GET_could_not_return_is_refused(string header)
     {
         var answer = await _listener.SendAsync("PUT", "/v0/entity?id=k", "v", header);
 
@@ -199,7 +199,7 @@ public sealed class RefusalTests : IAsyncLifetime
     [InlineData("gzip, chunked")]
     [InlineData("foo\r\nTransfer-Encoding: chunked")]
     [InlineData("chunked, chunked")]
-    public async Task ATransferEncodingThatIsNotUndoneIsNotStored(string codings)
+    public async Task A_body_with_an_unsupported_transfer_encoding_is_not_stored(string codings)
     {
         foreach (var method in new[] { "PUT", "DELETE", "GET" })
         {
@@ -216,7 +216,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ABodyThatBreaksOffIsNotStored()
+    public async Task A_truncated_body_is_not_stored()
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync("PUT /v0/entity?id=k HTTP/1.1\r\nHost: kv\r\nContent-Length: 50\r\n\r\nonly this");
@@ -230,7 +230,7 @@ public sealed class RefusalTests : IAsyncLifetime
     [InlineData("3\r\nabcdef\r\n0\r\n\r\n")]
     [InlineData("-3\r\nabc\r\n0\r\n\r\n")]
     [InlineData("FFFFFFFFFFFFFFFFFF\r\nabc\r\n0\r\n\r\n")]
-    public async Task BrokenChunksAreABadRequestAndEndTheConnection(string chunks)
+    public async Task Broken_chunks_are_a_bad_request_and_end_the_connection(string chunks)
     {
         using var client = await _listener.ConnectAsync();
         await client.SendAsync(
@@ -243,7 +243,7 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AClientThatGoesAwayInTheMiddleOfABodyLeavesNoTrace()
+    public async Task A_client_that_disconnects_during_the_body_leaves_no_trace()
     {
         using (var client = await _listener.ConnectAsync())
         {

@@ -18,7 +18,8 @@ public sealed class ReplyTests : IAsyncLifetime
     [InlineData("PUT", false, "not-applied")]
     [InlineData("DELETE", true, "unknown")]
     [InlineData("GET", false, null)]
-    public async Task TooFewReplicasAre504WithWhatWasNeededAndWhatCame(string method, bool unknown, string? outcome)
+    public async Task Too_few_replicas_give_504_with_the_required_and_received_counts(
+        string method, bool unknown, string? outcome)
     {
         _listener.Front.Answer = _ => new NotEnoughReplicas(2, 1, 3, unknown, "node-b and node-c are down");
 
@@ -38,7 +39,7 @@ public sealed class ReplyTests : IAsyncLifetime
     [InlineData("PUT", 0, "1")]
     [InlineData("DELETE", 1, "1")]
     [InlineData("GET", 1001, "2")]
-    public async Task AnUnavailableNodeIs503WithRetryAfterInWholeSeconds(
+    public async Task An_unavailable_node_is_503_with_Retry_After_in_whole_seconds(
         string method, int milliseconds, string retryAfter)
     {
         _listener.Front.Answer = _ => new Unavailable("stopping", TimeSpan.FromMilliseconds(milliseconds));
@@ -54,7 +55,7 @@ public sealed class ReplyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AFailureIs500WithALogLineAndTheConnectionGoesOn()
+    public async Task A_failure_is_logged_and_gives_500_on_a_connection_that_stays_open()
     {
         _listener.Front.Answer = _ => new Status.Failure(new InvalidOperationException("the disk is on fire"));
         using var client = await _listener.ConnectAsync();
@@ -70,7 +71,7 @@ public sealed class ReplyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task AReplyThatDoesNotFitTheRequestIs500()
+    public async Task A_reply_that_does_not_fit_the_request_is_500()
     {
         _listener.Front.Answer = _ => new Found(Entry.Put(Key.Of("k"), Version.None, new byte[1]), 2, 3);
 
@@ -83,7 +84,7 @@ public sealed class ReplyTests : IAsyncLifetime
     [Theory]
     [InlineData("PUT", "unknown")]
     [InlineData("GET", null)]
-    public async Task SilenceIs504SoonAfterTheTimeout(string method, string? outcome)
+    public async Task A_missing_reply_gives_504_soon_after_the_timeout(string method, string? outcome)
     {
         _listener.Front.Answer = _ => null;
 
@@ -97,7 +98,7 @@ public sealed class ReplyTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task ARequestGoesOnWhenItsClientGoesAwayAndTheAnswerIsDropped()
+    public async Task A_request_continues_after_its_client_disconnects_and_the_reply_is_dropped()
     {
         _listener.Front.Answer = _ => null;
         using (var client = await _listener.ConnectAsync())

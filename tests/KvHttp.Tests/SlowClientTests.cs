@@ -13,7 +13,7 @@ public sealed class SlowClientTests
     };
 
     [Fact]
-    public async Task WhoDoesNotFinishAHeaderABodyOrSaysNothingIsCutOff()
+    public async Task A_client_that_stalls_in_its_headers_or_body_or_stays_idle_is_cut_off()
     {
         await using var listener = await Listener.StartAsync(Impatient);
 
@@ -34,7 +34,7 @@ public sealed class SlowClientTests
     }
 
     [Fact]
-    public async Task WhoDoesNotReadItsAnswersStopsNobodyElse()
+    public async Task A_client_that_does_not_read_its_responses_blocks_no_other_client()
     {
         await using var listener = await Listener.StartAsync();
         var value = new string('v', Listener.Settings.MaxValueSize);

@@ -21,7 +21,7 @@ public sealed class StandingQueueTests
     [InlineData(1000, 1800, 0, 501, 1800)]
     [InlineData(1000, 0, 500, 0, 1000)]
     [InlineData(1000, 0, 0, 0, 2000)]
-    public void TheLimitFollowsWhatWasAnsweredWhileThereIsAQueue(
+    public void The_limit_follows_the_throughput_while_there_is_a_queue(
         int limit, int answered, int refused, int quickest, int next)
     {
         var seen = new LoadInterval(answered, refused, TimeSpan.FromMilliseconds(quickest), Queue.Interval);
@@ -30,7 +30,7 @@ public sealed class StandingQueueTests
     }
 
     [Fact]
-    public void AnIntervalThatLastedLongerCountsForLess()
+    public void The_count_of_a_long_interval_is_scaled_down()
     {
         var seen = new LoadInterval(2000, 0, TimeSpan.FromSeconds(1), Queue.Interval * 4);
 
@@ -38,7 +38,7 @@ public sealed class StandingQueueTests
     }
 
     [Fact]
-    public void AfterAPauseTheLimitIsWhatItWouldBeWithRequests()
+    public void After_a_pause_the_limit_is_what_it_would_be_with_requests()
     {
         var seen = new LoadInterval(10, 0, TimeSpan.Zero, Queue.Interval * 3);
 
@@ -46,7 +46,7 @@ public sealed class StandingQueueTests
     }
 
     [Fact]
-    public void ALowLimitIsNotRaisedByOverload()
+    public void A_low_limit_is_not_raised_by_overload()
     {
         var seen = new LoadInterval(1, 0, TimeSpan.FromSeconds(1), Queue.Interval);
 

@@ -7,7 +7,7 @@ namespace KvHttp.Tests;
 public sealed class StopTests
 {
     [Fact]
-    public async Task AStopLetsWhatIsInFlightFinishAndRefusesWhatIsNew()
+    public async Task A_stop_finishes_requests_in_flight_and_refuses_new_ones()
     {
         await using var listener = await Listener.StartAsync();
         listener.Front.Answer = _ => null;
@@ -27,7 +27,7 @@ public sealed class StopTests
     }
 
     [Fact]
-    public async Task AnIdleConnectionIsToldBeforeItIsClosed()
+    public async Task An_idle_connection_is_notified_before_it_is_closed()
     {
         await using var listener = await Listener.StartAsync(
             Listener.Settings with { IdleStopTimeout = TimeSpan.FromSeconds(10) });
@@ -48,7 +48,7 @@ public sealed class StopTests
     }
 
     [Fact]
-    public async Task ConnectionsThatStayIdleAreClosed()
+    public async Task Connections_that_stay_idle_are_closed()
     {
         await using var listener = await Listener.StartAsync();
         using var client = await listener.ConnectAsync();
@@ -62,7 +62,7 @@ public sealed class StopTests
     }
 
     [Fact]
-    public async Task ARequestThatDoesNotEndIsCutOffAfterTheTimeout()
+    public async Task A_request_that_does_not_end_is_cut_off_after_the_timeout()
     {
         await using var listener = await Listener.StartAsync();
         listener.Front.Answer = _ => null;
@@ -77,7 +77,7 @@ public sealed class StopTests
     }
 
     [Fact]
-    public async Task ThePortCanBeBoundAgainAtOnce()
+    public async Task The_port_can_be_bound_again_at_once()
     {
         await using var first = await Listener.StartAsync();
         using var idle = await first.ConnectAsync();
@@ -95,7 +95,7 @@ public sealed class StopTests
     }
 
     [Fact]
-    public async Task APortThatIsTakenIsAnErrorThatNamesIt()
+    public async Task A_port_in_use_is_named_in_the_error()
     {
         await using var first = await Listener.StartAsync();
 
@@ -106,7 +106,7 @@ public sealed class StopTests
     }
 
     [Fact]
-    public async Task StoppingTwiceIsStoppingOnce()
+    public async Task A_second_stop_has_no_effect()
     {
         await using var listener = await Listener.StartAsync();
 

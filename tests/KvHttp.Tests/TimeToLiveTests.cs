@@ -13,7 +13,7 @@ public sealed class TimeToLiveTests
     [InlineData("&ttl=1", Now + 1)]
     [InlineData("&ttl=86400000", Now + 86_400_000)]
     [InlineData("&ttl=9223372036854775807", null)]
-    public async Task ATimeToLiveBecomesAnAbsoluteTimeAndOneBeyondAllTimeIsForEver(string query, long? expiresAt)
+    public async Task A_ttl_becomes_an_absolute_time_and_one_that_overflows_never_expires(string query, long? expiresAt)
     {
         var clock = new FakeTimeProvider(DateTimeOffset.FromUnixTimeMilliseconds(Now));
         await using var listener = await Listener.StartAsync(Listener.Settings with { TimeProvider = clock });
@@ -27,7 +27,7 @@ public sealed class TimeToLiveTests
     [InlineData("", null)]
     [InlineData("&ttl=0", null)]
     [InlineData("&ttl=600000", 600_000L)]
-    public async Task TheCoordinatorIsGivenTheTimeToLiveItself(string query, long? timeToLive)
+    public async Task The_coordinator_also_gets_the_ttl_itself(string query, long? timeToLive)
     {
         await using var listener = await Listener.StartAsync();
 
@@ -39,7 +39,7 @@ public sealed class TimeToLiveTests
     [Theory]
     [InlineData("GET", 404)]
     [InlineData("DELETE", 202)]
-    public async Task OtherMethodsHaveNoUseForOne(string method, int status)
+    public async Task Other_methods_ignore_the_ttl(string method, int status)
     {
         await using var listener = await Listener.StartAsync();
 

@@ -60,7 +60,7 @@ public sealed partial class WebTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Head_tells_the_length_and_other_methods_are_not_allowed()
+    public async Task HEAD_returns_the_length_and_other_methods_are_not_allowed()
     {
         var get = await _listener.SendAsync("GET", "/");
         var head = await _listener.SendAsync("HEAD", "/");

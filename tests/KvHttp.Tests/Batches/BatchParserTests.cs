@@ -89,7 +89,7 @@ public sealed class BatchParserTests
     [InlineData("'value':'aGk/\\r\\naGk=\\n','ttl':6e4", "hi?hi", 60_000L)]
     [InlineData("'value':'aGk\\/','ttl':60000.0", "hi?", 60_000L)]
     [InlineData("'value':'','ttl':null", "", null)]
-    public void Values_and_numbers_are_taken_as_common_tools_write_them(string members, string value, long? ttl)
+    public void Values_and_numbers_are_accepted_as_common_tools_write_them(string members, string value, long? ttl)
     {
         Assert.Null(Parse(Batch.Of($"{{{members},\r\n\t'key':'k','op':'put'}}"), out var operations));
 

@@ -19,7 +19,7 @@ public sealed class MeterReaderTests : IDisposable
     }
 
     [Fact]
-    public void ACounterIsTheSumOfWhatWasAdded()
+    public void A_counter_is_the_sum_of_its_increments()
     {
         var counter = _meter.CreateCounter<int>("kv.things", "{thing}", "Things.");
         counter.Add(2, new KeyValuePair<string, object?>("kind.of", "a"));
@@ -33,7 +33,7 @@ public sealed class MeterReaderTests : IDisposable
     }
 
     [Fact]
-    public void AHistogramHasCumulativeBuckets()
+    public void A_histogram_has_cumulative_buckets()
     {
         var histogram = Durations.Histogram(_meter, "kv.wait", "Waits.");
         foreach (var seconds in new[] { 0.0001, 0.0002, 3, 11 })
@@ -49,7 +49,7 @@ public sealed class MeterReaderTests : IDisposable
     }
 
     [Fact]
-    public void WhatIsObservedNoMoreIsGone()
+    public void A_series_that_is_no_longer_observed_disappears()
     {
         string[] peers = ["a", "b"];
         _meter.CreateObservableGauge("kv.peer.up", () => peers.Select(peer => OneOf("peer", peer)));
@@ -61,7 +61,7 @@ public sealed class MeterReaderTests : IDisposable
     }
 
     [Fact]
-    public void LabelsAndHelpAreEscaped()
+    public void Labels_and_help_are_escaped()
     {
         _meter.CreateObservableGauge("kv.odd", () => OneOf("text", "a\"b\\c\nd"), unit: null, "x\ny\\z");
 
@@ -76,7 +76,7 @@ public sealed class MeterReaderTests : IDisposable
     }
 
     [Fact]
-    public void TooManyLabelsShareOneSeries()
+    public void Label_sets_beyond_the_limit_share_one_series()
     {
         var counter = _meter.CreateCounter<long>("kv.many");
         for (var i = 0; i < Metric.MaxSeries + 10; i++)
@@ -89,7 +89,7 @@ public sealed class MeterReaderTests : IDisposable
     }
 
     [Fact]
-    public void OtherMetersAreNotListenedTo()
+    public void Other_meters_are_ignored()
     {
         using var other = new Meter("test");
         other.CreateCounter<int>("kv.other").Add(1);
@@ -98,7 +98,7 @@ public sealed class MeterReaderTests : IDisposable
     }
 
     [Fact]
-    public void NothingIsLostWhenManyThreadsMeasure()
+    public void Nothing_is_lost_when_many_threads_measure()
     {
         var histogram = Durations.Histogram(_meter, "kv.wait", "Waits.");
         Parallel.For(0, 40_000, i => histogram.Record(1, new KeyValuePair<string, object?>("peer", i % 4)));

@@ -12,6 +12,7 @@ public sealed class MetricNameTests
     [InlineData("kv.fill", "1", false, "kv_fill_ratio")]
     [InlineData("kv.tries", "1", true, "kv_tries_total")]
     [InlineData("kv.peer.open-questions", null, false, "kv_peer_open_questions")]
-    public void TheUnitIsAtTheEndAndACounterSaysSo(string instrument, string? unit, bool isCounter, string name) =>
+    public void A_name_ends_in_its_unit_and_a_counter_adds_total(
+        string instrument, string? unit, bool isCounter, string name) =>
         Assert.Equal(name, MetricName.Of(instrument, unit, isCounter));
 }

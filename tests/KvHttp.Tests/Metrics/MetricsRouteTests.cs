@@ -12,7 +12,7 @@ public sealed partial class MetricsRouteTests : IAsyncLifetime
     public async Task DisposeAsync() => await _listener.DisposeAsync();
 
     [Fact]
-    public async Task RequestsAreMeasuredByOperationAndByRoute()
+    public async Task Requests_are_measured_by_operation_and_by_route()
     {
         await _listener.SendAsync("PUT", "/v0/entity?id=secret-key", "v");
         await _listener.SendAsync("GET", "/v0/entity?id=other-key");
@@ -36,7 +36,7 @@ public sealed partial class MetricsRouteTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task PathsAndMethodsThatClientsInventAreNoLabels()
+    public async Task Unknown_paths_and_methods_do_not_become_labels()
     {
         await _listener.SendAsync("BREW", "/coffee");
 
@@ -46,7 +46,7 @@ public sealed partial class MetricsRouteTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task TheListenerAndTheRuntimeTellOfThemselves()
+    public async Task Listener_and_runtime_metrics_are_exposed()
     {
         var samples = await ReadAsync("dotnet_process_cpu_time_seconds_total{cpu_mode=\"user\"}");
 
@@ -55,7 +55,7 @@ public sealed partial class MetricsRouteTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task OnlyGetAndHeadAreAllowed()
+    public async Task Only_GET_and_HEAD_are_allowed()
     {
         var head = await _listener.SendAsync("HEAD", "/metrics");
         var put = await _listener.SendAsync("PUT", "/metrics", "v");

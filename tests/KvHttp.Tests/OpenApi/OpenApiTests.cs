@@ -42,7 +42,7 @@ public sealed class OpenApiTests
 
     [Theory]
     [MemberData(nameof(OtherProblems))]
-    public async Task So_is_every_problem_that_any_route_may_have(string problem)
+    public async Task Every_problem_common_to_all_routes_is_described(string problem)
     {
         var answer = await Provocation.ProvokeAsync(problem);
 
@@ -78,7 +78,7 @@ public sealed class OpenApiTests
     [Theory]
     [InlineData("ttl")]
     [InlineData("limit")]
-    public void A_parameter_of_64_bits_says_so(string name) =>
+    public void A_64_bit_parameter_is_described_as_int64(string name) =>
         Assert.Equal("int64", FormatIn(ApiDescription.At("components", "parameters", name, "schema")));
 
     [Theory]

@@ -18,7 +18,7 @@ public sealed class CountedRequestTests : IAsyncLifetime
     [InlineData("GET", "/v0/entity?id=k", "get ok")]
     [InlineData("HEAD", "/v0/entity?id=k", "get ok")]
     [InlineData("DELETE", "/v0/entity?id=k", "delete ok")]
-    public async Task ARequestToTheStoreIsCountedOnce(string method, string target, string counted)
+    public async Task A_request_to_the_store_is_counted_once(string method, string target, string counted)
     {
         await _listener.SendAsync(method, target, method == "PUT" ? "v" : null);
 
@@ -45,7 +45,7 @@ public sealed class CountedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task OneThatTooFewReplicasAnswerHasFailed()
+    public async Task A_request_with_too_few_replicas_counts_as_failed()
     {
         _listener.Front.Answer = _ => TooFew;
 
@@ -55,7 +55,7 @@ public sealed class CountedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task OneThatFindsNoRoomIsRefused()
+    public async Task A_request_beyond_the_limit_counts_as_refused()
     {
         _listener.Front.Answer = _ => new Unavailable("full", TimeSpan.FromSeconds(1));
 
@@ -65,7 +65,7 @@ public sealed class CountedRequestTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task OneThatIsWrongOrNotForTheStoreIsNotCounted()
+    public async Task A_request_that_is_malformed_or_not_for_the_store_is_not_counted()
     {
         await _listener.SendAsync("GET", "/v0/entity");
         await _listener.SendAsync("POST", "/v0/entity?id=k", "v");

@@ -20,7 +20,7 @@ public sealed class LatencyHistogramTests
     [InlineData(int.MaxValue, 2_113_929_216)]
     [InlineData(long.MaxValue, 2_113_929_216)]
     [InlineData(-1, 0)]
-    public void ALatencyStandsForTheMiddleOfItsBucket(long ticks, long middle)
+    public void A_latency_stands_for_the_middle_of_its_bucket(long ticks, long middle)
     {
         var bucket = LatencyScale.BucketOf(TimeSpan.FromTicks(ticks));
 
@@ -34,7 +34,7 @@ public sealed class LatencyHistogramTests
     [InlineData(0.99, 40)]
     [InlineData(1, 40)]
     [InlineData(0.001, 10)]
-    public void APercentileIsTheLeastLatencyThatSoManyDoNotExceed(double share, double milliseconds)
+    public void A_percentile_is_the_lowest_latency_that_covers_its_share_of_requests(double share, double milliseconds)
     {
         var quantile = HistogramOf(40, 10, 30, 20).Quantile(share);
 
@@ -42,10 +42,10 @@ public sealed class LatencyHistogramTests
     }
 
     [Fact]
-    public void WithoutARequestThereIsNoPercentile() => Assert.Null(LatencyHistogram.Empty.Quantile(0.5));
+    public void Without_a_request_there_is_no_percentile() => Assert.Null(LatencyHistogram.Empty.Quantile(0.5));
 
     [Fact]
-    public void WhatCameSinceAnEarlierCopyIsTheDifference()
+    public void The_difference_from_an_earlier_copy_holds_the_requests_since_then()
     {
         var since = HistogramOf(1, 1, 1, 5).Since(HistogramOf(1, 1, 1));
 
@@ -54,7 +54,7 @@ public sealed class LatencyHistogramTests
     }
 
     [Fact]
-    public void AnyPercentileIsAtMostAThirtySecondOff() => Prop.ForAll(
+    public void Any_percentile_is_accurate_to_one_part_in_32() => Prop.ForAll(
         Ticks.NonEmptyListOf().ToArbitrary(), Gen.Choose(1, 100).ToArbitrary(), (samples, percent) =>
         {
             var counts = new long[LatencyScale.Buckets];

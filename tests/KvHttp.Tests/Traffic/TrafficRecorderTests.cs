@@ -11,7 +11,7 @@ public sealed class TrafficRecorderTests
     public TrafficRecorderTests() => _traffic = new TrafficRecorder(_clock);
 
     [Fact]
-    public void RequestsAreCountedByOperationAndOutcome()
+    public void Requests_are_counted_by_operation_and_outcome()
     {
         Answer(Operation.Get, Outcome.Ok);
         Answer(Operation.Get, Outcome.Ok);
@@ -35,7 +35,7 @@ public sealed class TrafficRecorderTests
     }
 
     [Fact]
-    public void ARequestIsInFlightUntilItIsAnswered()
+    public void A_request_is_in_flight_until_it_is_answered()
     {
         _traffic.Begin();
         _traffic.Begin();
@@ -47,7 +47,7 @@ public sealed class TrafficRecorderTests
     }
 
     [Fact]
-    public void AnIntervalBecomesASampleWhenItHasEnded()
+    public void An_interval_becomes_a_sample_when_it_has_ended()
     {
         Answer(Operation.Get, Outcome.Ok, 2);
         Answer(Operation.Put, Outcome.Failed, 2);
@@ -65,7 +65,7 @@ public sealed class TrafficRecorderTests
     }
 
     [Fact]
-    public void IntervalsWithoutARequestAreEmptySamples()
+    public void Intervals_without_a_request_are_empty_samples()
     {
         Answer(Operation.Get, Outcome.Ok);
         _clock.Passed = TimeSpan.FromSeconds(17);
@@ -80,7 +80,7 @@ public sealed class TrafficRecorderTests
     }
 
     [Fact]
-    public void TheLastTenMinutesAreKept()
+    public void The_last_ten_minutes_are_kept()
     {
         Answer(Operation.Get, Outcome.Ok);
         _clock.Passed = TimeSpan.FromHours(1);
@@ -95,7 +95,7 @@ public sealed class TrafficRecorderTests
     }
 
     [Fact]
-    public void NoRequestIsLostOrCountedTwiceWhenManyThreadsCountAndLook()
+    public void No_request_is_lost_or_counted_twice_under_concurrent_recording_and_reading()
     {
         const int Each = 20_000;
         Parallel.For(0, 4, thread =>
