@@ -9,14 +9,14 @@ namespace KvHttp.Tests;
 public sealed class LoadGateTests
 {
     private const int PerMillisecond = 1;
-    private const int Most = 8192;
+    private const int MaxLimit = 8192;
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     [Fact]
     public void At_three_times_its_capacity_the_node_keeps_serving_and_leaves_no_backlog()
     {
-        var node = new Node(new LoadGate(Most, TimeSpan.FromMilliseconds(500)));
+        var node = new Node(new LoadGate(MaxLimit, TimeSpan.FromMilliseconds(500)));
 
         Assert.Equal((8_000, 0), node.Run(seconds: 10, perSecond: 800));
         var (served, _) = node.Run(seconds: 30, perSecond: 3_000);
@@ -28,7 +28,7 @@ public sealed class LoadGateTests
     [Fact]
     public void Without_a_limit_the_node_works_for_clients_that_have_given_up()
     {
-        var node = new Node(new LoadGate(Most, tooLong: null));
+        var node = new Node(new LoadGate(MaxLimit, tooLong: null));
 
         node.Run(seconds: 10, perSecond: 3_000);
         Assert.Equal(0, node.Run(seconds: 20, perSecond: 3_000).Served);
@@ -37,7 +37,7 @@ public sealed class LoadGateTests
     [Fact]
     public void Requests_that_fail_immediately_do_not_hide_a_queue()
     {
-        var gate = new LoadGate(Most, TimeSpan.FromMilliseconds(500));
+        var gate = new LoadGate(MaxLimit, TimeSpan.FromMilliseconds(500));
         for (var request = 0; request < 200; request++)
             Assert.True(gate.TryEnter(TimeSpan.FromMilliseconds(request)));
         for (var request = 0; request < 100; request++)
@@ -47,7 +47,7 @@ public sealed class LoadGateTests
         }
 
         Assert.True(gate.TryEnter(TimeSpan.FromMilliseconds(500)));
-        Assert.Equal(StandingQueue.Least, gate.Limit);
+        Assert.Equal(StandingQueue.MinLimit, gate.Limit);
     }
 
     private sealed class Node(LoadGate gate)

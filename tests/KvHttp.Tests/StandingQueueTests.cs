@@ -4,20 +4,20 @@ namespace KvHttp.Tests;
 
 public sealed class StandingQueueTests
 {
-    private const int Most = 8192;
+    private const int MaxLimit = 8192;
 
-    private static readonly StandingQueue Queue = new(Most, TimeSpan.FromMilliseconds(500));
+    private static readonly StandingQueue Queue = new(MaxLimit, TimeSpan.FromMilliseconds(500));
 
     [Theory]
-    [InlineData(Most, 2000, 0, 499, Most)]
-    [InlineData(Most, 2000, 0, 501, 2000)]
-    [InlineData(Most, 0, 0, 0, Most)]
-    [InlineData(Most, 2000, 300, 5, Most)]
-    [InlineData(Most, 40, 0, 501, StandingQueue.Least)]
-    [InlineData(Most, 40_000, 0, 501, Most)]
+    [InlineData(MaxLimit, 2000, 0, 499, MaxLimit)]
+    [InlineData(MaxLimit, 2000, 0, 501, 2000)]
+    [InlineData(MaxLimit, 0, 0, 0, MaxLimit)]
+    [InlineData(MaxLimit, 2000, 300, 5, MaxLimit)]
+    [InlineData(MaxLimit, 40, 0, 501, StandingQueue.MinLimit)]
+    [InlineData(MaxLimit, 40_000, 0, 501, MaxLimit)]
     [InlineData(1000, 1800, 500, 250, 1800)]
     [InlineData(1000, 1800, 0, 250, 2000)]
-    [InlineData(5000, 1800, 0, 250, Most)]
+    [InlineData(5000, 1800, 0, 250, MaxLimit)]
     [InlineData(1000, 1800, 0, 501, 1800)]
     [InlineData(1000, 0, 500, 0, 1000)]
     [InlineData(1000, 0, 0, 0, 2000)]
@@ -34,7 +34,7 @@ public sealed class StandingQueueTests
     {
         var seen = new LoadInterval(2000, 0, TimeSpan.FromSeconds(1), Queue.Interval * 4);
 
-        Assert.Equal(500, Queue.Next(Most, seen));
+        Assert.Equal(500, Queue.Next(MaxLimit, seen));
     }
 
     [Fact]
@@ -50,6 +50,6 @@ public sealed class StandingQueueTests
     {
         var seen = new LoadInterval(1, 0, TimeSpan.FromSeconds(1), Queue.Interval);
 
-        Assert.Equal(8, (Queue with { Most = 8 }).Next(8, seen));
+        Assert.Equal(8, (Queue with { MaxLimit = 8 }).Next(8, seen));
     }
 }

@@ -4,12 +4,12 @@ namespace KvHttp.Load;
 /// Admits as many concurrent requests of one kind as the front answers in time (<see cref="StandingQueue"/>).
 /// Thread-safe; a request at the boundary between two intervals may count in either.
 /// </summary>
-/// <param name="most">Hard limit on concurrent requests.</param>
+/// <param name="maxLimit">Hard limit on concurrent requests.</param>
 /// <param name="tooLong">See <see cref="StandingQueue"/>; null = any wait will do.</param>
-internal sealed class LoadGate(int most, TimeSpan? tooLong)
+internal sealed class LoadGate(int maxLimit, TimeSpan? tooLong)
 {
-    private readonly StandingQueue _queue = new(most, tooLong ?? TimeSpan.MaxValue);
-    private readonly Admission _admission = new(most);
+    private readonly StandingQueue _queue = new(maxLimit, tooLong ?? TimeSpan.MaxValue);
+    private readonly Admission _admission = new(maxLimit);
     private long _intervalBegan;
     private int _answered;
     private int _refused;

@@ -54,14 +54,14 @@ internal struct EntityQuery : IQueryParameters
     {
         "id" => Once(Given.Id, "id") ?? TakeKey(value, buffer),
         "ack" => Once(Given.Ack, "ack")
-            ?? QueryText.ReadNumber("ack", value, buffer, least: 1, most: int.MaxValue, out _ack),
+            ?? QueryText.ReadNumber("ack", value, buffer, min: 1, max: int.MaxValue, out _ack),
         "from" => Once(Given.From, "from")
-            ?? QueryText.ReadNumber("from", value, buffer, least: 1, most: int.MaxValue, out _from),
+            ?? QueryText.ReadNumber("from", value, buffer, min: 1, max: int.MaxValue, out _from),
         "replicas" => Once(Given.Ack | Given.From, "replicas") ?? TakeReplicas(value, buffer),
         "ttl" => Once(Given.Ttl, "ttl")
-            ?? QueryText.ReadNumber("ttl", value, buffer, least: 0, most: long.MaxValue, out _ttl),
+            ?? QueryText.ReadNumber("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl),
         "timeout" => Once(Given.Timeout, "timeout")
-            ?? QueryText.ReadNumber("timeout", value, buffer, least: 1, most: long.MaxValue, out _timeout),
+            ?? QueryText.ReadNumber("timeout", value, buffer, min: 1, max: long.MaxValue, out _timeout),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 

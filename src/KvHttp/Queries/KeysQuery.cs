@@ -33,8 +33,8 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
     {
         "prefix" => Once("prefix") ?? (value.IsEmpty ? null : QueryText.ReadKey("prefix", value, buffer, out _prefix)),
         "after" => Once("after") ?? (value.IsEmpty ? null : QueryText.ReadKey("after", value, buffer, out _after)),
-        "limit" => Once("limit") ?? QueryText.ReadNumber("limit", value, buffer, least: 1, maxLimit, out _limit),
-        "values" => Once("values") ?? QueryText.ReadNumber("values", value, buffer, least: 0, most: 1, out _values),
+        "limit" => Once("limit") ?? QueryText.ReadNumber("limit", value, buffer, min: 1, maxLimit, out _limit),
+        "values" => Once("values") ?? QueryText.ReadNumber("values", value, buffer, min: 0, max: 1, out _values),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 

@@ -80,15 +80,15 @@ internal static class QueryText
     }
 
     public static ParameterError? ReadNumber(
-        string name, ReadOnlySpan<char> value, Span<byte> buffer, long least, long most, out long number)
+        string name, ReadOnlySpan<char> value, Span<byte> buffer, long min, long max, out long number)
     {
         number = 0;
         var outcome = PercentDecoder.Decode(value, buffer[..MaxWord], out var length);
         if (outcome is not (PercentDecoder.Outcome.Done or PercentDecoder.Outcome.TooLong))
             return ParameterError.Undecodable(name, outcome);
         return outcome == PercentDecoder.Outcome.Done && Digits.TryParse(buffer[..length], out number)
-            && number >= least && number <= most
+            && number >= min && number <= max
                 ? null
-                : new ParameterError(name, $"{name} must be a number from {least} to {most}");
+                : new ParameterError(name, $"{name} must be a number from {min} to {max}");
     }
 }

@@ -55,11 +55,11 @@ internal struct RangeQuery : IQueryParameters
         "start" => Once(Given.Start, "start") ?? TakeStart(value, buffer),
         "end" => Once(Given.End, "end") ?? TakeEnd(value, buffer),
         "limit" => Once(Given.Limit, "limit")
-            ?? QueryText.ReadNumber("limit", value, buffer, least: 1, most: long.MaxValue, out _limit),
+            ?? QueryText.ReadNumber("limit", value, buffer, min: 1, max: long.MaxValue, out _limit),
         "cluster" => Once(Given.Cluster, "cluster")
-            ?? QueryText.ReadNumber("cluster", value, buffer, least: 0, most: 1, out _cluster),
+            ?? QueryText.ReadNumber("cluster", value, buffer, min: 0, max: 1, out _cluster),
         "summary" => Once(Given.Summary, "summary")
-            ?? QueryText.ReadNumber("summary", value, buffer, least: 0, most: 1, out _summary),
+            ?? QueryText.ReadNumber("summary", value, buffer, min: 0, max: 1, out _summary),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 

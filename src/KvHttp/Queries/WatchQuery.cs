@@ -49,9 +49,9 @@ internal struct WatchQuery : IQueryParameters
     {
         "id" => Once("id") ?? QueryText.ReadKey("id", value, buffer, out _key),
         "seen" => Once("seen") ?? ReadText("seen", value, out _seen),
-        "wait" => Once("wait") ?? QueryText.ReadNumber("wait", value, buffer, least: 0, most: _maxWait, out _wait),
+        "wait" => Once("wait") ?? QueryText.ReadNumber("wait", value, buffer, min: 0, max: _maxWait, out _wait),
         "prefix" => Once("prefix") ?? (value.IsEmpty ? null : QueryText.ReadKey("prefix", value, buffer, out _key)),
-        "values" => Once("values") ?? QueryText.ReadNumber("values", value, buffer, least: 0, most: 1, out _values),
+        "values" => Once("values") ?? QueryText.ReadNumber("values", value, buffer, min: 0, max: 1, out _values),
         "resume" => Once("resume") ?? ReadText("resume", value, out _resume),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };

@@ -24,16 +24,16 @@ internal sealed class ChunkReader(HttpSettings settings, IActorRef front, ILogge
     public ValueTask<ClientReply> NextAsync(RangeEntities request, RangeChunk previous) =>
         AskAsync(previous.Stream, NextChunk.Instance, request);
 
-    private async ValueTask<ClientReply> AskAsync(IActorRef whom, object question, RangeEntities request)
+    private async ValueTask<ClientReply> AskAsync(IActorRef target, object message, RangeEntities request)
     {
         var patience = request.Timeout + Grace;
         try
         {
-            return await whom.Ask<ClientReply>(question, patience);
+            return await target.Ask<ClientReply>(message, patience);
         }
         catch (AskTimeoutException)
         {
-            HttpLog.NotAnswered(log, question.GetType().Name, patience);
+            HttpLog.NotAnswered(log, message.GetType().Name, patience);
             return new Unavailable("the request was not answered in time", settings.RetryAfter);
         }
     }

@@ -10,7 +10,7 @@ namespace KvNode.Settings;
 public sealed record ListenerSettings
 {
     /// <summary>Room for a fully percent-encoded key (3 times 1,024 bytes) and the rest of the line.</summary>
-    private const int LeastRequestLine = 4096;
+    private const int MinRequestLineSize = 4096;
 
     private const string OriginsKey = "kv.http.allowed-origins";
 
@@ -78,7 +78,7 @@ public sealed record ListenerSettings
         RetryAfter = reader.Duration("kv.http.retry-after", TimeSpan.Zero),
         SpareConnections = reader.Number("kv.http.spare-connections", 1, int.MaxValue),
         MaxConnections = reader.Number("kv.http.max-connections", 1, int.MaxValue),
-        MaxRequestLineSize = reader.Size("kv.http.max-request-line-size", LeastRequestLine, 1 << 20),
+        MaxRequestLineSize = reader.Size("kv.http.max-request-line-size", MinRequestLineSize, 1 << 20),
         MaxHeadersSize = reader.Size("kv.http.max-headers-size", 1024, 1 << 20),
         HeadersTimeout = reader.Duration("kv.http.headers-timeout", AMillisecond),
         KeepAliveTimeout = reader.Duration("kv.http.keep-alive-timeout", AMillisecond),
