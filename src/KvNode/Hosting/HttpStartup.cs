@@ -81,16 +81,16 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             ? $"{bound.Scheme}://{settings.Host}:{bound.Port}"
             : server.Urls[0];
 
-    private (int Regular, int Spare) ConnectionsWithin(DescriptorBudget budget, ListenerSettings http)
+    private HttpSettings WithinDescriptors(HttpSettings http, DescriptorBudget budget)
     {
         var spare = Math.Min(http.SpareConnections, budget.Http / 4);
         var regular = Math.Min(http.MaxConnections, budget.Http - spare);
         if (regular < http.MaxConnections)
             node.System.Log.Warning(StorageEvents.FewDescriptors, budget.Limit, regular, http.MaxConnections);
-        return (regular, spare);
+        return http with { MaxConnections = regular, SpareConnections = spare };
     }
 
-    private ListenerSettings WithinMemory(ListenerSettings http, MemorySettings memory)
+    private HttpSettings WithinMemory(HttpSettings http, MemorySettings memory)
     {
         var log = node.Loggers.CreateLogger<HttpStartup>();
         if (http.MaxValueSize > memory.MaxValueSize)
@@ -122,38 +122,20 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
 
     private HttpSettings ServerSettings()
     {
-        var http = WithinMemory(settings.Http, settings.Memory);
-        var connections = ConnectionsWithin(DescriptorBudget.OfProcess, http);
-        return new HttpSettings
+        var http = WithinMemory(settings.Http.ToHttpSettings(), settings.Memory);
+        return WithinDescriptors(http, DescriptorBudget.OfProcess) with
         {
             NodesInRing = () => replication.Ring.Members.Length,
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
             DefaultTimeout = settings.Replication.Deadline,
-            Host = http.Host,
-            Port = http.Port,
             Secure = Secure(),
-            MaxValueSize = http.MaxValueSize,
-            Batch = http.Batch,
-            MaxTimeout = http.MaxTimeout,
-            MaxInFlight = http.MaxInFlight,
-            OverloadWait = http.OverloadWait,
-            MaxInFlightPerClient = http.MaxInFlightPerClient,
-            RetryAfter = http.RetryAfter,
             RangePageTimeout = settings.Range.PageTimeout,
             RangeIdleTimeout = settings.Range.IdleTimeout,
             MaxListingLimit = settings.Range.Listing.MaxLimit,
             ListingPageSize = settings.Range.Listing.PageSize,
             ReportTimeout = settings.Admin.ReportTimeout,
-            MaxConnections = connections.Regular,
-            SpareConnections = connections.Spare,
-            MaxRequestLineSize = http.MaxRequestLineSize,
-            MaxHeadersSize = http.MaxHeadersSize,
-            HeadersTimeout = http.HeadersTimeout,
-            KeepAliveTimeout = http.KeepAliveTimeout,
             IdleStopTimeout = settings.IdleStopTimeout,
-            MinDataRate = http.MinDataRate,
-            MinDataRateGrace = http.MinDataRateGrace,
             DefaultWatchWait = settings.Watch.DefaultWait,
             MaxWatchWait = settings.Watch.MaxWait,
             WatchTimeout = settings.Watch.Timeout,
@@ -161,9 +143,6 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             DiscardRate = settings.Memory.DiscardRate,
             SlowTransfer = settings.Memory.SlowTransfer,
             OwnNames = [settings.Host, http.Host, Environment.MachineName],
-            AllowedOrigins = http.AllowedOrigins,
-            CheckOriginEverywhere = http.CheckOriginEverywhere,
-            ServerTiming = http.ServerTiming,
         };
     }
 }

@@ -15,6 +15,7 @@ public sealed record ListenerSettings
     private const string OriginsKey = "kv.http.allowed-origins";
 
     private static readonly TimeSpan AMillisecond = TimeSpan.FromMilliseconds(1);
+    private static readonly HttpSettings NoKeys = new() { NodesInRing = static () => 0 };
 
     /// <summary>Without a listener a node is a replica only.</summary>
     public required bool Enabled { get; init; }
@@ -42,8 +43,6 @@ public sealed record ListenerSettings
 
     public required int MaxConnections { get; init; }
 
-    internal int SpareConnections { get; init; } = 64;
-
     public required int MaxRequestLineSize { get; init; }
 
     public required int MaxHeadersSize { get; init; }
@@ -58,11 +57,11 @@ public sealed record ListenerSettings
 
     public required bool ServerTiming { get; init; }
 
-    internal IReadOnlyList<string> AllowedOrigins { get; init; } = [];
-
-    internal bool CheckOriginEverywhere { get; init; }
-
-    internal BatchSettings Batch { get; init; } = new();
+    /// <summary>
+    /// Holds the keys that have no property here. Read a new key straight into it: the public properties exist only
+    /// because they are released.
+    /// </summary>
+    private HttpSettings OtherKeys { get; init; } = NoKeys;
 
     internal static ListenerSettings Read(SettingsReader reader) => new()
     {
@@ -76,7 +75,6 @@ public sealed record ListenerSettings
         OverloadWait = reader.DurationOr("off", "kv.http.overload-wait", AMillisecond),
         MaxInFlightPerClient = reader.NumberOr("off", "kv.http.max-in-flight-per-client", 1, int.MaxValue),
         RetryAfter = reader.Duration("kv.http.retry-after", TimeSpan.Zero),
-        SpareConnections = reader.Number("kv.http.spare-connections", 1, int.MaxValue),
         MaxConnections = reader.Number("kv.http.max-connections", 1, int.MaxValue),
         MaxRequestLineSize = reader.Size("kv.http.max-request-line-size", MinRequestLineSize, 1 << 20),
         MaxHeadersSize = reader.Size("kv.http.max-headers-size", 1024, 1 << 20),
@@ -85,6 +83,33 @@ public sealed record ListenerSettings
         MinDataRate = reader.Number("kv.http.min-data-rate", 0, int.MaxValue),
         MinDataRateGrace = reader.Duration("kv.http.min-data-rate-grace", TimeSpan.FromMilliseconds(1001)),
         ServerTiming = reader.Switch("kv.http.server-timing"),
+        OtherKeys = ReadOtherKeys(reader),
+    };
+
+    /// <summary>The listener's settings, with defaults for the ring and for the keys of other sections.</summary>
+    internal HttpSettings ToHttpSettings() => OtherKeys with
+    {
+        Host = Host,
+        Port = Port,
+        MaxValueSize = MaxValueSize,
+        MaxTimeout = MaxTimeout,
+        MaxInFlight = MaxInFlight,
+        OverloadWait = OverloadWait,
+        MaxInFlightPerClient = MaxInFlightPerClient,
+        RetryAfter = RetryAfter,
+        MaxConnections = MaxConnections,
+        MaxRequestLineSize = MaxRequestLineSize,
+        MaxHeadersSize = MaxHeadersSize,
+        HeadersTimeout = HeadersTimeout,
+        KeepAliveTimeout = KeepAliveTimeout,
+        MinDataRate = MinDataRate,
+        MinDataRateGrace = MinDataRateGrace,
+        ServerTiming = ServerTiming,
+    };
+
+    private static HttpSettings ReadOtherKeys(SettingsReader reader) => NoKeys with
+    {
+        SpareConnections = reader.Number("kv.http.spare-connections", 1, int.MaxValue),
         AllowedOrigins = reader.List(OriginsKey).Select(origin => OriginOf(origin, reader)).ToArray(),
         CheckOriginEverywhere = reader.Switch("kv.http.check-origin-everywhere"),
         Batch = new BatchSettings
