@@ -95,8 +95,8 @@ public sealed class BackupTests : IDisposable
             state.SetLength(state.Length - 1);
         await Refused("is damaged", "run", "--data", At("data"), "--restore", At("backup"));
         File.Delete(Path.Combine(At("backup"), "backup.json"));
-        await Refused("is no complete backup", "run", "--data", At("data"), "--restore", At("backup"));
-        await Refused("is no whole data folder", "backup", "--data", At("data"), "--to", At("other"));
+        await Refused("is not a complete backup", "run", "--data", At("data"), "--restore", At("backup"));
+        await Refused("is not a complete data folder", "backup", "--data", At("data"), "--to", At("other"));
     }
 
     [Fact]

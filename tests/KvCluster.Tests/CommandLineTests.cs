@@ -31,7 +31,7 @@ public class CommandLineTests
     [InlineData("kv {\n  http.max-in-flight = many\n}",
         "kv.http.max-in-flight: 'many' is not a whole number (<file>, line 2)")]
     [InlineData("kv {\n  node { host = a\n}", "<file>, line 1: this object is not closed")]
-    [InlineData("kv.log.level = info\n}\n", "<file>, line 2: '}' closes nothing")]
+    [InlineData("kv.log.level = info\n}\n", "<file>, line 2: unmatched '}'")]
     [InlineData("kv.node.host = a\nkv.node.data = ${KV_NONE}", "<file>, line 2: ${KV_NONE} is neither a key")]
     [InlineData("akka.remote.dot-netty.tcp {\n  enable-ssl = maybe\n}",
         "akka.remote.dot-netty.tcp.enable-ssl (<file>, line 2): Unknown boolean format: maybe")]

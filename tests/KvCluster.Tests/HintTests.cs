@@ -31,7 +31,7 @@ public class HintTests
         await Eventually.Holds(
             async () => all.Except(await Held(cluster[2])).Count(), missing => missing == 0,
             "the node that was killed holds every write", Limit);
-        Assert.Contains("drained", cluster[0].Process.Output + cluster[1].Process.Output);
+        Assert.Contains("hints delivered (totals: ", cluster[0].Process.Output + cluster[1].Process.Output);
     }
 
     /// <summary>At the rate at which a delivery begins it would take far longer than the node has.</summary>

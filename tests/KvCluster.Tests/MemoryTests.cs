@@ -42,7 +42,7 @@ public sealed class MemoryTests(ITestOutputHelper output) : IDisposable
             using var process = Process.GetProcessById(node.Process.Id);
             output.WriteLine($"{node.Name}: a peak of {process.PeakWorkingSet64 >> 20} MiB");
             Assert.InRange(process.PeakWorkingSet64, 1, Limit);
-            Assert.Contains("fits values of only 2097152 bytes", node.Process.Output);
+            Assert.Contains("limits values to 2097152 bytes", node.Process.Output);
             Assert.DoesNotContain(nameof(OutOfMemoryException), node.Process.Output);
         }
     }

@@ -73,7 +73,7 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
         await node.Process.WaitForExit(TimeSpan.FromMinutes(2));
 
         Assert.Equal(1, node.Process.ExitCode);
-        Assert.Contains("is of an older release, and taking it over needs", node.Process.Output);
+        Assert.Contains("by an older release, and migrating it temporarily needs", node.Process.Output);
         disk.Free();
         node.Launch($"127.0.0.1:{node.RemotePort}");
         await node.WaitUntilReady();
@@ -95,7 +95,7 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
     private static async Task<bool> IsKilled(Node node, TimeSpan after)
     {
         await Eventually.Holds(
-            () => Task.FromResult(Has(node, "is of an older release") || Has(node, "Ready at")), begun => begun,
+            () => Task.FromResult(Has(node, "by an older release") || Has(node, "Ready at")), begun => begun,
             "the takeover begins", TimeSpan.FromMinutes(2));
         var since = TimeProvider.System.GetTimestamp();
         var isReady = await Eventually.Holds(

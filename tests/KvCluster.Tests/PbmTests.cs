@@ -37,7 +37,7 @@ public sealed class PbmTests
             "three replicas show the version",
             Limit);
         Assert.Contains($"\"version\":\"{version}\"", await Run(cluster[0], "kv", "owners", "greeting", "-o", "json"));
-        Assert.Contains("flushed", await Run(cluster[0], "kv", "flush"), StringComparison.Ordinal);
+        Assert.Contains("Flushed", await Run(cluster[0], "kv", "flush"), StringComparison.Ordinal);
         using var folder = new TestFolder();
         var backup = Path.Combine(folder.Path, "backup");
         Assert.Contains("1 entries", await Run(cluster[0], "kv", "backup", "--to", backup), StringComparison.Ordinal);

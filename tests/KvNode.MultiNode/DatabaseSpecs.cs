@@ -110,7 +110,7 @@ public sealed class DatabaseSpecs : IAsyncLifetime
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Node.Join(Peer, InDatabase));
 
-        Assert.Contains("it is from another ring", refusal.Message);
+        Assert.Contains("the data is from another ring", refusal.Message);
         await Peer.Stop();
         Node.Empty();
         Peer.Empty();

@@ -149,7 +149,7 @@ public sealed class HostSpecs : IAsyncLifetime
 
     [Theory]
     [InlineData("clock", "clock is damaged")]
-    [InlineData("format", "has the format")]
+    [InlineData("format", "has format")]
     [InlineData("journal.db", "journal.db")]
     public async Task A_damaged_file_is_refused_and_the_start_leaves_nothing_behind(string file, string said)
     {

@@ -40,7 +40,7 @@ public sealed class MoveCommandSpecs : IAsyncLifetime
         await _pbm.Run($"plan --leave {First.Address}", 0, "256 (50 B)");
         await _pbm.Run("cancel", 1, "no node is joining or leaving");
 
-        await _pbm.Run("leave", 0, $"{First.Address} leaves");
+        await _pbm.Run("leave", 0, $"{First.Address} is leaving");
         await _pbm.Run("moves --wait", 0, "No move");
 
         var cluster = (await _client.GetFromJsonAsync(
@@ -59,7 +59,7 @@ public sealed class MoveCommandSpecs : IAsyncLifetime
         await _pbm.Run($"remove {Second.Address} --force", 1, "pbm kv leave");
         await Second.Stop();
         await _pbm.Run("repair", 1, "incomplete");
-        await _pbm.Says($"remove {Second.Address}", "no majority");
+        await _pbm.Says($"remove {Second.Address}", "not a majority");
 
         await _pbm.Run($"remove {Second.Address} --force", 0, "is declared dead");
 

@@ -134,7 +134,7 @@ public sealed class PartitionSpecs : IAsyncLifetime
         {
             await Eventually.Holds(
                 () => node.Client.Put("probe", "v", "ack=3&from=3&timeout=1000"),
-                answer => answer.Body.Contains("was not heard", StringComparison.Ordinal),
+                answer => answer.Body.Contains("no response for", StringComparison.Ordinal),
                 $"{node.Address} takes the lone node for down", Limit);
         }
     }

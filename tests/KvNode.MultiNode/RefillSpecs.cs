@@ -93,7 +93,7 @@ public sealed class RefillSpecs : IAsyncLifetime
 
         await _cluster.Start(emptied, "akka.remote.dot-netty.tcp.connection-timeout=60s");
 
-        Assert.Contains("waits to hear from", emptied.Host.Status.Reason);
+        Assert.Contains("whether an earlier one was lost", emptied.Host.Status.Reason);
         network.Heal();
         await Until(() => emptied.Host.Status.IsReady, "it is ready");
         Assert.True((await emptied.Ring()).Find(emptied.Address)!.HasLostData);

@@ -24,7 +24,7 @@ public sealed class ReleaseSpecs
 
             Assert.Equal(503, (int)answer.StatusCode);
             Assert.Contains(
-                $"{former.Address} runs a former release", await answer.Content.ReadAsStringAsync(),
+                $"{former.Address} runs an older, incompatible release", await answer.Content.ReadAsStringAsync(),
                 StringComparison.Ordinal);
         }
 

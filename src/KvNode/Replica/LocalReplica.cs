@@ -1,6 +1,5 @@
 using Akka.Actor;
 using KvMessages;
-using KvMessages.Repair;
 using KvNode.Storage;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Space;
@@ -31,9 +30,6 @@ internal sealed record LocalReplica
     public required LateRequests Late { get; init; }
 
     public SpaceGate Space { get; } = new();
-
-    /// <summary>Returns a partition's current mark. Called for every write, from any thread.</summary>
-    public Func<int, RepairMark> Marks { get; init; } = static _ => default;
 
     /// <summary>Durably forgets the ranges in which a salvaged state has lost rows.</summary>
     /// <exception cref="EntryTableException">The state cannot be written.</exception>

@@ -19,14 +19,19 @@ internal sealed class PartitionReplica : UntypedActor
     private readonly ReplicaState _state;
     private readonly ReplicaRules _rules;
     private readonly LocalReplica _store;
+    private readonly Func<int, RepairMark> _watermarks;
     private readonly WaitingRequests _waiting = new();
 
+    /// <param name="watermarks">Returns a partition's current GC watermark. Called for every write.</param>
     /// <param name="state">Outlives the actor, which restarts after an unexpected failure.</param>
-    public PartitionReplica(HybridClock clock, LocalReplica store, ReplicaState state) =>
-        (_clock, _store, _state, _rules) = (clock, store, state, new ReplicaRules(state, store.Table.Place));
+    public PartitionReplica(
+        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state) =>
+        (_clock, _store, _watermarks, _state, _rules) =
+            (clock, store, watermarks, state, new ReplicaRules(state, store.Table.Place));
 
-    public static Props Props(HybridClock clock, LocalReplica store, ReplicaState state) =>
-        Akka.Actor.Props.Create(() => new PartitionReplica(clock, store, state));
+    public static Props Props(
+        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state) =>
+        Akka.Actor.Props.Create(() => new PartitionReplica(clock, store, watermarks, state));
 
     protected override void OnReceive(object message)
     {
@@ -101,7 +106,7 @@ internal sealed class PartitionReplica : UntypedActor
             return reply;
         // In this order: a promise is closed only when the state has the entry that closes it.
         var promise = _store.Promises.Of(request.Key)?.Ballot ?? Version.None;
-        var watermark = request is ReadReplica ? default : _store.Marks(request.Key.Partition);
+        var watermark = request is ReadReplica ? default : _watermarks(request.Key.Partition);
         if (!TryFind(request, watermark, isDamaged, out var held))
             return null;
         var stored = new StoredKey(held, promise, watermark);

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages;
+using KvMessages.Repair;
 using KvNode.Clock;
 using KvNode.Lifecycle;
 using KvNode.Settings;
@@ -63,8 +64,8 @@ internal static class ReplicaStartup
     /// <param name="flushTimeout">How long the last flush may take when the node stops.</param>
     /// <returns>A function that returns the actor for a partition.</returns>
     public static Func<int, IActorRef> Start(
-        NodeContext node, StorageSettings settings, LocalReplica store, HybridClock clock,
-        ProvisionalWrites provisional, TimeSpan flushTimeout)
+        NodeContext node, StorageSettings settings, LocalReplica store, Func<int, RepairMark> watermarks,
+        HybridClock clock, ProvisionalWrites provisional, TimeSpan flushTimeout)
     {
         var (system, table, highest) = (node.System, store.State.Table, store.Highest);
         // The clock must not repeat a stored version or ballot, even if the file with its ceiling is lost.
@@ -76,7 +77,7 @@ internal static class ReplicaStartup
 
         var partitions = new IActorRef?[Key.Partitions];
         Action<int, IActorRef> publish = (partition, replica) => Volatile.Write(ref partitions[partition], replica);
-        var parent = system.ActorOf(Props.Create(() => new Replicas(clock, store, publish)), Replicas.Name);
+        var parent = system.ActorOf(Props.Create(() => new Replicas(clock, store, watermarks, publish)), Replicas.Name);
         StartBlocking(Props.Create(() => new Sweeper(table, parent, settings, clock)), Sweeper.Name);
         StartBlocking(
             Props.Create(() => new ProvisionalRestamper(table, parent, clock, provisional)), ProvisionalRestamper.Name);

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Clock;
 
@@ -15,12 +16,13 @@ internal sealed class Replicas : UntypedActor
     private readonly IActorRef[] _replicas = new IActorRef[Key.Partitions];
 
     /// <param name="publish">Called with the reference of each replica.</param>
-    public Replicas(HybridClock clock, LocalReplica store, Action<int, IActorRef> publish)
+    public Replicas(
+        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, Action<int, IActorRef> publish)
     {
         var highest = store.Highest;
         for (var partition = 0; partition < _replicas.Length; partition++)
         {
-            var props = PartitionReplica.Props(clock, store, new ReplicaState(highest));
+            var props = PartitionReplica.Props(clock, store, watermarks, new ReplicaState(highest));
             _replicas[partition] = Context.ActorOf(props.WithDispatcher(Dispatcher), NameOf(partition));
             publish(partition, _replicas[partition]);
         }

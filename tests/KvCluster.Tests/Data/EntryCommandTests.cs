@@ -113,7 +113,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
 
     [Fact]
     public async Task A_value_that_is_too_long_or_endless_is_refused() => Assert.Matches(
-        @"^.*longer than 64 MiB.*\n1\n.*at most 1048576 bytes.*\n1\n.*has no value.$",
+        @"^.*longer than 64 MiB.*\n1\n.*limit of 1048576 bytes.*\n1\n.*has no value.$",
         await _shell.Run(
             """
             yes 2>/dev/null | akka-kv put long/k; echo $?
@@ -123,7 +123,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
 
     [Fact]
     public async Task A_closed_standard_input_is_not_waited_for() => Assert.Equal(
-        "akka-kv: Cannot read standard input: Standard input is closed.\n1",
+        "akka-kv: Standard input is closed.\n1",
         await _shell.Run("akka-kv put closed/k <&-; echo $?"));
 
     [Fact]
@@ -132,7 +132,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
 
     [Fact]
     public async Task A_full_disk_fails_a_read_but_does_not_deny_a_write() => Assert.Matches(
-        @"^akka-kv: The write is applied.*\n0\nakka-kv: Cannot write the output.*\n1$",
+        @"^akka-kv: The write was applied.*\n0\nakka-kv: Cannot write the output.*\n1$",
         await _shell.Run("akka-kv put full/k v --json >/dev/full; echo $?; akka-kv get full/k >/dev/full; echo $?"));
 
     /// <summary>For a key that no argument can hold.</summary>

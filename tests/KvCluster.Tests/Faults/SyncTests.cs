@@ -75,7 +75,7 @@ public sealed class SyncTests
         using (await SyncFault.Begin(node.Process.Id, files, count: 1))
             await node.Process.WaitForExit(Limit);
         Assert.Equal(1, node.Process.ExitCode);
-        Assert.Contains("the node ends", node.Process.Output);
+        Assert.Contains("stopping the node after a storage failure", node.Process.Output);
         Assert.Contains(state, node.Process.Output);
         Assert.Contains(file, node.Process.Output);
 
@@ -100,7 +100,7 @@ public sealed class SyncTests
         using (await SyncFault.OfDescriptors(node.Process.Id, NextRows(state).Append(log)))
         {
             // By the last line writes have stopped, and more than one flush has failed.
-            foreach (var line in (string[])["out of file descriptors", "cannot sync the journal", "anew in 1600 ms"])
+            foreach (var line in (string[])["out of file descriptors", "cannot sync the journal", "it in 1600 ms"])
             {
                 await Eventually.Holds(
                     () => Task.FromResult(node.Process.Output), said => said.Contains(line, StringComparison.Ordinal),

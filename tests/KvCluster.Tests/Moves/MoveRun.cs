@@ -61,7 +61,7 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
             if (cluster.HasLeft(node))
             {
                 await node.Process.WaitForExit(MovingCluster.Limit);
-                Assert.Contains("has left the ring. To add it again", node.Process.Output);
+                Assert.Contains("has left the ring. To rejoin", node.Process.Output);
             }
             else
             {

@@ -53,7 +53,7 @@ internal static class BallotMutants
         },
         new(
             "attempt-traced",
-            "A coordinator takes its earlier attempt for dead without asking",
+            "A coordinator assumes that its earlier attempt is dead",
             new Edit(Attempt, "if (!Exists || basis is null || basis.Tag < Tag)", "if (true)"))
         {
             HasConditions = true,

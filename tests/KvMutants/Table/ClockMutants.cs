@@ -26,7 +26,7 @@ internal static class ClockMutants
         },
         new(
             "refused-write-comes-back",
-            "A node believes its clock, whatever the others show: a write that they refuse, since it is far ahead, "
+            "A node trusts its own clock against the majority: a write that they refuse as too far ahead "
             + "replaces a later one when the clock is right again",
             new Edit("src/KvNode/Clock/TimeSource.cs", "if (others == Clock.RingTime.Own)", "if (wall > 0)"),
             new Edit(Clock, "if (comparison.Verdict == ClockVerdict.OddOneOut || next", "if (next"))
@@ -37,7 +37,7 @@ internal static class ClockMutants
         },
         new(
             "lone-write-from-the-future",
-            "A node that has heard no other one since its start stamps with its wall clock, which may be far ahead",
+            "A node that has reached no peer since its start stamps with its wall clock, which may be far ahead",
             new Edit(Clock, "var next = comparison.IsMade", "var next = now > 0"))
         {
             Options = "--nodes 3 --faults farclock,crash,partition --fault-interval 1 --rate 16",

@@ -13,8 +13,8 @@ internal static class MoveMutants
             "While the new owners catch up, requests use them without handing their key over",
             new Edit(
                 "src/KvNode/Requests/ReplicaAsks.cs",
-                "{ Former: not null } switched",
-                "{ Former.Members.Length: 0 } switched"))
+                "ring.Former is not null",
+                "ring.Former is { Members.Length: 0 }"))
         {
             ChangesMembers = true,
             Options = Growing + " --clients 4 --rate 16",

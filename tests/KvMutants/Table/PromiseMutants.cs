@@ -44,7 +44,7 @@ internal static class PromiseMutants
         },
         new(
             "promise-closed",
-            "Nobody closes the promise of a dead coordinator",
+            "The promise of a dead coordinator is never closed",
             new Edit("src/KvNode/Ballots/PromiseCloser.cs", "_running.Count < AtOnce", "_running.Count < 0"))
         {
             HasConditions = true,
@@ -74,7 +74,7 @@ internal static class PromiseMutants
         new(
             "floor-ends-trace",
             "A replica that may have purged the key still vouches for an attempt",
-            new Edit(Rules, "prepare.Attempt < stored.Mark.Floor", "false"))
+            new Edit(Rules, "prepare.Attempt < stored.Watermark.Floor", "false"))
         {
             Test = "PartitionPromiseTests.An_attempt_below_the_floor_cannot_be_traced",
         },

@@ -9,7 +9,7 @@ internal static class ReadMutants
     [
         new(
             "write-back-skipped",
-            "A quorum read answers with what one replica alone holds, and writes it back to none",
+            "A quorum read returns an entry that one replica holds, without a write-back",
             new Edit(
                 "src/KvNode/Requests/ReadCoordinator.cs",
                 "WriteBack(replica, _quorum.Newest!);",
@@ -19,14 +19,14 @@ internal static class ReadMutants
         },
         new(
             "answered-before-the-write-back",
-            "A quorum read answers before enough replicas hold what it has found",
+            "A quorum read answers before enough replicas hold its result",
             new Edit(Quorum, "(!Quorum.IsMajority || HoldersOf(Newest) >= Quorum.Ack)", "true"))
         {
             Limit = 30,
         },
         new(
             "read-asks-one-fewer",
-            "A read answers when one replica fewer has answered than was asked for",
+            "A read answers with one reply too few",
             new Edit(
                 Quorum,
                 ": this(quorum, answered: false,",
@@ -36,7 +36,7 @@ internal static class ReadMutants
         },
         new(
             "first-answer-wins",
-            "A read takes what the first replica holds, not the newest",
+            "A read returns the first replica's entry, not the newest",
             new Edit(
                 Quorum,
                 "newest = Entry.Merge(newest, _replicas[replica].Entry);",

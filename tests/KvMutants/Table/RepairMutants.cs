@@ -14,12 +14,12 @@ internal static class RepairMutants
     [
         new(
             "tombstone-dropped-before-the-repair",
-            "A tombstone goes by its age alone, although a replica has missed it",
+            "A tombstone is purged by age alone, although a replica has missed it",
             new Edit(Collector, "settled > Version.None && (", "("),
             new Edit(
                 Collector,
-                "stamp.Version < below",
-                "stamp.Version.Milliseconds < repair.Shared.Clock.Now - grace.TotalMilliseconds"))
+                "digest.Version < below",
+                "digest.Version.Milliseconds < repair.Shared.Clock.Now - grace.TotalMilliseconds"))
         {
             ChangesMembers = true,
             Options = Stale + " --faults crash",
@@ -66,8 +66,8 @@ internal static class RepairMutants
             "A replica takes a hint below its floor",
             new Edit(
                 "src/KvNode/Replica/WatermarkRules.cs",
-                "_ => version < mark.Floor ?",
-                "_ => request.Ring != 0 && version < mark.Floor ?"))
+                "_ => version < watermark.Floor ?",
+                "_ => request.Ring != 0 && version < watermark.Floor ?"))
         {
             ChangesMembers = true,
             Options = Quick + " --faults crash --set kv.hints.enabled=on --set kv.hints.batch=1 "

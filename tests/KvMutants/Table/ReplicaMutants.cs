@@ -20,8 +20,8 @@ internal static class ReplicaMutants
         },
         new(
             "older-write-not-looked-up",
-            "A write that may be older than what is held is journaled without a look at that",
-            new Edit(Partition, "_state.IsNewest(entry) ||", "true ||"))
+            "A write that may be older than the stored entry is journaled without a lookup",
+            new Edit("src/KvNode/Replica/ReplicaRules.cs", "state.IsNewest(entry) ?", "true ?"))
         {
             Limit = 40,
         },

@@ -21,7 +21,7 @@ internal static class StorageMutants
         },
         new(
             "trimmed-before-the-flush",
-            "The journal forgets what the state has in memory only",
+            "The journal is trimmed of events that the state has not flushed",
             new Edit(
                 "src/KvNode/Replica/StateFlusher.cs",
                 "var sequenceNr = state.Flush();",
@@ -32,8 +32,8 @@ internal static class StorageMutants
         },
         new(
             "event-numbers-used-twice",
-            "A journal that has lost its end gives the numbers of the lost events to new ones, which the state takes "
-            + "for those that it has",
+            "A truncated journal reuses the numbers of its lost events, and the state mistakes the new events "
+            + "for applied ones",
             new Edit(Log, "_state.BeginJournal(LastSequenceNr);", ""),
             new Edit(Log, "new LogReplaced(), Self);", "new LogRecovered(0), Self); return;"))
         {
@@ -43,7 +43,7 @@ internal static class StorageMutants
         },
         new(
             "buffer-dropped-before-the-flush",
-            "Before a table that needs a buffer: what was committed leaves that when its flush begins",
+            "A buffered table drops committed entries from its buffer when their flush begins",
             new Edit(
                 "src/KvNode/Storage/Buffered/BufferedState.cs",
                 "new Buffers(new EntryBuffer(count), _buffers.Filling));",
@@ -54,11 +54,11 @@ internal static class StorageMutants
         },
         new(
             "takeover-forgets-what-was-in-memory",
-            "What the release before had not flushed is taken for taken over, and is not",
+            "A migration skips the entries that the earlier release had not flushed",
             new Edit(
                 "src/KvNode/Migration/FormerJournals.cs",
-                "mark = Write(events, mark, target, settings);",
-                "mark = mark with { SequenceNr = events.Last };"))
+                "checkpoint = Write(events, checkpoint, target, settings);",
+                "checkpoint = checkpoint with { SequenceNr = events.Last };"))
         {
             Options = "--faults none --set akka.simulation.buffered-table=on",
             Limit = 10,

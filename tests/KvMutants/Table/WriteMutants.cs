@@ -12,14 +12,14 @@ internal static class WriteMutants
     [
         new(
             "write-acknowledged-by-one-fewer",
-            "A write is acknowledged when one replica fewer has it than was asked for",
+            "A write is acknowledged with one replica too few",
             new Edit(Quorum, "if (Acks >= Quorum.Ack)", "if (Acks >= Quorum.Ack - 1)"))
         {
             Limit = 30,
         },
         new(
             "superseded-write-acknowledged",
-            "A write that replicas refuse, since they hold something newer, is acknowledged without a new version",
+            "A write that replicas refuse as superseded is acknowledged without restamping",
             new Edit(
                 Coordinator,
                 "Begin(entry);",
@@ -29,21 +29,21 @@ internal static class WriteMutants
         },
         new(
             "superseded-counts-as-acknowledgement",
-            "A replica that holds something newer counts as one that has taken the write",
+            "A replica that holds a newer entry counts as an acknowledgement",
             new Edit(Quorum, "Quorum.IsMajority && Accepted >= Majority ? Accepted", "Quorum.IsMajority ? Accepted"))
         {
             Limit = 40,
         },
         new(
             "failure-counts-as-acknowledgement",
-            "A replica that has failed counts as one that has taken the write",
+            "A failed replica counts as an acknowledgement",
             new Edit(Quorum, "+ Count<NotReplaced>()", "+ Count<NotReplaced>() + Count<ReplicaFailed>()"))
         {
             Limit = 20,
         },
         new(
             "duplicate-acknowledgement-counted-twice",
-            "An acknowledgement that the network delivers twice counts as those of two replicas",
+            "A duplicated acknowledgement counts twice",
             new Edit(Link, "_open.Remove(number, out var ask)", "_open.TryGetValue(number, out var ask)"),
             new Edit(Ask, "Context.Stop(Self);", "if (reply is not Journaled) Context.Stop(Self);"),
             new Edit(

@@ -31,7 +31,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 
         await pods.Delete([0], withVolumes: true);
         await pods.Reconcile();
-        Assert.Contains("this node joins", pods[0].Process.Output);
+        Assert.Contains("ring: this node is joining", pods[0].Process.Output);
         await AssertWhole(pods[0], pods[1], pods[2], pods[3]);
     }
 

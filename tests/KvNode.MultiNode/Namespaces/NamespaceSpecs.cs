@@ -24,10 +24,10 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
         var history = await Endure([(NetworkFault.OneCut, _ => _cluster.FormOneCluster([1, 2]))]);
 
         Assert.Contains(history, operation => operation is { Node: 0, IsAcknowledged: false });
-        Assert.Contains("192.0.2.1:4053 is downed", _cluster.Nodes[1].Process.Output);
+        Assert.Contains("192.0.2.1:4053 was downed", _cluster.Nodes[1].Process.Output);
         Assert.DoesNotContain("ClusterSingletonManager: Singleton manager started", _cluster.Output);
         Assert.Matches(
-            @"@192\.0\.2\.3:\d+ is declared dead",
+            @"@192\.0\.2\.3:\d+ is marked as down",
             await _cluster.Nodes[0].Command("cluster", "down", "192.0.2.3:4053"));
     }
 

@@ -81,7 +81,7 @@ public sealed class LevelTests : IDisposable
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start("tagged", Join(first)));
 
-        Assert.Contains("an earlier release cannot read it", refusal.Message);
+        Assert.Contains("which an earlier release cannot read", refusal.Message);
     }
 
     [Fact]

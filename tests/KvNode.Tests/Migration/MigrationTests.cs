@@ -48,7 +48,7 @@ public sealed class MigrationTests : IDisposable
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start(
             _data, $"kv.node.remote-port={port}", $"kv.ring.nodes=\"127.0.0.1:{port}, {former.Address}\""));
 
-        Assert.Contains($"{former.Address} still runs the former release", refusal.Message);
+        Assert.Contains($"{former.Address} still runs an older, incompatible release", refusal.Message);
         Assert.Equal("2", Format);
     }
 

@@ -82,5 +82,6 @@ public sealed class DeferredLookupTests : PartitionTest
     }
 
     private IActorRef StartOnTable() =>
-        Sys.ActorOf(PartitionReplica.Props(Clock, TestStore.Of(_state), new ReplicaState(_state.Highest)));
+        Sys.ActorOf(PartitionReplica.Props(
+            Clock, TestStore.Of(_state), _ => default, new ReplicaState(_state.Highest)));
 }

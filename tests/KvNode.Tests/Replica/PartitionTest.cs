@@ -48,8 +48,8 @@ public abstract class PartitionTest : ActorTest
 
     internal IActorRef Start(IActorRef? journal = null)
     {
-        var store = TestStore.Of(State, journal ?? Journal, Late) with { Marks = _ => Mark, Promises = Promises };
-        return Sys.ActorOf(PartitionReplica.Props(Clock, store, new ReplicaState(State.Highest)));
+        var store = TestStore.Of(State, journal ?? Journal, Late) with { Promises = Promises };
+        return Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => Mark, new ReplicaState(State.Highest)));
     }
 
     internal ReplicaReply Write(IActorRef replica, Entry entry)

@@ -96,7 +96,7 @@ public sealed class RepairRulesTests : PartitionTest
         var direct = new MemoryState { Fault = new EntryDamagedException(Key, "damaged") };
         var buffered = BufferedStateStartup.Start(Sys, table, new KnownDamage(), Samples.Settings, () => { });
         var store = TestStore.Of(isBuffered ? buffered : direct, journal: TestActor);
-        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, new ReplicaState(V(9))));
+        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
 
         replica.Tell(WriteBack(5), TestActor);
         ExpectMsg<ReplicaFailed>();

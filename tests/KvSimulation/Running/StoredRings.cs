@@ -39,7 +39,7 @@ internal sealed class StoredRings(IReadOnlyList<Machine> machines)
     public void PutBack(Machine machine) => _setAside.Remove(machine);
 
     /// <summary>Whether the node holds nothing that a move has taken from it.</summary>
-    public bool HasShed(Machine machine) => MarksOf(machine, Merged).ShedAt == Merged.Changes;
+    public bool HasShed(Machine machine) => MarksOf(machine, Merged).CleanedAt == Merged.Changes;
 
     /// <summary>Whether the node knows of its last loss of data, if any, and is refilled.</summary>
     public bool IsWhole(Machine machine) => Merged is var ring && ring.Find(machine.Address) is { } node
