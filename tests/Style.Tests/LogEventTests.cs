@@ -12,7 +12,7 @@ public sealed class LogEventTests
         from call in file.Nodes<InvocationExpressionSyntax>()
         where call.Expression is MemberAccessExpressionSyntax member
             && member.Name.Identifier.Text is "Debug" or "Info" or "Warning" or "Error"
-            && member.Expression.ToString() is "log" or "_log" or "Log"
+            && member.Expression.ToString().Split('.')[^1] is "log" or "_log" or "Log"
         from argument in call.ArgumentList.Arguments.Take(2)
         where argument.DescendantNodes(node => node is not InvocationExpressionSyntax)
             .Any(node => node is LiteralExpressionSyntax or InterpolatedStringExpressionSyntax)

@@ -23,10 +23,7 @@ internal static class FlushOnStop
             }
             catch (AskTimeoutException)
             {
-                node.System.Log.Warning(
-                    "the final flush did not finish within {0} ms; the next start will replay the rest from the "
-                    + "journal",
-                    limit.TotalMilliseconds);
+                node.System.Log.Warning(ReplicaEvents.FinalFlushTimedOut, limit.TotalMilliseconds);
             }
         });
     }

@@ -54,6 +54,10 @@ internal static class ReplicaEvents
     [LogEvent(2413, "reason")]
     public const string TrimFailed = "cannot trim the journal; retrying after the next flush: {0}";
 
+    [LogEvent(2414, "timeout")]
+    public const string FinalFlushTimedOut =
+        "the final flush did not finish within {0} ms; the next start will replay the rest from the journal";
+
     [LogEvent(2421, "interval", "reason")]
     public const string SweepFailed = "cannot sweep expired values; retrying in {0}: {1}";
 }
