@@ -13,7 +13,7 @@ internal readonly record struct Lifetime(long Window, long Limit, long KeptUntil
     private const long LongestSpan = long.MaxValue / TimeSpan.TicksPerMillisecond;
 
     /// <summary>Keeps the renewals of a busy entry with a short window from starving its writers.</summary>
-    private const long LeastSlack = 250;
+    private const long MinSlack = 250;
 
     /// <exception cref="ArgumentOutOfRangeException">The absolute expiration has passed.</exception>
     public static Lifetime Of(DistributedCacheEntryOptions options, long now)
@@ -39,7 +39,7 @@ internal readonly record struct Lifetime(long Window, long Limit, long KeptUntil
     /// <summary>Adds slack to the window, so that the accesses within the slack need no write.</summary>
     public Lifetime RenewedAt(long now) => this with
     {
-        KeptUntil = Window > 0 ? Math.Min(Limit, now + Window + Math.Max(Window / 10, LeastSlack)) : Limit,
+        KeptUntil = Window > 0 ? Math.Min(Limit, now + Window + Math.Max(Window / 10, MinSlack)) : Limit,
     };
 
     public TimeSpan? TtlAt(long now) =>

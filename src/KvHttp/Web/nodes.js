@@ -72,7 +72,7 @@ function facts({ clockSkewMs, report }, first) {
     const { storage, antiEntropy } = report;
     const list = [
         ['First replica of', counted(first, 'partition')],
-        ['Entries', count(storage.entries)],
+        ['Entries (estimate)', count(storage.entries)],
         // Until the next flush, new entries are in the journal and the memtable, not in the table.
         ['Data size', bytes(storage.tableBytes + storage.memtableBytes)],
         ['Memory', bytes(storage.memoryBytes)],

@@ -6,6 +6,6 @@ namespace KvMessages.Admin;
 /// <param name="TableBytes">The size of the entry table on disk.</param>
 /// <param name="MemtableBytes">The size of the entries that are in memory and in the journal.</param>
 /// <param name="MemoryBytes">The working set of the process.</param>
-/// <param name="DamagedRows">Rows and ranges of keys that the last scrub has found damaged.</param>
+/// <param name="DamagedRows">Rows and key ranges that are known to be damaged.</param>
 public sealed record StorageReport(
     long Entries, long TableBytes, long MemtableBytes, long MemoryBytes, long DamagedRows);

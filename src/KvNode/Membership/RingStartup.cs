@@ -48,7 +48,11 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
                 $"{address} is not in the ring {Names(stored)}, which the data folder belongs to. A node cannot "
                 + "change its address: use the former address, or start with an empty data folder");
         if (!stored.HasChanged && !AddressesOf(stored).ToHashSet().SetEquals(AddressesOf(first)))
-            log.Warning(MembershipEvents.RingConfiguredOtherwise, Names(first), Names(stored));
+        {
+            var named = configured.Count > 0 ? Names(first) : "no node";
+            log.Warning(MembershipEvents.RingConfiguredOtherwise, named, Names(stored));
+        }
+
         return new RingStartup(store, stored, address);
     }
 
