@@ -79,7 +79,8 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
     private long Count()
     {
         var entries = 0L;
-        var rocks = new RocksSettings(_target.State, settings.MemtableSize, settings.PageCache, CheckBelow: 0);
+        var rocks = new RocksSettings(
+            _target.State, settings.MemtableSize, settings.PageCache, CheckBelow: 0, MustExist: false);
         using (var copy = RocksTable.OpenToRead(rocks))
         using (var reader = copy.OpenReader())
         using (var rows = reader.Scan(RocksTable.FirstKey, to: null))

@@ -86,7 +86,7 @@ internal sealed class RestoreRun(
         if (!Directory.Exists(state))
             return;
         using var table = RocksTable.Open(
-            new RocksSettings(state, settings.MemtableSize, settings.PageCache, CheckBelow: 0));
+            new RocksSettings(state, settings.MemtableSize, settings.PageCache, CheckBelow: 0, MustExist: false));
         table.BeginJournal();
         DiskSync.SyncFolder(state);
     }

@@ -98,5 +98,5 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     }
 
     private RocksSettings SettingsOf(string folder) =>
-        new(folder, settings.MemtableSize, settings.PageCache, CheckBelow: 0);
+        new(folder, settings.MemtableSize, settings.PageCache, CheckBelow: 0, MustExist: false);
 }

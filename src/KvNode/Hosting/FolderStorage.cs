@@ -114,10 +114,11 @@ internal sealed class FolderStorage : INodeStorage
     {
         var journal = _folder.Files.Journal;
         var state = RocksTable.Open(
-            new RocksSettings(_folder.Files.State, storage.MemtableSize, storage.PageCache, storage.CheckBelow)
+            new RocksSettings(
+                _folder.Files.State, storage.MemtableSize, storage.PageCache, storage.CheckBelow,
+                MustExist: JournalOwner.Names(journal).Count > 0)
             {
                 CompactionNice = storage.BackgroundNice,
-                IsExpected = JournalOwner.Names(journal).Count > 0,
                 Log = Log,
                 MaxOpenFiles = DescriptorBudget.OfProcess.StateFiles,
             });

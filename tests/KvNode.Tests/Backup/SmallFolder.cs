@@ -62,7 +62,8 @@ internal static class SmallFolder
     }
 
     public static RocksTable Table(string path) =>
-        RocksTable.Open(new RocksSettings(new FolderFiles(path).State, 1 << 20, 1 << 20, CheckBelow: 0));
+        RocksTable.Open(new RocksSettings(
+            new FolderFiles(path).State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false));
 
     public static List<Entry> Entries(string path)
     {

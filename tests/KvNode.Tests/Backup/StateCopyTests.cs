@@ -67,7 +67,10 @@ public sealed class StateCopyTests : BackupTest
     public void The_reader_is_a_secondary_and_changes_nothing_in_the_folder()
     {
         var before = Listing();
-        var settings = new RocksSettings(State, 1 << 20, 1 << 20, CheckBelow: 0) { SecondaryFolder = FolderOf("own") };
+        var settings = new RocksSettings(State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false)
+        {
+            SecondaryFolder = FolderOf("own"),
+        };
 
         using (var read = RocksTable.OpenToRead(settings))
             Assert.Equal(SmallFolder.Flushed, read.Mark.SequenceNr);

@@ -71,7 +71,8 @@ public sealed class NodeStorageTests : IDisposable
             await Eventually.Holds(() => new StoredFiles(_folder).LastEvent() > 4, "the sweeper writes a tombstone");
         }
 
-        using var state = RocksTable.Open(new RocksSettings(Path.Combine(_folder, "state"), 1 << 20, 1 << 20, 0));
+        using var state = RocksTable.Open(new RocksSettings(
+            Path.Combine(_folder, "state"), 1 << 20, 1 << 20, 0, MustExist: false));
         Assert.True(state.Find(Key.Of("gone"))!.IsTombstone);
         Assert.Equal((false, null), (state.Find(Key.Of("kept"))!.IsTombstone, state.Find(Key.Of("kept"))!.ExpiresAt));
     }

@@ -25,7 +25,8 @@ public sealed class RocksTableHome : TableHome
         if (_open.Remove(name, out var former))
             former.Dispose();
         return _open[name] = RocksTable.Open(new RocksSettings(
-            Path.Combine(_folder, name), WriteBuffer: 1 << 20, BlockCache: 1 << 20, CheckBelow: 1 << 20));
+            Path.Combine(_folder, name), WriteBuffer: 1 << 20, BlockCache: 1 << 20, CheckBelow: 1 << 20,
+            MustExist: false));
     }
 
     public override void Dispose()

@@ -35,7 +35,7 @@ internal sealed class RocksDatabase : IDisposable
         Native.Instance.rocksdb_flushoptions_set_allow_write_stall(_retry.Handle, 1);
         try
         {
-            if (settings.IsExpected && !File.Exists(Path.Combine(settings.Folder, "CURRENT")))
+            if (settings.MustExist && !File.Exists(Path.Combine(settings.Folder, "CURRENT")))
             {
                 throw new EntryTableException(
                     $"{Place} is missing or has no CURRENT file, but the journal has events for it. Put the missing "

@@ -54,7 +54,7 @@ internal static class RocksRescue
         try
         {
             using var source = new RocksDatabase(settings with { IsReadOnly = true });
-            using var target = new RocksDatabase(settings with { Folder = made, IsExpected = false });
+            using var target = new RocksDatabase(settings with { Folder = made, MustExist = false });
             Copy(source, target, settings.Log);
         }
         catch

@@ -7,11 +7,9 @@ namespace KvNode.Storage.Rocks;
 /// <param name="WriteBuffer">The size limit of the memtables, in bytes.</param>
 /// <param name="BlockCache">The size of the block cache, in bytes; the operating system caches more.</param>
 /// <param name="CheckBelow">A state up to this size, in bytes, is verified in full when it is opened.</param>
-internal sealed record RocksSettings(string Folder, long WriteBuffer, long BlockCache, long CheckBelow)
+/// <param name="MustExist">The journal has events for this state, so a missing one is an error.</param>
+internal sealed record RocksSettings(string Folder, long WriteBuffer, long BlockCache, long CheckBelow, bool MustExist)
 {
-    /// <summary>Whether the state must already exist, because the journal has events for it.</summary>
-    public bool IsExpected { get; init; }
-
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 

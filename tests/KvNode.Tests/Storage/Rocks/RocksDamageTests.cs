@@ -34,7 +34,8 @@ public sealed class RocksDamageTests : IDisposable
     {
         _folder.Fill(Rows);
         RocksFolder.Damage(_folder.Rows(), 0.5);
-        using var database = new RocksDatabase(new RocksSettings(_folder.State, 1 << 20, 1 << 20, CheckBelow: 0));
+        using var database = new RocksDatabase(new RocksSettings(
+            _folder.State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false));
         using (var table = new RocksCursor(database, RocksTable.FirstKey, to: null, []))
             Assert.NotNull(table.Next());
 

@@ -27,7 +27,8 @@ public sealed class IndexCostTests(ITestOutputHelper output)
         {
             using var folder = new RocksFolder();
             using var table = RocksTable.Open(new RocksSettings(
-                folder.State, Samples.Settings.MemtableSize, Samples.Settings.PageCache, CheckBelow: 0));
+                folder.State, Samples.Settings.MemtableSize, Samples.Settings.PageCache, CheckBelow: 0,
+                MustExist: false));
             var state = isIndexed
                 ? IndexCheck.Built(new DirectState(table, long.MaxValue) { MustNotBlock = () => false })
                 : null;

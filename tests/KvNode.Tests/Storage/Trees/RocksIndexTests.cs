@@ -12,7 +12,7 @@ public sealed class RocksIndexTests : IDisposable
 {
     private readonly RocksFolder _folder = new();
 
-    private RocksSettings Options => new(_folder.State, 1 << 20, 1 << 20, CheckBelow: 0);
+    private RocksSettings Options => new(_folder.State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false);
 
     public void Dispose() => _folder.Dispose();
 
