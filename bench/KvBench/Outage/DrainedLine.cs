@@ -20,6 +20,6 @@ internal sealed partial record DrainedLine(DateTime At, string Counters)
         DateTime.Parse(match.Groups[1].Value, CultureInfo.InvariantCulture, DateTimeStyles.AdjustToUniversal),
         match.Groups[2].Value);
 
-    [GeneratedRegex(@"^(\S+) .* handoff to \S+ finished: .* \(totals: (.*?)\)(?: \[.*)?$", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^(\S+) .* handoff to \S+ finished: .* \(totals: (.*?)\)$", RegexOptions.Multiline)]
     private static partial Regex Pattern();
 }

@@ -65,7 +65,8 @@ public sealed class HostLogger : UntypedActor
         if (!logger.IsEnabled(level))
             return;
         var (id, names) = LogEvents.Of(logged);
-        logger.Log(level, id, new LoggedMessage(logged, names), logged.Cause, static (state, _) => state.ToString());
+        var message = new LoggedMessage(logged, id, names);
+        logger.Log(level, id, message, logged.Cause, static (state, _) => state.ToString());
     }
 
     /// <summary>The source's class, or else the first word of its name, as in "remoting (akka://kv)".</summary>

@@ -1,11 +1,13 @@
 using System.Collections;
 using Akka.Event;
+using Microsoft.Extensions.Logging;
 
 namespace KvNode.Logging;
 
 /// <summary>An actor's log event, both as named fields for structured logs and as text.</summary>
+/// <param name="id">0 for Akka's own events.</param>
 /// <param name="names">The names of the event's arguments.</param>
-internal sealed class LoggedMessage(LogEvent logged, IReadOnlyList<string> names)
+internal sealed class LoggedMessage(LogEvent logged, EventId id, IReadOnlyList<string> names)
     : IReadOnlyList<KeyValuePair<string, object?>>
 {
     /// <summary>The field in which Microsoft.Extensions.Logging expects the message template.</summary>
@@ -21,7 +23,8 @@ internal sealed class LoggedMessage(LogEvent logged, IReadOnlyList<string> names
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    public override string ToString() => $"{logged.Message} [{logged.LogSource}]";
+    /// <summary>Only an event without an id needs its actor's path to be identified.</summary>
+    public override string ToString() => id.Id == 0 ? $"{logged.Message} [{logged.LogSource}]" : $"{logged.Message}";
 
     private static IEnumerable<KeyValuePair<string, object?>> FieldsOf(LogEvent logged, IReadOnlyList<string> names)
     {

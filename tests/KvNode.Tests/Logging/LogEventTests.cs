@@ -40,10 +40,10 @@ public sealed partial class LogEventTests
             null, "source", typeof(LogEventTests),
             new FormattedMessage(PeerEvents.PeerDown, "n2:4053", "is in quarantine"));
         var (id, names) = LogEvents.Of(logged);
-        var message = new LoggedMessage(logged, names);
+        var message = new LoggedMessage(logged, id, names);
 
         Assert.Equal((2103, "PeerDown"), (id.Id, id.Name));
-        Assert.Equal("n2:4053 is down: is in quarantine [source]", message.ToString());
+        Assert.Equal("n2:4053 is down: is in quarantine", message.ToString());
         Assert.Equal(
             ["peer=n2:4053", "reason=is in quarantine", "{OriginalFormat}={0} is down: {1}", "source=source"],
             message.Select(field => $"{field.Key}={field.Value}"));
@@ -55,7 +55,7 @@ public sealed partial class LogEventTests
         var logged = new Info(null, "source", typeof(LogEventTests), "hello");
 
         Assert.Equal(0, LogEvents.Of(logged).Id.Id);
-        Assert.Equal("hello [source]", new LoggedMessage(logged, []).ToString());
+        Assert.Equal("hello [source]", new LoggedMessage(logged, default, []).ToString());
     }
 
     [GeneratedRegex(@"\{(\d+)")]
