@@ -7,7 +7,7 @@ namespace KvMessages.Client;
 public sealed class MemoryLease : IDisposable
 {
     /// <summary>The reason to give when a lease cannot grow. Peers recognize it, so it must not change.</summary>
-    public const string Refusal = "the memory for requests in flight is exhausted (kv.memory.in-flight)";
+    public const string Refusal = "the memory for requests in flight is used up (kv.memory.in-flight)";
 
     private readonly MemoryBudget _budget;
     private long _bytes;

@@ -67,7 +67,7 @@ internal static class RingText
             return RingHeader.Initial;
         var known = (RingLevel)NumberIn(level, 1, int.MaxValue);
         if (known > RingHeader.Supported)
-            throw new FormatException($"ring level {level} is above the supported {(int)RingHeader.Supported}");
+            throw new FormatException($"ring level {level}; this release supports up to {(int)RingHeader.Supported}");
         if (rest is not ["identity", var hex]
             || !ulong.TryParse(hex, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var identity)
             || identity == 0)

@@ -64,7 +64,7 @@ public sealed class RingTextTests
     [InlineData("ring 0000000000000001 1\n0 up 0 0 a:1", "not in the format of this release")]
     [InlineData("ring 0000000000000001 1\n1 up 0 0 a:1\n0 up 0 0 b:1\n", "not in the format of this release")]
     [InlineData("ring 0000000000000001 1\n0 up 0 0 a:1\n0 up 0 0 b:1\n", "not in the format of this release")]
-    [InlineData("ring 0000000000000001 1\nlevel 99 more\nand more\n0 up 0 0 a:1\n", "ring level 99 is above")]
+    [InlineData("ring 0000000000000001 1\nlevel 99 more\nand more\n0 up 0 0 a:1\n", "ring level 99; this release")]
     [InlineData("ring 0000000000000001 1\nlevel 1 identity 0\ncopies\n0 up 0 0 a:1\n", "invalid ring identity")]
     [InlineData("ring 0000000000000001 1\nlevel 1 identity 7\n0 up 0 0 a:1\n", "invalid number of copies")]
     public void Anything_else_is_refused_with_a_reason(string text, string reason) =>

@@ -74,7 +74,7 @@ internal sealed class TlsConnection(PeerTls tls, Stream socket, PeerTls.Party pe
         {
             Task ended;
             lock (_lock)
-                ended = _request ?? throw new IOException("the peer has ended the TLS session out of turn");
+                ended = _request ?? throw new IOException("the peer ended the TLS session unexpectedly");
             await ended.WaitAsync(cancellation);
         }
 
