@@ -57,17 +57,26 @@ public sealed class PostgresDurabilityTests : IDisposable
     [Fact]
     public async Task With_async_a_node_that_outlives_the_server_keeps_what_that_has_lost()
     {
+        var (key, attempts) = ("", 0);
         await using (var node = await Start("a", Async, "kv.storage.sync-interval=1h"))
         {
-            await node.Put("before");
-            _server.Kill();
-            _server.Start();
+            // The server may write its log by itself just before the crash, and then loses nothing.
+            do
+            {
+                Assert.True(++attempts <= 5, "the server kept the write through five crashes");
+                key = $"before{attempts}";
+                await node.Put(key);
+                _server.Kill();
+                _server.Start();
+            }
+            while (Sql($"SELECT count(*) FROM journal WHERE position('{key}'::bytea IN message) > 0") != "0");
+
             await node.Put("after");
-            await Eventually.Holds(() => Sql("SELECT count(*) FROM entry WHERE key = 'before'") == "1", "a flush");
+            await Eventually.Holds(() => Sql($"SELECT count(*) FROM entry WHERE key = '{key}'") == "1", "a flush");
         }
 
         await using var restarted = await Start("a");
-        await restarted.Has("before", "after");
+        await restarted.Has(key, "after");
     }
 
     [Fact]
