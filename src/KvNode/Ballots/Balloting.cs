@@ -19,7 +19,7 @@ internal sealed record Balloting(
     public KeyTurns Turns { get; } = new();
 
     public string? WhyDown(RingMember node) => Shared.Peers[node].Condition is (HealthState.Open, var reason, _)
-        ? $"{node.Address}: {reason ?? "is down"}"
+        ? $"{node.Address}: {reason ?? "the node is down"}"
         : null;
 
     /// <summary>Whether the key has an open promise here to another node, whose ballot a new one would stop.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 
 namespace KvNode.Hints;
 
@@ -31,7 +32,8 @@ public sealed class HintCounters
     /// <summary>A summary for the log, without the outcomes that never occurred.</summary>
     public override string ToString()
     {
-        var ends = Outcomes.Where(outcome => this[outcome] > 0).Select(outcome => $", {outcome} {this[outcome]}");
+        var ends = Outcomes.Where(outcome => this[outcome] > 0)
+            .Select(outcome => $", {JsonNamingPolicy.SnakeCaseLower.ConvertName($"{outcome}")} {this[outcome]}");
         return $"stored {Stored}{string.Concat(ends)}, pending {Pending.Values.Sum(backlog => (long)backlog.Count)}";
     }
 

@@ -87,13 +87,13 @@ internal sealed class ReplicaAsk : UntypedActor
     {
         if (_arguments.Ring is not { } ring || IsForeign(other, ring))
         {
-            Finish(new NotAsked("belongs to another ring, see docs/ring.md"));
+            Finish(new NotAsked("the node belongs to another ring, see docs/ring.md"));
             return;
         }
 
         if (_arguments.Shared is not { } shared)
         {
-            Finish(new NotAsked("has a different version of the ring"));
+            Finish(new NotAsked("the node has a different version of the ring"));
             return;
         }
 

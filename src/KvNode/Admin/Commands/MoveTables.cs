@@ -28,7 +28,7 @@ internal static class MoveTables
         TransferReport[] all = [.. cluster.Members.Select(member => member.Report?.Transfer).OfType<TransferReport>()];
         var silent = cluster.Members.Where(member => !member.IsReachable && member.Place != Places.Dead)
             .Select(member => member.Address).ToArray();
-        var stages = string.Join(" and ", all.Select(transfer => transfer.Stage).Distinct());
+        var stages = string.Join(" and ", all.Select(transfer => InWords(transfer.Stage)).Distinct());
         var head = cluster switch
         {
             { Moving: false } => "No move, refill or cleanup is in progress",
@@ -37,6 +37,13 @@ internal static class MoveTables
         };
         return head + Progress(all, withTime)
             + (silent.Length > 0 ? $"; no answer from {string.Join(", ", silent)}" : Standstill(all));
+
+        static string InWords(string stage) => stage switch
+        {
+            "shedding" => "cleaning up",
+            "catching-up" => "catching up",
+            _ => stage,
+        };
     }
 
     /// <summary>One node's stage and progress, for a single cell.</summary>

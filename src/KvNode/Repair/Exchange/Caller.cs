@@ -69,6 +69,6 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
         if (_silent.Contains(node))
             return Deadline.Explain(repair.Settings.Timeout);
         var peer = repair.Shared.Peers[node];
-        return peer.Condition is (HealthState.Open, var reason, _) ? reason ?? "is down" : peer.Refusal();
+        return peer.Condition is (HealthState.Open, var reason, _) ? reason ?? "the node is down" : peer.Refusal();
     }
 }

@@ -55,7 +55,7 @@ internal sealed class RepairRound(RepairContext repair)
             // A node that has lost its data fetches it by itself.
             await exchange.RunAsync(partition, Array.FindAll(parties, party => party.Summary.IsWhole));
             return Array.Find(parties, party => !party.Summary.IsWhole) is { } lost
-                ? $"{lost.Node}: is being refilled"
+                ? $"{lost.Node} is being refilled"
                 : null;
         }
         catch (RepairException e)

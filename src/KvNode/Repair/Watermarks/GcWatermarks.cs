@@ -10,8 +10,8 @@ namespace KvNode.Repair.Watermarks;
 /// <param name="store">Null = the watermarks last only for this run.</param>
 internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember self)
 {
-    private static readonly ReplicaFailed Refilling = new("has lost its data, and is being refilled");
-    private static readonly ReplicaFailed Dead = new("was declared dead");
+    private static readonly ReplicaFailed Refilling = new("the node has lost its data and is being refilled");
+    private static readonly ReplicaFailed Dead = new("the node was declared dead");
 
     private readonly Lock _saving = new();
     private volatile WatermarkSheet _sheet = WatermarkSheet.Read(store?.Load(), ringId);
