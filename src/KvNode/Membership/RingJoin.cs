@@ -32,7 +32,8 @@ internal static class RingJoin
         if (stored is null && entered.Allows(RingLevel.Conditions))
             await openData(entered);
         store.Save(entered.ToString());
-        node.System.Log.Info(MembershipEvents.RingChanged, $"this node is joining {string.Join(", ", ring.Members)}");
+        var change = $"this node is joining {string.Join(", ", ring.Members)}";
+        node.System.Log.Info(MembershipEvents.RingChanged, change);
     }
 
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
