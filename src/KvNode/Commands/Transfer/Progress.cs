@@ -10,12 +10,16 @@ internal sealed class Progress(TextWriter errors, bool isTerminal, TimeProvider 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
 
     private readonly Lock _lock = new();
-    private readonly long _start = time.GetTimestamp();
+    private long _start = time.GetTimestamp();
+    private string _label = "";
     private long? _drawnAt;
     private int _drawnLength;
     private int _frames;
 
     public static string Entries(long count) => count == 1 ? "1 entry" : $"{count:N0} entries";
+
+    /// <summary>Starts a new bar, for a command that passes over its entries more than once.</summary>
+    public void Begin(string step) => (_label, _start, _drawnAt) = ($"{step} ", time.GetTimestamp(), null);
 
     /// <param name="share">From 0 to 1; null if the total is unknown, for which a mark moves to and fro.</param>
     public void Show(long entries, double? share)
@@ -27,7 +31,7 @@ internal sealed class Progress(TextWriter errors, bool isTerminal, TimeProvider 
             ? $"[{new string('#', (int)(Math.Min(part, 1) * Width)),-Width}] {Math.Min(part, 1) * 100,3:F0}%"
             : $"[{new string(' ', Math.Abs((_frames++ % (2 * (Width - 3))) - (Width - 3))) + "<=>",-Width}]";
         var rate = entries / Math.Max(time.GetElapsedTime(_start).TotalSeconds, Interval.TotalSeconds);
-        var line = $"{bar} {Entries(entries)}, {rate:N0}/s";
+        var line = $"{_label}{bar} {Entries(entries)}, {rate:N0}/s";
         lock (_lock)
         {
             errors.Write($"\r{line.PadRight(_drawnLength)}");

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
@@ -5,7 +6,7 @@ using Akka.Kv.Client;
 
 namespace KvNode.Commands.Transfer;
 
-/// <summary>Asks nodes what the client does not tell: which ring they are, and whether one of them hangs.</summary>
+/// <summary>Asks nodes what the client does not tell: their ring, their time, and whether one of them hangs.</summary>
 internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler handler) : IDisposable
 {
     private const int MaxAnswerSize = 16 << 20;
@@ -36,7 +37,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
         using var answered = new CancellationTokenSource();
         var identities = await Task.WhenAll(options.Nodes.Select(async node =>
         {
-            var identity = await IdentityOfAsync(node, answered.Token);
+            var identity = (await AskAsync(node, answered.Token))?.Identity;
             if (identity is not null)
                 await answered.CancelAsync();
             return identity;
@@ -44,13 +45,17 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
         return new([.. options.Nodes], identities.FirstOrDefault(identity => identity is not null));
     }
 
+    /// <returns>The answers to <c>/v0/cluster</c>, of the nodes that give one in time.</returns>
+    public async Task<IReadOnlyList<NodeAnswer>> AskAllAsync() =>
+        [.. (await Task.WhenAll(options.Nodes.Select(node => AskAsync(node, default)))).OfType<NodeAnswer>()];
+
     /// <returns>The nodes that neither answer nor refuse a connection, each with what happened instead.</returns>
     public async Task<IReadOnlyList<string>> FindSilentAsync(IEnumerable<Uri> nodes) =>
         [.. (await Task.WhenAll(nodes.Select(SilenceOfAsync))).OfType<string>()];
 
     public void Dispose() => _http.Dispose();
 
-    private async Task<string?> IdentityOfAsync(Uri node, CancellationToken cancellation)
+    private async Task<NodeAnswer?> AskAsync(Uri node, CancellationToken cancellation)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"{RingFingerprint.Show(node)}/v0/cluster");
         if (options.ApiKey is { Length: > 0 } key)
@@ -58,10 +63,11 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
         try
         {
             using var answer = await _http.SendAsync(request, cancellation);
-            return answer.IsSuccessStatusCode
+            var identity = answer.IsSuccessStatusCode
                 ? JsonSerializer.Deserialize<Report>(
                     await answer.Content.ReadAsByteArrayAsync(cancellation), JsonSerializerOptions.Web)?.Ring?.Identity
                 : null;
+            return new(node, answer.StatusCode, identity, answer.Headers.Date);
         }
         catch (Exception e) when (IsNoAnswer(e) || e is JsonException)
         {
@@ -97,3 +103,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
 
     private sealed record RingReport(string? Identity);
 }
+
+/// <param name="Identity">Null if the node has refused, or its ring has none yet.</param>
+/// <param name="Date">The node's clock, rounded down to a second. A refusal has it too.</param>
+internal sealed record NodeAnswer(Uri Node, HttpStatusCode Status, string? Identity, DateTimeOffset? Date);

@@ -6,7 +6,7 @@ using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Transfer;
 
-/// <summary>What export and import share: the client, the progress bar, and how an early end is told.</summary>
+/// <summary>What all transfers share: the client, the progress bar, and how an early end is told.</summary>
 internal sealed class TransferCommand(ParseResult parsed, KvClient client, RingProbe probe, Progress progress)
 {
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
@@ -55,6 +55,18 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, RingP
         return command;
     }
 
+    /// <summary>Adds the action of a command that needs no ring.</summary>
+    public static Command RunningWithoutRing(Command command, Action<ParseResult, Progress> run)
+    {
+        command.Add(TimeoutOption);
+        command.SetAction(parsed => ReportAsync(parsed, aftermath: () => null, progress =>
+        {
+            run(parsed, progress);
+            return Task.CompletedTask;
+        }));
+        return command;
+    }
+
     /// <returns>Null for a standard stream.</returns>
     public string? PathOf(Argument<string?> file) => Parsed.GetValue(file) switch
     {
@@ -64,7 +76,7 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, RingP
         var path => path,
     };
 
-    private static TimeSpan TimeoutIn(ParseResult parsed) => parsed.GetValue(TimeoutOption) ?? DefaultTimeout;
+    public static TimeSpan TimeoutIn(ParseResult parsed) => parsed.GetValue(TimeoutOption) ?? DefaultTimeout;
 
     private static KvClientOptions OptionsIn(ParseResult parsed)
     {
@@ -75,20 +87,29 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, RingP
         return options;
     }
 
-    private static async Task<int> RunAsync(ParseResult parsed, Func<TransferCommand, Task> run)
+    private static Task<int> RunAsync(ParseResult parsed, Func<TransferCommand, Task> run)
+    {
+        TransferCommand? transfer = null;
+        return ReportAsync(parsed, () => transfer?.Aftermath(), async progress =>
+        {
+            var options = CommandFailure.FromOptions(() => OptionsIn(parsed));
+            using var client = CommandFailure.FromOptions(() => new KvClient(options));
+            using var probe = RingProbe.For(options);
+            await run(transfer = new(parsed, client, probe, progress));
+        });
+    }
+
+    /// <summary>Turns an early end into a message and an exit code.</summary>
+    private static async Task<int> ReportAsync(ParseResult parsed, Func<string?> aftermath, Func<Progress, Task> run)
     {
         using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
-        TransferCommand? transfer = null;
         // The signal still ends the process: what is on disk is ready for that at any moment.
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => End("Interrupted."));
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => End("Terminated."));
         try
         {
             Operands.Check(parsed, allowsDash: true);
-            var options = CommandFailure.FromOptions(() => OptionsIn(parsed));
-            using var client = CommandFailure.FromOptions(() => new KvClient(options));
-            using var probe = RingProbe.For(options);
-            await run(transfer = new(parsed, client, probe, progress));
+            await run(progress);
             return ExitCode.CleanStop;
         }
         catch (Exception e) when (e is CommandFailure or KvException or InvalidDataException or IOException
@@ -102,8 +123,8 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, RingP
         void End(string cause)
         {
             progress.Note($"{CommandLine.Name}: {cause}");
-            if (transfer?.Aftermath() is { } aftermath)
-                progress.Note(aftermath);
+            if (aftermath() is { } left)
+                progress.Note(left);
         }
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Akka.Kv.Client;
 using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Transfer.Export;
@@ -17,4 +18,8 @@ internal sealed record ExportState(string Prefix, FileFormat Format)
 
     /// <summary>The bytes that hold these entries.</summary>
     public long Length { get; init; }
+
+    /// <summary>Among the entries of this run; a resumed export starts anew.</summary>
+    [JsonIgnore]
+    public KvVersion HighestVersion { get; init; }
 }

@@ -12,7 +12,7 @@ internal sealed class Exporter(KvClient client, IExportTarget target, Progress p
     public async Task<long> RunAsync()
     {
         var state = target.Start;
-        var (after, count) = (state.After, state.Entries);
+        var (after, count, highest) = (state.After, state.Entries, state.HighestVersion);
         using var writer = EntryWriter.For(state.Format);
         if (state.Length == 0)
             writer.WriteHeader();
@@ -20,6 +20,8 @@ internal sealed class Exporter(KvClient client, IExportTarget target, Progress p
         {
             writer.Write(entry);
             (after, count) = (entry.Key, count + 1);
+            if (entry.Version > highest)
+                highest = entry.Version;
             if (writer.Lines.Length >= BlockSize)
                 Flush();
         }
@@ -30,7 +32,8 @@ internal sealed class Exporter(KvClient client, IExportTarget target, Progress p
 
         void Flush()
         {
-            state = state with { After = after, Entries = count, Length = state.Length + writer.Lines.Length };
+            var length = state.Length + writer.Lines.Length;
+            state = state with { After = after, Entries = count, Length = length, HighestVersion = highest };
             target.Write(writer.Lines.GetBuffer().AsSpan(0, (int)writer.Lines.Length), state);
             writer.Lines.SetLength(0);
             if (!target.IsTerminal)

@@ -20,6 +20,7 @@ internal sealed class InputText : TextReader
     public InputText(Stream stream, Encoding? chosen, int maxRecordSize)
     {
         (_stream, MaxRecordSize) = (stream, maxRecordSize);
+        TooLong = $"It is longer than {MaxRecordSize:N0} characters. If that is right, raise --max-line-size.";
         var count = stream.ReadAtLeast(_bytes, BlockSize, throwOnEndOfStream: false);
         _encoding = InputEncoding.Detect(_bytes.AsSpan(0, count), chosen);
         _decoder = _encoding.GetDecoder();
@@ -38,8 +39,8 @@ internal sealed class InputText : TextReader
 
     public long BytesRead { get; private set; }
 
-    public string TooLong =>
-        $"It is longer than {MaxRecordSize:N0} characters. If that is right, raise --max-line-size.";
+    /// <summary>The problem of a record beyond <see cref="MaxRecordSize"/>.</summary>
+    public string TooLong { get; init; }
 
     /// <exception cref="FormatException">A part of the text was not in the input's encoding.</exception>
     public void CheckDecoded(ReadOnlySpan<char> text)

@@ -44,7 +44,8 @@ internal sealed class Checkpoints(
         }
 
         // On disk before the first put, since the process may be killed while a node holds that.
-        _state = new(settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: !settings.NoOverwrite);
+        _state = new(
+            settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: !settings.NoOverwrite, settings.Snapshot);
         Save();
         return _records;
     }
@@ -105,10 +106,17 @@ internal sealed class Checkpoints(
 
     private void CheckOptions(ImportState saved)
     {
+        if (saved.Snapshot != settings.Snapshot)
+        {
+            throw CommandFailure.Usage(
+                $"The interrupted run was {(saved.Snapshot is { } id ? $"a restore with --id {id}" : "an import")}. "
+                + "Repeat that command, or start over without --resume.");
+        }
+
         if ((saved.Prefix, saved.NoOverwrite) != (settings.Prefix, settings.NoOverwrite))
         {
             throw CommandFailure.Usage(
-                $"The interrupted import had --prefix {Cells.Quote(saved.Prefix)}, "
+                $"The interrupted {settings.Wording.Noun} had --prefix {Cells.Quote(saved.Prefix)}, "
                 + $"{(saved.NoOverwrite ? "with" : "without")} --no-overwrite. "
                 + "Use the same options, or start over without --resume.");
         }

@@ -109,7 +109,8 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         }
         else if (IsTooLarge(result))
         {
-            Refused.Add(Item.Bad(item.Place, $"Its value has {item.Value.Length:N0} bytes. {result.Error!.Message}"));
+            var problem = $"Its value has {item.Value.Length:N0} bytes. {result.Error!.Message}";
+            Refused.Add(Item.Bad(item.Place, problem) with { Key = item.Key });
             Tally.Bad++;
             lines.RemoveAt(Winner(lines));
         }

@@ -7,4 +7,9 @@ internal sealed record ImportSettings(
 {
     /// <summary>How long puts are repeated while none of them gets an answer.</summary>
     public TimeSpan Patience { get; init; } = TransferCommand.DefaultTimeout;
+
+    public ImportWording Wording { get; init; } = ImportWording.Default;
+
+    /// <summary>The id of the snapshot that is restored; null for any other input.</summary>
+    public string? Snapshot { get; init; }
 }

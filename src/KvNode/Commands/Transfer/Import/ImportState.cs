@@ -6,7 +6,7 @@ namespace KvNode.Commands.Transfer.Import;
 /// does not get to record those that it had under way.
 /// </param>
 internal sealed record ImportState(
-    string Prefix, bool NoOverwrite, RingFingerprint Ring, ImportPosition Done, bool InDoubt);
+    string Prefix, bool NoOverwrite, RingFingerprint Ring, ImportPosition Done, bool InDoubt, string? Snapshot = null);
 
 /// <summary>A point in an input.</summary>
 /// <param name="Records">The records before it, whether they were written or not.</param>

@@ -16,8 +16,8 @@ internal sealed class Importer(
 
     /// <summary>What an early end leaves behind, for the user; null if nothing was sent.</summary>
     public string? Aftermath => _hasBegun
-        ? $"The import is incomplete, after {Progress.Entries(_tally.Written)} written."
-            + (checkpoints.CanResume ? " To continue, repeat the command with --resume." : "")
+        ? $"The {settings.Wording.Noun} is incomplete, after {Progress.Entries(_tally.Written)} written."
+            + (checkpoints.CanResume ? settings.Wording.HowToResume : settings.Wording.HowToRepeat)
         : null;
 
     /// <param name="share">How much of the input is read, from 0 to 1; null if that is unknown.</param>
@@ -78,7 +78,7 @@ internal sealed class Importer(
     private void Reject(Item item)
     {
         if (!settings.SkipBadLines)
-            throw new InvalidDataException($"{item.Place}: {item.Problem} To skip bad lines, add --skip-bad-lines.");
+            throw new InvalidDataException(settings.Wording.Rejection(item));
         progress.Note($"{item.Place} is skipped: {item.Problem}");
     }
 

@@ -34,7 +34,7 @@ internal sealed class Tally
             Lose(loss, count);
     }
 
-    public IEnumerable<string> Describe()
+    public IEnumerable<string> Describe(string verb = "Imported")
     {
         (long Count, string What)[] others =
         [
@@ -42,7 +42,7 @@ internal sealed class Tally
             (OtherPrefix, "outside the prefix"), (Bad, "bad"),
         ];
         var skipped = string.Join(", ", others.Where(o => o.Count > 0).Select(o => $"{o.Count:N0} {o.What}"));
-        yield return $"Imported {Progress.Entries(Written)}.{(skipped == "" ? "" : $" Skipped: {skipped}.")}";
+        yield return $"{verb} {Progress.Entries(Written)}.{(skipped == "" ? "" : $" Skipped: {skipped}.")}";
         foreach (var (loss, count) in _losses)
             yield return $"{Progress.Entries(count)} {loss}.";
         if (Repeated > 0)
