@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using KvNode.Access;
 using KvNode.Commands.Data;
 using KvNode.Commands.Secure;
+using KvNode.Commands.Snapshots;
 using KvNode.Commands.Transfer.Export;
 using KvNode.Commands.Transfer.Import;
 using KvNode.Settings;
@@ -120,14 +121,15 @@ internal static class CommandLine
     {
         new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
         GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), ListCommand.Create(), WatchCommand.Create(),
-        ExportCommand.Create(), ImportCommand.Create(),
+        ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
     };
 
     /// <summary>A key, prefix or value may begin with '@', which otherwise names a file of arguments.</summary>
     public static ParseResult Parse(string[] arguments)
     {
         var root = Create();
-        if (arguments is not ["get" or "put" or "delete" or "list" or "watch" or "export" or "import", ..])
+        if (arguments is not
+            ["get" or "put" or "delete" or "list" or "watch" or "export" or "import" or SnapshotCommand.Name, ..])
         {
             return root.Parse(
                 arguments, arguments is [SecureCommand.Name, ..] ? new() { ResponseFileTokenReplacer = null } : null);

@@ -1,0 +1,120 @@
+using KvNode.Commands.Snapshots.Layout;
+using KvNode.Files;
+
+namespace KvNode.Commands.Snapshots.Places;
+
+/// <summary>Snapshots in a folder. Only their owner can read them.</summary>
+internal sealed class FolderPlace(string root) : ISnapshotPlace
+{
+    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    public string Name { get; } = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
+
+    public string PathOf(string id, string file) => Path.Combine(Name, id, file);
+
+    public IReadOnlyList<string> Folders()
+    {
+        try
+        {
+            return [.. new DirectoryInfo(Name).EnumerateDirectories().Select(folder => folder.Name)];
+        }
+        catch (DirectoryNotFoundException e)
+        {
+            throw new IOException($"There is no folder {Name}.", e);
+        }
+    }
+
+    public IReadOnlyList<StoredFile> Files(string id)
+    {
+        try
+        {
+            // A running save renames its files. Exists takes the one reading that the other properties return.
+            return
+            [
+                .. from file in new DirectoryInfo(Path.Combine(Name, id)).EnumerateFiles()
+                   where file.Exists
+                   select new StoredFile(file.Name, file.Length, file.LastWriteTimeUtc),
+            ];
+        }
+        catch (DirectoryNotFoundException)
+        {
+            return [];
+        }
+    }
+
+    public FileContent? Read(string id, string file, long limit)
+    {
+        try
+        {
+            using var stream = File.OpenRead(PathOf(id, file));
+            var size = stream.Length;
+            var bytes = new byte[size <= limit ? size : 0];
+            stream.ReadExactly(bytes);
+            return new(size, bytes);
+        }
+        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            return null;
+        }
+    }
+
+    public void Write(string id, string file, ArraySegment<byte> content)
+    {
+        var (folder, path) = (Path.Combine(Name, id), PathOf(id, file));
+        CreateFolder(folder);
+        WriteFile(path + SnapshotNames.PartialSuffix, content);
+        File.Move(path + SnapshotNames.PartialSuffix, path, overwrite: true);
+        DiskSync.SyncFolder(folder);
+    }
+
+    public void Delete(string id, string file)
+    {
+        var folder = Path.Combine(Name, id);
+        try
+        {
+            File.Delete(PathOf(id, file));
+            DiskSync.SyncFolder(folder);
+            if (!Directory.EnumerateFileSystemEntries(folder).Any())
+                Directory.Delete(folder);
+        }
+        catch (IOException) when (!Directory.Exists(folder))
+        {
+            // Another save has pruned the same snapshot.
+        }
+    }
+
+    public void Dispose()
+    {
+    }
+
+    private static void CreateFolder(string folder)
+    {
+        if (Directory.Exists(folder) || Path.GetDirectoryName(folder) is not { } parent)
+            return;
+        CreateFolder(parent);
+        if (OperatingSystem.IsWindows())
+            Directory.CreateDirectory(folder);
+        else
+            Directory.CreateDirectory(folder, OwnerOnly | UnixFileMode.UserExecute);
+        DiskSync.SyncFolder(parent);
+    }
+
+    private static void WriteFile(string path, ReadOnlySpan<byte> content)
+    {
+        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, BufferSize = 0 };
+        if (!OperatingSystem.IsWindows())
+            options.UnixCreateMode = OwnerOnly;
+        using var stream = new FileStream(path, options);
+        try
+        {
+            stream.Write(content);
+        }
+        catch (ArgumentOutOfRangeException e)
+        {
+            // This is how .NET reports EFBIG.
+            throw new IOException($"{path} cannot grow to {content.Length:N0} bytes. Raise 'ulimit -f'.", e);
+        }
+
+        DiskSync.Sync(stream);
+    }
+}

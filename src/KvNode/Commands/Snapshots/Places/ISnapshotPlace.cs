@@ -1,0 +1,33 @@
+using KvNode.Commands.Snapshots.Layout;
+
+namespace KvNode.Commands.Snapshots.Places;
+
+/// <summary>
+/// Holds a folder of files for each snapshot. Calls block, as the targets of an export and the inputs of an import do.
+/// They fail with an <see cref="IOException"/> or <see cref="UnauthorizedAccessException"/> that names the path.
+/// </summary>
+internal interface ISnapshotPlace : IDisposable
+{
+    /// <summary>Its path or URL, for messages.</summary>
+    string Name { get; }
+
+    string PathOf(string id, string file);
+
+    IReadOnlyList<string> Folders();
+
+    /// <returns>None if there is no such folder.</returns>
+    IReadOnlyList<StoredFile> Files(string id);
+
+    /// <param name="limit">A larger file is not read.</param>
+    /// <returns>Null if there is no such file.</returns>
+    FileContent? Read(string id, string file, long limit);
+
+    /// <summary>The file appears whole or not at all, and is durable on return.</summary>
+    void Write(string id, string file, ArraySegment<byte> content);
+
+    /// <summary>Deletes a file durably, if it exists. A folder goes with its last file.</summary>
+    void Delete(string id, string file);
+}
+
+/// <param name="Bytes">Empty if the size exceeds the reader's limit.</param>
+internal sealed record FileContent(long Size, byte[] Bytes);

@@ -1,0 +1,38 @@
+using KvNode.Commands.Data;
+using KvNode.Commands.Transfer.Formats;
+
+namespace KvNode.Commands.Snapshots.Places;
+
+/// <summary>Where in S3 the snapshots lie.</summary>
+/// <param name="Root">Begins the key of every object: empty, or ending with a slash.</param>
+/// <param name="Endpoint">Null for Amazon's own.</param>
+internal sealed record S3Address(string Bucket, string Root, Uri? Endpoint, string? Region)
+{
+    public const string Scheme = "s3://";
+
+    /// <param name="place">Begins with the scheme. Its path is taken literally, without percent-decoding.</param>
+    /// <exception cref="CommandFailure">One of the three is malformed.</exception>
+    public static S3Address Parse(string place, string? endpoint, string? region)
+    {
+        var names = place[Scheme.Length..].TrimEnd('/').Split('/');
+        // Neither the place nor the endpoint is quoted, since either may hold a password.
+        if (!IsName(names[0]))
+            throw CommandFailure.Usage("The place does not begin with a bucket's name. Write it as s3://bucket/path.");
+        if (names.Any(name => name is "" or "." or ".."))
+            throw CommandFailure.Usage("A path in S3 must not contain '//', or a folder named '.' or '..'.");
+        if (region is not null && !IsName(region))
+            throw CommandFailure.Usage($"--s3-region is {Cells.Quote(region)}, but needs a name such as eu-west-1.");
+        var root = string.Concat(names[1..].Select(name => $"{name}/"));
+        return new(names[0], root, endpoint is null ? null : ParseEndpoint(endpoint), region);
+    }
+
+    private static bool IsName(string text) =>
+        text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '_');
+
+    private static Uri ParseEndpoint(string text) =>
+        Uri.TryCreate(text, UriKind.Absolute, out var url)
+        && url is { Scheme: "http" or "https", UserInfo: "", Query: "", Fragment: "" }
+            ? url
+            : throw CommandFailure.Usage(
+                "--s3-endpoint needs an HTTP URL without credentials or a query, such as https://s3.example.com.");
+}

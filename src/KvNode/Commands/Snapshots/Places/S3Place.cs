@@ -1,0 +1,96 @@
+using Amazon.S3;
+using Amazon.S3.Model;
+using KvNode.Commands.Snapshots.Layout;
+
+namespace KvNode.Commands.Snapshots.Places;
+
+/// <summary>Snapshots in S3. It uses only put, get, list and delete, which every compatible store has.</summary>
+internal sealed class S3Place(S3Address address, S3Connection connection) : ISnapshotPlace
+{
+    public string Name { get; } = $"{S3Address.Scheme}{address.Bucket}/{address.Root}".TrimEnd('/');
+
+    public string PathOf(string id, string file) => $"{Name}/{id}/{file}";
+
+    public IReadOnlyList<string> Folders() =>
+        [.. Pages(address.Root).SelectMany(page => page.CommonPrefixes ?? []).Select(LastName).Distinct()];
+
+    /// <remarks>An object without a time counts as new, so that it is not pruned.</remarks>
+    public IReadOnlyList<StoredFile> Files(string id) =>
+    [
+        .. from page in Pages(KeyOf(id, ""))
+           from file in page.S3Objects ?? []
+           select new StoredFile(
+               LastName(file.Key), file.Size ?? 0, file.LastModified?.ToUniversalTime() ?? DateTimeOffset.MaxValue),
+    ];
+
+    public FileContent? Read(string id, string file, long limit) =>
+        connection.Call($"read {PathOf(id, file)}", async call =>
+        {
+            try
+            {
+                using var answer = await call.Client.GetObjectAsync(address.Bucket, KeyOf(id, file), call.Cancellation);
+                return answer.ContentLength > limit
+                    ? new FileContent(answer.ContentLength, [])
+                    : await DownloadAsync(answer, limit, call);
+            }
+            catch (AmazonS3Exception e) when (e.ErrorCode == "NoSuchKey")
+            {
+                return null;
+            }
+        });
+
+    public void Write(string id, string file, ArraySegment<byte> content) =>
+        connection.Call($"write {PathOf(id, file)}", call => call.Client.PutObjectAsync(
+            new()
+            {
+                BucketName = address.Bucket,
+                Key = KeyOf(id, file),
+                InputStream = new MemoryStream(content.Array!, content.Offset, content.Count, writable: false),
+                // Not every compatible store decodes it.
+                UseChunkEncoding = false,
+                StreamTransferProgress = (_, _) => call.Progressed(),
+            },
+            call.Cancellation));
+
+    public void Delete(string id, string file) => connection.Call(
+        $"delete {PathOf(id, file)}",
+        call => call.Client.DeleteObjectAsync(address.Bucket, KeyOf(id, file), call.Cancellation));
+
+    public void Dispose() => connection.Dispose();
+
+    private static string LastName(string key) => key.TrimEnd('/').Split('/')[^1];
+
+    /// <summary>Behind a proxy, an answer may not state its length.</summary>
+    private static async Task<FileContent> DownloadAsync(GetObjectResponse answer, long limit, S3Call call)
+    {
+        var content = new MemoryStream((int)Math.Max(answer.ContentLength, 0));
+        var block = new byte[1 << 16];
+        while (await answer.ResponseStream.ReadAsync(block, call.Cancellation) is var count and > 0)
+        {
+            if (content.Length + count > limit)
+                return new(content.Length + count, []);
+            content.Write(block, 0, count);
+            call.Progressed();
+        }
+
+        return new(content.Length, content.Length == content.Capacity ? content.GetBuffer() : content.ToArray());
+    }
+
+    private string KeyOf(string id, string file) => $"{address.Root}{id}/{file}";
+
+    private IEnumerable<ListObjectsV2Response> Pages(string prefix)
+    {
+        var request = new ListObjectsV2Request { BucketName = address.Bucket, Prefix = prefix, Delimiter = "/" };
+        while (true)
+        {
+            var page = connection.Call(
+                $"list {Name}", call => call.Client.ListObjectsV2Async(request, call.Cancellation));
+            yield return page;
+            if (page.IsTruncated != true)
+                yield break;
+            if (page.NextContinuationToken is not { Length: > 0 } next || next == request.ContinuationToken)
+                throw new IOException($"Cannot list all of {Name}: the store does not support ListObjectsV2's paging.");
+            request.ContinuationToken = next;
+        }
+    }
+}
