@@ -5,7 +5,6 @@ using Threads = System.Threading.Tasks;
 
 const string Solution = "Akka.Kv.sln";
 const string Configuration = "Release";
-const string Released = "f1ccff8";
 
 var target = Argument("target", "build");
 var only = Argument("only", "");
@@ -14,6 +13,7 @@ var results = artifacts + Directory("test-results");
 var packages = artifacts + Directory("packages");
 var standalone = artifacts + Directory("standalone");
 
+string[] releasedCommits = ["f1ccff8", "7476095"];
 string[] onlyCompute =
     ["KvHistory.Tests", "KvMessages.Tests", "KvMutants.Tests", "KvSimulation.Tests", "Simulator.Tests", "Style.Tests"];
 // The last one leaves the least idle time.
@@ -60,7 +60,7 @@ Task("_run-tests").IsDependentOn("_compile").IsDependentOn("_clean-results").Doe
     var released = packing.ContinueWith(_ =>
     {
         if (projects.Contains("KvCluster.Tests"))
-            BuildReleased();
+            Array.ForEach(releasedCommits, BuildReleased);
     });
     var computing = released.ContinueWith(_ => RunAll(projects.Intersect(onlyCompute), givesWay: true));
     RunAll(projects.Except(onlyCompute).Except(startNodes), givesWay: false);
@@ -107,9 +107,9 @@ void Pack()
 }
 
 // Only to save the tests' time. If it fails, those that need the build try again, and report or skip.
-void BuildReleased() => StartProcess("nice", new ProcessSettings
+void BuildReleased(string commit) => StartProcess("nice", new ProcessSettings
 {
-    Arguments = $"-n 19 tests/Released/build.sh {Released}",
+    Arguments = $"-n 19 tests/Released/build.sh {commit}",
     RedirectStandardOutput = true,
     RedirectStandardError = true,
 });

@@ -7,11 +7,12 @@ public sealed class CanStopTests : IDisposable
 {
     private readonly Cluster _cluster = Cluster.Of(3);
 
-    [ReleasedBuildFact]
+    [ReleasedBuildFact(ReleasedBuild.BeforeLevels)]
     public async Task An_upgraded_node_knows_whether_a_member_of_the_released_commit_can_stop()
     {
-        await ReleasedBuild.Make();
-        _cluster[1].Binary = _cluster[2].Binary = ReleasedBuild.Node;
+        var released = new ReleasedBuild(ReleasedBuild.BeforeLevels);
+        await released.Make();
+        _cluster[1].Binary = _cluster[2].Binary = released.Node;
         foreach (var node in _cluster.Nodes)
             _cluster.Launch(node);
         await Task.WhenAll(_cluster.Nodes.Select(node => node.WaitUntilReady()));

@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using KvMessages.Tests;
 using KvNode.Hosting;
 using KvNode.MultiNode.Support;
@@ -8,13 +9,17 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode;
 
-/// <summary>What a ring of three nodes of commit f1ccff8 stored; <c>tests/Released/README.md</c> says how.</summary>
+/// <summary>What rings of three nodes of released commits stored; <c>tests/Released/README.md</c> says how.</summary>
 public sealed class ReleasedDataSpecs : IAsyncLifetime
 {
     private const string Tcp = "akka.remote.dot-netty.tcp";
 
     /// <summary>When the archives were made.</summary>
-    private static readonly DateTimeOffset Made = new(2026, 12, 26, 20, 30, 0, TimeSpan.Zero);
+    private static readonly Dictionary<string, DateTimeOffset> Made = new()
+    {
+        ["f1ccff8"] = new(2026, 12, 26, 20, 30, 0, TimeSpan.Zero),
+        ["7476095"] = new(2026, 12, 28, 13, 30, 0, TimeSpan.Zero),
+    };
 
     /// <summary>The port in each node's name, and the one that it listens on.</summary>
     private readonly (int Named, int Free)[] _ports =
@@ -25,26 +30,33 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
 
     /// <param name="days">Hints are still delivered on the first day; after 30, all is older than gc-grace.</param>
     [Theory]
-    [InlineData("stopped", "a", 30)]
-    [InlineData("killed", "abc", 0)]
-    [InlineData("backup", "a", 30)]
-    public async Task Every_node_has_every_entry(string archive, string letters, int days)
+    [InlineData("f1ccff8", "stopped", "a", 30)]
+    [InlineData("f1ccff8", "killed", "abc", 0)]
+    [InlineData("f1ccff8", "backup", "a", 30)]
+    [InlineData("7476095", "stopped", "a", 30)]
+    [InlineData("7476095", "killed", "abc", 0)]
+    [InlineData("7476095", "backup", "a", 30)]
+    public async Task Every_node_has_every_entry(string commit, string archive, string letters, int days)
     {
-        await Extract(archive);
-        var time = new ShiftedTime(Made.AddDays(days) - DateTimeOffset.UtcNow);
+        await Extract(commit, archive);
+        var tags = commit == "f1ccff8" ? [] : TagsOf(commit, archive);
+        var time = new ShiftedTime(Made[commit].AddDays(days) - DateTimeOffset.UtcNow);
 
         await Task.WhenAll(Enumerable.Range(0, 3).Select(node => Start(archive, node, time)));
 
-        var expected = letters.SelectMany(EntriesOf).OrderBy(entry => entry.Key, StringComparer.Ordinal).ToList();
+        var expected = letters.SelectMany(EntriesOf).Concat(tags.Keys.Select(key => (Key: key, Value: "second")))
+            .OrderBy(entry => entry.Key, StringComparer.Ordinal).ToList();
         foreach (var node in _nodes)
         {
             using var ranges = new RangeClient(node.HttpPort);
             await Eventually.Holds(
                 async () => (await ranges.Status("start=%00&cluster=1")) == System.Net.HttpStatusCode.OK
-                    && expected.SequenceEqual(await ranges.Read("start=%00")),
+                    && expected.Where(IsDue).SequenceEqual((await ranges.Read("start=%00")).Where(IsDue)),
                 isWhole => isWhole, "the node itself holds all", Repairs.Patience);
             Assert.Equal(expected, await ranges.Read("start=%00&cluster=1"));
         }
+
+        await AssertTagsHold(tags);
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -61,9 +73,34 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         .Concat([("long", new string('x', 20_000)), ("empty", ""), ("ttl-far", "far"), ("ключ +%", "unicode")])
         .Select(entry => (letter + entry.Item1, entry.Item2));
 
-    private async Task Extract(string archive)
+    /// <summary>The kill came before the last key's hints were on the disk, so only two nodes hold it.</summary>
+    private static bool IsDue((string Key, string Value) entry) => entry.Key != "ccas19";
+
+    private static string FileOf(string commit, string name) =>
+        Path.Combine(Repository.Root, "tests/Released", commit, name);
+
+    /// <summary>The ETag of each key that was written with a condition.</summary>
+    private static Dictionary<string, string> TagsOf(string commit, string archive) =>
+        JsonNode.Parse(File.ReadAllText(FileOf(commit, "etags.json")))![archive]!
+            .AsObject().ToDictionary(tag => tag.Key, tag => (string)tag.Value!);
+
+    private async Task AssertTagsHold(Dictionary<string, string> tags)
     {
-        await using var file = File.OpenRead(Path.Combine(Repository.Root, $"tests/Released/f1ccff8/{archive}.tar.gz"));
+        using var client = new KvClient(new Uri($"http://127.0.0.1:{_nodes[0].HttpPort}"));
+        foreach (var (key, tag) in tags)
+        {
+            Assert.Equal($"If-Match: {tag}", (await client.Get(key)).IfMatch);
+            // A restored ring refuses conditions until it has an identity.
+            var written = await Eventually.Holds(
+                () => client.PutIf($"If-Match: {tag}", key, "third"), answer => (int?)answer.Status != 503,
+                "the ring takes conditional writes", Repairs.Patience);
+            Assert.True(written.IsSuccess, $"{key}: {written}");
+        }
+    }
+
+    private async Task Extract(string commit, string archive)
+    {
+        await using var file = File.OpenRead(FileOf(commit, $"{archive}.tar.gz"));
         await using var tar = new GZipStream(file, CompressionMode.Decompress);
         await TarFile.ExtractToDirectoryAsync(tar, _folder.Path, overwriteFiles: false);
     }

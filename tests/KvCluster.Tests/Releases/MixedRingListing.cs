@@ -3,7 +3,7 @@ using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 
-/// <summary><c>/v0/keys</c> in a ring of three that still has a node of the released commit.</summary>
+/// <summary><c>/v0/keys</c> in a ring of three that still has a node of a release without it.</summary>
 internal static class MixedRingListing
 {
     /// <param name="kept">All keys that begin with <c>kept</c>.</param>

@@ -3,7 +3,7 @@ using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 
-/// <summary>Watches in a ring of three that still has nodes of the released commit.</summary>
+/// <summary>Watches in a ring of three that still has nodes of a released commit.</summary>
 internal static class MixedRingWatches
 {
     public static async Task SayWhyNotWithOneUpgraded(Node upgraded, Node former)
@@ -15,6 +15,18 @@ internal static class MixedRingWatches
 
         Assert.Contains($"127.0.0.1:{former.RemotePort}", problem);
         Assert.Contains("release", problem);
+    }
+
+    public static async Task SeeWrite(Node watched, Node through, string prefix)
+    {
+        using var watcher = new Watcher(prefix);
+        using var writer = new KvClient(through.Url);
+        await watcher.Connect(watched.Url);
+        Assert.Equal("", await watcher.Synced());
+
+        Assert.True((await writer.Put($"{prefix}a", "1")).IsSuccess);
+
+        await watcher.Reaches($"{prefix}a=1");
     }
 
     public static async Task WorkWithTwoUpgraded(Node upgraded, Node former)

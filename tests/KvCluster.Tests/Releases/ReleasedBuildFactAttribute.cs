@@ -4,5 +4,6 @@ namespace KvCluster.Tests.Releases;
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class ReleasedBuildFactAttribute : FactAttribute
 {
-    public ReleasedBuildFactAttribute() => Skip = Task.Run(ReleasedBuild.Refusal).GetAwaiter().GetResult();
+    public ReleasedBuildFactAttribute(string commit) =>
+        Skip = Task.Run(new ReleasedBuild(commit).Refusal).GetAwaiter().GetResult();
 }

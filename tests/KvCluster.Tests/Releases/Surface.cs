@@ -28,14 +28,8 @@ internal sealed partial class Surface(Node node, string pbm) : IDisposable
         return operations.Concat(members).Concat(Problem().Matches(api.ToJsonString()).Select(type => type.Value));
     }
 
-    public async Task<IEnumerable<string>> Flags()
-    {
-        var flags = (await FlagsOf(pbm)).Select(flag => $"pbm {flag}").ToList();
-        flags.AddRange((await FlagsOf(node.Binary)).Select(flag => $"akka-kv {flag}"));
-        foreach (var command in new[] { "run", "local", "backup" })
-            flags.AddRange((await FlagsOf(node.Binary, command)).Select(flag => $"akka-kv {command} {flag}"));
-        return flags;
-    }
+    public async Task<IEnumerable<string>> Flags() =>
+        [.. await FlagsOf("pbm", pbm), .. await FlagsOf("akka-kv", node.Binary)];
 
     /// <summary>Each command and its switches, as the prompt of <c>pbm</c> completes them.</summary>
     public async Task<IEnumerable<string>> Commands()
@@ -76,11 +70,15 @@ internal sealed partial class Surface(Node node, string pbm) : IDisposable
     private static JsonNode Resolved(JsonNode api, JsonNode part) =>
         part["$ref"]?.ToString().Split('/').Skip(1).Aggregate(api, (parent, name) => parent[name]!) ?? part;
 
-    private static async Task<IEnumerable<string>> FlagsOf(params string[] command)
+    /// <summary>Those of a command and of all commands below it.</summary>
+    private static async Task<IEnumerable<string>> FlagsOf(string name, params string[] command)
     {
         using var help = new ChildProcess([.. command, "--help"]);
         await help.WaitForExit(TimeSpan.FromMinutes(1));
-        return Flag().Matches(help.StandardOutput).Select(flag => flag.Value);
+        var below = await Task.WhenAll(Subcommand().Matches(help.StandardOutput)
+            .Select(one => FlagsOf($"{name} {one.Value}", [.. command, one.Value])));
+        return Flag().Matches(help.StandardOutput).Select(flag => $"{name} {flag.Value}")
+            .Concat(below.SelectMany(flags => flags));
     }
 
     private async Task<string[]> Completions(string line)
@@ -92,8 +90,11 @@ internal sealed partial class Surface(Node node, string pbm) : IDisposable
     [GeneratedRegex("urn:akka-kv:problem:[a-z-]+")]
     private static partial Regex Problem();
 
-    [GeneratedRegex(@"(?<=^  (-\S+, )*)--?[a-z][a-z-]*", RegexOptions.Multiline)]
+    [GeneratedRegex(@"(?<=^  (-\S+, )*)--?[a-z][a-z0-9-]*", RegexOptions.Multiline)]
     private static partial Regex Flag();
+
+    [GeneratedRegex(@"(?<=^Commands:\n(  .*\n)*  )[a-z][a-z-]*", RegexOptions.Multiline)]
+    private static partial Regex Subcommand();
 
     [GeneratedRegex(@"^# TYPE ((kv|http_server|process)_\w+ \w+)$", RegexOptions.Multiline)]
     private static partial Regex Metric();

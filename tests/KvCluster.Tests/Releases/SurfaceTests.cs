@@ -2,7 +2,7 @@ using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 
-/// <summary><c>KV_RELEASED=write</c> takes the lists in <c>tests/Released</c> from the released build.</summary>
+/// <summary><c>KV_RELEASED=write</c> takes the latest release's lists from its build.</summary>
 public sealed class SurfaceTests
 {
     private static readonly bool IsWriting = Environment.GetEnvironmentVariable("KV_RELEASED") == "write";
@@ -11,14 +11,15 @@ public sealed class SurfaceTests
     public async Task Every_released_route_flag_command_and_metric_is_still_there()
     {
         using var cluster = Cluster.Of(1);
+        var latest = new ReleasedBuild(ReleasedBuild.Latest);
         if (IsWriting)
         {
-            await ReleasedBuild.Make();
-            cluster[0].Binary = ReleasedBuild.Node;
+            await latest.Make();
+            cluster[0].Binary = latest.Node;
         }
 
         await cluster.Restart(cluster[0]);
-        using var surface = new Surface(cluster[0], IsWriting ? ReleasedBuild.Pbm : KvNodeBinary.Pbm);
+        using var surface = new Surface(cluster[0], IsWriting ? latest.Pbm : KvNodeBinary.Pbm);
 
         string[] missing =
         [
@@ -32,11 +33,13 @@ public sealed class SurfaceTests
 
     private static async Task<IEnumerable<string>> Missing(string list, IEnumerable<string> present)
     {
-        var file = Path.Combine(KvNodeBinary.Root, "tests", "Released", ReleasedBuild.Commit, list + ".txt");
+        var file = FileOf(ReleasedBuild.Latest);
         if (IsWriting)
             await File.WriteAllLinesAsync(file, present.Distinct().Order(StringComparer.Ordinal));
         var released = await File.ReadAllLinesAsync(file);
         Assert.NotEmpty(released);
-        return released.Except(present);
+        return released.Union(await File.ReadAllLinesAsync(FileOf(ReleasedBuild.BeforeLevels))).Except(present);
+
+        string FileOf(string commit) => Path.Combine(KvNodeBinary.Root, "tests", "Released", commit, list + ".txt");
     }
 }

@@ -5,7 +5,7 @@ using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 
-/// <summary>Nodes of the released commit and of today's in one ring.</summary>
+/// <summary>Nodes of a released commit and of today's in one ring.</summary>
 public sealed partial class UpgradeTests : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
@@ -17,15 +17,12 @@ public sealed partial class UpgradeTests : IDisposable
     /// <summary>Written once each, while a node is away. The load's own keys are soon overwritten.</summary>
     private readonly List<string> _kept = [];
 
-    [ReleasedBuildFact]
+    [ReleasedBuildFact(ReleasedBuild.BeforeLevels)]
     public async Task A_ring_is_upgraded_node_by_node_under_load_and_can_go_back_until_its_last_node_is()
     {
-        await ReleasedBuild.Make();
-        foreach (var node in _cluster.Nodes)
-            Launch(node, ReleasedBuild.Node);
-        await Task.WhenAll(_cluster.Nodes.Select(node => node.WaitUntilReady()));
-        await using var load = new LoadDriver(_cluster.Nodes.Select(node => node.Url), _history) { IsLight = true };
-        var (former, today) = (ReleasedBuild.Node, KvNodeBinary.Path);
+        var released = new ReleasedBuild(ReleasedBuild.BeforeLevels);
+        await using var load = await StartUnderLoad(released);
+        var (former, today) = (released.Node, KvNodeBinary.Path);
 
         // Two nodes are upgraded, the third restarts as it is, and the first goes back and forth.
         foreach (var (node, build) in new[] { (0, today), (1, today), (2, former), (0, former), (0, today) })
@@ -46,23 +43,33 @@ public sealed partial class UpgradeTests : IDisposable
             () => Task.FromResult(_cluster.Nodes.Select(IdentityOf).ToList()), all => !all.Contains(""),
             "every node has saved an identity", Limit);
         await ConditionsWork();
-        await load.WaitForProgress(50, Limit);
-        await load.Stop();
-        await load.ReadAll();
+        await AssertNothingLost(load);
+        Assert.Contains(Assert.Single(identities.Distinct()), await StatusByPbmOf(released));
+        await FormerReleaseRefusesFolderOf(_cluster[0], released);
+    }
 
-        Assert.Empty(HistoryChecker.Objections(_history.Operations));
-        Assert.DoesNotContain(_history.Operations, operation =>
-            !operation.IsAcknowledged && !_absences.Exists(absence => absence.Explains(operation)));
-        Assert.Contains(Assert.Single(identities.Distinct()), await StatusByFormerPbm());
-        foreach (var node in _cluster.Nodes)
+    [ReleasedBuildFact(ReleasedBuild.Latest)]
+    public async Task A_ring_of_the_latest_release_keeps_its_identity_conditions_and_watches_through_an_upgrade()
+    {
+        var released = new ReleasedBuild(ReleasedBuild.Latest);
+        await using var load = await StartUnderLoad(released);
+        using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
+        await using var counter = new CounterLoad([first, last], clients: 2);
+        await counter.WaitForProgress(5);
+        var (identity, today) = (IdentityOf(_cluster[0]), KvNodeBinary.Path);
+
+        foreach (var (node, build) in new[] { (0, today), (1, today), (0, released.Node), (2, today), (0, today) })
         {
-            using var client = new KvClient(node.Url);
-            foreach (var key in _kept)
-                Assert.Equal(key, (await client.Get(key)).Body);
-            AssertUntroubled(node);
+            await Restart(load, node, build);
+            await counter.WaitForProgress(5);
+            await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], $"watched{_absences.Count}/");
         }
 
-        await FormerReleaseRefusesFolderOf(_cluster[0]);
+        await counter.StopAndCheck();
+        await AssertNothingLost(load);
+        Assert.NotEmpty(identity);
+        Assert.All(_cluster.Nodes, node => Assert.Equal(identity, IdentityOf(node)));
+        Assert.Contains(identity, await StatusByPbmOf(released));
     }
 
     public void Dispose() => _cluster.Dispose();
@@ -86,10 +93,10 @@ public sealed partial class UpgradeTests : IDisposable
     }
 
     /// <summary>A backup checks the format as a start does, and needs no stop of the node.</summary>
-    private static async Task FormerReleaseRefusesFolderOf(Node node)
+    private static async Task FormerReleaseRefusesFolderOf(Node node, ReleasedBuild released)
     {
         using var former = new ChildProcess(
-            [ReleasedBuild.Node, "backup", "--data", node.DataFolder, "--to", node.DataFolder + "-backup"]);
+            [released.Node, "backup", "--data", node.DataFolder, "--to", node.DataFolder + "-backup"]);
         await former.WaitForExit(Limit);
         Assert.Contains("has the format 4", former.Output);
         Assert.NotEqual(0, former.ExitCode);
@@ -113,6 +120,33 @@ public sealed partial class UpgradeTests : IDisposable
         await Eventually.Holds(
             () => Task.FromResult(_cluster.Nodes.All(node => FormatOf(node) == "4")), haveAll => haveAll,
             "every data folder has format 4", Limit);
+    }
+
+    private async Task<LoadDriver> StartUnderLoad(ReleasedBuild released)
+    {
+        await released.Make();
+        foreach (var node in _cluster.Nodes)
+            Launch(node, released.Node);
+        await Task.WhenAll(_cluster.Nodes.Select(node => node.WaitUntilReady()));
+        return new LoadDriver(_cluster.Nodes.Select(node => node.Url), _history) { IsLight = true };
+    }
+
+    private async Task AssertNothingLost(LoadDriver load)
+    {
+        await load.WaitForProgress(50, Limit);
+        await load.Stop();
+        await load.ReadAll();
+
+        Assert.Empty(HistoryChecker.Objections(_history.Operations));
+        Assert.DoesNotContain(_history.Operations, operation =>
+            !operation.IsAcknowledged && !_absences.Exists(absence => absence.Explains(operation)));
+        foreach (var node in _cluster.Nodes)
+        {
+            using var client = new KvClient(node.Url);
+            foreach (var key in _kept)
+                Assert.Equal(key, (await client.Get(key)).Body);
+            AssertUntroubled(node);
+        }
     }
 
     private void Launch(Node node, string build)
@@ -148,9 +182,9 @@ public sealed partial class UpgradeTests : IDisposable
         }
     }
 
-    private async Task<string> StatusByFormerPbm()
+    private async Task<string> StatusByPbmOf(ReleasedBuild released)
     {
-        using var pbm = new ChildProcess([ReleasedBuild.Pbm, $"127.0.0.1:{_cluster[0].PbmPort}", "kv", "status"]);
+        using var pbm = new ChildProcess([released.Pbm, $"127.0.0.1:{_cluster[0].PbmPort}", "kv", "status"]);
         await pbm.WaitForExit(Limit);
         return pbm.Output;
     }

@@ -5,27 +5,29 @@ using KvNode.Tests.Settings;
 
 namespace KvNode.Tests.Releases;
 
-/// <summary>The configuration of commit f1ccff8.</summary>
+/// <summary>The configuration of each released commit.</summary>
 public sealed class ReleasedKeysTests
 {
-    private static readonly string Reference = Path.Combine(Repository.Root, "tests/Released/f1ccff8/reference.conf");
+    public static TheoryData<string> Commits => ["f1ccff8", "7476095"];
 
-    [Fact]
-    public void Its_whole_reference_is_accepted_with_the_values_that_it_had()
+    [Theory]
+    [MemberData(nameof(Commits))]
+    public void Its_whole_reference_is_accepted_with_the_values_that_it_had(string commit)
     {
-        var released = Akka.Configuration.ConfigurationFactory.ParseString(File.ReadAllText(Reference));
+        var released = Akka.Configuration.ConfigurationFactory.ParseString(File.ReadAllText(ReferenceOf(commit)));
 
-        var config = ConfigLayers.Load([Reference], []);
+        var config = ConfigLayers.Load([ReferenceOf(commit)], []);
 
         Assert.Empty(UnknownKeys.Unused(config, ConfigLayers.Reference));
         var effective = EffectiveConfig.Describe(AkkaLayer.For(NodeSettings.Read(config)));
         Assert.Empty(EffectiveConfig.Describe(released).Split('\n').Except(effective.Split('\n')));
     }
 
-    [Fact]
-    public void Every_class_that_its_reference_names_is_still_there()
+    [Theory]
+    [MemberData(nameof(Commits))]
+    public void Every_class_that_its_reference_names_is_still_there(string commit)
     {
-        var classes = File.ReadAllText(Reference).Split('"')
+        var classes = File.ReadAllText(ReferenceOf(commit)).Split('"')
             .Where(text => text.EndsWith(", KvNode", StringComparison.Ordinal)
                 || text.EndsWith(", KvMessages", StringComparison.Ordinal)).ToList();
 
@@ -49,6 +51,17 @@ public sealed class ReleasedKeysTests
     [InlineData("KV_LOG_FORMAT", "kv.log.format")]
     [InlineData("KV_PBM_HOST", "petabridge.cmd.host")]
     [InlineData("KV_PBM_PORT", "petabridge.cmd.port")]
+    [InlineData("KV_BIND_HOST", "kv.node.bind-host")]
+    [InlineData("KV_BIND_PORT", "kv.node.bind-port")]
+    [InlineData("KV_CLUSTER_PORT", "kv.cluster.port")]
+    [InlineData("KV_CLUSTER_BIND_PORT", "kv.cluster.bind-port")]
+    [InlineData("KV_HTTPS_PORT", "kv.http.https-port")]
+    [InlineData("KV_ALLOWED_ORIGINS", "kv.http.allowed-origins")]
+    [InlineData("KV_SECURE", "kv.access.folder")]
+    [InlineData("KV_ACCESS_FILE", "kv.access.keys-file")]
     public void A_variable_sets_the_same_key(string variable, string key) =>
         Assert.Equal("given", ConfigLayers.Load([], [], Variable.Of((variable, "given"))).GetString(key));
+
+    private static string ReferenceOf(string commit) =>
+        Path.Combine(Repository.Root, "tests/Released", commit, "reference.conf");
 }

@@ -1,52 +1,52 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using System.Runtime.Loader;
 using KvMessages.Tests;
 
 namespace KvNode.Tests.Releases;
 
 /// <summary>
-/// Changes to the public types of commit f1ccff8 that the build's analyzer lets pass, since no member is lost.
-/// <c>KV_RELEASED=write</c> takes the list from the build that <c>tests/Released/build.sh</c> has made.
+/// Changes to the public types of released commits that the build's analyzer lets pass, since no member is lost.
+/// <c>KV_RELEASED=write</c> at a release's commit writes its list.
 /// </summary>
 public sealed class ReleasedTypesTests
 {
     /// <summary>Marks the lines of what a user's code has to supply.</summary>
     private const string Needs = " needs ";
 
+    private const string Latest = "7476095";
+
     private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
-    private static readonly string[] Assemblies = ["KvMessages", "KvHttp", "KvNode"];
+    private static readonly string[] Assemblies =
+        ["KvMessages", "KvHttp", "KvNode", "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination"];
 
-    private readonly string[] _released = Released();
     private readonly List<string> _today = [.. Assemblies.Select(Assembly.Load).SelectMany(Describe)];
 
-    [Fact]
-    public void A_type_keeps_its_kind_its_base_types_and_its_interfaces() =>
-        Assert.Empty(_released.Where(line => !line.Contains(Needs)).Except(_today));
+    public static TheoryData<string> Commits => ["f1ccff8", Latest];
 
-    [Fact]
-    public void A_type_gets_no_further_abstract_or_required_member()
+    [Theory]
+    [MemberData(nameof(Commits))]
+    public void A_type_keeps_its_kind_its_base_types_and_its_interfaces(string commit) =>
+        Assert.Empty(Released(commit).Where(line => !line.Contains(Needs)).Except(_today));
+
+    [Theory]
+    [MemberData(nameof(Commits))]
+    public void A_type_gets_no_further_abstract_or_required_member(string commit)
     {
-        var types = _released.Select(TypeOf).ToHashSet();
+        var released = Released(commit);
+        var types = released.Select(TypeOf).ToHashSet();
 
-        Assert.Contains(_released, line => line.StartsWith("KvNode.Storage.INodeStorage" + Needs));
-        Assert.DoesNotContain(_today.Except(_released), line => line.Contains(Needs) && types.Contains(TypeOf(line)));
+        Assert.Contains(released, line => line.StartsWith("KvNode.Storage.INodeStorage" + Needs));
+        Assert.DoesNotContain(_today.Except(released), line => line.Contains(Needs) && types.Contains(TypeOf(line)));
     }
 
     private static string TypeOf(string line) => line.Split(' ')[0];
 
-    private static string[] Released()
+    private string[] Released(string commit)
     {
-        var file = Path.Combine(Repository.Root, "tests/Released/f1ccff8/types.txt");
-        if (Environment.GetEnvironmentVariable("KV_RELEASED") == "write")
-        {
-            var context = new AssemblyLoadContext("released");
-            var build = Path.Combine(Repository.Root, "artifacts/released/f1ccff8/KvNode");
-            var assemblies = Assemblies.Select(name => context.LoadFromAssemblyPath($"{build}/{name}.dll")).ToList();
-            File.WriteAllLines(file, assemblies.SelectMany(Describe).Distinct().Order(StringComparer.Ordinal));
-        }
-
+        var file = Path.Combine(Repository.Root, "tests/Released", commit, "types.txt");
+        if (commit == Latest && Environment.GetEnvironmentVariable("KV_RELEASED") == "write")
+            File.WriteAllLines(file, _today.Distinct().Order(StringComparer.Ordinal));
         return File.ReadAllLines(file);
     }
 

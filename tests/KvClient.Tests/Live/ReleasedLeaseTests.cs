@@ -1,0 +1,22 @@
+using Released.Packages;
+
+namespace Akka.Kv.Client.Tests.Live;
+
+[Collection(nameof(LiveRing))]
+public sealed class ReleasedLeaseTests(LiveRing ring)
+{
+    private const string Key = "leases/printer";
+
+    [Fact]
+    public async Task A_lease_of_the_released_client_excludes_even_its_owner_s_namesake_until_it_is_gone()
+    {
+        await ReleasedEntries.Store(ring.Client, Key);
+
+        Assert.Null(await ring.Client.TryAcquireLeaseAsync(Key, new() { Owner = "shop" }));
+        Assert.Equal(ReleasedEntries.All[Key], (await ring.Client.GetAsync(Key))!.Value);
+
+        await ring.Client.DeleteAsync(Key);
+        await using var next = await ring.Client.TryAcquireLeaseAsync(Key);
+        Assert.NotNull(next);
+    }
+}

@@ -1,0 +1,100 @@
+# No image is published: build deploy/Dockerfile, and push it to your registry. Repository and tag are required.
+image:
+  repository: ""
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+# Raising it joins nodes. Before lowering it, have the nodes leave the ring: docs/containers.md.
+replicas: 3
+
+# Copies of each key.
+copies: 3
+
+# How a pod with an empty volume starts. Changing these restarts no pod.
+ring:
+  # How many pods, counted from 0, found the ring. All others join it.
+  founders: 3
+  # Whether the founders may found a ring. If not, they only join. auto = from `helm install` until the first upgrade.
+  bootstrap: auto
+  # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
+  restoreFrom: ""
+
+# Names of Secrets: docs/containers.md. Nodes reload them without a restart.
+secure:
+  # Turns on HTTPS, API keys and TLS between nodes. Holds ca.pem, node.pem, node.key, access.conf and monitor.key.
+  secret: ""
+  # Optional: ca.crt, tls.crt and tls.key, as cert-manager writes them, in place of the first three.
+  tlsSecret: ""
+  # Optional: a ca.crt with the authorities to trust, in place of those above.
+  caSecret: ""
+
+# Admits only this release's pods to the ports between nodes.
+networkPolicy:
+  enabled: false
+
+# HOCON for every node, as "kv.hints.window = 12h". Variables override it, those of the image and the chart too.
+config: ""
+
+# In the form of a pod's specification: for passwords and backups.
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+
+# Kubernetes refuses to change these after the installation.
+persistence:
+  size: 10Gi
+  # Empty = the cluster's default.
+  storageClass: ""
+
+# A node needs at least 512Mi. There is no processor limit, because throttling delays every quorum.
+resources:
+  requests:
+    cpu: "1"
+    memory: 1Gi
+  limits:
+    memory: 1Gi
+
+service:
+  type: ClusterIP
+  port: 8080
+  # With secure.secret. The port above then serves only /health/.
+  httpsPort: 8443
+  annotations: {}
+
+# Part of every node's name in the ring, so it cannot change later.
+clusterDomain: cluster.local
+
+# How long a node may take to open its HTTP port. A restore or a salvage reads all data first.
+startupSeconds: 86400
+
+stop:
+  # How long a terminating pod goes on serving, so that the Service stops sending it connections.
+  drainSeconds: 5
+  # How long it then waits for every partition to have an intact majority without it.
+  quorumSeconds: 300
+
+antiAffinity:
+  # false = pods may share a machine when there are too few. Its failure then takes several copies.
+  required: true
+  topologyKey: kubernetes.io/hostname
+nodeSelector: {}
+tolerations: []
+topologySpreadConstraints: []
+priorityClassName: ""
+podAnnotations: {}
+
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1654
+  runAsGroup: 1654
+  fsGroup: 1654
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+# Needs the Prometheus Operator.
+serviceMonitor:
+  enabled: false
+  interval: 30s
+  labels: {}
