@@ -29,6 +29,33 @@ secure:
   # Optional: a ca.crt with the authorities to trust, in place of those above.
   caSecret: ""
 
+# A CronJob that saves snapshots of the whole ring: docs/containers.md. Changing these restarts no node.
+snapshots:
+  # In cron's form, as "0 3 * * *". Empty = no CronJob.
+  schedule: ""
+  # s3://bucket/path; or, with a claim, /snapshots or a folder below it.
+  place: ""
+  # How many snapshots of this ring to keep. 0 = all.
+  keep: 0
+  # A Secret whose keys become variables: KV_API_KEY for a secured ring, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3.
+  secret: ""
+  # An existing PersistentVolumeClaim, mounted at /snapshots.
+  claim: ""
+  s3:
+    # The URL of an S3-compatible store. Empty = Amazon S3.
+    endpoint: ""
+    region: ""
+  # true = keeps the CronJob, but starts no save, and so prunes nothing.
+  suspend: false
+  # How long a save may take. No other one starts meanwhile.
+  deadlineSeconds: 21600
+  resources:
+    requests:
+      cpu: 250m
+      memory: 256Mi
+    limits:
+      memory: 1Gi
+
 # Admits only this release's pods to the ports between nodes.
 networkPolicy:
   enabled: false

@@ -15,6 +15,10 @@ internal sealed class Chart(string yaml)
 
     public V1Container Container => Pod.Containers.Single();
 
+    public V1CronJob Snapshots => All<V1CronJob>("CronJob").Single();
+
+    public V1PodSpec SnapshotPod => Snapshots.Spec.JobTemplate.Spec.Template.Spec;
+
     public static async Task<Chart> Render(params string[] options) =>
         new(await Helm(["template", "kv"], options));
 

@@ -78,7 +78,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [ToolFact("helm", runsNodes: true, Long)]
-    public async Task Backups_taken_in_the_pods_restore_the_whole_ring()
+    public async Task Backups_taken_in_the_pods_restore_one_pod_and_the_whole_ring()
     {
         string[] backups =
         [
@@ -88,6 +88,12 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         var pods = await Install(backups);
         foreach (var pod in (int[])[0, 1, 2])
             await pods[pod].Run("pbm", "kv", "backup", "--to", $"/backups/monday/kv-{pod}");
+
+        pods.Chart = await Chart.Render([.. backups, "--is-upgrade", "--set=ring.restoreFrom=/backups/monday"]);
+        await pods.Delete([1], withVolumes: true);
+        await pods.Reconcile();
+        Assert.Contains("/backups/monday/kv-1", pods[1].Process.Output);
+        await AssertWhole(pods[0], pods[1], pods[2]);
         await pods.Delete([0, 1, 2], withVolumes: true);
 
         pods.Chart = await Chart.Render(

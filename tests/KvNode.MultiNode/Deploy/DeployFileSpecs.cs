@@ -16,6 +16,7 @@ public sealed class DeployFileSpecs
         "--set=persistence.storageClass=fast,nodeSelector.disk=ssd,tolerations[0].key=store,podAnnotations.team=a",
         "--set=extraEnv[0].name=KV_LOG_FORMAT,extraEnv[0].value=json,imagePullSecrets[0].name=registry",
         "--set=secure.secret=keys,secure.tlsSecret=tls,secure.caSecret=roots,networkPolicy.enabled=true",
+        "--set=snapshots.schedule=@daily,snapshots.place=s3://bucket/kv,snapshots.secret=saver",
     ];
 
     [ToolFact("helm")]
@@ -61,6 +62,15 @@ public sealed class DeployFileSpecs
         var chart = await Chart.Render("--set=secure=null,networkPolicy=null,service.httpsPort=null");
 
         Assert.DoesNotContain("KV_SECURE", chart.EnvironmentOf(0).Keys);
+    }
+
+    [ToolFact("helm")]
+    public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed()
+    {
+        var chart = await Chart.Render("--values=tests/Released/7476095/values.yaml", "--set=snapshots=null");
+
+        Assert.Equal(3, chart.Set.Spec.Replicas);
+        Assert.Empty(chart.All<V1CronJob>("CronJob"));
     }
 
     [ToolFact("helm")]
@@ -124,15 +134,20 @@ public sealed class DeployFileSpecs
         variable => Assert.Contains(variable.Split('=')[0], Variables.Keys));
 
     [ToolFact("systemd-analyze")]
-    public async Task Systemd_has_no_objection_to_the_unit()
+    public async Task Systemd_has_no_objection_to_the_units()
     {
         using var folder = new TestFolder();
-        var unit = Path.Combine(folder.Path, "akka-kv.service");
-        var text = await File.ReadAllTextAsync(Path.Combine(KvNodeBinary.Root, "deploy/akka-kv.service"));
-        // The program has to exist.
-        await File.WriteAllTextAsync(unit, text.Replace("=/opt/akka-kv/akka-kv ", "=/bin/true "));
+        string[] units = ["akka-kv.service", "akka-kv-snapshot.service", "akka-kv-snapshot.timer"];
+        foreach (var unit in units)
+        {
+            var text = await File.ReadAllTextAsync(Path.Combine(KvNodeBinary.Root, "deploy", unit));
+            // The program has to exist.
+            await File.WriteAllTextAsync(
+                Path.Combine(folder.Path, unit), text.Replace("=/opt/akka-kv/akka-kv ", "=/bin/true "));
+        }
 
-        var result = await Cli.Wrap("systemd-analyze").WithArguments(["verify", unit]).ExecuteBufferedAsync();
+        var result = await Cli.Wrap("systemd-analyze")
+            .WithArguments(["verify", .. units.Select(unit => Path.Combine(folder.Path, unit))]).ExecuteBufferedAsync();
 
         Assert.DoesNotContain("akka-kv", result.StandardError);
     }

@@ -77,6 +77,26 @@ internal sealed class Pods(SandboxHost host, Chart chart)
         }
     }
 
+    /// <summary>Runs a pod of the CronJob to its end, which must be a success.</summary>
+    /// <param name="command">In place of the container's own.</param>
+    public async Task<string> RunSnapshotJob(string[]? command = null)
+    {
+        var pod = Chart.SnapshotPod;
+        var container = pod.Containers.Single();
+        var mounts = new Dictionary<string, string>();
+        foreach (var mount in container.VolumeMounts)
+            mounts[mount.MountPath] = await Provide(pod.Volumes.Single(volume => volume.Name == mount.Name));
+        var variables = (container.EnvFrom ?? []).SelectMany(from => Directory.GetFiles(Secrets[from.SecretRef.Name]))
+            .Select(file => (Path.GetFileName(file), File.ReadAllText(file)))
+            .Concat(container.Env.Select(variable => (variable.Name, variable.Value)));
+        var job = await host.Start(new(
+            Chart.Snapshots.Name(), $"{pod.SecurityContext.RunAsUser}:{pod.SecurityContext.RunAsGroup}",
+            [.. command ?? container.Command, .. container.Args], variables.ToDictionary(), mounts));
+        await job.Process.WaitForExit(Sandbox.Limit);
+        Assert.True(job.Process.ExitCode == 0, job.Process.Output);
+        return job.Process.StandardOutput;
+    }
+
     public Task UpdateSecrets() => Task.WhenAll(_projections.Select(one => Project(one.Key, one.Value)));
 
     /// <summary>Each file is a link through <c>..data</c>, which one rename points at the new files.</summary>
@@ -102,20 +122,26 @@ internal sealed class Pods(SandboxHost host, Chart chart)
             Cli.Wrap(program).WithArguments(arguments).WithWorkingDirectory(folder).ExecuteAsync();
     }
 
-    private async Task<string> Provide(string name, int pod)
+    private Task<string> Provide(string name, int pod)
     {
         var volume = Chart.Pod.Volumes.SingleOrDefault(volume => volume.Name == name);
         var claim = volume is null
             ? $"{Chart.Set.Spec.VolumeClaimTemplates.Single(claim => claim.Name() == name).Name()}-{Chart.NameOf(pod)}"
-            : volume.PersistentVolumeClaim?.ClaimName;
+            : null;
+        return Provide(volume ?? new() { PersistentVolumeClaim = new() { ClaimName = claim } });
+    }
+
+    private async Task<string> Provide(V1Volume volume)
+    {
+        var claim = volume.PersistentVolumeClaim?.ClaimName;
         var folder = await host.Volume(claim ?? Path.GetRandomFileName(), $"{Chart.Pod.SecurityContext.FsGroup}");
-        if (volume?.ConfigMap is { } map)
+        if (volume.ConfigMap is { } map)
         {
             foreach (var (file, text) in Chart.ConfigMap(map.Name))
                 await File.WriteAllTextAsync(Path.Combine(folder, file), text);
         }
 
-        if (volume?.Projected is { } projected)
+        if (volume.Projected is { } projected)
             await Project(folder, _projections[folder] = projected);
         return folder;
     }

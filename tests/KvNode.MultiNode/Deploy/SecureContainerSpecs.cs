@@ -89,6 +89,30 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
             $"curl -sS --cacert $KV_CA --oauth2-bearer {_adminKey} 'https://localhost:8443/v0/entity?id=old'"));
     }
 
+    [ToolFact("helm", runsNodes: true, Long)]
+    public async Task The_CronJob_saves_to_its_claim_and_a_Job_like_it_restores_a_ring_that_lost_all_volumes()
+    {
+        var pods = await Prepare("--set=secure.secret=kv-secure,snapshots.schedule=@daily,snapshots.keep=1,"
+            + "snapshots.place=/snapshots,snapshots.claim=saved,snapshots.secret=job");
+        await Shell("mkdir job; printf %s $(akka-kv secure key add snapshots --read '' --monitor) > job/KV_API_KEY");
+        pods.Secrets["job"] = Path.Combine(_folder.Path, "job");
+        await pods.Reconcile();
+        await Writes(pods[0], pods.Chart.HostOf(1), _adminKey);
+
+        var pruned = (await pods.RunSnapshotJob()).Trim();
+        await pods.Delete([0], withVolumes: true);
+        var kept = (await pods.RunSnapshotJob()).Trim();
+        var listed = await pods.RunSnapshotJob(["akka-kv", "snapshot", "list"]);
+        Assert.Equal((false, true), (listed.Contains(pruned), listed.Contains(kept)));
+
+        await pods.Delete([1, 2], withVolumes: true);
+        await pods.Reconcile();
+        await Shell($"printf %s {_adminKey} > job/KV_API_KEY");
+        await pods.RunSnapshotJob(["akka-kv", "snapshot", "restore", "--id", kept]);
+        Assert.Equal("v\n", await pods[0].Run(
+            "env", $"KV_API_KEY={_adminKey}", "akka-kv", "get", "k", "--url", "https://localhost:8443"));
+    }
+
     [ToolFact("docker-compose", runsNodes: true, Long)]
     public async Task The_secured_compose_services_form_a_ring_and_take_a_key_that_is_added_outside()
     {

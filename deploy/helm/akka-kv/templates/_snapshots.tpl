@@ -1,0 +1,38 @@
+{{/* A CronJob's name has at most 52 characters. The hash keeps two shortened names apart. */}}
+{{- define "akka-kv.snapshotName" -}}
+{{- $name := include "akka-kv.name" . -}}
+{{- if gt (len $name) 43 -}}
+{{- $name = printf "%s-%s" (trunc 34 $name) (sha256sum $name | trunc 8) -}}
+{{- end -}}
+{{ $name }}-snapshot
+{{- end -}}
+
+{{/* The founders' own names: every certificate has them, and the command can skip a node that fails. */}}
+{{- define "akka-kv.snapshotUrls" -}}
+{{- $url := ternary "http://%s-%d.%s:8080" "https://%s-%d.%s:8443" (empty (include "akka-kv.secret" .)) -}}
+{{- range $i := until (int .Values.ring.founders) -}}
+{{ if $i }},{{ end }}{{ printf $url (include "akka-kv.name" $) $i (include "akka-kv.domain" $) }}
+{{- end -}}
+{{- end -}}
+
+{{/* One argument, as it is: Kubernetes expands $(NAME), and reads $$ as $. */}}
+{{- define "akka-kv.argument" -}}
+{{ replace "$" "$$" . | toJson }}
+{{- end -}}
+
+{{- define "akka-kv.checkSnapshots" -}}
+{{- $snapshots := .Values.snapshots -}}
+{{- $place := required "snapshots.schedule needs snapshots.place: s3://bucket/path, or /snapshots with snapshots.claim" $snapshots.place -}}
+{{- if hasPrefix "s3://" $place -}}
+  {{- if $snapshots.claim -}}
+  {{- fail "snapshots.claim is for a folder, but snapshots.place is in S3: remove one of them" -}}
+  {{- end -}}
+{{- else if not (and $snapshots.claim (regexMatch "^/snapshots(/|$)" (clean $place))) -}}
+  {{- fail (printf "snapshots.place = %s would not outlast the pod: set snapshots.claim, and use /snapshots or a folder below it" $place) -}}
+{{- else if or ($snapshots.s3).endpoint ($snapshots.s3).region -}}
+  {{- fail "snapshots.s3 is set, but snapshots.place is a folder: remove one of them" -}}
+{{- end -}}
+{{- if and (include "akka-kv.secret" .) (not $snapshots.secret) -}}
+{{- fail "a secured ring needs snapshots.secret: a Secret whose KV_API_KEY has the roles read and monitor" -}}
+{{- end -}}
+{{- end -}}

@@ -1,0 +1,94 @@
+{{- if (.Values.snapshots).schedule }}
+{{- include "akka-kv.checkSnapshots" . }}
+{{- $snapshots := .Values.snapshots }}
+{{- $secured := include "akka-kv.secret" . }}
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: {{ include "akka-kv.snapshotName" . }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "akka-kv.labels" . | nindent 4 }}
+spec:
+  schedule: {{ quote $snapshots.schedule }}
+  suspend: {{ or $snapshots.suspend (eq (int .Values.replicas) 0) }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      backoffLimit: 2
+      {{- /* After --reuse-values from an older chart, the defaults of values.yaml are missing. */}}
+      activeDeadlineSeconds: {{ $snapshots.deadlineSeconds | default 21600 | int }}
+      template:
+        metadata:
+          labels:
+            # Not the nodes' name: Services, the disruption budget and anti-affinity select by it.
+            app.kubernetes.io/name: akka-kv-snapshot
+            app.kubernetes.io/instance: {{ .Release.Name | quote }}
+        spec:
+          restartPolicy: Never
+          enableServiceLinks: false
+          automountServiceAccountToken: false
+          securityContext: {{ toJson .Values.podSecurityContext }}
+          {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" }}
+          {{- with get $.Values $key }}
+          {{ $key }}: {{ toJson . }}
+          {{- end }}
+          {{- end }}
+          containers:
+            - name: snapshot
+              image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+              imagePullPolicy: {{ .Values.image.pullPolicy }}
+              # What to do. A Job that lists, verifies or restores replaces this, and keeps the args.
+              command: [akka-kv, snapshot, save{{ with $snapshots.keep }}, --keep={{ int . }}{{ end }}]
+              args:
+                - {{ include "akka-kv.argument" $snapshots.place }}
+                {{- range $option, $value := $snapshots.s3 }}
+                {{- if $value }}
+                - {{ include "akka-kv.argument" (printf "--s3-%s=%s" $option $value) }}
+                {{- end }}
+                {{- end }}
+              {{- with $snapshots.secret }}
+              envFrom:
+                - secretRef: {name: {{ quote . }}}
+              {{- end }}
+              env:
+                - {name: KV_URL, value: {{ include "akka-kv.snapshotUrls" . | quote }}}
+                {{- if $secured }}
+                - {name: KV_CA, value: /etc/akka-kv/secure/ca.pem}
+                {{- end }}
+              terminationMessagePolicy: FallbackToLogsOnError
+              {{- with $snapshots.resources }}
+              resources: {{ toJson . }}
+              {{- end }}
+              securityContext:
+                readOnlyRootFilesystem: true
+                allowPrivilegeEscalation: false
+                capabilities:
+                  drop: [ALL]
+              volumeMounts:
+                - {name: tmp, mountPath: /tmp}
+                {{- if $secured }}
+                - {name: authorities, mountPath: /etc/akka-kv/secure, readOnly: true}
+                {{- end }}
+                {{- if $snapshots.claim }}
+                - {name: snapshots, mountPath: /snapshots}
+                {{- end }}
+          volumes:
+            - name: tmp
+              emptyDir: {}
+            {{- if $secured }}
+            {{- $authorities := include "akka-kv.authorities" . | fromJson }}
+            - name: authorities
+              projected:
+                # 0444. Only the authorities' certificates: with the nodes' key, this pod could pose as a node.
+                defaultMode: 292
+                sources:
+                  - secret:
+                      name: {{ quote $authorities.name }}
+                      items: [{key: {{ $authorities.key }}, path: ca.pem}]
+            {{- end }}
+            {{- with $snapshots.claim }}
+            - name: snapshots
+              persistentVolumeClaim: {claimName: {{ quote . }}}
+            {{- end }}
+{{- end }}
