@@ -58,11 +58,11 @@ internal sealed class S3Connection(S3Address address, TimeSpan patience, TimePro
             // Each source has exceptions of its own, without a common base.
             throw new AmazonClientException(
                 "found no usable credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE. "
-                + $"The AWS SDK reports: {FirstLine(e)}", e);
+                + $"The AWS SDK reports: {OneLine(e)}", e);
         }
     }
 
-    private static string FirstLine(Exception failure) => failure.Message.Split('\n')[0].TrimEnd('\r', ' ', '.', ':');
+    private static string OneLine(Exception failure) => failure.Message.ReplaceLineEndings(" ").TrimEnd(' ', '.');
 
     private void Prolong(CancellationTokenSource silence)
     {
@@ -104,9 +104,9 @@ internal sealed class S3Connection(S3Address address, TimeSpan patience, TimePro
             $"no answer in {patience.TotalSeconds:0.###} s. Check --s3-endpoint, or raise --timeout.",
         AmazonS3Exception { ErrorCode: "NoSuchBucket" } => $"there is no bucket {address.Bucket}. Create it first.",
         AmazonServiceException { StatusCode: HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized } =>
-            $"{FirstLine(failure)}. Check the credentials, and their permissions for the bucket.",
-        AmazonClientException { InnerException: not null } => $"{FirstLine(failure)}.",
-        _ => $"{FirstLine(failure is HttpRequestException ? failure.GetBaseException() : failure)}. "
+            $"{OneLine(failure)}. Check the credentials, and their permissions for the bucket.",
+        AmazonClientException { InnerException: not null } => $"{OneLine(failure)}.",
+        _ => $"{OneLine(failure is HttpRequestException ? failure.GetBaseException() : failure)}. "
             + "Check the store, --s3-endpoint and --s3-region.",
     };
 }
