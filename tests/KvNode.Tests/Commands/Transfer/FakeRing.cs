@@ -33,6 +33,12 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>What becomes of a request to <c>/health/live</c>.</summary>
     public SocketError Liveness { get; set; } = SocketError.Success;
 
+    /// <summary>The version of every listed entry.</summary>
+    public string ListedVersion { get; set; } = AnyVersion;
+
+    /// <summary>What the nodes' clocks show.</summary>
+    public DateTimeOffset Date { get; set; } = DateTimeOffset.UnixEpoch.AddYears(50);
+
     public KvClient Connect() => new(new KvClientOptions().WithNodes(Urls), new HttpClient(this));
 
     public RingProbe Probe() => new(new KvClientOptions().WithNodes(Urls), this);
@@ -57,8 +63,8 @@ internal sealed class FakeRing : HttpMessageHandler
         }
     }
 
-    private static HttpResponseMessage Answer(int status, object body) =>
-        new((HttpStatusCode)status) { Content = JsonContent.Create(body) };
+    private HttpResponseMessage Answer(int status, object body) =>
+        new((HttpStatusCode)status) { Content = JsonContent.Create(body), Headers = { Date = Date } };
 
     private static object Problem(int status) => new
     {
@@ -71,8 +77,9 @@ internal sealed class FakeRing : HttpMessageHandler
     {
         if (RefusedAfter is not null && string.CompareOrdinal(after, RefusedAfter) >= 0)
             return Answer(403, Problem(403));
+        var version = ListedVersion;
         var entries = Values.Where(entry => string.CompareOrdinal(entry.Key, after) > 0).Take(1000)
-            .Select(entry => new { key = entry.Key, version = AnyVersion, value = Encoding.UTF8.GetBytes(entry.Value) })
+            .Select(entry => new { key = entry.Key, version, value = Encoding.UTF8.GetBytes(entry.Value) })
             .ToList();
         return Answer(200, new { entries, next = entries.Count == 1000 ? entries[^1].key : null });
     }

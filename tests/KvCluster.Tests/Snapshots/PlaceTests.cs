@@ -1,0 +1,54 @@
+using KvCluster.Tests.Data;
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Snapshots;
+
+/// <summary>Wrong options and awkward stores. Nothing listens at <c>KV_URL</c>.</summary>
+public sealed class PlaceTests : IDisposable
+{
+    private const string Id = "20300131T000000.000Z-000000";
+
+    private readonly Shell _shell = new(new($"http://127.0.0.1:{FreePorts.Next()}"));
+
+    public void Dispose() => _shell.Dispose();
+
+    [Theory]
+    [InlineData("save place --keep 0", 2, "at least 1")]
+    [InlineData("save s3:/bucket", 2, "a folder or s3://bucket/path")]
+    [InlineData("save bucket --s3-endpoint $KV_URL", 2, "need a place of the form")]
+    [InlineData("list s3://bucket/../b --s3-endpoint $KV_URL", 2, "must not contain")]
+    [InlineData("verify . --id ../other", 2, "not the id of a snapshot")]
+    [InlineData("restore . --overwrite --no-overwrite", 2, "not both")]
+    [InlineData("list s3://bucket --s3-endpoint $KV_URL", 1, "Set AWS_ACCESS_KEY_ID")]
+    [InlineData("save place --timeout 200ms", 3, "--url or KV_URL")]
+    public async Task A_command_that_cannot_begin_says_why_and_leaves_no_file(string arguments, int code, string why)
+    {
+        var said = await _shell.Run(
+            $"{Seaweed.Credentials}; unset AWS_ACCESS_KEY_ID; akka-kv snapshot {arguments}; echo $? *");
+
+        Assert.Contains(why, said);
+        Assert.EndsWith($"\n{code} akka-kv", said);
+    }
+
+    [Fact]
+    public async Task A_listing_is_read_to_its_last_page_and_a_broken_download_is_repeated()
+    {
+        const string Manifest =
+            """
+            {"format":1,"ring":"r","prefix":"","startedAt":"2030-01-31T00:00:00Z","endedAt":"2030-01-31T00:00:00Z",
+             "highestVersion":"0000000000000000","longestLine":0,"entries":0,"parts":[]}
+            """;
+        await using var store = new ScriptedServer(
+            Page("<IsTruncated>true</IsTruncated><NextContinuationToken>2</NextContinuationToken>"),
+            Page($"<CommonPrefixes><Prefix>{Id}/</Prefix></CommonPrefixes>"),
+            Page($"<Contents><Key>{Id}/snapshot.json</Key></Contents>"),
+            "HTTP/1.1 200 OK\r\nContent-Length: 100\r\nConnection: close\r\n\r\n{",
+            ScriptedServer.Answer(200, "application/json", Manifest));
+
+        Assert.Equal($"The snapshot {Id} is intact: 0 entries of the ring r.", await _shell.Run(
+            $"{Seaweed.Credentials}; akka-kv snapshot verify s3://bucket --s3-endpoint {store.Url} --s3-region here"));
+
+        static string Page(string content) =>
+            ScriptedServer.Answer(200, "application/xml", $"<ListBucketResult>{content}</ListBucketResult>");
+    }
+}

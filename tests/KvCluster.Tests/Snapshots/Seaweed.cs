@@ -1,0 +1,63 @@
+using KvCluster.Tests.Data;
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Snapshots;
+
+/// <summary>A real S3 server on loopback, which checks signatures.</summary>
+internal sealed class Seaweed : IDisposable
+{
+    public const string Missing = "SeaweedFS is not installed: 'weed' is not on the PATH (conda-forge: seaweedfs)";
+
+    private const string Identities =
+        """{"identities":[{"name":"kv","credentials":[{"accessKey":"id","secretKey":"key"}],"actions":["Admin"]}]}""";
+
+    private readonly string _program = Program ?? throw new InvalidOperationException(Missing);
+    private readonly TestFolder _folder = new();
+    private readonly int _port = FreePorts.Next();
+    private readonly ChildProcess _server;
+
+    public Seaweed()
+    {
+        var folder = _folder.Path;
+        File.WriteAllText($"{folder}/s3.json", Identities);
+        string[] ports =
+        [
+            "master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc",
+            "s3.port.grpc",
+        ];
+        _server = new(
+            [
+                "-logtostderr", "server", $"-dir={folder}", "-ip=127.0.0.1", "-ip.bind=127.0.0.1",
+                "-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=64", "-volume.max=32",
+                "-s3", $"-s3.port={_port}", "-s3.port.iceberg=0", $"-s3.config={folder}/s3.json",
+                $"-s3.localSocket={folder}/s3.sock", $"-filer.localSocket={folder}/filer.sock",
+                .. ports.Select(name => $"-{name}={FreePorts.Next()}"),
+            ],
+            new Dictionary<string, string> { ["AWS_EC2_METADATA_DISABLED"] = "true" },
+            _program);
+    }
+
+    /// <summary>Begins a script: it gets this server's keys, and none of the machine's settings for AWS.</summary>
+    public static string Credentials =>
+        "unset ${!AWS_@}; export HOME=$PWD AWS_EC2_METADATA_DISABLED=true "
+        + "AWS_ACCESS_KEY_ID=id AWS_SECRET_ACCESS_KEY=key";
+
+    public static string? Program { get; } = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
+        .Select(folder => Path.Combine(folder, "weed")).FirstOrDefault(File.Exists);
+
+    public string Options => $"--s3-endpoint http://127.0.0.1:{_port} --s3-region us-east-1";
+
+    public async Task CreateBucket(Shell shell, string name)
+    {
+        var put = $"curl -sSf -X PUT --aws-sigv4 aws:amz:us-east-1:s3 -u id:key http://127.0.0.1:{_port}/{name}";
+        await Eventually.Holds(
+            () => shell.Run(put), said => said == "" || _server.HasExited, "a new bucket", Shell.Limit, everyMs: 200);
+        Assert.False(_server.HasExited, _server.Output);
+    }
+
+    public void Dispose()
+    {
+        _server.Dispose();
+        _folder.Dispose();
+    }
+}

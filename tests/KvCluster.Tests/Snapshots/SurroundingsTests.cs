@@ -1,0 +1,93 @@
+using KvCluster.Tests.Conditions;
+using KvCluster.Tests.Data;
+using KvCluster.Tests.Processes;
+using KvCluster.Tests.Transfer;
+using TestSecure;
+
+namespace KvCluster.Tests.Snapshots;
+
+[Collection(nameof(SharedRing))]
+public sealed class SurroundingsTests(SharedRing ring) : IDisposable
+{
+    private readonly Shell _shell = new(ring.Cluster[0].Url);
+
+    public void Dispose() => _shell.Dispose();
+
+    [Fact]
+    public void A_node_does_not_load_the_AWS_SDK()
+    {
+        var mapped = File.ReadAllText($"/proc/{ring.Cluster[0].Process.Id}/maps");
+
+        Assert.Contains("Akka.dll", mapped);
+        Assert.DoesNotContain("AWSSDK", mapped);
+    }
+
+    [Fact]
+    public async Task A_deleted_key_returns_with_its_expiry_where_only_the_saves_target_is_writable()
+    {
+        using var entries = new Entries(ring.Cluster[0].Url);
+        await entries.Put("confined/k", [0xFF, 0], ttl: 3_600_000);
+        var before = Assert.Single(await entries.Under("confined/"));
+
+        var said = await _shell.Run(
+            """
+            confined() { bwrap --ro-bind / / --dev /dev "$@" --timeout 1m; }
+            mkdir place
+            confined --bind place "$PWD/place" akka-kv snapshot save place --prefix confined/
+            akka-kv delete confined/k
+            confined akka-kv snapshot restore place
+            """);
+
+        Assert.EndsWith("Restored 1 entry.", said);
+        var after = Assert.Single(await entries.Under("confined/"));
+        Assert.Equal(before.Value, after.Value);
+        Assert.InRange(after.ExpiresAt!.Value - before.ExpiresAt!.Value, -1000, 60_000);
+    }
+
+    [Fact]
+    public async Task A_cancelled_restore_is_resumed_and_a_second_one_is_refused()
+    {
+        await _shell.Run(
+            """
+            seq 5200 | sed 's|.*|{"key":"cancelled/&","value":"&"}|' | akka-kv import --timeout 1m
+            akka-kv snapshot save place --prefix cancelled/ --timeout 1m
+            akka-kv delete cancelled/999
+            """);
+        // After the two listings and more batches than run at once, so the first one is recorded.
+        await using var wire = new Tripwire([ring.Cluster[0]], bytes: 400_000);
+        using var restore = _shell.Start(
+            $"exec akka-kv snapshot restore place --overwrite --url {wire.Urls} --timeout 3m");
+        await wire.Tripped.WaitAsync(Shell.Limit);
+        restore.Send(Signal.Terminate);
+        await restore.WaitForExit(Shell.Limit);
+
+        Assert.Contains("repeat the command with --resume", restore.Output);
+        Assert.Matches(@"(?s)Resuming after .*earlier\.\n999.*already has.*\n1 akka-kv place$", await _shell.Run(
+            """
+            akka-kv snapshot restore place --resume --timeout 1m
+            akka-kv get cancelled/999
+            akka-kv snapshot restore place --resume; echo $? *
+            """));
+    }
+
+    [Fact]
+    public async Task Keys_that_are_limited_to_the_prefix_save_and_restore_a_secured_ring()
+    {
+        using var secure = new TestSecureFolder();
+        var (writer, port) = (secure.AddKey("app", """write = ["a/"]"""), FreePorts.Next());
+        var saver = secure.AddKey("saver", """read = ["a/"], monitor = on""");
+        using var secured = await Cluster.Start(1, "--secure", secure.Path, "--https-port", $"{port}");
+
+        var said = await _shell.Run(
+            $"""
+            export KV_URL=https://localhost:{port} KV_CA={secure.CaFile} KV_API_KEY={writer}
+            akka-kv put a/k saved
+            akka-kv snapshot save place --prefix a/; echo $?
+            KV_API_KEY={saver} akka-kv snapshot save place --prefix a/
+            akka-kv delete a/k
+            akka-kv snapshot restore place && akka-kv get a/k
+            """);
+
+        Assert.Matches(@"(?s)lacks the role monitor.*\n4\nSaved 1 entry.*Restored 1 entry\.\nsaved$", said);
+    }
+}

@@ -1,0 +1,75 @@
+using System.Net;
+using System.Net.Sockets;
+using KvCluster.Tests.Processes;
+
+namespace KvCluster.Tests.Snapshots;
+
+/// <summary>
+/// Relays HTTP to some nodes, and holds up the connection that carries a given byte of their answers. So a test can
+/// act in the middle of a command without racing it.
+/// </summary>
+internal sealed class Tripwire : IAsyncDisposable
+{
+    private readonly TaskCompletionSource<Node> _tripped = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _cut = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _stop = new();
+    private readonly List<string> _urls = [];
+    private readonly Task _serving;
+    private long _bytesLeft;
+
+    public Tripwire(IEnumerable<Node> nodes, long bytes)
+    {
+        _bytesLeft = bytes;
+        _serving = Task.WhenAll(nodes.Select(Serve));
+    }
+
+    public string Urls => string.Join(',', _urls);
+
+    /// <summary>The node whose answer is held up.</summary>
+    public Task<Node> Tripped => _tripped.Task;
+
+    /// <summary>Closes that connection.</summary>
+    public void Cut() => _cut.TrySetResult();
+
+    public async ValueTask DisposeAsync()
+    {
+        Cut();
+        await _stop.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _serving);
+    }
+
+    private async Task Serve(Node node)
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        _urls.Add($"http://{listener.LocalEndpoint}");
+        while (true)
+            _ = Relay(await listener.AcceptTcpClientAsync(_stop.Token), node);
+    }
+
+    /// <summary>Any failure reaches the command, as a closed connection.</summary>
+    private async Task Relay(TcpClient accepted, Node node)
+    {
+        using var client = accepted;
+        using var server = new TcpClient();
+        await server.ConnectAsync(IPAddress.Loopback, node.HttpPort, _stop.Token);
+        await Task.WhenAny(
+            client.GetStream().CopyToAsync(server.GetStream(), _stop.Token),
+            PassAnswers(server.GetStream(), client.GetStream(), node));
+    }
+
+    private async Task PassAnswers(Stream from, Stream to, Node node)
+    {
+        var block = new byte[1 << 14];
+        while (await from.ReadAsync(block, _stop.Token) is var count and > 0)
+        {
+            if (Interlocked.Add(ref _bytesLeft, -count) <= 0 && _tripped.TrySetResult(node))
+            {
+                await _cut.Task;
+                return;
+            }
+
+            await to.WriteAsync(block.AsMemory(0, count), _stop.Token);
+        }
+    }
+}

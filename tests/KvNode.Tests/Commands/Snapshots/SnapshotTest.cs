@@ -1,0 +1,55 @@
+using KvNode.Commands.Snapshots;
+using KvNode.Commands.Snapshots.Places;
+using KvNode.Commands.Transfer;
+using KvNode.Commands.Transfer.Import;
+using KvNode.Tests.Commands.Transfer;
+using Microsoft.Extensions.Time.Testing;
+
+namespace KvNode.Tests.Commands.Snapshots;
+
+/// <summary>A ring whose entries fill several small parts, an empty ring, and a folder.</summary>
+public abstract class SnapshotTest : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("kv-snapshot-");
+
+    protected SnapshotTest()
+    {
+        for (var i = 0; i < 3000; i++)
+            Source.Values[$"k{i:D4}"] = new('v', 100);
+    }
+
+    internal FakeRing Source { get; } = new() { Identity = "source" };
+
+    internal FakeRing Target { get; } = new() { Identity = "target" };
+
+    internal FakeTimeProvider Time { get; } = new(Samples.Now);
+
+    internal StringWriter Said { get; } = new();
+
+    internal FolderPlace Place => new(Path.Combine(_folder.FullName, "place"));
+
+    internal SnapshotCatalog Catalog => new(Place);
+
+    public void Dispose() => _folder.Delete(recursive: true);
+
+    internal async Task<SnapshotReader> Save(int? keep = null, string prefix = "")
+    {
+        Time.Advance(TimeSpan.FromHours(1));
+        using var client = Source.Connect();
+        using var probe = Source.Probe();
+        var ring = new RingChecks(client, probe, TimeSpan.Zero, Time);
+        var saver = new SnapshotSaver(client, ring, Place, new(Said, false, Time), Time) { PartLength = 100_000 };
+        var saved = await saver.SaveAsync(prefix, chance: 0);
+        saver.Prune(saved, new(keep, KeepFor: null));
+        return saved;
+    }
+
+    internal async Task<Tally> Restore(RestoreSettings? settings = null, string? id = null)
+    {
+        using var client = Target.Connect();
+        using var probe = Target.Probe();
+        var state = new StateFile<ImportState>(Path.Combine(_folder.FullName, "state"), Time);
+        var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
+        return await restorer.RunAsync(Catalog.Open(id, Said.WriteLine), state);
+    }
+}
