@@ -55,6 +55,16 @@ public sealed class CronJobSpecs
     }
 
     [ToolFact("helm")]
+    public async Task A_save_can_use_every_replica()
+    {
+        var chart = await Chart.Render(Daily, "--set=replicas=4");
+
+        Assert.Equal(
+            Enumerable.Range(0, 4).Select(pod => $"http://{chart.HostOf(pod)}:8080"),
+            chart.SnapshotPod.Containers.Single().Env.Single(one => one.Name == "KV_URL").Value.Split(','));
+    }
+
+    [ToolFact("helm")]
     public async Task No_save_starts_while_it_is_suspended_or_the_ring_is_stopped()
     {
         Assert.True((await Chart.Render(Daily, "--set=snapshots.suspend=true")).Snapshots.Spec.Suspend);

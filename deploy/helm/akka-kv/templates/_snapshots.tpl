@@ -7,10 +7,10 @@
 {{ $name }}-snapshot
 {{- end -}}
 
-{{/* The founders' own names: every certificate has them, and the command can skip a node that fails. */}}
+{{/* Each pod's own name, so that the command can skip a node that fails. A stopped ring keeps the first. */}}
 {{- define "akka-kv.snapshotUrls" -}}
 {{- $url := ternary "http://%s-%d.%s:8080" "https://%s-%d.%s:8443" (empty (include "akka-kv.secret" .)) -}}
-{{- range $i := until (int .Values.ring.founders) -}}
+{{- range $i := until (int (max 1 .Values.replicas)) -}}
 {{ if $i }},{{ end }}{{ printf $url (include "akka-kv.name" $) $i (include "akka-kv.domain" $) }}
 {{- end -}}
 {{- end -}}
