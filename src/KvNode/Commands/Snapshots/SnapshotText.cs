@@ -50,10 +50,5 @@ internal static class SnapshotText
 
     private static string StatusOf(StoredSnapshot snapshot) => snapshot.Status.ToString().ToLowerInvariant();
 
-    private static string SizeOf(StoredSnapshot snapshot) => snapshot.Files.Sum(file => (double)file.Size) switch
-    {
-        var size and >= 1 << 30 => $"{size / (1 << 30):N1} GiB",
-        var size and >= 1 << 20 => $"{size / (1 << 20):N1} MiB",
-        var size => $"{size / (1 << 10):N1} KiB",
-    };
+    private static string SizeOf(StoredSnapshot snapshot) => Display.Bytes(snapshot.Files.Sum(file => file.Size));
 }
