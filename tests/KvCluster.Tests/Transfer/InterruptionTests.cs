@@ -110,7 +110,7 @@ public sealed class InterruptionTests(SharedRing ring) : IDisposable
         {
             await import.WaitForExit(Shell.Limit);
 
-            Assert.StartsWith("Imported 5,200 entries.", import.Output);
+            Assert.Contains("Imported 5,200 entries.", import.Output);
             Assert.Equal(0, import.ExitCode);
             Assert.Equal(Expected(), await _entries.Under("survived/"));
         }

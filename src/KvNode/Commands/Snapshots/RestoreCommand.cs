@@ -30,7 +30,7 @@ internal static class RestoreCommand
     public static Command Create() => TransferCommand.Running(
         PlaceOptions.AddTo(new("restore", "Verifies a snapshot, and writes its entries into a running ring")
         {
-            PlaceOptions.Id, Prefix, NoOverwrite, Overwrite, Resume, State,
+            PlaceOptions.Id, Prefix, NoOverwrite, Overwrite, Resume, ImportCommand.AssumeStopped, State,
         }),
         RunAsync);
 
@@ -38,8 +38,11 @@ internal static class RestoreCommand
     {
         var (parsed, progress) = (command.Parsed, command.Progress);
         var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
-        var settings =
-            new RestoreSettings(prefix, ExistingIn(parsed), parsed.GetValue(Resume)) { Patience = command.Timeout };
+        var settings = new RestoreSettings(
+            prefix, ExistingIn(parsed), parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
+        {
+            Patience = command.Timeout,
+        };
 
         using var place = PlaceOptions.Open(parsed);
         var snapshot = new SnapshotCatalog(place).Open(PlaceOptions.IdIn(parsed), progress.Note);

@@ -4,7 +4,7 @@ namespace KvNode.Commands.Snapshots;
 
 /// <summary>What the user has chosen for a restore.</summary>
 internal sealed record RestoreSettings(
-    string Prefix = "", ExistingKeys Existing = ExistingKeys.Refuse, bool Resume = false)
+    string Prefix = "", ExistingKeys Existing = ExistingKeys.Refuse, bool Resume = false, bool AssumeStopped = false)
 {
     /// <summary>How long to try without an answer.</summary>
     public TimeSpan Patience { get; init; } = TransferCommand.DefaultTimeout;

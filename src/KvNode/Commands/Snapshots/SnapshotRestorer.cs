@@ -28,7 +28,7 @@ internal sealed class SnapshotRestorer(
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 
         var import = ImportOf(snapshot.Id, prefix);
-        using var checkpoints = new Checkpoints(state, import, probe, progress.Note);
+        using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
         _importer = new(client, import, checkpoints, progress, time);
         var read = 0L;
         progress.Begin("Restoring");
@@ -68,9 +68,8 @@ internal sealed class SnapshotRestorer(
             + "existing values.");
     }
 
-    /// <summary>A snapshot has each key once, so a node that hangs holds no put that could undo a later line.</summary>
     private ImportSettings ImportOf(string id, string prefix) =>
-        new(prefix, NoOverwrite: settings.Existing == ExistingKeys.Keep, AssumeStopped: true)
+        new(prefix, NoOverwrite: settings.Existing == ExistingKeys.Keep, AssumeStopped: settings.AssumeStopped)
         {
             Patience = settings.Patience,
             Snapshot = id,

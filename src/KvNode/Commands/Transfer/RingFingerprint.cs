@@ -26,5 +26,8 @@ internal sealed record RingFingerprint(IReadOnlyList<Uri> Nodes, string? Identit
                 + "one of them to --url, even if that node is down. Otherwise start over without --resume.");
     }
 
+    public bool IsSameRingAs(RingFingerprint other) =>
+        Identity is null || other.Identity is null ? Nodes.Intersect(other.Nodes).Any() : Identity == other.Identity;
+
     public static string Show(Uri node) => node.AbsoluteUri.TrimEnd('/');
 }

@@ -14,6 +14,8 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
     private readonly HttpClient _http =
         new(handler) { Timeout = options.AttemptTimeout, MaxResponseContentBufferSize = MaxAnswerSize };
 
+    public IReadOnlyList<Uri> Nodes => [.. options.Nodes];
+
     /// <param name="options">Those that a client has accepted.</param>
     public static RingProbe For(KvClientOptions options)
     {
@@ -42,7 +44,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
                 await answered.CancelAsync();
             return identity;
         }));
-        return new([.. options.Nodes], identities.FirstOrDefault(identity => identity is not null));
+        return new(Nodes, identities.FirstOrDefault(identity => identity is not null));
     }
 
     /// <returns>The answers to <c>/v0/cluster</c>, of the nodes that give one in time.</returns>
@@ -50,8 +52,8 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
         [.. (await Task.WhenAll(options.Nodes.Select(node => AskAsync(node, default)))).OfType<NodeAnswer>()];
 
     /// <returns>The nodes that neither answer nor refuse a connection, each with what happened instead.</returns>
-    public async Task<IReadOnlyList<string>> FindSilentAsync(IEnumerable<Uri> nodes) =>
-        [.. (await Task.WhenAll(nodes.Select(SilenceOfAsync))).OfType<string>()];
+    public async Task<IReadOnlyList<SilentNode>> FindSilentAsync(IEnumerable<Uri> nodes) =>
+        [.. (await Task.WhenAll(nodes.Select(SilenceOfAsync))).OfType<SilentNode>()];
 
     public void Dispose() => _http.Dispose();
 
@@ -77,21 +79,21 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
     }
 
     /// <summary>The URL comes from a state file, so it gets no API key.</summary>
-    private async Task<string?> SilenceOfAsync(Uri node)
+    private async Task<SilentNode?> SilenceOfAsync(Uri node)
     {
-        var url = RingFingerprint.Show(node);
         try
         {
-            using var answer = await _http.GetAsync($"{url}/health/live");
-            return (int)answer.StatusCode < 500 ? null : $"{url} (status {(int)answer.StatusCode})";
+            using var answer = await _http.GetAsync($"{RingFingerprint.Show(node)}/health/live");
+            return (int)answer.StatusCode < 500 ? null : new(node, $"status {(int)answer.StatusCode}");
         }
         catch (Exception e) when (IsNoAnswer(e))
         {
             return e.GetBaseException() switch
             {
                 SocketException { SocketErrorCode: SocketError.ConnectionRefused } => null,
-                _ when e is OperationCanceledException => $"{url} (no answer in {_http.Timeout.TotalSeconds:0.#} s)",
-                var cause => $"{url} ({cause.Message.TrimEnd('.')})",
+                _ when e is OperationCanceledException =>
+                    new(node, $"no answer in {_http.Timeout.TotalSeconds:0.#} s"),
+                var cause => new(node, cause.Message.TrimEnd('.')),
             };
         }
     }
@@ -107,3 +109,5 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
 /// <param name="Identity">Null if the node has refused, or its ring has none yet.</param>
 /// <param name="Date">The node's clock, rounded down to a second. A refusal has it too.</param>
 internal sealed record NodeAnswer(Uri Node, HttpStatusCode Status, string? Identity, DateTimeOffset? Date);
+
+internal sealed record SilentNode(Uri Node, string Reason);

@@ -72,6 +72,25 @@ public sealed class ImporterTests : IDisposable
         Assert.Equal("late", _ring.Values["a"]);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_node_that_begins_to_hang_with_a_put_prevents_success_until_it_is_stopped(bool vouched)
+    {
+        _ring.Fault = (_, _) =>
+        {
+            (_ring.Fault, _ring.Liveness) = ((_, _) => null, SocketError.TimedOut);
+            return 504;
+        };
+
+        var error = await Assert.ThrowsAsync<CommandFailure>(() => Import(["a,1"], new(AssumeStopped: vouched)));
+
+        Assert.Equal((7, "1"), (error.Code, _ring.Values["a"]));
+        await Assert.ThrowsAsync<CommandFailure>(() => Import(["a,1"], resume: false));
+        _ring.Liveness = SocketError.ConnectionRefused;
+        Assert.Equal(1, (await Import(["a,1"], resume: true)).Earlier);
+    }
+
     [Fact]
     public async Task The_state_tells_of_puts_in_doubt_before_the_first_one_arrives()
     {
@@ -216,8 +235,8 @@ public sealed class ImporterTests : IDisposable
         using var client = _ring.Connect();
         using var progress = new Progress(_said, isTerminal: false, time);
         using var probe = _ring.Probe();
-        using var checkpoints =
-            new Checkpoints(new(Path.Combine(_folder.FullName, "state"), time), settings, probe, _said.Write);
+        using var checkpoints = new Checkpoints(
+            new(Path.Combine(_folder.FullName, "state"), time), settings, probe, _said.Write, new HastyClock());
         return await new Importer(client, settings, checkpoints, progress, time)
             .RunAsync(Inputs.Read($"key,value,expiresAt\n{string.Join('\n', rows)}"), resume, () => null);
     }
@@ -226,5 +245,8 @@ public sealed class ImporterTests : IDisposable
     private sealed class HastyClock : TimeProvider
     {
         public override long TimestampFrequency => base.TimestampFrequency / 1000;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, dueTime / 1000, period / 1000);
     }
 }

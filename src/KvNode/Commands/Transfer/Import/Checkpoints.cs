@@ -12,8 +12,10 @@ namespace KvNode.Commands.Transfer.Import;
 /// works for a pipe, notices any change to what was imported, and lets the user mend the line that stopped it.
 /// </summary>
 internal sealed class Checkpoints(
-    StateFile<ImportState>? file, ImportSettings settings, RingProbe probe, Action<string> note) : IDisposable
+    StateFile<ImportState>? file, ImportSettings settings, RingProbe probe, Action<string> note, TimeProvider time)
+    : IDisposable
 {
+    private readonly LatePuts _latePuts = new(probe, settings, note, time);
     private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
 
     /// <summary>Collects small records, since each call of the hash is a native one.</summary>
@@ -30,18 +32,23 @@ internal sealed class Checkpoints(
     /// <exception cref="CommandFailure">That run cannot be continued, or not yet.</exception>
     public async Task<long> BeginAsync(IEnumerator<Item> items, bool resume)
     {
+        var saved = file?.Load();
+        if (settings.AssumeStopped)
+            await _latePuts.AssumeStoppedAsync(probe.Nodes.Union(saved?.Ring.Nodes ?? []));
         if (file is null)
             return 0;
-        var saved = file.Load();
         var ring = await probe.IdentifyAsync();
         if (saved is not null && resume)
         {
             CheckOptions(saved);
             ring = ring.Continue(saved.Ring);
-            if (saved.InDoubt && !settings.AssumeStopped)
-                await CheckNodesAsync(saved.Ring);
-            PassOver(items, saved.Done);
         }
+
+        // Starting over does not take the earlier run's puts back.
+        if (saved is { InDoubt: true } && ring.IsSameRingAs(saved.Ring))
+            await _latePuts.RuleOutAsync(saved.Ring.Nodes);
+        if (saved is not null && resume)
+            PassOver(items, saved.Done);
 
         // On disk before the first put, since the process may be killed while a node holds that.
         _state = new(
@@ -100,6 +107,9 @@ internal sealed class Checkpoints(
             Save();
     }
 
+    /// <exception cref="CommandFailure">A node may still hold a put of this run.</exception>
+    public Task RuleOutLatePutsAsync() => _latePuts.RuleOutAsync(probe.Nodes);
+
     public void Finish() => Keep(state => state.Delete());
 
     public void Dispose() => _hash.Dispose();
@@ -119,19 +129,6 @@ internal sealed class Checkpoints(
                 $"The interrupted {settings.Wording.Noun} had --prefix {Cells.Quote(saved.Prefix)}, "
                 + $"{(saved.NoOverwrite ? "with" : "without")} --no-overwrite. "
                 + "Use the same options, or start over without --resume.");
-        }
-    }
-
-    /// <summary>A node that answers has worked off what it held, and one that has stopped has lost it.</summary>
-    private async Task CheckNodesAsync(RingFingerprint earlier)
-    {
-        if (await probe.FindSilentAsync(earlier.Nodes) is [_, ..] silent)
-        {
-            throw new CommandFailure(
-                ExitCode.OutcomeUnknown,
-                $"The interrupted import left unconfirmed puts, and a node may hang: {string.Join(", ", silent)}. "
-                + "On waking up, it could apply them over later lines. Nothing was written. Resume once it answers "
-                + "or is stopped. If its machine is off, add --assume-stopped.");
         }
     }
 

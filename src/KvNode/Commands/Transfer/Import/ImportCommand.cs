@@ -33,8 +33,8 @@ internal static class ImportCommand
     private static readonly Option<bool> Resume =
         DataCommand.Flag("--resume", "continue an interrupted import of this input, if there is one");
 
-    private static readonly Option<bool> AssumeStopped = DataCommand.Flag(
-        "--assume-stopped", "resume although a node does not answer; use only if you know it is stopped");
+    public static readonly Option<bool> AssumeStopped = DataCommand.Flag(
+        "--assume-stopped", "continue although a node does not answer; use only if you know it is stopped");
 
     private static readonly Option<string> State = new("--state")
     {
@@ -74,8 +74,8 @@ internal static class ImportCommand
 
         await using var stream = Open(path, parsed);
         var length = stream.CanSeek ? stream.Length : 0;
-        using var checkpoints =
-            new Checkpoints(StateOf(parsed, length > 0 ? path : null), settings, command.Probe, progress.Note);
+        using var checkpoints = new Checkpoints(
+            StateOf(parsed, length > 0 ? path : null), settings, command.Probe, progress.Note, TimeProvider.System);
         using var text = new InputText(stream, encoding, limit);
         var items = InputFormats.Read(text, parsed.GetValue(Format), progress.Note);
         var importer = new Importer(command.Client, settings, checkpoints, progress, TimeProvider.System);

@@ -43,6 +43,9 @@ internal sealed class Importer(
                 await FinishOldestAsync();
             if (badInput is not null)
                 throw badInput;
+            // Success tells the user that clients may write these keys.
+            if (_inDoubt.Count > 0)
+                await checkpoints.RuleOutLatePutsAsync();
         }
         catch
         {
