@@ -20,6 +20,10 @@ internal sealed class FakeRemoting(Func<string, IActorRef> at) : IRemoting
 
     public ConcurrentQueue<string> Disconnected { get; init; } = [];
 
+    public HashSet<string> OneWay { get; } = [];
+
+    public bool IsOneWay(string node) => OneWay.Contains(node);
+
     public IActorRef Resolve(string node, string name) => at(node);
 
     public void Disconnect(string node) => Disconnected.Enqueue(node);

@@ -28,6 +28,12 @@ internal interface IRemoting
     /// </summary>
     IActorRef Resolve(string node, string name);
 
+    /// <summary>
+    /// Whether a node has answered this one's handshake, but has no connection of its own to this one. False if the
+    /// transport does not tell.
+    /// </summary>
+    bool IsOneWay(string node);
+
     /// <summary>Closes the connections with a node. The next message opens a new one.</summary>
     void Disconnect(string node);
 }

@@ -49,4 +49,9 @@ internal static class PeerEvents
 
     [LogEvent(2132, "peer")]
     public const string SettingsAgree = "the configuration of {0} agrees with this node's again";
+
+    [LogEvent(2141, "time", "peers", "address")]
+    public const string AwaitingConnections =
+        "waiting up to {0} s for {1} to connect back to this node. If this lasts, check that {2} can be reached from "
+        + "there";
 }

@@ -16,7 +16,7 @@ namespace KvNode.Peers;
 /// </summary>
 /// <param name="common">The settings that should be the same on all nodes.</param>
 /// <param name="slowAfter">A request that is open this long counts as slow.</param>
-/// <param name="settled">Done when each peer has answered the first hello or is down, or at its timeout.</param>
+/// <param name="settled">Done when the <see cref="Greeting"/> is over.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
     HybridClock clock, IWitness witness, TimeSpan slowAfter, TaskCompletionSource settled) : UntypedActor
@@ -40,8 +40,8 @@ internal sealed class PeerMonitor(
     /// <summary>Nodes outside the ring that the log has already warned about.</summary>
     private readonly HashSet<string> _strangers = [];
 
-    /// <summary>Peers that have neither answered the first hello nor are known to be down.</summary>
-    private readonly HashSet<Peer> _unsettled = [.. peers.Others];
+    private readonly Greeting _greeting =
+        new(node, [.. peers.Others], settings.HelloTimeout, Context.GetLogger(), settled);
 
     private ICancelable? _tick;
     private ICancelable? _helloTimeout;
@@ -51,7 +51,7 @@ internal sealed class PeerMonitor(
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(RemotingLifecycleEvent));
-        Settle();
+        _greeting.Check();
         foreach (var peer in peers.Others)
         {
             peer.Listen();
@@ -79,8 +79,7 @@ internal sealed class PeerMonitor(
                 Poll();
                 break;
             case HelloTimeout:
-                _unsettled.Clear();
-                Settle();
+                _greeting.TimeOut();
                 break;
             case ProbePeer probe:
                 if (peers.FindOther(probe.Node) is { } peer)
@@ -171,8 +170,7 @@ internal sealed class PeerMonitor(
                 Probe(peer);
         }
 
-        _unsettled.Remove(peer);
-        Settle();
+        _greeting.Heard(peer);
     }
 
     private void RecordAnswer(Peer peer, string address)
@@ -201,6 +199,7 @@ internal sealed class PeerMonitor(
         }
 
         _clocks.Poll();
+        _greeting.Check();
     }
 
     private void Lost(Address address, string reason)
@@ -221,8 +220,7 @@ internal sealed class PeerMonitor(
         var isNews = peer.Lost(reason);
         if (isNews)
             _log.Warning(PeerEvents.PeerDown, peer.Member.Address, reason);
-        _unsettled.Remove(peer);
-        Settle();
+        _greeting.StopAwaiting(peer);
         return isNews;
     }
 
@@ -246,12 +244,6 @@ internal sealed class PeerMonitor(
 
     private ProbeSchedule ScheduleOf(Peer peer) =>
         _schedules.TryGetValue(peer, out var schedule) ? schedule : _schedules[peer] = new(settings);
-
-    private void Settle()
-    {
-        if (_unsettled.Count == 0)
-            settled.TrySetResult();
-    }
 
     private sealed class Tick : INoSerializationVerificationNeeded
     {

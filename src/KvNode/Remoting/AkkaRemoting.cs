@@ -12,6 +12,7 @@ internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
     private const string Tcp = "akka.remote.dot-netty.tcp.";
 
     private readonly IActorRefProvider _provider = ((ExtendedActorSystem)system).Provider;
+    private readonly ConnectedPeers _connected = ConnectedPeers.Of(system);
 
     public string Address => $"{host}:{_provider.DefaultAddress.Port}";
 
@@ -25,6 +26,9 @@ internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
     public bool IsReading => ReaderThread.Current is not null;
 
     public IActorRef Resolve(string node, string name) => _provider.ResolveActorRef($"{SystemAt(node)}/user/{name}");
+
+    public bool IsOneWay(string node) =>
+        _connected.IsOutboundOnly(Handshake.NameOf(ActorPath.Parse(SystemAt(node)).Address));
 
     /// <remarks>A quarantine without the remote system's UID only closes the connections.</remarks>
     public void Disconnect(string node) =>

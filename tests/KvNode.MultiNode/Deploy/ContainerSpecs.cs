@@ -36,6 +36,24 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [ToolFact("helm", runsNodes: true, Long)]
+    public async Task A_pod_on_a_new_address_is_not_ready_while_its_peers_resolve_the_old_one()
+    {
+        var pods = await Install();
+        var old = pods[2].Address;
+        await pods.Delete([2]);
+        await pods.Start(2);
+        _host.Resolve(pods.Chart.HostOf(2), old);
+
+        // By then the node has given up its first connections, and the peers a whole dial.
+        await Says(pods[2].Process, "on an open connection; reconnecting");
+        Assert.False(await pods.Passes(2, pods.Chart.Container.ReadinessProbe));
+        _host.Resolve(pods.Chart.HostOf(2), pods[2].Address);
+        await pods.Reconcile();
+
+        await pods[2].Run("curl", "-fsS", "-X", "PUT", "-d", "v", "127.0.0.1:8080/v0/entity?id=k&replicas=3/3");
+    }
+
+    [ToolFact("helm", runsNodes: true, Long)]
     public async Task Replicas_are_lowered_after_a_leave_and_raised_again_on_a_new_volume()
     {
         var pods = await Install("--set=replicas=4,stop.drainSeconds=0");

@@ -17,6 +17,13 @@ internal sealed class SandboxHost : IAsyncDisposable
 
     public string Output => string.Join('\n', _started.Select(box => $"--- {box.Address}\n{box.Process.Output}"));
 
+    /// <summary>Points a name at an address, as a stale DNS cache may.</summary>
+    public void Resolve(string host, string address)
+    {
+        _addresses[host] = address;
+        WriteHosts();
+    }
+
     public async Task Open()
     {
         _spaces.Add(await NetworkNamespace.Create());

@@ -61,6 +61,9 @@ internal sealed class SocketConnection : AssociationHandle
     /// <summary>Of an outbound connection: whether the answer to its handshake comes from the dialled node.</summary>
     public required Func<Handshake?, bool>? Verify { get; init; }
 
+    /// <summary>Is told whose handshake has arrived.</summary>
+    public ConnectedPeers? Peers { get; init; }
+
     private Stream Stream => Tls?.Stream ?? _stream;
 
     public void Begin() => _ = RunAsync();
@@ -156,6 +159,7 @@ internal sealed class SocketConnection : AssociationHandle
         if (Greeting is not null)
         {
             _hasRead = true;
+            Announce(Greeting);
             listener.Notify(new InboundPayload(Greeting));
         }
 
@@ -237,8 +241,16 @@ internal sealed class SocketConnection : AssociationHandle
         payload = UnsafeByteOperations.UnsafeWrap(reader.UnreadSequence.Slice(0, length).ToArray());
         if (!_hasRead && Verify?.Invoke(Handshake.Parse(payload)) == false)
             throw new InvalidDataException("the answer is not from the dialled node");
+        if (!_hasRead)
+            Announce(payload);
         rest = rest.Slice(sizeof(int) + length);
         _hasRead = true;
         return true;
+    }
+
+    private void Announce(ByteString firstFrame)
+    {
+        if (Handshake.Parse(firstFrame) is { } handshake)
+            Peers?.Add(handshake.Sender, isInbound: Greeting is not null, _closed.Task);
     }
 }

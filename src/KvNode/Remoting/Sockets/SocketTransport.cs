@@ -249,6 +249,7 @@ internal sealed class SocketTransport : Transport, IDisposable
                 Reader = _readers < _settings.ReaderThreads ? reader : null,
                 Greeting = greeting,
                 Verify = verify,
+                Peers = ConnectedPeers.Of(System),
             };
             _readers += connection.Reader is null ? 0 : 1;
             _open.Add(connection);
