@@ -33,12 +33,9 @@ internal static class WatchMutants
             "A watch reads a reported key from any majority, which may not have the write yet",
             new Edit(Folder + "DirtyKey.cs", "sources.Follows(node) && sources.Feeds.Owns(node, key)", "false"))
         {
-            HasWatches = true,
-            // The read must come between two replicas' commits, and the second replica must have lost its cursor.
-            Options = "--nodes 3 --faults disk --clients 60 --rate 0.5 --set kv.hints.enabled=off "
-                + "--set akka.simulation.longest-sync=500ms --set kv.replication.background-read-repair=off "
-                + "--set kv.watch{interval=100ms,linger=60s,log-size=1MiB,max-waiting-keys=999,max-reads=64}",
-            Limit = 40,
+            // Too rare for the simulation: the read must come between two replicas' commits, and the second replica
+            // must have lost its cursor.
+            Test = "PrefixStreamTests.A_read_includes_the_only_node_that_has_reported_the_write",
         },
         new(
             "gap-overlooked",
