@@ -135,6 +135,14 @@ groups:
           summary: "{{ $labels.instance }} cannot refill {{ $value }} partitions: a majority of their copies is lost"
           description: "Requests for these partitions fail, and acknowledged writes may be lost. Restore a backup if there is one, then run 'pbm kv accept-loss'. See docs/repair.md."
 
+      - alert: KvBackupsMissing
+        expr: max(kv_restore_lost_partitions) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value }} partitions were restored from too few backups"
+          description: "Keys may be missing or stale. 'pbm kv status' names the missing backups. See docs/backup.md."
+
       - alert: KvMoveStalled
         expr: sum(kv_transfer_waiting) > 0 and sum(kv_transfer_waiting) == sum(kv_transfer_active)
         for: 10m

@@ -1,3 +1,4 @@
+using KvCluster.Tests.Data;
 using KvCluster.Tests.Load;
 using KvCluster.Tests.Processes;
 
@@ -97,6 +98,22 @@ public sealed class BackupTests : IDisposable
         File.Delete(Path.Combine(At("backup"), "backup.json"));
         await Refused("is not a complete backup", "run", "--data", At("data"), "--restore", At("backup"));
         await Refused("is not a complete data folder", "backup", "--data", At("data"), "--to", At("other"));
+    }
+
+    [Fact]
+    public async Task A_backup_of_a_running_or_killed_node_writes_only_its_target_which_only_its_owner_can_read()
+    {
+        using var cluster = await Cluster.Start(1);
+        using var shell = new Shell(cluster[0].Url);
+        await shell.Run("akka-kv put k v && mkdir backups");
+        var backup = "bwrap --ro-bind / / --dev /dev --bind backups \"$PWD/backups\" "
+            + $"akka-kv backup --data '{cluster[0].DataFolder}'";
+
+        Assert.Contains(" 1 entries", await shell.Run($"{backup} --to backups/running >&2"));
+        await cluster[0].Kill();
+        Assert.Contains(" 1 entries", await shell.Run($"{backup} --to backups/killed >&2"));
+
+        Assert.Empty(await shell.Run("find backups/running backups/killed -perm /077 >&2"));
     }
 
     [Fact]

@@ -65,6 +65,24 @@ public sealed class DatabaseSpecs : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_dump_that_founds_a_ring_on_new_addresses_reaches_the_other_owners_by_itself()
+    {
+        await StopBoth();
+        await using var next = TestCluster.Empty();
+        var (restored, empty) = (next.Add(), next.Add());
+
+        await next.Start(restored, [.. InDatabase, "kv.replication.default-from=1"]);
+        Assert.Equal(503, (int?)(await restored.Client.Get("key0")).Status);
+        await next.Start(empty, [.. Settings, "kv.replication.default-from=1"]);
+
+        await Eventually.Holds(
+            () => Task.FromResult(next.Nodes.Select(node => node.Host.Status.Reason).OfType<string>().ToList()),
+            reasons => reasons.Count == 0, "both are ready", Repairs.Patience);
+        await empty.AssertFilled(Keys);
+        await next.Nodes.Hold(Keys);
+    }
+
+    [Fact]
     public async Task A_folder_that_is_older_than_its_database_is_a_loss_without_any_witness()
     {
         await StopBoth();

@@ -15,14 +15,15 @@ public sealed class RoutineTests
     [
         new(EarlierFolder, 0, 1), new(OtherFolder, 1, 0), new(RollBack, 0, 0), new(EmptyAlone, 2, 0),
         new(ReplaceDisks, 0, 0), new(ReplaceDisks, 0, 1), new(Misconfigure, 1, 0), new(LoseMajority, 0, 1),
-        new(CopiesCommand, 0, 0), new(LoseMajority, 0, 0), new(RestoreAll, 0, 0), new(CopiesSetting, 0, 0),
+        new(CopiesCommand, 0, 0), new(LoseMajority, 0, 0), new(RestoreAll, 0, 0), new(Relocate, 0, 1),
+        new(CopiesSetting, 0, 0),
     ];
 
     private static readonly (string Kind, int Times)[] Results =
     [
         ("wrong folder refused", 2), ("rollback noticed", 1), ("lone node rejoined", 1), ("all disks replaced", 2),
         ("next disk after can-stop", 2), ("next disk after ready", 2), ("loss accepted", 2), ("copies changed", 2),
-        ("all nodes restored", 1),
+        ("all nodes restored", 2), ("relocated with more nodes than copies", 1), ("founder without a backup", 1),
     ];
 
     [SimulatedFact]

@@ -140,6 +140,7 @@ public sealed class PageTests(WebCluster cluster)
             {"stage": "copying", "partitionsDone": 1, "partitions": 4, "bytesDone": 1024, "bytes": 4096,
              "timeLeftMs": 3000, "waitsFor": "<b>x</b>", "partitionsLost": 2}
             """);
+        own["report"]!["restore"] = JsonNode.Parse("""{"partitionsLost": 9, "missingBackups": ["<i>y</i>:1"]}""");
         await using var open = await cluster.Open();
 
         await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = $"{report}" }));
@@ -150,6 +151,7 @@ public sealed class PageTests(WebCluster cluster)
         await Expect(node).ToContainTextAsync("Data loss: most copies of 2 partitions are gone");
         await Expect(open.Page.Locator(".place")).ToHaveTextAsync("leaving");
         await Expect(open.Page.Locator("#summary")).ToContainTextAsync("The members are changing");
+        await Expect(open.Page.Locator("#summary")).ToContainTextAsync("restored without a backup of <i>y</i>:1");
     }
 
     [Fact]

@@ -5,7 +5,7 @@ import { h, render } from './dom.js';
 import { count, counted, rate, time } from './format.js';
 import { hints, pendingHints } from './hints.js';
 import { startKeyBrowser } from './keys.js';
-import { moves } from './moves.js';
+import { moves, restoreLoss } from './moves.js';
 import { clusterReport, keyReport, reasonOf } from './node.js';
 import { nodes } from './nodes.js';
 import { replicas } from './replicas.js';
@@ -81,7 +81,7 @@ function show() {
     forbidden.delete('cluster');
     document.body.classList.remove('unmonitored');
     render(byId('place'), `Seen from ${report.node} at ${time(report.time)}`);
-    render(byId('summary'), summary(report.members), moves(report));
+    render(byId('summary'), summary(report.members), moves(report), restoreLoss(report));
     render(byId('figures'), figures(report.members));
     render(byId('ring'), ring(report, partition));
     render(byId('nodes'), nodes(report));

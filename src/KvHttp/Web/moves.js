@@ -3,10 +3,17 @@
 import { h } from './dom.js';
 import { bytes, count, counted, span } from './format.js';
 
-const stages = { refilling: 'Refilling', copying: 'Copying', 'catching-up': 'Catching up', shedding: 'Cleaning up' };
+const stages = {
+    refilling: 'Refilling',
+    restoring: 'Restoring',
+    copying: 'Copying',
+    'catching-up': 'Catching up',
+    shedding: 'Cleaning up',
+};
 
 const meanings = {
     refilling: 'A node has lost its data and is fetching it from the others.',
+    restoring: 'The ring is being restored: each node is fetching its partitions from the backups of the others.',
     copying: 'The members are changing: the new owners are copying their partitions while the old ones serve.',
     'catching-up': 'The members are changing: the new owners are serving, and fetching the writes made during the copy.',
     shedding: 'Nodes are deleting the partitions that they no longer own.',
@@ -16,6 +23,17 @@ const meanings = {
 export function moves({ ring, members }) {
     const present = new Set([ring.stage, ...members.map(member => member.report?.transfer?.stage)]);
     return [...present].filter(stage => stage in meanings).map(stage => ` ${meanings[stage]}`);
+}
+
+/** What a restore from too few backups has lost, until an operator accepts that. */
+export function restoreLoss({ members }) {
+    const loss = members.map(member => member.report?.restore).find(restore => restore?.partitionsLost > 0);
+    if (!loss)
+        return null;
+    const cause = loss.missingBackups.length > 0
+        ? `without a backup of ${loss.missingBackups.join(', ')}`
+        : 'from incomplete backups';
+    return h('span', { class: 'loss' }, ` Data loss: the ring was restored ${cause}. See pbm kv accept-loss.`);
 }
 
 /** A node's progress; nothing if it has no part in a move or a refill. */

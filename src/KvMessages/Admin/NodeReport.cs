@@ -48,6 +48,9 @@ public sealed record NodeReport
     /// <summary>The node's part in a move or a refill, begun or not; null = it has none.</summary>
     public TransferReport? Transfer { get; init; }
 
+    /// <summary>Null unless a restore of the ring has left something to report.</summary>
+    public RestoreReport? Restore { get; init; }
+
     /// <summary>Null without <c>--secure</c>.</summary>
     public AccessReport? Access { get; init; }
 

@@ -1,7 +1,8 @@
 namespace KvMessages.Admin;
 
 /// <summary>A node's progress in one stage of a move, or in a refill.</summary>
-/// <param name="Stage"><c>refilling</c>, <c>copying</c>, <c>catching-up</c> or <c>shedding</c>.</param>
+/// <param name="Stage"><c>refilling</c>, <c>restoring</c>, <c>copying</c>, <c>catching-up</c> or
+/// <c>shedding</c>.</param>
 /// <param name="Partitions">All of the stage; 0 until the node has compared its trees with the others.</param>
 /// <param name="Bytes">Of keys and values, estimated from the sizes of the replicas.</param>
 public sealed record TransferReport(string Stage, int PartitionsDone, int Partitions, long BytesDone, long Bytes)

@@ -18,6 +18,9 @@ public abstract record RingMessage(string Node)
 
     /// <summary>The sender's <c>kv.tombstones.gc-grace</c>; null = it is off, or its release does not say.</summary>
     public TimeSpan? Grace { get; init; }
+
+    /// <summary>The sender has yet to merge the backups of a restored ring.</summary>
+    internal bool IsRestoring { get; init; }
 }
 
 /// <summary>

@@ -15,6 +15,12 @@ public sealed record Roots(IReadOnlyList<PartitionSummary> Partitions, int Copie
 {
     /// <summary>How the node's clients fare; null = its release does not say.</summary>
     public RequestTally? Clients { get; init; }
+
+    /// <summary>The node has yet to merge the backups of a restored ring.</summary>
+    internal bool IsRestoring { get; init; }
+
+    /// <summary>The content of the node's file <c>restore</c>; null if it has none, or was not asked.</summary>
+    internal string? Restore { get; init; }
 }
 
 /// <param name="Hashes">One for each of the <see cref="EntryStamp.Buckets"/>; 0 for an empty one.</param>

@@ -16,6 +16,9 @@ public sealed record ReadRoots(IReadOnlyList<int> Partitions) : TreeRequest
 {
     /// <summary>The answer waits until the promises that are open in these partitions are closed.</summary>
     public bool AwaitsPromises { get; init; }
+
+    /// <summary>Asks for <see cref="Roots.Restore"/>.</summary>
+    internal bool WantsRestore { get; init; }
 }
 
 /// <summary>The answer is <see cref="Leaves"/>.</summary>

@@ -108,6 +108,7 @@ internal static class FromProto
         CommonLevel = (int)Math.Min(proto.CommonLevel, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
+        IsRestoring = proto.IsRestoring,
     };
 
     public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer)
@@ -116,6 +117,7 @@ internal static class FromProto
         CommonLevel = (int)Math.Min(proto.CommonLevel, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
+        IsRestoring = proto.IsRestoring,
     };
 
     public static HintsDelivered Map(Proto.HintsDelivered proto) =>

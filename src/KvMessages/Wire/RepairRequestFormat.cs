@@ -57,6 +57,7 @@ internal static class RepairRequestFormat
         {
             Partitions = WriteNumbers(read.Partitions),
             AwaitsPromises = read.AwaitsPromises,
+            WantsRestore = read.WantsRestore,
             Ring = read.Ring,
         };
         if (ToProto.TimeoutOf(read, now) is { } timeout)
@@ -68,6 +69,7 @@ internal static class RepairRequestFormat
         ReadNumbers(proto.Partitions))
     {
         AwaitsPromises = proto.AwaitsPromises,
+        WantsRestore = proto.WantsRestore,
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };

@@ -216,6 +216,7 @@ internal static class ToProto
         CommonLevel = (uint)digest.CommonLevel,
         DefaultFrom = (uint)digest.DefaultFrom,
         GraceS = uint.CreateSaturating(digest.Grace?.TotalSeconds ?? 0),
+        IsRestoring = digest.IsRestoring,
     };
 
     private static Proto.RingNews Map(RingNews news) => new()
@@ -227,5 +228,6 @@ internal static class ToProto
         CommonLevel = (uint)news.CommonLevel,
         DefaultFrom = (uint)news.DefaultFrom,
         GraceS = uint.CreateSaturating(news.Grace?.TotalSeconds ?? 0),
+        IsRestoring = news.IsRestoring,
     };
 }

@@ -24,6 +24,8 @@ internal static class TreeReplyFormat
             Copies = (int)Count(roots.Copies),
             Highest = roots.Highest.Value,
             HasMoved = roots.HasMoved,
+            IsRestoring = roots.IsRestoring,
+            Restore = roots.Restore ?? "",
         };
         if (roots.Clients is { } clients)
             proto.Clients.Add([Count(clients.Requests), Count(clients.Slow)]);
@@ -49,6 +51,8 @@ internal static class TreeReplyFormat
         return new Roots([.. partitions], (int)Count(proto.Copies), new Version(proto.Highest), proto.HasMoved)
         {
             Clients = proto.Clients.Count == 0 ? null : TallyOf(proto.Clients),
+            IsRestoring = proto.IsRestoring,
+            Restore = proto.Restore.Length == 0 ? null : proto.Restore,
         };
     }
 

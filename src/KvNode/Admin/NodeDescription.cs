@@ -34,6 +34,7 @@ internal sealed class NodeDescription(RepairContext repair, LocalReplica store, 
             Repairs = Repairs(),
             AntiEntropy = RepairReadings.AntiEntropy(repair),
             Transfer = RepairReadings.Transfer(repair),
+            Restore = RepairReadings.Restore(repair),
             Access = NodeAccess.Of(repair.Node.System) is { } access
                 ? new(access.KeysHash, access.Credentials.Expires.ToUnixTimeMilliseconds(), access.IsStale)
                 : null,

@@ -1,5 +1,6 @@
 using KvNode.Admin.Commands;
 using KvNode.Repair;
+using KvNode.Restore;
 using KvNode.Ring;
 
 namespace KvNode.Admin;
@@ -15,7 +16,7 @@ internal static class Readiness
 
     /// <summary>Whether an answer of <c>/health/ready</c>, which needs no API key, tells of a transfer.</summary>
     public static bool IsFetching(string answer) =>
-        answer.Contains(Refilling, StringComparison.Ordinal) || answer.Contains(Arriving, StringComparison.Ordinal);
+        Array.Exists([Refilling, Arriving, RingRestore.Merging], at => answer.Contains(at, StringComparison.Ordinal));
 
     /// <returns>Null when the node holds its share. Thread-safe.</returns>
     public static string? WhyIncomplete(RepairContext repair)
@@ -32,12 +33,18 @@ internal static class Readiness
         var progress = repair.Status.Transfer is { } begun && begun.Stage == stage ? begun : null;
         if (stage == TransferStage.Refilling)
             return OfRefill(repair.Marks.Lost(ring).Length, progress);
+        if (repair.Restore.IsIncomplete(ring))
+            return OfRestore(progress);
         // Only the new node: all members may gain partitions at once, and a load balancer would then have none left.
         return ring.State!.Find(repair.Self.Address) is { Status: RingStatus.Arriving } ? OfArrival(progress) : null;
     }
 
     private static string OfRefill(int partitions, TransferProgress? progress) =>
         $"{Refilling}: {Left(partitions, progress)}{Wait(progress)}";
+
+    private static string OfRestore(TransferProgress? progress) => RingRestore.Merging
+        + (progress?.Partitions - progress?.PartitionsDone is > 0 and var left ? $": {Left(left, progress)}" : "")
+        + Wait(progress);
 
     private static string OfArrival(TransferProgress? progress) => $"{Arriving}, and the move is "
         + (progress?.Partitions - progress?.PartitionsDone is > 0 and var left

@@ -21,7 +21,18 @@ internal static partial class BackupLog
 
     [LoggerMessage(
         24, LogLevel.Warning,
-        "The backup is of node {Node}, but this node is {Self}: it may lack entries of its own partitions until a "
-        + "refill or anti-entropy copies them from the other replicas. Run 'pbm kv repair' once all nodes are up")]
+        "The backup is of node {Node}, but this node is {Self}: it will fetch from the other nodes what the "
+        + "backup lacks of its partitions")]
     public static partial void OtherNode(ILogger log, string node, string self);
+
+    [LoggerMessage(
+        25, LogLevel.Warning,
+        "The backup is of a ring whose number of copies was {Copies}, but kv.replication.default-from is {Configured}. "
+        + "A new ring takes the configured number; change it with 'pbm kv copies'")]
+    public static partial void OtherCopies(ILogger log, string copies, string configured);
+
+    [LoggerMessage(
+        26, LogLevel.Warning,
+        "Cannot make {Target} readable by its owner only: its file system does not allow that. Protect it otherwise")]
+    public static partial void NotPrivate(ILogger log, string target);
 }

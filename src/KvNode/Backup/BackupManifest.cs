@@ -1,8 +1,11 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using KvMessages;
 using KvNode.Files;
 using KvNode.History;
+using KvNode.Restore;
+using KvNode.Ring;
 
 namespace KvNode.Backup;
 
@@ -34,6 +37,25 @@ internal sealed record BackupManifest(
     /// <summary>How many nodes that ring had declared dead.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int DeadNodes { get; init; }
+
+    /// <summary>This and the next three are the <see cref="BackupShare"/>; all are null if it is not known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Members { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? NewMembers { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? Copies { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<int>? Partitions { get; init; }
+
+    /// <summary>What a restored node has to remember of its backup.</summary>
+    [JsonIgnore]
+    public RestoredBackup Source => new(
+        NodeAddress.Canonical(Node), RingIdentity ?? 0,
+        Members is null ? null : new BackupShare(Members, Copies!.Value, Partitions!, NewMembers));
 
     /// <summary>The ring that the entries belong to, and until when they have followed it.</summary>
     [JsonIgnore]
@@ -98,7 +120,16 @@ internal sealed record BackupManifest(
             && data.All(name => Format == FormerFormat ? name == FolderFiles.EntriesName : IsOfState(name));
         if (!isWhole)
             throw new IOException($"{path} is damaged: it does not list the files of a backup");
+        if (Node is null || !HasValidShare())
+            throw new IOException($"{path} is damaged: its node, members, copies or partitions are missing or invalid");
     }
+
+    private bool HasValidShare() => (Members, Copies, Partitions) is (null, null, null)
+        || (AreMembers(Members) && AreMembers(NewMembers ?? Members) && Copies is > 0 and <= RingCopies.All
+            && Partitions is { Count: <= Key.Partitions } && Partitions.All(one => one is >= 0 and < Key.Partitions));
+
+    private static bool AreMembers(IReadOnlyList<string?>? nodes) => nodes is { Count: > 0 and <= HashRing.MaxMembers }
+        && nodes.OfType<string>().DistinctBy(NodeAddress.Canonical).Count() == nodes.Count;
 
     /// <summary>Keeps a tampered manifest from placing files outside the state folder.</summary>
     private static bool IsOfState(string? name) =>

@@ -18,6 +18,8 @@ namespace KvNode.Backup;
 /// </summary>
 internal sealed class BackupRun(string dataFolder, string target, StorageSettings settings, CopyProgress progress)
 {
+    private const string ScratchName = "unfinished";
+
     /// <summary>RocksDB's diagnostic logs and its lock file.</summary>
     private static readonly string[] NotCopied = ["LOG*", "LOCK"];
 
@@ -30,7 +32,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
     /// <summary>Makes a complete backup, or removes what it has written.</summary>
     /// <exception cref="IOException">There is nothing to back up, it is damaged, or the target cannot be written or
     /// is not empty.</exception>
-    /// <exception cref="InvalidDataException">The clock file or the history is damaged.</exception>
+    /// <exception cref="InvalidDataException">One of the folder's small files is damaged.</exception>
     /// <exception cref="OperationCanceledException">The backup was cancelled.</exception>
     public BackupManifest Take(DateTimeOffset now)
     {
@@ -39,7 +41,9 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         try
         {
             var lineage = HistoryText.Read(new HistoryFile(_source.History).Load()).Lineage;
+            var share = FolderShare.Read(NodeAddress(), _source);
             CopyState();
+            share = share?.KeptUntil(FolderShare.Read(NodeAddress(), _source));
             var entries = Count();
             using (var ceiling = new CeilingFile(_target.Clock))
                 ceiling.Save(CeilingFile.Peek(_source.Clock));
@@ -50,8 +54,13 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             {
                 Ring = lineage is { Ring: not 0 } ? $"{lineage.Ring:x16}" : null,
                 DeadNodes = lineage?.Dead ?? 0,
+                Members = share?.Members,
+                NewMembers = share?.NewMembers,
+                Copies = share?.Copies,
+                Partitions = share?.Partitions,
             };
             manifest.Write(target);
+            Restrict(target);
             return manifest;
         }
         catch
@@ -69,10 +78,27 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
                 throw new IOException($"{file} does not exist: check that the path is a node's data folder");
         }
 
+        // RocksDB creates files that everyone may read, and the target may be a volume that stays open to others.
+        var scratch = Directory.CreateDirectory(_target.At(ScratchName));
+        var copy = new FolderFiles(scratch.FullName).State;
+        if (!OwnerOnly.TryRestrict(scratch.FullName))
+            BackupLog.NotPrivate(progress.Log, target);
         if (Running is { } state)
-            state.Save(_target.State);
+            state.Save(copy);
         else
-            new StateCopy(_source, _target.State, settings, progress).Make();
+            new StateCopy(_source, copy, settings, progress).Make(scratch);
+        Restrict(copy);
+        Directory.Move(copy, _target.State);
+        scratch.Delete(recursive: true);
+        DiskSync.SyncFolder(target);
+    }
+
+    /// <summary>The scratch folder shows whether that works here, and a failure is logged once for it.</summary>
+    private static void Restrict(string folder)
+    {
+        _ = OwnerOnly.TryRestrict(folder);
+        foreach (var file in Directory.GetFiles(folder))
+            _ = OwnerOnly.TryRestrict(file);
     }
 
     /// <summary>Counts the entries by reading the copy back, which verifies its checksums.</summary>

@@ -10,6 +10,8 @@ internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> is
 
     private long _loggedAt = time.GetTimestamp();
 
+    public ILogger Log => log;
+
     /// <param name="file">The file being processed.</param>
     /// <param name="done">How much of the file is done.</param>
     /// <param name="unit">What <paramref name="done"/> counts.</param>

@@ -1,6 +1,7 @@
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
+using KvNode.Restore;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
 
@@ -30,6 +31,7 @@ internal sealed class RestoreRun(
             BeginJournal(folder.Files.State);
             RaiseCeiling(folder.ClockFile, now);
             new HistoryFile(folder.Files.History).Save(FolderHistory.Restored(manifest.Lineage).ToString());
+            new RestoreFile(folder.Files.Restore).Save(new RestoreRecord(manifest.Source).ToString());
             DiskSync.SyncFolder(dataFolder);
             Finish(manifest.Files[^1]);
             return manifest;

@@ -17,25 +17,14 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     /// <summary>Opening the state can fail when a running node deletes a file that it has just replaced.</summary>
     private const int Attempts = 10;
 
+    private static readonly string[] JournalFiles = [FolderFiles.JournalName, $"{FolderFiles.JournalName}-wal"];
+
+    /// <param name="scratch">For temporary files; the caller deletes it.</param>
     /// <exception cref="IOException">A file is damaged, or the copy cannot be written.</exception>
     /// <exception cref="OperationCanceledException">The copy is to end.</exception>
-    public void Make()
+    public void Make(DirectoryInfo scratch)
     {
-        CheckLog();
-        var scratch = Directory.CreateTempSubdirectory("akka-kv-backup-");
-        try
-        {
-            Copy(scratch);
-        }
-        finally
-        {
-            scratch.Delete(recursive: true);
-        }
-    }
-
-    private void Copy(DirectoryInfo scratch)
-    {
-        using var journal = new JournalReader(source.Journal);
+        using var journal = new JournalReader(PrepareJournal(scratch));
         using var state = OpenState(scratch);
         JournalOwner.CheckNames(source.Journal, journal.Names(), state);
         using var made = RocksTable.Open(SettingsOf(copy));
@@ -56,11 +45,19 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     /// Checks the write-ahead log of a killed node, because opening its journal would discard everything after any
     /// damage. A running node made this check when it started.
     /// </summary>
-    private void CheckLog()
+    /// <returns>The journal's path; that of a copy if the folder is read-only.</returns>
+    private string PrepareJournal(DirectoryInfo scratch)
     {
-        using var folder = DataFolder.TryTake(source.Folder);
-        if (folder is not null && settings.Fsync)
+        using var writable = DataFolder.TryTake(source.Folder);
+        using var readOnly = writable is null ? DataFolder.TryTakeReadOnly(source.Folder) : null;
+        if ((writable ?? readOnly) is not null && settings.Fsync)
             WriteAheadLogCheck.Run(source.Journal);
+        if (readOnly is null)
+            return source.Journal;
+        // SQLite creates files beside a database that no other process has open.
+        foreach (var name in JournalFiles.Where(name => File.Exists(source.At(name))))
+            Checksum.OfCopied(source.Folder, scratch.FullName, name, progress);
+        return new FolderFiles(scratch.FullName).Journal;
     }
 
     /// <param name="purged">Keys whose rows the journal has removed since the state was flushed.</param>

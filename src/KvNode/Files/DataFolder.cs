@@ -93,6 +93,20 @@ public sealed class DataFolder : IDisposable
         }
     }
 
+    /// <returns>The locked folder, which need not be writable; null if a node uses it, or none ever has.</returns>
+    internal static DataFolder? TryTakeReadOnly(string path)
+    {
+        var files = new FolderFiles(path);
+        try
+        {
+            return new DataFolder(files, new FileStream(files.Lock, FileMode.Open, FileAccess.Read, FileShare.None));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Marks the folder as having this release's format.</summary>
     /// <exception cref="IOException">The folder may still be marked with the previous format.</exception>
     internal void Renew()

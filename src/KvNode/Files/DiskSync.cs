@@ -42,14 +42,18 @@ internal static class DiskSync
     }
 
     /// <summary>Creates a folder and any missing parents, so that a loss of power cannot take them again.</summary>
+    /// <param name="mode">Of each new folder, except on Windows; null = the default.</param>
     /// <exception cref="IOException">A folder cannot be created, or may not be durable.</exception>
-    public static void CreateFolder(string path)
+    public static void CreateFolder(string path, UnixFileMode? mode = null)
     {
         var folder = new DirectoryInfo(path);
         if (folder.Exists || folder.Parent is not { } parent)
             return;
-        CreateFolder(parent.FullName);
-        folder.Create();
+        CreateFolder(parent.FullName, mode);
+        if (mode is { } rights && !OperatingSystem.IsWindows())
+            Directory.CreateDirectory(path, rights);
+        else
+            folder.Create();
         SyncFolder(parent.FullName);
     }
 

@@ -11,6 +11,7 @@ internal sealed record FolderFiles(string Folder)
     public const string RingName = "ring";
     public const string RepairsName = "repairs";
     public const string HistoryName = "history";
+    public const string RestoreName = "restore";
     public const string FormatName = "format";
     public const string LockName = "lock";
     public const string AddressName = "address";
@@ -45,6 +46,9 @@ internal sealed record FolderFiles(string Folder)
 
     /// <summary>How far the node's data has come, and how far that of its peers.</summary>
     public string History => At(HistoryName);
+
+    /// <summary>Whose backup the node was restored from, and whether it has merged the others.</summary>
+    public string Restore => At(RestoreName);
 
     /// <summary>The version of the folder's format.</summary>
     public string Format => At(FormatName);

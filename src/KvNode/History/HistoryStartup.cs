@@ -6,6 +6,7 @@ using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Repair;
 using KvNode.Replica;
+using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Storage;
 
@@ -76,6 +77,14 @@ internal sealed class HistoryStartup
     /// <exception cref="IOException">The ring would purge restored values.</exception>
     public void CheckJoin(IEntryState state, RingState ring) =>
         RestoreCheckOf(state).Run(ring, ring.Find(_address)!, needsRefill: false);
+
+    /// <summary>A database with a past, under a new folder and in a new ring, is a restored backup.</summary>
+    /// <exception cref="IOException">That cannot be recorded.</exception>
+    public void NoticeDump(RingStartup ring)
+    {
+        if (_history.Runs.IsEmpty && Found.Past is { Runs.IsEmpty: false } past && ring.State.Identity == 0)
+            ring.Restore.Begin(new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null));
+    }
 
     /// <summary>Declares a loss that the data shows, and starts the recorder. Call it before the node serves.</summary>
     /// <param name="interval">Between two saves.</param>

@@ -24,7 +24,7 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
     public static Version FloorOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Floor);
 
     /// <summary>
-    /// The <see cref="Peers.RingGuard.Refusal"/>: the history's reasons, then those of the watermarks.
+    /// The <see cref="Peers.RingGuard.Refusal"/>: the history's reasons, then those of the watermarks and a restore.
     /// </summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request)
     {
@@ -32,7 +32,7 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
             return RolledBack;
         var isUnchecked = request is PurgeReplica && !repair.Marks.IsWhole(ring, request.Key.Partition)
             && restore.PendingFor(SelfIn(ring.State!)) is not null;
-        return isUnchecked ? Unchecked : repair.Marks.Refusal(ring, request);
+        return isUnchecked ? Unchecked : repair.Marks.Refusal(ring, request) ?? repair.Restore.Refusal(ring, request);
     }
 
     /// <inheritdoc cref="RestoreCheck.Run"/>

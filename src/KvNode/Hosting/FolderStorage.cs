@@ -4,6 +4,7 @@ using KvNode.Files;
 using KvNode.Hints;
 using KvNode.History;
 using KvNode.Repair.Watermarks;
+using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -97,6 +98,8 @@ internal sealed class FolderStorage : INodeStorage
     string? INodeStorage.Owner => _folder.Owner;
 
     IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History);
+
+    IRestoreStore INodeStorage.OpenRestore() => new RestoreFile(_folder.Files.Restore);
 
     ITableHistory? INodeStorage.OpenTableHistory() =>
         SchemaLock is null ? null : _tableHistory = new PostgresHistory(SchemaLock);

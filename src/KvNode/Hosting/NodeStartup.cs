@@ -12,9 +12,11 @@ using KvNode.Peers;
 using KvNode.Ranges;
 using KvNode.Remoting;
 using KvNode.Repair;
+using KvNode.Repair.Moves;
 using KvNode.Repair.Watermarks;
 using KvNode.Replica;
 using KvNode.Requests;
+using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -31,8 +33,7 @@ internal static class NodeStartup
     public static async Task<NodeHost> StartAsync(
         ActorSystem system, NodeSettings settings, INodeStorage storage, ILoggerFactory loggers, TimeProvider time)
     {
-        var traffic = new TrafficRecorder(time);
-        var node = ContextOf(system, settings, traffic, loggers, time);
+        var (node, traffic) = ContextOf(system, settings, loggers, time);
         AccessStartup.Start(node);
         var admin = new AdminStartup(node, settings.Admin);
 
@@ -47,10 +48,12 @@ internal static class NodeStartup
         var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         var handoff = new HintStartup(node, settings.Hints, peers.Table, clock);
         var shared = ReplicationOf(node, settings, peers.Table, clock, handoff.Buffer, store.State);
+        past.NoticeDump(ring);
         gossiper.Tell(Describe(store.State, grace, time));
-        var repair = new RepairStartup(new(node, settings.Repair, shared, store.State, marks), store.Promises);
+        var context = new RepairContext(node, settings.Repair, shared, store.State, marks, ring.Restore);
+        var repair = new RepairStartup(context, store.Promises);
         await repair.AdmitDamageAsync(store, gossiper);
-        var history = await past.StartAsync(repair.Context, gossiper, settings.Peers.HistoryInterval);
+        var history = await past.StartAsync(context, gossiper, settings.Peers.HistoryInterval);
         var replicas = ReplicaStartup.Start(
             node, settings.Storage, store, marks.Of, clock, shared.Provisional, settings.FlushTimeout);
         var ranges = RangeStartup.Start(node, settings.Range, store);
@@ -59,7 +62,7 @@ internal static class NodeStartup
         peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
         handoff.Start(shared, storage.OpenHints());
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
-        var reporter = admin.StartReporter(repair.Context, store, handoff.Counters);
+        var reporter = admin.StartReporter(context, store, handoff.Counters);
         await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
         await history.PollAsync();
         await handoff.CatchUpAsync();
@@ -69,7 +72,7 @@ internal static class NodeStartup
 
         // Clients and operators.
         TelemetryStartup.Start(
-            node, settings.Telemetry, repair.Context, store, handoff.Counters, settings.Storage.MemtableSize);
+            node, settings.Telemetry, context, store, handoff.Counters, settings.Storage.MemtableSize);
         var (http, coordinators) = (new HttpStartup(node, settings, shared), new Coordinators(ballots, ranges.Source));
         var front = http.StartFront(coordinators);
         var listener = await http.ListenAsync(front, reporter, traffic);
@@ -79,15 +82,17 @@ internal static class NodeStartup
         return new NodeHost(node, front, coordinators, listener, shared);
     }
 
-    private static NodeContext ContextOf(
-        ActorSystem system, NodeSettings settings, TrafficRecorder traffic, ILoggerFactory loggers, TimeProvider time)
+    private static (NodeContext Node, TrafficRecorder Traffic) ContextOf(
+        ActorSystem system, NodeSettings settings, ILoggerFactory loggers, TimeProvider time)
     {
+        var traffic = new TrafficRecorder(time);
         var (remoting, status) = (new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic));
-        return new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers)
+        var node = new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers)
         {
             ClientMemory = new(settings.Memory.InFlight),
             PeerMemory = new(settings.Memory.InFlight),
         };
+        return (node, traffic);
     }
 
     private static Replication ReplicationOf(
@@ -104,11 +109,14 @@ internal static class NodeStartup
     private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
         NodeContext node, NodeSettings settings, INodeStorage storage, HistoryStartup past, RingGrace grace)
     {
-        var store = storage.OpenRing();
+        var restore = new RingRestore(
+            storage.OpenRestore(), NodeAddress.Canonical(node.Remoting.Address), settings.Replication.ConfiguredCopies,
+            enlisted: () => node.System.EventStream.Publish(new Mover.Poll()));
+        var store = restore.Before(storage.OpenRing());
         past.CheckFolder(RingStartup.Read(store));
         LocalReplica? data = null;
-        await RingJoin.RunAsync(node, settings.RingKeeping, store, grace, CheckAsync, OpenAsync);
-        var ring = RingStartup.Load(store, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
+        await RingJoin.RunAsync(node, settings.RingKeeping, store, grace, restore, CheckAsync, OpenAsync);
+        var ring = RingStartup.Load(store, restore, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
         storage.Remember(node.Remoting.Address);
         if (ring.State.Find(ring.Self.Address) is { Status: RingStatus.Joining })
             past.CheckJoin((await OpenAsync(ring.State)).State, ring.State);

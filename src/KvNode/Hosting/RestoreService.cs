@@ -21,6 +21,9 @@ internal sealed class RestoreService(string backup, NodeSettings settings, TimeP
         BackupLog.Restored(log, source, manifest.Node, manifest.Time, manifest.Entries);
         if (NodeAddress.Canonical(manifest.Node) != settings.Address && settings.RemotePort != 0)
             BackupLog.OtherNode(log, manifest.Node, settings.Address);
+        var configured = settings.Replication.ConfiguredCopies;
+        if (manifest.Copies is { } copies && copies != configured)
+            BackupLog.OtherCopies(log, RingCopies.TextOf(copies), RingCopies.TextOf(configured));
         return Task.CompletedTask;
     }
 

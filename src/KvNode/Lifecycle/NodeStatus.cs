@@ -19,6 +19,7 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     private volatile string? _putRefusal;
     private ImmutableSortedDictionary<string, Refusal> _refusals = ImmutableSortedDictionary<string, Refusal>.Empty;
     private ImmutableList<Func<string?>> _checks = [];
+    private ImmutableArray<Func<ClientRequest, string?>> _gates = [];
 
     public DateTimeOffset StartedAt => startedAt;
 
@@ -78,9 +79,19 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     /// <param name="check">Gives the reason, or null. Called from any thread, so it is never out of date.</param>
     public void AddCheck(Func<string?> check) => ImmutableInterlocked.Update(ref _checks, all => all.Add(check));
 
+    /// <summary>Refuses the requests for which the gate gives a reason. Readiness does not depend on it.</summary>
+    /// <param name="gate">Called for every request, from any thread. Add it before the node serves.</param>
+    public void AddGate(Func<ClientRequest, string?> gate) => _gates = _gates.Add(gate);
+
     /// <summary>Why this request must not be carried out now; null = it may.</summary>
     public string? WhyRefused(ClientRequest request)
     {
+        foreach (var gate in _gates)
+        {
+            if (gate(request) is { } reason)
+                return reason;
+        }
+
         if (_putRefusal is { } refusal && request is PutEntity)
             return refusal;
         var refusals = Refusals;

@@ -7,11 +7,9 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>The part of the <see cref="RingGossiper"/> that sends the ring, or its version, to the peers.</summary>
-/// <param name="address">This node's.</param>
 /// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
 internal sealed class RingGossip(
-    NodeContext node, PeerTable peers, RingGate gate, RingGrace grace, string address, TimeSpan askAgainAfter,
-    IActorRef gossiper)
+    NodeContext node, PeerTable peers, RingStartup start, RingGrace grace, TimeSpan askAgainAfter, IActorRef gossiper)
 {
     /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
     private readonly Dictionary<string, long> _told = [];
@@ -21,9 +19,9 @@ internal sealed class RingGossip(
     /// <inheritdoc cref="RingMessage.DefaultFrom"/>
     public int DefaultFrom { get; set; }
 
-    public RingDigest Digest(RingState ring) => Signed(new RingDigest(address, ring.Version), ring);
+    public RingDigest Digest(RingState ring) => Signed(new RingDigest(start.Self.Address, ring.Version), ring);
 
-    public RingNews News(RingState ring) => Signed(new RingNews(address, ring.ToString()), ring);
+    public RingNews News(RingState ring) => Signed(new RingNews(start.Self.Address, ring.ToString()), ring);
 
     /// <summary>Sends the message to the next peers, round-robin.</summary>
     public void TellNext(int count, RingMessage message)
@@ -72,10 +70,11 @@ internal sealed class RingGossip(
         where T : RingMessage =>
         message with
         {
-            Level = (int)gate.Supported,
-            CommonLevel = (int)gate.CommonLevel(ring),
+            Level = (int)start.Gate.Supported,
+            CommonLevel = (int)start.Gate.CommonLevel(ring),
             DefaultFrom = DefaultFrom,
             Grace = grace.Own,
+            IsRestoring = start.Restore.IsMerging(ring),
         };
 
     private IActorRef GossiperOf(string peer) => node.Remoting.Resolve(peer, RingGossiper.Name);

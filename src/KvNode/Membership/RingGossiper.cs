@@ -24,8 +24,7 @@ internal sealed class RingGossiper(
     private readonly string _address = start.Self.Address;
     private readonly OwnPlace _place = new(node, start, Context.GetLogger());
     private readonly RingGate _gate = start.Gate;
-    private readonly RingGossip _gossip =
-        new(node, peers, start.Gate, grace, start.Self.Address, requests.AskAgainAfter, Context.Self);
+    private readonly RingGossip _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 
@@ -177,6 +176,7 @@ internal sealed class RingGossiper(
     {
         agreement.RecordSameRing(message.Node);
         _gate.Record(message, version);
+        start.Restore.Hear(message, _known);
         _warnings.CheckCopiesOf(message, _known);
     }
 

@@ -1,6 +1,8 @@
 using Akka.Actor;
 using Akka.Event;
+using KvMessages.Peer;
 using KvNode.Lifecycle;
+using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Settings;
 
@@ -15,12 +17,15 @@ internal static class RingJoin
     /// keeps none.</param>
     /// <exception cref="IOException">The node cannot join; the message says why.</exception>
     public static async Task RunAsync(
-        NodeContext node, RingSettings settings, IRingStore store, RingGrace grace, Func<RingState, Task> checkData,
-        Func<RingState, Task> openData)
+        NodeContext node, RingSettings settings, IRingStore store, RingGrace grace, RingRestore restore,
+        Func<RingState, Task> checkData, Func<RingState, Task> openData)
     {
         var (address, stored) = (node.Remoting.Address, RingStartup.Read(store));
-        var ring = await FetchAsync(node, settings, stored, grace);
-        if (ring is null || (stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored))))
+        if (await FetchAsync(node, settings, stored) is not { } news)
+            return;
+        grace.Hear(news);
+        var ring = RingIn(news);
+        if (stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored)))
             return;
         if (stored is not null)
         {
@@ -31,6 +36,7 @@ internal static class RingJoin
         var entered = Enter(ring, address, node.Time, hasData: stored is not null);
         if (stored is null && entered.Allows(RingLevel.Conditions))
             await openData(entered);
+        restore.Hear(news, entered);
         store.Save(entered.ToString());
         var change = $"this node is joining {string.Join(", ", ring.Members)}";
         node.System.Log.Info(MembershipEvents.RingChanged, change);
@@ -89,8 +95,7 @@ internal static class RingJoin
     }
 
     /// <returns>Null when the node is to start without their ring.</returns>
-    private static async Task<RingState?> FetchAsync(
-        NodeContext node, RingSettings settings, RingState? stored, RingGrace grace)
+    private static async Task<RingNews?> FetchAsync(NodeContext node, RingSettings settings, RingState? stored)
     {
         string[] contacts = [.. settings.Join.Where(contact => contact != node.Remoting.Address)];
         Func<string, bool> hasJoined =
@@ -111,7 +116,11 @@ internal static class RingJoin
                 + string.Concat(findings.Select(finding => $"\n  {finding}")));
         }
 
-        grace.Hear(news);
+        return news;
+    }
+
+    private static RingState RingIn(RingNews news)
+    {
         try
         {
             return RingText.Read(news.State);

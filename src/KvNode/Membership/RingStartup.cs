@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Event;
 using KvNode.Lifecycle;
 using KvNode.Peers;
+using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
@@ -14,9 +15,11 @@ namespace KvNode.Membership;
 /// </summary>
 /// <param name="state">The ring as saved in the store.</param>
 /// <param name="address">This node's address.</param>
-internal sealed class RingStartup(IRingStore store, RingState state, string address)
+internal sealed class RingStartup(IRingStore store, RingRestore restore, RingState state, string address)
 {
     public IRingStore Store => store;
+
+    public RingRestore Restore => restore;
 
     public RingState State { get; } = state;
 
@@ -33,13 +36,14 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
     /// <exception cref="IOException">The node is not in the ring, or the ring cannot be read or saved.</exception>
     /// <exception cref="InvalidDataException">What is stored is damaged.</exception>
     public static RingStartup Load(
-        IRingStore store, IReadOnlyList<string> configured, string address, TimeProvider time, ILoggingAdapter log)
+        IRingStore store, RingRestore restore, IReadOnlyList<string> configured, string address, TimeProvider time,
+        ILoggingAdapter log)
     {
         var first = RingState.Of(configured.Count > 0 ? configured : [address]);
         if (Read(store) is not { } stored)
-            return Begin(store, first, address, time.GetUtcNow().ToUnixTimeMilliseconds());
+            return Begin(store, restore, first, address, time.GetUtcNow().ToUnixTimeMilliseconds());
         if (IsAlone(stored, first))
-            return Begin(store, first.With(stored.Header), address, stored.Nodes[0].Incarnation);
+            return Begin(store, restore, first.With(stored.Header), address, stored.Nodes[0].Incarnation);
 
         if (stored.Find(address) is null && stored.Nodes.Any(node => node.Address == address))
             throw new IOException($"{address} has left the ring. To rejoin, start with an empty folder and --join");
@@ -53,7 +57,7 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
             log.Warning(MembershipEvents.RingConfiguredOtherwise, named, Names(stored));
         }
 
-        return new RingStartup(store, stored, address);
+        return new RingStartup(store, restore, stored, address);
     }
 
     /// <summary>Starts the actor that maintains the ring and keeps the peer table in step with it.</summary>
@@ -86,12 +90,13 @@ internal sealed class RingStartup(IRingStore store, RingState state, string addr
     }
 
     /// <summary>Saves the first ring of a data folder at this address.</summary>
-    private static RingStartup Begin(IRingStore store, RingState first, string address, long incarnation)
+    private static RingStartup Begin(
+        IRingStore store, RingRestore restore, RingState first, string address, long incarnation)
     {
         var node = first.Find(address) ?? throw new IOException($"{address} is not in the ring {Names(first)}");
         var state = first.With(node.Renew(incarnation));
         store.Save(state.ToString());
-        return new RingStartup(store, state, address);
+        return new RingStartup(store, restore, state, address);
     }
 
     /// <summary>A ring of one may change its address, for example by picking a free port at each start.</summary>

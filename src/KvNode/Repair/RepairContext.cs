@@ -1,6 +1,7 @@
 using KvNode.Lifecycle;
 using KvNode.Repair.Watermarks;
 using KvNode.Requests;
+using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Storage;
 
@@ -8,13 +9,14 @@ namespace KvNode.Repair;
 
 /// <summary>What the repairs, refills and moves of a node share.</summary>
 internal sealed record RepairContext(
-    NodeContext Node, RepairSettings Settings, Replication Shared, IEntryState State, GcWatermarks Marks)
+    NodeContext Node, RepairSettings Settings, Replication Shared, IEntryState State, GcWatermarks Marks,
+    RingRestore Restore)
 {
     public RepairStatus Status { get; } = new();
 
     public HashRing Ring => Shared.Ring;
 
-    /// <summary>Whether the node may still hold partitions that the last move has taken from it.</summary>
+    /// <summary>Whether the node may still hold partitions that a move or a restore has taken from it.</summary>
     public bool NeedsCleanup(HashRing ring) =>
         !ring.IsMoving && State.CanPurge && ring.State!.Changes != Marks.Sheet.CleanedAt;
 
@@ -27,6 +29,8 @@ internal sealed record RepairContext(
             return null;
         if (Marks.Lost(ring).Length > 0)
             return TransferStage.Refilling;
+        if (Restore.IsMerging(ring))
+            return TransferStage.Restoring;
         if (NeedsCleanup(ring))
             return TransferStage.CleaningUp;
         if (!ring.IsMoving || !ring.Nodes.Contains(Self))

@@ -38,4 +38,15 @@ internal static class RepairEvents
     public const string MajorityDead =
         "taking over {0} partitions after a majority of their owners was removed by force; acknowledged writes may be "
         + "lost";
+
+    [LogEvent(2721, "members")]
+    public const string Merging =
+        "restoring a ring: this node fetches its partitions from the other backups once all {0} members are up";
+
+    [LogEvent(2722, "backups", "bytes")]
+    public const string Merged = "merged the backups of {0} nodes: fetched {1} bytes";
+
+    [LogEvent(2723, "loss")]
+    public const string BackupsMissing =
+        "DATA LOSS: {0}. Restore the ring again from a complete set of backups, or run 'pbm kv accept-loss'";
 }

@@ -48,6 +48,7 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
     public async Task StartAsync(IActorRef gossiper, TimeSpan patience)
     {
         var system = Context.Node.System;
+        Context.Node.Status.AddGate(request => Context.Restore.WhyRefused(Context.Ring, request));
         if (Context.Settings.Grace is { } grace && Context.State.CanPurge)
             system.ActorOf(Props.Create<TombstoneCollector>(Context, grace), TombstoneCollector.Name);
         var mover = system.ActorOf(
@@ -56,7 +57,7 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
         using var timer = Context.Node.Time.CreateTimer(
             _ => over.TrySetResult(), null, patience, Timeout.InfiniteTimeSpan);
         await Task.WhenAny(_contact, over.Task);
-        if (Context.Marks.Lost(Context.Ring).Length == 0)
+        if (Context.StageIn(Context.Ring) is not (TransferStage.Refilling or TransferStage.Restoring))
             return;
         mover.Tell(new Mover.Poll(over), ActorRefs.NoSender);
         await over.Task;

@@ -6,6 +6,9 @@ internal enum TransferStage
     /// <summary>It has lost its data.</summary>
     Refilling,
 
+    /// <summary>The ring was founded from backups, and it fetches what the others hold of its partitions.</summary>
+    Restoring,
+
     /// <summary>It copies the partitions that a move will give it.</summary>
     Copying,
 

@@ -63,6 +63,8 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             repair.State.Highest, HasMoved(roots.Ring))
         {
             Clients = repair.Node.Status.Traffic.Tally(repair.Settings.SlowRequest),
+            IsRestoring = repair.Restore.IsMerging(repair.Ring),
+            Restore = roots.WantsRestore ? repair.Restore.Record?.ToString() : null,
         },
         ReadLeaves leaves => new Leaves(repair.State.Index.Leaves(leaves.Partition)),
         ReadStamps digests => Page(digests),

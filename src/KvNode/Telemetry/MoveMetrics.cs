@@ -27,6 +27,9 @@ internal static class MoveMetrics
             "1 while this node's move or refill is waiting, usually for another node.");
         Add("kv.transfer.lost_partitions", now => now.PartitionsLost ?? 0, "{partition}",
             "Partitions that have lost a majority of their copies; their refill waits for 'pbm kv accept-loss'.");
+        meter.CreateObservableGauge(
+            "kv.restore.lost_partitions", () => RepairReadings.Restore(repair)?.PartitionsLost ?? 0, "{partition}",
+            "Partitions that were restored from too few backups, until 'pbm kv accept-loss'.");
 
         void Add(string name, Func<TransferReport, double> read, string? unit, string description) =>
             meter.CreateObservableGauge(

@@ -1,5 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Repair;
+using KvNode.Restore;
 using KvNode.Ring;
 
 namespace KvNode.Telemetry;
@@ -10,6 +11,7 @@ internal static class RepairReadings
     public static string NameOf(TransferStage stage) => stage switch
     {
         TransferStage.Refilling => "refilling",
+        TransferStage.Restoring => "restoring",
         TransferStage.Copying => "copying",
         TransferStage.CatchingUp => "catching-up",
         _ => "shedding",
@@ -33,9 +35,29 @@ internal static class RepairReadings
         };
     }
 
+    public static RestoreReport? Restore(RepairContext repair)
+    {
+        var (loss, copies) = (repair.Restore.UnacceptedLoss(repair.Ring.State!), FormerCopies(repair));
+        return loss is null && copies is null
+            ? null
+            : new RestoreReport(loss?.Partitions ?? 0, loss?.Missing ?? []) { FormerCopies = copies };
+    }
+
     public static AntiEntropyReport AntiEntropy(RepairContext repair)
     {
         var (status, oldest) = (repair.Status, repair.Marks.Sheet.Marks.Min(mark => mark.RepairedAt));
         return new AntiEntropyReport(status.Copied, status.Bytes, status.Purged, oldest > 0 ? oldest : null);
+    }
+
+    /// <summary>Only in the run that founds the ring: the operator may have meant to change the number.</summary>
+    private static string? FormerCopies(RepairContext repair)
+    {
+        var (ring, self) = (repair.Ring.State!, repair.Self.Address);
+        return repair.Restore.Record?.Backup?.Share is { Copies: var former }
+            && ring.Header.Copies is { Turn: 0, Wanted: var copies } && copies != former
+            && RestoreRules.IsFounding(ring, self)
+            && ring.Find(self)!.Incarnation >= repair.Node.Status.StartedAt.ToUnixTimeMilliseconds()
+            ? RingCopies.TextOf(former)
+            : null;
     }
 }

@@ -77,5 +77,15 @@ internal static class OperatorMutants
             Options = "--faults copies",
             Limit = 20,
         },
+        new(
+            "restored-node-answers-too-early",
+            "A node that was restored on a new address counts in quorums before it has merged the other backups",
+            new Edit("src/KvNode/Restore/RingRestore.cs", "var suffices = isMerging &&", "var suffices = isMerging ||"))
+        {
+            ChangesMembers = true,
+            Options = "--nodes 5 --copies 3 --spares 6 --faults relocation --conditions mixed "
+                + "--set akka.simulation.buffered-table=off",
+            Limit = 20,
+        },
     ];
 }

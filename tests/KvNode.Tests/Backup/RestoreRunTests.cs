@@ -100,6 +100,22 @@ public sealed class RestoreRunTests : BackupTest
     }
 
     [Theory]
+    [InlineData("""["a:1"]""", "null", "[0]")]
+    [InlineData("""["a:1"]""", "0", "[0]")]
+    [InlineData("""["a:1"]""", "3", "[256]")]
+    [InlineData("""["a:1", "a:1"]""", "3", "[0]")]
+    [InlineData("[null]", "3", "[0]")]
+    [InlineData("[]", "3", "[0]")]
+    public void A_manifest_of_an_impossible_ring_is_refused(string members, string copies, string partitions)
+    {
+        var path = Path.Combine(Target, "backup.json");
+        var share = $"\"members\": {members}, \"copies\": {copies}, \"partitions\": {partitions},";
+        File.WriteAllText(path, File.ReadAllText(path).Insert(1, share));
+
+        Refused("members, copies or partitions are missing or invalid");
+    }
+
+    [Theory]
     [InlineData("{", "backup.json is damaged")]
     [InlineData("null", "the manifest is empty")]
     [InlineData("""{"format": 3}""", "has format 3, but this release supports only formats 1 and 2")]

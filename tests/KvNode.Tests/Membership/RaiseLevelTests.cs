@@ -7,6 +7,7 @@ using KvNode.Peers;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Tests.Requests;
+using KvNode.Tests.Restore;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
@@ -33,7 +34,7 @@ public sealed class RaiseLevelTests : ActorTest
         _peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
             member, Stage.Health, TimeProvider.System, _ => ActorRefs.Nobody));
         var settings = NodeSettings.Read(ConfigLayers.Load([], ["kv.storage.restart-backoff-min=10ms"]));
-        _gossiper = new RingStartup(_store, Two, "a:1").Start(
+        _gossiper = new RingStartup(_store, Restores.None, Two, "a:1").Start(
             _node, settings.RingKeeping, ["a:1", "b:1"], _peers,
             new RingGrace(own: null),
             new RequestDefaults(RingCopies.All, settings.Replication.AskAgainAfter), settings.Storage.NewBackoff());

@@ -7,6 +7,7 @@ using KvNode.Peers;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Tests.Requests;
+using KvNode.Tests.Restore;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
@@ -252,7 +253,7 @@ public sealed class RingGossiperTests : ActorTest
     private IActorRef Start(params string[] assignments)
     {
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
-        return new RingStartup(_store, _ring, "a:1").Start(
+        return new RingStartup(_store, Restores.None, _ring, "a:1").Start(
             _node, settings.RingKeeping, ["a:1", "b:1", "c:1"], _peers,
             new RingGrace(own: null),
             new RequestDefaults(RingCopies.All, settings.Replication.AskAgainAfter), settings.Storage.NewBackoff());

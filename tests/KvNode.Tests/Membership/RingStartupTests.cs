@@ -1,5 +1,6 @@
 using KvNode.Membership;
 using KvNode.Ring;
+using KvNode.Tests.Restore;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
@@ -71,5 +72,5 @@ public sealed class RingStartupTests : ActorTest
     }
 
     private RingStartup Load(string[] configured, string address) =>
-        RingStartup.Load(_store, configured, address, _time, Sys.Log);
+        RingStartup.Load(_store, Restores.None, configured, address, _time, Sys.Log);
 }

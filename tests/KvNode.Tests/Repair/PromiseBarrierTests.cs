@@ -10,6 +10,7 @@ using KvNode.Ring;
 using KvNode.Storage;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Requests;
+using KvNode.Tests.Restore;
 using KvNode.Tests.Storage;
 
 namespace KvNode.Tests.Repair;
@@ -80,7 +81,7 @@ public sealed class PromiseBarrierTests : ActorTest
 
     private RepairContext ContextOf(IEntryState state) => new(
         TestNode.In(Sys), new RepairSettings(), _stage.Shared, state,
-        new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
+        new GcWatermarks(store: null, 0, _stage.Peers.Self.Member), Restores.None);
 
     private Task<Survey> Survey(TransferStage stage) => PromiseBarrier.SurveyAsync(
         new Caller(ContextOf(new MemoryState()), _stage.Shared.Ring), stage, _stage.Shared.Ring.Members, Partitions);

@@ -25,6 +25,13 @@ internal static class CommandLine
     private static readonly Option<int?> Nodes =
         new("--nodes") { Description = "nodes in the ring [default: drawn]" };
 
+    private static readonly Option<int?> Copies =
+        new Option<int?>("--copies") { Description = "copies of each key, if members change [default: drawn]" }
+            .AcceptOnlyFromAmong("2", "3");
+
+    private static readonly Option<int?> Spares =
+        new("--spares") { Description = "the least number of spare machines, if members change [default: 1]" };
+
     private static readonly Option<bool?> Members =
         new("--change-members") { Description = "whether nodes come, go and lose their data [default: drawn]" };
 
@@ -82,7 +89,7 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Members, Conditions, Watches, Shrink, UntilObjection, Serve,
+            Members, Copies, Spares, Conditions, Watches, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -122,12 +129,15 @@ internal static class CommandLine
     {
         var changesMembers = parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed);
         var watches = parsed.GetValue(Watches);
-        var drawn = changesMembers ? MemberProfile.Of(seed, parsed.GetValue(Nodes), watches == true) : Profile.Of(seed);
+        var drawn = changesMembers
+            ? MemberProfile.Of(seed, parsed.GetValue(Nodes), watches == true, parsed.GetValue(Copies))
+            : Profile.Of(seed);
         return drawn with
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
             Faults = Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true),
             Nodes = parsed.GetValue(Nodes) ?? drawn.Nodes,
+            Spares = parsed.GetValue(Spares) ?? drawn.Spares,
             Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,
             Watches = watches ?? drawn.Watches,
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,

@@ -1,5 +1,7 @@
 using KvMessages;
+using KvNode.Backup;
 using KvNode.History;
+using KvNode.Restore;
 using KvNode.Ring;
 using KvSimulation.Running;
 using KvSimulation.Storage;
@@ -9,7 +11,7 @@ namespace KvSimulation.Faults;
 /// <summary>Destroys disks, but only as many as the store promises to survive: one copy of several at a time.</summary>
 internal sealed class DataLosses(Cluster cluster)
 {
-    private readonly Dictionary<Machine, List<(Entry[] Entries, long Ceiling, Lineage Lineage)>> _backups = [];
+    private readonly Dictionary<Machine, List<Backup>> _backups = [];
 
     /// <summary>The machines whose data may be destroyed now.</summary>
     public IEnumerable<Machine> Candidates() => cluster.Rings.Merged.Present
@@ -37,29 +39,37 @@ internal sealed class DataLosses(Cluster cluster)
             var disk = machine.Hardware.Disk;
             var lineage = HistoryText.Read(new SimulatedHistory(disk).Value).Lineage ?? new Lineage(0, 0);
             lineage = lineage with { Time = Math.Max(lineage.Time, machine.Clock.Highest) };
-            _backups[machine].Add(([.. DurableEntries.Of(disk)], new SimulatedCeiling(disk).Value, lineage));
+            var share = FolderShare.Of(
+                machine.Address, StoredRings.OnDisk(machine), new SimulatedMarks(disk).Value,
+                new SimulatedRestore(disk).Value);
+            _backups[machine].Add(new Backup(
+                [.. DurableEntries.Of(disk)], new SimulatedCeiling(disk).Value, lineage,
+                new RestoredBackup(machine.Address, lineage.Ring, share)));
         }
     }
 
     public void ForgetBackups() => _backups.Clear();
 
     /// <summary>Fills an empty disk as a restore does: with entries and a ceiling, but no ring and no marks.</summary>
-    /// <returns>False if the machine has no backup.</returns>
-    public bool TryRestore(Machine machine, int pick)
+    /// <returns>False if the owner has no backup.</returns>
+    public bool TryRestore(Machine owner, Machine machine, int pick)
     {
-        if (!_backups.TryGetValue(machine, out var backups))
+        if (!_backups.TryGetValue(owner, out var backups))
             return false;
         // One of the older half, so that tombstones have gone since.
-        var (disk, (entries, ceiling, lineage)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
+        var (disk, (entries, ceiling, lineage, source)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
         var state = SimulatedState.FileOf(disk);
         state.Write(flushed => flushed.Content = flushed.Content.With(entries, 0));
         state.Sync();
         new SimulatedCeiling(disk).Value =
-            Math.Max(ceiling, machine.Clock.Highest + (long)machine.MaxDrift.TotalMilliseconds);
+            Math.Max(ceiling, machine.Clock.Highest + (long)owner.MaxDrift.TotalMilliseconds);
         new SimulatedHistory(disk).Value = FolderHistory.Restored(lineage).ToString();
+        new SimulatedRestore(disk).Value = new RestoreRecord(source).ToString();
         return true;
     }
 
     public static bool HasOneCopy(RingState ring) =>
         ring.Members.Length == 1 || RingMove.Former(ring).Length == 1 || RingMove.Next(ring).Length == 1;
+
+    private sealed record Backup(Entry[] Entries, long Ceiling, Lineage Lineage, RestoredBackup Source);
 }

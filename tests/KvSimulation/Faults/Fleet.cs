@@ -52,6 +52,24 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
 
     public void Note(string what) => history.Add(new Event(world.Ticks, $"operator: {what}"));
 
+    public void GiveUp(Setback setback, string what)
+    {
+        Setbacks.Add(setback);
+        Note(what);
+        cluster.Reached.Add(what);
+    }
+
+    /// <summary>Null unless all members are whole, and agree on a ring that does not move.</summary>
+    public HashRing? RingAtRest()
+    {
+        var ring = cluster.Rings.Merged;
+        var atRest = AllKnowTheRing && RingMove.Next(ring).IsEmpty && RingMove.Former(ring).IsEmpty
+            && Settled.Count() == ring.Members.Length
+            && Settled.All(machine => cluster.Rings.Of(machine)!.Version == ring.Version)
+            && Settled.All(cluster.Rings.IsWhole);
+        return atRest ? HashRing.Of(ring) : null;
+    }
+
     /// <summary>Switches the machine off, and destroys its data.</summary>
     public void Empty(Machine machine)
     {

@@ -115,7 +115,7 @@ internal sealed class RingOperator
         Fleet.Empty(machine);
         machine.IsInUse = change.Step is MemberStep.Empty or MemberStep.Restore;
         machine.Config = mayBeginAsFounder && change.Through % 3 == 0 ? Fleet.Founding : Fleet.Joining(machine);
-        if (change.Step == MemberStep.Restore && _losses.TryRestore(machine, change.Through))
+        if (change.Step == MemberStep.Restore && _losses.TryRestore(machine, machine, change.Through))
             _cluster.Reached.Add("backup restored");
         _world.After(downFor, machine.StartUnlessRunning);
     }

@@ -65,8 +65,11 @@ internal enum FaultKinds
     /// <summary>More disks are lost than the ring survives.</summary>
     Disaster = 131072,
 
+    /// <summary>All machines are lost, and their backups are restored on other addresses.</summary>
+    Relocation = 262144,
+
     /// <summary>What takes an operator more than one action. Only with <see cref="RunOptions.Members"/>.</summary>
-    Routines = NewDisks | Folder | Copies | Disaster,
+    Routines = NewDisks | Folder | Copies | Disaster | Relocation,
 
     /// <summary>What comes without a warning. These draw from a stream of their own.</summary>
     Sudden = Crash | Power | Pause | Partition | Network | Clock | Disk,

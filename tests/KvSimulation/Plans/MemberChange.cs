@@ -19,6 +19,7 @@ internal sealed record MemberChange(MemberStep Step, int Whom, int Through) : Fa
         MemberStep.ReplaceDisks => FaultKinds.NewDisks,
         < MemberStep.Misconfigure => FaultKinds.Folder,
         < MemberStep.LoseMajority => FaultKinds.Copies,
-        _ => FaultKinds.Disaster,
+        < MemberStep.Relocate => FaultKinds.Disaster,
+        _ => FaultKinds.Relocation,
     };
 }

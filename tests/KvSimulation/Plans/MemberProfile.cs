@@ -25,11 +25,12 @@ internal static class MemberProfile
 
     /// <param name="nodes">The first members; null = drawn.</param>
     /// <param name="watches">True = only quorums that watches can join are drawn.</param>
-    public static RunOptions Of(ulong seed, int? nodes = null, bool watches = false)
+    /// <param name="copies">Of each key, 2 or 3; null = drawn.</param>
+    public static RunOptions Of(ulong seed, int? nodes = null, bool watches = false, int? copies = null)
     {
         var (chance, plain) = (new SimulationRandom(seed, "members"), Profile.Of(seed));
-        var members = Draw(Array.FindAll(
-            Quorums, quorums => (nodes is null || quorums.Fewest <= nodes) && (!watches || quorums.DefaultShare > 0)));
+        var members = Draw(Array.FindAll(Quorums, quorums => (nodes is null || quorums.Fewest <= nodes)
+            && (copies is null || quorums.DefaultFrom == copies) && (!watches || quorums.DefaultShare > 0)));
         var longestSync = chance.Chance(0.3) ? "60ms" : "2ms";
         return plain with
         {

@@ -57,4 +57,7 @@ internal enum MemberStep
 
     /// <summary>All disks are lost, and all members restored from their backups.</summary>
     RestoreAll,
+
+    /// <summary>As <see cref="RestoreAll"/>, but on other addresses.</summary>
+    Relocate,
 }

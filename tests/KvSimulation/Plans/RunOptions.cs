@@ -14,7 +14,10 @@ internal sealed record RunOptions
     public MemberOptions? Members { get; init; }
 
     /// <summary>The first nodes, and the spare ones.</summary>
-    public int Machines => Members is null ? Nodes : Math.Max(5, Nodes + 1);
+    public int Machines => Members is null ? Nodes : Math.Max(5, Nodes + Spares);
+
+    /// <summary>The least number of spare machines, if members change.</summary>
+    public int Spares { get; init; } = 1;
 
     /// <summary>Replicas of a key: the <c>from</c> of every operation.</summary>
     public int Copies => Members?.From ?? Math.Min(3, Nodes);

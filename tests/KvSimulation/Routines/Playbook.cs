@@ -12,6 +12,7 @@ internal sealed class Playbook
     private readonly DiskReplacement _disks;
     private readonly WrongFolders _folders;
     private readonly Disasters _disasters;
+    private readonly RingRestores _restores;
 
     public Playbook(SimulationWorld world, Cluster cluster, Fleet fleet, DataLosses losses, MemberOptions options)
     {
@@ -22,7 +23,8 @@ internal sealed class Playbook
         Rollbacks = new Rollbacks(cluster, fleet, losses);
         _disks = new DiskReplacement(world, cluster, fleet, losses);
         _folders = new WrongFolders(cluster, fleet, losses, Earlier);
-        _disasters = new Disasters(world, cluster, fleet, losses, Rollbacks, options);
+        _disasters = new Disasters(world, cluster, fleet, options);
+        _restores = new RingRestores(world, cluster, fleet, losses, Rollbacks);
     }
 
     public RoutineRunner Runner { get; }
@@ -54,7 +56,7 @@ internal sealed class Playbook
             MemberStep.CopiesCommand => Copies.BeginCommand(change),
             MemberStep.CopiesSetting => Copies.BeginSetting(change, length),
             MemberStep.LoseMajority => _disasters.BeginLoss(change, length),
-            MemberStep.RestoreAll => _disasters.BeginRestore(length),
+            MemberStep.RestoreAll or MemberStep.Relocate => _restores.Begin(change, length),
             _ => throw new ArgumentException($"{change.Step} is no routine", nameof(change)),
         };
         if (routine is not null)

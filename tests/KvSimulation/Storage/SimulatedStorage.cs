@@ -80,6 +80,8 @@ internal sealed class SimulatedStorage : INodeStorage
 
     IHistoryStore INodeStorage.OpenHistory() => new SimulatedHistory(_disk);
 
+    IRestoreStore INodeStorage.OpenRestore() => new SimulatedRestore(_disk);
+
     ITableHistory? INodeStorage.OpenTableHistory() => _isBuffered ? new SimulatedTableHistory(_disk) : null;
 
     public void Dispose()

@@ -57,6 +57,9 @@ internal sealed class SimulatedLone(SimulatedDisk disk) : SimulatedValue<string>
 /// <summary>How far a node's data has come.</summary>
 internal sealed class SimulatedHistory(SimulatedDisk disk) : SimulatedValue<string>(disk, "history"), IHistoryStore;
 
+/// <summary>A node's part in the restore of its ring.</summary>
+internal sealed class SimulatedRestore(SimulatedDisk disk) : SimulatedValue<string>(disk, "restore"), IRestoreStore;
+
 /// <summary>The copy of the history that a buffered table has, as PostgreSQL does.</summary>
 internal sealed class SimulatedTableHistory(SimulatedDisk disk)
     : SimulatedValue<string>(disk, "table-history"), ITableHistory

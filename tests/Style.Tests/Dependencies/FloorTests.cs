@@ -32,6 +32,7 @@ public sealed class FloorTests
 
         (1, "Migration", ["Replica", "Storage"]),
         (1, "Replica", ["Storage"]),
+        (1, "Restore", ["Storage"]),
         (1, "Storage", []),
 
         (0, "Ring", ["Files"]),

@@ -14,12 +14,12 @@ internal static class MoveTables
         cluster.Members.Select(member => (string[])[member.Address, member.Place ?? None, .. CellsOf(member)]))
         + $"\n{Summary(cluster)}{Losses(cluster)}";
 
-    /// <summary>A further line for each node whose refill waits for an operator; usually empty.</summary>
+    /// <summary>A further line for each loss that an operator has yet to accept; usually empty.</summary>
     public static string Losses(ClusterReport cluster) => string.Concat(cluster.Members.Select(member =>
         member.Report?.Transfer?.PartitionsLost is { } lost
             ? $"\nDATA LOSS: {member.Address} cannot refill {Display.Partitions(lost)}: a majority of the copies "
                 + "is lost. See 'pbm kv accept-loss'"
-            : ""));
+            : "")) + RestoreNotes.Of(RestoreNotes.LossIn(cluster));
 
     /// <summary>The stage, and the progress of all nodes together, in one line.</summary>
     /// <param name="withTime">False gives a text that changes only with the progress.</param>

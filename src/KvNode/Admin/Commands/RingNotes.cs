@@ -15,6 +15,7 @@ internal static class RingNotes
             .Where(node => node.Its != copies)
             .Select(node => "\n" + MoveTables.Warning(
                 $"{node.Address} has kv.replication.default-from = {node.Its}, but the ring's value applies"));
-        return $"\nRing identity {identity}; copies of each key: {copies}{string.Concat(others)}";
+        return $"\nRing identity {identity}; copies of each key: {copies}{string.Concat(others)}"
+            + RestoreNotes.OnCopies(cluster);
     }
 }

@@ -21,6 +21,8 @@ internal static class StopRules
             return new Verdict($"it is not in the ring ({string.Join(", ", ring.Nodes)})", IsFinal: true);
         if (ring.State.Find(address) is { Status: RingStatus.Up, IsDead: false, Incarnation: 0 })
             return new Verdict("this node has never heard from it, so it may hold the only copy of some writes");
+        if (survey.Restoring is [var merging, ..])
+            return new Verdict($"the ring is being restored, and {merging} has yet to merge the backups");
 
         var answers = survey.Answers.ToDictionary(answer => answer.Node, answer => answer.Roots.Partitions);
         var endangered = (

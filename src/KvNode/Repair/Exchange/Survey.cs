@@ -16,6 +16,10 @@ internal sealed class Survey(
     /// <summary>Which nodes have not answered, and why; null = all have.</summary>
     public string? Absence => absence;
 
+    /// <summary>The nodes that have yet to merge the backups of a restored ring.</summary>
+    public RingMember[] Restoring { get; } =
+        [.. answers.Where(answer => answer.Roots.IsRestoring).Select(answer => answer.Node)];
+
     /// <summary>The copies to keep while the ring does not hold that number: the most that a node asks for.</summary>
     private int Configured { get; } = answers.Select(answer => answer.Roots.Copies).DefaultIfEmpty(1).Max();
 

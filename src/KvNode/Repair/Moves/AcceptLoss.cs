@@ -1,4 +1,5 @@
 using KvNode.Membership;
+using KvNode.Restore;
 using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
@@ -7,6 +8,11 @@ namespace KvNode.Repair.Moves;
 /// <param name="Incarnations">By ordinal: the incarnations that the operator was told about.</param>
 internal sealed record AcceptLoss(IReadOnlyDictionary<int, long> Incarnations) : RingChange
 {
+    /// <summary>Gives up what the backups lacked from which the ring was founded.</summary>
+    public static AcceptLoss OfRestore(RingState ring) => new(ring.Present
+        .Where(node => RestoreRules.IsFounding(ring, node.Address))
+        .ToDictionary(node => node.Ordinal, node => node.Incarnation));
+
     public override RingState ApplyTo(RingState ring, RingNode self, long now) => ring.Allows(RingLevel.Identified)
         ? ring.WithEach(node => Incarnations.TryGetValue(node.Ordinal, out var seen) ? Accept(node, seen) : node)
         : throw new InvalidOperationException(

@@ -10,15 +10,16 @@ using KvNode.Storage;
 namespace KvNode.Repair.Moves;
 
 /// <summary>
-/// Brings this node's data in line with the ring: refills it after a loss, fetches its share in each stage of a move,
-/// and cleans up the partitions that it no longer owns. A move has no leader: the first member to see that all have
-/// finished a stage ends it. It blocks on the disk, so it has its own thread.
+/// Brings this node's data in line with the ring: refills it after a loss, fetches its share after a restore and in
+/// each stage of a move, and cleans up the partitions that it no longer owns. A move has no leader: the first member to
+/// see that all have finished a stage ends it. It blocks on the disk, so it has its own thread.
 /// </summary>
 internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedActor, IWithTimers
 {
     public const string Name = "mover";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
+    private readonly RestoreEnd _restoreEnd = new(repair, Context.GetLogger());
     private Transfer? _transfer;
     private long _era = repair.Ring.Era;
 
@@ -30,6 +31,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(RingChanged));
+        Context.System.EventStream.Subscribe(Self, typeof(Poll));
+        _restoreEnd.LogLoss();
         PollAgain();
     }
 
@@ -82,7 +85,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         }
 
         poll.Done?.TrySetResult();
-        // Only a change of the ring brings new work.
+        // New work is announced on the event stream.
         if (hasWork)
             PollAgain();
     }
@@ -99,6 +102,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
 
         if (_transfer?.Stage == stage && _transfer.Ring.Version == ring.Version)
             return _transfer;
+        if (stage == TransferStage.Restoring && _transfer?.Stage != stage)
+            _log.Info(RepairEvents.Merging, ring.Members.Length);
         _toldAt = repair.Node.Time.GetTimestamp();
         var partitions =
             stage == TransferStage.Refilling ? repair.Marks.Lost(ring) : Enumerable.Range(0, Key.Partitions);
@@ -113,6 +118,10 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         if (transfer.Stage == TransferStage.Refilling)
         {
             _log.Info(RepairEvents.Refilled, done.BytesDone);
+        }
+        else if (transfer.Stage == TransferStage.Restoring)
+        {
+            await _restoreEnd.RunAsync(ring, done.BytesDone);
         }
         else if (transfer.Stage == TransferStage.CleaningUp)
         {

@@ -51,10 +51,8 @@ internal sealed class Transfer(
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
         var survey = await PromiseBarrier.SurveyAsync(caller, stage, ring.Nodes.Union([self]), [.. _left]);
-        if (survey.Absence is { } absence && !(IsRefill && RefillRules.IsConfirmed(survey, self)))
-            throw new RepairException(absence);
-        if (stage == TransferStage.Copying && TransferRules.Misconfigured(survey) is { } joiner)
-            throw new RepairException($"{joiner} to restart with the members' kv.replication.default-from");
+        if (TransferRules.WaitsFor(stage, survey, self) is { } reason)
+            throw new RepairException(reason);
 
         var work = Plan(survey);
         repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
@@ -174,7 +172,7 @@ internal sealed class Transfer(
     private WatermarkSheet Before(WatermarkSheet sheet, Job job)
     {
         // A restored folder may hold rows from before the last cleanup, so the cleanup has to run again.
-        if (IsRefill)
+        if (IsRefill && sheet.CleanedAt != WatermarkSheet.CleanupDue)
             sheet = sheet with { CleanedAt = 0 };
         // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
         if (stage is TransferStage.CleaningUp or TransferStage.Refilling)

@@ -6,12 +6,27 @@ namespace KvNode.Repair.Moves;
 /// <summary>Decides which partitions a node fetches or cleans up, and whom it needs for that.</summary>
 internal static class TransferRules
 {
+    /// <summary>What the node has to wait for before it works on the stage; null = nothing.</summary>
+    public static string? WaitsFor(TransferStage stage, Survey survey, RingMember self) => stage switch
+    {
+        // A refill can do with some of the owners, unless they may still lack what an absent node's backup holds.
+        TransferStage.Refilling when RefillRules.IsConfirmed(survey, self) && survey.Restoring.Length == 0 => null,
+        _ when survey.Absence is { } absence => absence,
+        TransferStage.Copying when Misconfigured(survey) is { } joiner =>
+            $"{joiner} to restart with the members' kv.replication.default-from",
+        // The cleanup would send them the entries that they are fetching.
+        TransferStage.CleaningUp when survey.Restoring.Length > 0 =>
+            $"{string.Join(", ", survey.Restoring.AsEnumerable())} to merge the backups",
+        _ => null,
+    };
+
     /// <summary>Whether the stage has work for the node in this partition.</summary>
     public static bool Concerns(TransferStage stage, Survey survey, RingMember self, int partition) => stage switch
     {
         TransferStage.Copying =>
             !survey.IsOwner(self, partition) && survey.Owners(survey.Ring.Next!, partition).Contains(self),
         TransferStage.CatchingUp => survey.Owners(survey.Ring, partition).Contains(self),
+        TransferStage.Restoring => survey.IsOwner(self, partition),
         TransferStage.CleaningUp => !survey.IsOwner(self, partition),
         _ => true,
     };

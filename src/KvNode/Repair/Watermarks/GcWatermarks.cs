@@ -23,8 +23,7 @@ internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember s
         ? new RepairMark(mark.RepairedAt, Version.None, Version.None)
         : mark;
 
-    public bool IsWhole(HashRing ring, int partition) =>
-        ring.LossOf(self) is var loss && (loss == 0 || _sheet.Refilled[partition] == loss);
+    public bool IsWhole(HashRing ring, int partition) => _sheet.IsWhole(ring.LossOf(self), partition);
 
     /// <summary>The partitions that wait for their refill.</summary>
     public int[] Lost(HashRing ring) => ring.LossOf(self) == 0

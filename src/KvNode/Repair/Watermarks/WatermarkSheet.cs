@@ -17,6 +17,9 @@ namespace KvNode.Repair.Watermarks;
 internal sealed record WatermarkSheet(
     ulong Ring, long CleanedAt, ImmutableArray<RepairMark> Marks, ImmutableArray<long> Refilled)
 {
+    /// <summary>A <see cref="CleanedAt"/> that no ring has.</summary>
+    public const long CleanupDue = long.MaxValue;
+
     private static readonly CultureInfo Plain = CultureInfo.InvariantCulture;
 
     /// <summary>Gives an empty sheet if there is no text, or if it was written in another ring.</summary>
@@ -36,6 +39,9 @@ internal sealed record WatermarkSheet(
             [.. rows.Select(row => new RepairMark((long)row[0], new Version(row[1]), new Version(row[2])))],
             [.. rows.Select(row => (long)row[3])]);
     }
+
+    /// <param name="loss">The node's <see cref="HashRing.LossOf"/>.</param>
+    public bool IsWhole(long loss, int partition) => loss == 0 || Refilled[partition] == loss;
 
     public WatermarkSheet With(int partition, RepairMark mark) => this with { Marks = Marks.SetItem(partition, mark) };
 

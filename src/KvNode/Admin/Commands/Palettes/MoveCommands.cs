@@ -87,7 +87,8 @@ internal sealed class MoveCommands(MoveSources sources)
         var (partitions, repaired, copied, fault) = await sources.RepairAsync(end);
         var took = time.GetElapsedTime(began);
         var text = $"{repaired} of {partitions} partitions were repaired with all nodes in {Display.Duration(took)}; "
-            + $"entries copied: {copied}";
+            + $"entries copied: {copied}"
+            + RestoreNotes.Of(sources.Context.Restore.UnacceptedLoss(sources.Context.Ring.State!));
         var json = JsonSerializer.Serialize(new { partitions, copied, milliseconds = took.TotalMilliseconds });
         return fault is null
             ? new Answer(text, json)

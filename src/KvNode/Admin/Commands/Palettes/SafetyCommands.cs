@@ -3,7 +3,9 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using KvMessages;
 using KvNode.Admin.Moves;
+using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
+using KvNode.Restore;
 
 namespace KvNode.Admin.Commands.Palettes;
 
@@ -29,7 +31,7 @@ internal sealed class SafetyCommands(MoveSources sources)
     [
         new NodeCommand("can-stop", "Checks that every partition keeps an intact majority without a node", CanStopAsync)
             { _node, _wait }.ForMonitors(),
-        new NodeCommand("accept-loss", "Accepts the loss of most copies, so that refills can finish", AcceptLossAsync)
+        new NodeCommand("accept-loss", "Accepts the loss of most copies, or of a restore's backups", AcceptLossAsync)
             { _force },
     ];
 
@@ -63,8 +65,36 @@ internal sealed class SafetyCommands(MoveSources sources)
     private async Task<Answer> AcceptLossAsync(ParseResult given, CancellationToken end)
     {
         var survey = await sources.SurveyAsync(end);
-        var loss = LossRules.Unaccepted(survey) ?? throw new CommandFailedException(
+        var isForced = given.GetValue(_force);
+        if (LossRules.Unaccepted(survey) is { } ofCopies)
+            return await AcceptAsync(ofCopies, survey, isForced, end);
+        if (survey.Restoring.Length > 0)
+        {
+            throw new CommandFailedException(
+                "the ring is still being restored, so it is too early to tell what is lost. See 'pbm kv moves'");
+        }
+
+        if (RestoreNotes.LossIn(await sources.DescribeAsync(end)) is { } ofBackups)
+            return await AcceptAsync(ofBackups, survey, isForced, end);
+        throw new CommandFailedException(
             "there is no loss to accept" + (survey.Absence is { } absence ? $" without an answer from {absence}" : ""));
+    }
+
+    private async Task<Answer> AcceptAsync(RestoreLoss loss, Survey survey, bool isForced, CancellationToken end)
+    {
+        if (!isForced)
+        {
+            throw new CommandFailedException(
+                $"{loss}.\nNothing was accepted. If you have a complete set of backups, restore the whole ring again. "
+                + "To give up the writes permanently, add --force");
+        }
+
+        await sources.ChangeAsync(AcceptLoss.OfRestore(survey.Ring.State!), end);
+        return new Answer($"{loss}.\nThe loss is accepted");
+    }
+
+    private async Task<Answer> AcceptAsync(Loss loss, Survey survey, bool isForced, CancellationToken end)
+    {
         if (loss.Absent.Length > 0)
         {
             throw new CommandFailedException(
@@ -73,7 +103,7 @@ internal sealed class SafetyCommands(MoveSources sources)
         }
 
         sources.Preview(survey.Ring.State!, loss.Acceptance);
-        if (!given.GetValue(_force))
+        if (!isForced)
         {
             throw new CommandFailedException(
                 $"{Describe(loss)}\nNothing was accepted. If one of these nodes has a backup, restore it first: the "

@@ -61,7 +61,7 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
     public void Write(string id, string file, ArraySegment<byte> content)
     {
         var (folder, path) = (Path.Combine(Name, id), PathOf(id, file));
-        CreateFolder(folder);
+        DiskSync.CreateFolder(folder, OwnerOnly | UnixFileMode.UserExecute);
         WriteFile(path + SnapshotNames.PartialSuffix, content);
         File.Move(path + SnapshotNames.PartialSuffix, path, overwrite: true);
         DiskSync.SyncFolder(folder);
@@ -85,18 +85,6 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
 
     public void Dispose()
     {
-    }
-
-    private static void CreateFolder(string folder)
-    {
-        if (Directory.Exists(folder) || Path.GetDirectoryName(folder) is not { } parent)
-            return;
-        CreateFolder(parent);
-        if (OperatingSystem.IsWindows())
-            Directory.CreateDirectory(folder);
-        else
-            Directory.CreateDirectory(folder, OwnerOnly | UnixFileMode.UserExecute);
-        DiskSync.SyncFolder(parent);
     }
 
     private static void WriteFile(string path, ReadOnlySpan<byte> content)

@@ -1,0 +1,37 @@
+using KvMessages;
+using KvNode.Ring;
+
+namespace KvNode.Restore;
+
+/// <summary>The part of its ring that a backup holds.</summary>
+/// <param name="Members">While a move catches up, those from before its switch.</param>
+/// <param name="Copies">Of each key on those members, as in <see cref="RingCopies"/>.</param>
+/// <param name="Partitions">Those that the node owned, and had whole.</param>
+/// <param name="NewMembers">The members after the switch; null unless a move was catching up.</param>
+internal sealed record BackupShare(
+    IReadOnlyList<string> Members, int Copies, IReadOnlyList<int> Partitions, IReadOnlyList<string>? NewMembers)
+{
+    /// <summary>The number of owners of each partition.</summary>
+    internal int Owners => Math.Min(Copies, Members.Count);
+
+    /// <param name="isWhole">Whether the node has all that it acknowledged in a partition.</param>
+    /// <returns>Null while the ring does not hold its number of copies.</returns>
+    public static BackupShare? Of(HashRing ring, RingMember self, Func<int, bool> isWhole)
+    {
+        var placement = ring.Former ?? ring;
+        return placement.Copies is { } copies
+            ? new BackupShare(
+                AddressesIn(placement), copies, [.. OwnedBy(self, placement, copies).Where(isWhole)],
+                ring.Former is null ? null : AddressesIn(ring))
+            : null;
+    }
+
+    public static IEnumerable<int> OwnedBy(RingMember node, HashRing placement, int copies) =>
+        Enumerable.Range(0, Key.Partitions).Where(partition => placement.Owners(partition, copies).Contains(node));
+
+    /// <summary>Leaves out the partitions that the node gave up while the backup ran.</summary>
+    public BackupShare KeptUntil(BackupShare? later) =>
+        this with { Partitions = [.. Partitions.Intersect(later?.Partitions ?? [])] };
+
+    private static string[] AddressesIn(HashRing placement) => [.. placement.Members.Select(node => node.Address)];
+}

@@ -1,0 +1,28 @@
+using System.Text.Json;
+
+namespace KvNode.Restore;
+
+/// <summary>A node's part in the restore of a whole ring. It is stored, and sent to peers, as JSON.</summary>
+/// <param name="Backup">Null = the node was started empty beside restored ones.</param>
+/// <param name="IsMerged">The node has fetched what all other backups hold of its partitions.</param>
+/// <param name="Loss">What it found missing then.</param>
+internal sealed record RestoreRecord(RestoredBackup? Backup, bool IsMerged = false, RestoreLoss? Loss = null)
+{
+    /// <returns>Null if there is no text.</returns>
+    /// <exception cref="IOException">The text is not such a record.</exception>
+    public static RestoreRecord? Read(string? text) => text is null ? null : Parse(text);
+
+    public override string ToString() => JsonSerializer.Serialize(this, JsonSerializerOptions.Web) + "\n";
+
+    private static RestoreRecord? Parse(string text)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<RestoreRecord>(text, JsonSerializerOptions.Web);
+        }
+        catch (JsonException e)
+        {
+            throw new IOException($"the file 'restore' in a data folder is from a later release: {e.Message}", e);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+using KvMessages;
+using KvNode.Ring;
+
+namespace KvNode.Restore;
+
+/// <summary>
+/// Judges the backups that a new ring is founded from. Each acknowledged write is in the backups of a majority of its
+/// former owners, so the backups of any such majority have it.
+/// </summary>
+internal static class RestoreRules
+{
+    /// <summary>
+    /// Whether the node is a first member on its first data folder. Any other node gets its data by a refill or a move.
+    /// </summary>
+    public static bool IsFounding(RingState ring, string address) =>
+        ring.Find(address) is { HasLostData: false, IsDead: false } node && node.Ordinal < ring.Founders;
+
+    /// <summary>Whether a node may count in quorums with nothing but its own backup.</summary>
+    /// <param name="backup">Null = the node was started empty.</param>
+    /// <param name="copies">Of each key in the new ring.</param>
+    public static bool Suffices(RestoredBackup? backup, HashRing ring, RingMember self, int copies) => backup switch
+    {
+        null => false,
+        // Nothing is known of its partitions, but another node's are unlikely to be this one's.
+        { Share: null } => backup.Node == self.Address || copies >= ring.Members.Length,
+        // The last writes before the backup went to other owners.
+        { Share.NewMembers: not null } => false,
+        // Only the same preference lists make new quorums overlap the former ones, whatever their "from".
+        { Share: var share } => backup.Node == self.Address
+            && share.Members.ToHashSet().SetEquals(ring.Members.Select(node => node.Address))
+            && share.Partitions.ToHashSet().SetEquals(BackupShare.OwnedBy(self, ring, copies)),
+    };
+
+    /// <param name="backups">Those of all nodes of the new ring. Several of one node count once.</param>
+    /// <returns>Null if no acknowledged write can be missing, or if no backup describes its ring.</returns>
+    public static RestoreLoss? LossOf(IReadOnlyCollection<RestoredBackup> backups)
+    {
+        var (partitions, missing) = (new HashSet<int>(), new SortedSet<string>(StringComparer.Ordinal));
+        foreach (var ring in backups.Where(backup => backup.Share is not null).Select(backup => backup.Ring).Distinct())
+        {
+            RestoredBackup[] own = [.. backups.Where(backup => backup.Ring == ring || backup.Ring == 0)];
+            BackupShare[] shares = [.. own.Select(backup => backup.Share).OfType<BackupShare>()];
+            string[] absent = [.. shares.SelectMany(NodesOf).Except(own.Select(backup => backup.Node))];
+            // No backup says where the writes since the switch of a move have gone.
+            var isUnknown = absent.Length > 0 && shares.Any(share => share.NewMembers is not null);
+            var lost = isUnknown ? [.. Enumerable.Range(0, Key.Partitions)] : WithoutMajority(own, shares);
+            partitions.UnionWith(lost);
+            missing.UnionWith(lost.Length > 0 ? absent : []);
+        }
+
+        return partitions.Count > 0 ? new RestoreLoss(partitions.Count, [.. missing]) : null;
+    }
+
+    private static IEnumerable<string> NodesOf(BackupShare share) => share.Members.Concat(share.NewMembers ?? []);
+
+    private static int[] WithoutMajority(RestoredBackup[] backups, BackupShare[] shares)
+    {
+        var widest = shares.MaxBy(share => share.Owners)!;
+        var placement = backups.Length > shares.Length ? HashRing.Of(widest.Members) : null;
+        var covered = backups.GroupBy(backup => backup.Node)
+            .SelectMany(ofNode => ofNode.SelectMany(PartitionsOf).Distinct())
+            .CountBy(partition => partition).Where(count => count.Value >= Quorum.Majority(widest.Owners).Ack);
+        return [.. Enumerable.Range(0, Key.Partitions).Except(covered.Select(count => count.Key))];
+
+        // A backup that does not describe its ring is taken to have all that its node owned.
+        IEnumerable<int> PartitionsOf(RestoredBackup backup) => backup.Share?.Partitions
+            ?? (placement!.Find(backup.Node) is { } node ? BackupShare.OwnedBy(node, placement, widest.Copies) : []);
+    }
+}
+
+/// <summary>The partitions for which the restored backups are no majority of the former owners.</summary>
+/// <param name="Missing">The former members without a restored backup.</param>
+internal sealed record RestoreLoss(int Partitions, IReadOnlyList<string> Missing)
+{
+    public override string ToString() =>
+        $"{Partitions} of {Key.Partitions} partitions may lack acknowledged writes, because the ring was restored "
+        + (Missing.Count > 0
+            ? $"without a backup of {string.Join(", ", Missing)}"
+            : "from backups that were taken during a refill, a move or a restore");
+}

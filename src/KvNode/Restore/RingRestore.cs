@@ -1,0 +1,138 @@
+using KvMessages.Client;
+using KvMessages.Peer;
+using KvMessages.Replica;
+using KvNode.Ring;
+using KvNode.Storage;
+
+namespace KvNode.Restore;
+
+/// <summary>
+/// This node's part in founding a ring from backups. Each first member has to <em>merge</em>: to fetch what all others
+/// hold of its partitions. Until then it answers nothing that another backup could prove wrong. Nodes that were started
+/// empty learn of the restore by gossip. Read <see cref="RestoreRules"/> next. Thread-safe.
+/// </summary>
+/// <param name="store">Null = the record lasts only for this run.</param>
+/// <param name="address">This node's, canonical.</param>
+/// <param name="configuredCopies">Applies until the ring holds that number.</param>
+/// <param name="enlisted">Called when a peer has drawn this node into a restore.</param>
+internal sealed class RingRestore(IRestoreStore? store, string address, int configuredCopies, Action enlisted)
+{
+    public const string Merging = "the ring is being restored, and this node has yet to merge the other nodes' backups";
+
+    private static readonly ReplicaFailed NotMerged = new("the node has yet to merge the other nodes' backups");
+
+    private readonly Lock _saving = new();
+    private volatile RestoreRecord? _record = RestoreRecord.Read(store?.Load());
+    private volatile Verdict? _verdict;
+    private bool _isUnsaved;
+
+    /// <summary>Null if the node's data folder has never been part of a restore.</summary>
+    public RestoreRecord? Record => _record;
+
+    /// <summary>Gives the node a backup that came without a record, as a database dump does.</summary>
+    /// <exception cref="IOException">The record cannot be saved.</exception>
+    public void Begin(RestoredBackup backup) => Save(new RestoreRecord(backup));
+
+    /// <summary>Call it before the node uses what the message says of the ring.</summary>
+    /// <param name="ring">Includes the sender's ring, and so shows if the sender alone was restored.</param>
+    public void Hear(RingMessage message, RingState ring)
+    {
+        if (!message.IsRestoring
+            || !RestoreRules.IsFounding(ring, message.Node) || !RestoreRules.IsFounding(ring, address))
+            return;
+        lock (_saving)
+        {
+            if (_record is not null)
+                return;
+            (_record, _isUnsaved) = (new RestoreRecord(Backup: null), true);
+        }
+
+        enlisted();
+    }
+
+    /// <summary>
+    /// A store that saves what <see cref="Hear"/> has learned before it saves a ring. Peers finish their merge, and
+    /// stop announcing it, only when this node has saved their ring.
+    /// </summary>
+    public IRingStore Before(IRingStore ring) => new RecordFirst(this, ring);
+
+    public bool IsMerging(RingState ring) => _record is { IsMerged: false } && RestoreRules.IsFounding(ring, address);
+
+    public bool IsMerging(HashRing ring) => Judge(ring) is { IsMerging: true };
+
+    /// <summary>Whether the node must count in no quorum, and is not ready.</summary>
+    public bool IsIncomplete(HashRing ring) => Judge(ring) is { IsMerging: true, Suffices: false };
+
+    /// <summary>Conditional writes always wait: they must not replace a value that only one backup holds.</summary>
+    public string? WhyRefused(HashRing ring, ClientRequest request) =>
+        IsMerging(ring) && (request.Condition is not null || IsIncomplete(ring)) ? Merging : null;
+
+    /// <summary>The same for the requests of other coordinators.</summary>
+    public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) => !IsMerging(ring) ? null : request switch
+    {
+        PrepareReplica => NotMerged,
+        ReadReplica or WriteReplica or ReplaceReplica or ScanPage or ReadChanges when IsIncomplete(ring) => NotMerged,
+        _ => null,
+    };
+
+    /// <exception cref="IOException">The node is still merging.</exception>
+    public void Finish(RestoreLoss? loss) => Save(_record! with { IsMerged = true, Loss = loss });
+
+    /// <summary>What the restore has lost, until an operator accepts that.</summary>
+    public RestoreLoss? UnacceptedLoss(RingState ring) =>
+        _record?.Loss is { } loss && RestoreRules.IsFounding(ring, address) && ring.Find(address)!.AcceptedLoss == 0
+            ? loss
+            : null;
+
+    /// <summary>Every request asks, so the verdict is kept until the ring or the record changes.</summary>
+    private Verdict? Judge(HashRing ring)
+    {
+        if (_record is not { IsMerged: false } record)
+            return null;
+        if (_verdict is { } known && known.Ring == ring && ReferenceEquals(known.Record, record))
+            return known;
+        var isMerging = RestoreRules.IsFounding(ring.State!, address);
+        var suffices = isMerging && RestoreRules.Suffices(
+            record.Backup, ring, ring.State!.Find(address)!.Member, ring.Copies ?? configuredCopies);
+        return _verdict = new Verdict(ring, record, isMerging, suffices);
+    }
+
+    private void Save(RestoreRecord record)
+    {
+        lock (_saving)
+        {
+            try
+            {
+                store?.Save(record.ToString());
+            }
+            catch (UnauthorizedAccessException e)
+            {
+                throw new IOException(e.Message, e);
+            }
+
+            (_record, _isUnsaved) = (record, false);
+        }
+    }
+
+    private void SaveWhatWasHeard()
+    {
+        lock (_saving)
+        {
+            if (_isUnsaved)
+                Save(_record!);
+        }
+    }
+
+    private sealed record Verdict(HashRing Ring, RestoreRecord Record, bool IsMerging, bool Suffices);
+
+    private sealed class RecordFirst(RingRestore restore, IRingStore ring) : IRingStore
+    {
+        public string? Load() => ring.Load();
+
+        public void Save(string state)
+        {
+            restore.SaveWhatWasHeard();
+            ring.Save(state);
+        }
+    }
+}

@@ -1,0 +1,115 @@
+using KvMessages;
+using KvNode.Backup;
+using KvNode.Membership;
+using KvNode.Restore;
+using KvNode.Ring;
+using static KvNode.Tests.Restore.Restores;
+
+namespace KvNode.Tests.Restore;
+
+public sealed class RestoreRulesTests
+{
+    private static readonly RingState Six = RingOf("abcdef", 3);
+
+    /// <summary>The fourth node has just taken over its share.</summary>
+    private static readonly RingState CatchingUp = RingMove.Advance(new TakeIn("d:1").ApplyTo(RingOf("abc", 3)));
+
+    [Theory]
+    [InlineData('a', "abcdef", 3, true)]
+    [InlineData('b', "abcdef", 3, false)]
+    [InlineData('a', "abcdez", 3, false)]
+    [InlineData('a', "abc", 3, false)]
+    [InlineData('a', "abcdef", 2, false)]
+    [InlineData('a', "abcdef", RingCopies.All, false)]
+    public void A_backup_suffices_only_on_its_own_node_in_the_same_placement(
+        char backup, string ring, int copies, bool suffices) =>
+        Assert.Equal(suffices, SufficesOnA(BackupOf(backup, Six), ring, copies));
+
+    [Theory]
+    [InlineData("a:1", "abcdef", true)]
+    [InlineData("z:1", "abc", true)]
+    [InlineData("z:1", "abcdef", false)]
+    public void A_backup_without_its_ring_suffices_on_its_own_node_or_where_all_nodes_own_everything(
+        string node, string ring, bool suffices) =>
+        Assert.Equal(suffices, SufficesOnA(new RestoredBackup(node, 0, Share: null), ring, copies: 3));
+
+    [Fact]
+    public void No_backup_and_one_taken_during_a_refill_or_a_catch_up_do_not_suffice()
+    {
+        Assert.False(SufficesOnA(backup: null, "abc", 3));
+        Assert.False(SufficesOnA(BackupOf('a', Six, isWhole: false), "abcdef", 3));
+        Assert.False(SufficesOnA(BackupOf('a', CatchingUp), "abc", 3));
+    }
+
+    [Theory]
+    [InlineData("abcdef", 3, "abcdef", null)]
+    [InlineData("abcdef", 3, "abcde", null)]
+    [InlineData("abcdef", 3, "abcd", "e:1 f:1")]
+    [InlineData("abcdef", 3, "aaaaaa", "b:1 c:1 d:1 e:1 f:1")]
+    [InlineData("abc", 1, "ab", "c:1")]
+    [InlineData("abc", RingCopies.All, "aab", null)]
+    [InlineData("abc", RingCopies.All, "aaa", "b:1 c:1")]
+    [InlineData("a", RingCopies.All, "a", null)]
+    public void Missing_backups_are_named_if_the_distinct_others_are_no_majority(
+        string ring, int copies, string restored, string? missing) =>
+        Assert.Equal(missing?.Split(' '), RestoreRules.LossOf(BackupsOf(restored, RingOf(ring, copies)))?.Missing);
+
+    [Fact]
+    public void Lost_are_the_partitions_that_both_missing_nodes_owned() => Assert.Equal(
+        BackupOf('e', Six).Share!.Partitions.Intersect(BackupOf('f', Six).Share!.Partitions).Count(),
+        RestoreRules.LossOf(BackupsOf("abcd", Six))!.Partitions);
+
+    [Fact]
+    public void A_backup_of_another_ring_does_not_stand_in_for_a_missing_one()
+    {
+        var three = RingOf("abc", 3);
+
+        var loss = RestoreRules.LossOf([BackupOf('a', three), BackupOf('b', three) with { Ring = 8 }]);
+
+        Assert.Equal(Key.Partitions, loss!.Partitions);
+    }
+
+    [Fact]
+    public void A_backup_without_its_ring_counts_for_what_its_node_owned()
+    {
+        var older = BackupOf('e', Six) with { Share = null };
+
+        Assert.Null(RestoreRules.LossOf([.. BackupsOf("abcd", Six), older]));
+        Assert.Equal(["d:1", "f:1"], RestoreRules.LossOf([.. BackupsOf("abc", Six), older])!.Missing);
+        Assert.Null(RestoreRules.LossOf([older]));
+    }
+
+    [Fact]
+    public void Backups_taken_during_refills_are_a_loss_although_none_is_missing()
+    {
+        var loss = RestoreRules.LossOf(
+            [.. BackupsOf("abcd", Six), BackupOf('e', Six, isWhole: false), BackupOf('f', Six, isWhole: false)]);
+
+        Assert.Empty(loss!.Missing);
+        Assert.Contains("taken during a refill", loss.ToString());
+    }
+
+    [Fact]
+    public void Of_a_ring_that_was_catching_up_every_backup_is_needed()
+    {
+        Assert.Null(RestoreRules.LossOf(BackupsOf("abcd", CatchingUp)));
+        Assert.Equal(["d:1"], RestoreRules.LossOf(BackupsOf("abc", CatchingUp))!.Missing);
+    }
+
+    [Fact]
+    public void A_folder_vouches_for_no_partition_before_its_refill_or_its_merge()
+    {
+        var merging = new RestoreRecord(Backup: null).ToString();
+
+        Assert.Equal(BackupOf('a', Six).Share!.Partitions, FolderShare.Of("a:1", Six, null, null)!.Partitions);
+        Assert.Empty(FolderShare.Of("a:1", Six.Emptied('a'), repairs: null, restore: null)!.Partitions);
+        Assert.Empty(FolderShare.Of("a:1", Six, repairs: null, merging)!.Partitions);
+        Assert.Null(FolderShare.Of("a:1", Six.AtInitialLevel(), repairs: null, restore: null));
+    }
+
+    private static bool SufficesOnA(RestoredBackup? backup, string nodes, int copies)
+    {
+        var ring = HashRing.Of(RingOf(nodes, copies));
+        return RestoreRules.Suffices(backup, ring, ring.Find("a:1")!, copies);
+    }
+}

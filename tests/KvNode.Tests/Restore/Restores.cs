@@ -1,0 +1,23 @@
+using KvNode.Restore;
+using KvNode.Ring;
+
+namespace KvNode.Tests.Restore;
+
+/// <summary>Rings and backups whose nodes are named by one letter each.</summary>
+internal static class Restores
+{
+    /// <summary>For a node that was never restored.</summary>
+    public static RingRestore None => new(store: null, "a:1", RingCopies.All, () => Assert.Fail("a restore began"));
+
+    /// <summary>All members have started, and the ring has its identity.</summary>
+    public static RingState RingOf(string nodes, int copies) => RingState.Of(nodes.Select(node => $"{node}:1"))
+        .WithEach(node => node.Renew(1)).With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(copies)));
+
+    public static RestoredBackup BackupOf(char node, RingState ring, bool isWhole = true) => new(
+        $"{node}:1", ring.Identity, BackupShare.Of(HashRing.Of(ring), ring.Find($"{node}:1")!.Member, _ => isWhole));
+
+    public static RestoredBackup[] BackupsOf(string nodes, RingState ring) =>
+        [.. nodes.Select(node => BackupOf(node, ring))];
+
+    public static RingState Emptied(this RingState ring, char node) => ring.With(ring.Find($"{node}:1")!.Renew(2));
+}

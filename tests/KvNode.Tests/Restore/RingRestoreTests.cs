@@ -1,0 +1,97 @@
+using KvMessages;
+using KvMessages.Peer;
+using KvMessages.Replica;
+using KvNode.Repair.Moves;
+using KvNode.Restore;
+using KvNode.Ring;
+using KvNode.Storage;
+using static KvNode.Tests.Restore.Restores;
+
+namespace KvNode.Tests.Restore;
+
+public sealed class RingRestoreTests
+{
+    private static readonly RingState Three = RingOf("abc", 3);
+    private static readonly HashRing Placed = HashRing.Of(Three);
+    private static readonly RingDigest Restoring = new("b:1", Three.Version) { IsRestoring = true };
+    private static readonly ReadReplica Read = new(Key.Of("k"));
+
+    private readonly Store _store = new();
+    private int _enlisted;
+
+    [Fact]
+    public void An_empty_founder_that_hears_of_a_restore_waits_until_its_merge_also_after_a_restart()
+    {
+        var restore = Start();
+        Assert.Null(restore.Refusal(Placed, Read));
+
+        restore.Hear(Restoring, Three);
+        Assert.NotNull(restore.Refusal(Placed, Read));
+        restore.Before(new Store()).Save("ring");
+        restore = Start();
+        Assert.NotNull(restore.Refusal(Placed, Read));
+
+        restore.Finish(loss: null);
+        restore.Hear(Restoring, Three);
+        Assert.Null(restore.Refusal(Placed, Read));
+        Assert.Equal(1, _enlisted);
+    }
+
+    [Fact]
+    public void The_ring_is_not_saved_while_the_wait_cannot_be()
+    {
+        var (restore, ring) = (Start(), new Store());
+        restore.Hear(Restoring, Three);
+        _store.IsFull = true;
+
+        Assert.Throws<IOException>(() => restore.Before(ring).Save("ring"));
+
+        Assert.Null(ring.Load());
+    }
+
+    [Fact]
+    public void One_node_restored_into_a_running_ring_makes_nobody_merge()
+    {
+        var restore = Start();
+        restore.Hear(Restoring, Three.Emptied('b'));
+        Assert.Null(restore.Record);
+
+        restore.Begin(BackupOf('c', Three));
+        Assert.False(restore.IsMerging(HashRing.Of(Three.Emptied('a'))));
+    }
+
+    [Fact]
+    public void A_node_whose_backup_suffices_serves_at_once_but_promises_no_ballot()
+    {
+        var restore = Start();
+        restore.Begin(BackupOf('a', Three));
+
+        Assert.False(restore.IsIncomplete(Placed));
+        Assert.Null(restore.Refusal(Placed, Read));
+        Assert.NotNull(restore.Refusal(Placed, new PrepareReplica(Read.Key, Version.Of(1, 0, 0), default)));
+    }
+
+    [Fact]
+    public void A_loss_outlasts_a_restart_until_it_is_accepted()
+    {
+        var restore = Start();
+        restore.Begin(BackupOf('a', Three));
+        restore.Finish(new RestoreLoss(5, ["b:1"]));
+
+        Assert.Equal(["b:1"], Start().UnacceptedLoss(Three)!.Missing);
+        Assert.Null(Start().UnacceptedLoss(AcceptLoss.OfRestore(Three).ApplyTo(Three, Three.Nodes[1], now: 9)));
+    }
+
+    private RingRestore Start() => new(_store, "a:1", configuredCopies: 3, () => _enlisted++);
+
+    private sealed class Store : IRestoreStore, IRingStore
+    {
+        private string? _text;
+
+        public bool IsFull { get; set; }
+
+        public string? Load() => _text;
+
+        public void Save(string text) => _text = IsFull ? throw new IOException("the disk is full") : text;
+    }
+}
