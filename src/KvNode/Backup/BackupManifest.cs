@@ -72,17 +72,22 @@ internal sealed record BackupManifest(
     public static BackupManifest Read(string folder)
     {
         var path = Path.Combine(folder, FileName);
-        if (!File.Exists(path))
-        {
-            throw new IOException(
-                $"{folder} is not a complete backup: it has no {FileName}, which is written last. The backup was "
-                + "interrupted, or this is the wrong folder");
-        }
-
         BackupManifest? manifest;
         try
         {
             manifest = JsonSerializer.Deserialize<BackupManifest>(File.ReadAllText(path), Json);
+        }
+        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        {
+            throw new IOException(
+                $"{folder} is not a complete backup: it has no {FileName}, which is written last. The backup was "
+                + "interrupted, or this is the wrong folder", e);
+        }
+        catch (UnauthorizedAccessException e)
+        {
+            throw new IOException(
+                $"access to {path} is denied. Only its owner can read a backup: give it to the node's user, as with "
+                + "'chown -R'", e);
         }
         catch (JsonException e)
         {

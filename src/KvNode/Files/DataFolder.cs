@@ -77,7 +77,8 @@ public sealed class DataFolder : IDisposable
             return folder;
         folder.Dispose();
         throw new IOException(
-            $"the data folder {path} already holds data ({name}): a backup can only be restored into an empty folder");
+            $"the data folder {path} already holds data ({name}): a backup can only be restored into an empty folder. "
+            + "If it was restored already, start the node without --restore");
     }
 
     /// <returns>The locked folder, its contents unchecked; null if a node uses it or it is not writable.</returns>

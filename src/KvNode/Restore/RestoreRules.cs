@@ -21,8 +21,9 @@ internal static class RestoreRules
     public static bool Suffices(RestoredBackup? backup, HashRing ring, RingMember self, int copies) => backup switch
     {
         null => false,
-        // Nothing is known of its partitions, but another node's are unlikely to be this one's.
-        { Share: null } => backup.Node == self.Address || copies >= ring.Members.Length,
+        // Nothing is known of the former ring, and even on the same address the node may own other partitions now.
+        // But a majority of three backups meets any two copies of a key.
+        { Share: null } => ring.Members.Length <= Math.Min(copies, 3),
         // The last writes before the backup went to other owners.
         { Share.NewMembers: not null } => false,
         // Only the same preference lists make new quorums overlap the former ones, whatever their "from".

@@ -99,6 +99,16 @@ public sealed class RestoreRunTests : BackupTest
         Assert.False(Directory.Exists(Restored));
     }
 
+    [Fact]
+    public void A_manifest_that_cannot_be_read_is_not_called_missing()
+    {
+        // Even root cannot read a folder as a file.
+        File.Delete(Path.Combine(Target, "backup.json"));
+        Directory.CreateDirectory(Path.Combine(Target, "backup.json"));
+
+        Refused("backup.json is denied");
+    }
+
     [Theory]
     [InlineData("""["a:1"]""", "null", "[0]")]
     [InlineData("""["a:1"]""", "0", "[0]")]

@@ -26,12 +26,13 @@ public sealed class RestoreRulesTests
         Assert.Equal(suffices, SufficesOnA(BackupOf(backup, Six), ring, copies));
 
     [Theory]
-    [InlineData("a:1", "abcdef", true)]
-    [InlineData("z:1", "abc", true)]
-    [InlineData("z:1", "abcdef", false)]
-    public void A_backup_without_its_ring_suffices_on_its_own_node_or_where_all_nodes_own_everything(
-        string node, string ring, bool suffices) =>
-        Assert.Equal(suffices, SufficesOnA(new RestoredBackup(node, 0, Share: null), ring, copies: 3));
+    [InlineData("abc", 3, true)]
+    [InlineData("abc", 2, false)]
+    [InlineData("abcdef", 3, false)]
+    [InlineData("abcdef", RingCopies.All, false)]
+    public void A_backup_without_its_ring_suffices_only_where_up_to_three_nodes_own_everything(
+        string ring, int copies, bool suffices) =>
+        Assert.Equal(suffices, SufficesOnA(new RestoredBackup("a:1", 0, Share: null), ring, copies));
 
     [Fact]
     public void No_backup_and_one_taken_during_a_refill_or_a_catch_up_do_not_suffice()

@@ -120,6 +120,6 @@ internal sealed class SafetyCommands(MoveSources sources)
         + (loss.WithoutIntactCopy > 0
             ? $"{loss.WithoutIntactCopy} of them have no intact copy left."
             : "Each has an intact copy left, but that may have missed writes.")
-        + "\nWrites and deletions that only those nodes held are gone: their keys will be missing, or have an older "
-        + "value.";
+        + "\nWrites and deletions that only those nodes held are gone, unless a restored backup has them: their keys "
+        + "will be missing, or have an older value.";
 }
