@@ -24,7 +24,7 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
                 return Ring.Unavailable(last, count);
             count++;
             var (results, failure) = await ring.AttemptAsync(
-                node, RequestFor(sent), answer => BatchFormat.Read(answer, sent.Count), deadline, cancellationToken)
+                node, RequestFor(node, sent), answer => Read(answer, sent.Count), deadline, cancellationToken)
                 .ConfigureAwait(false);
             if (failure is { Status: HttpStatusCode.RequestEntityTooLarge } && sent.Count > 1)
             {
@@ -47,11 +47,19 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
         return null;
     }
 
-    private Request RequestFor(List<BatchSlot> sent) => new(HttpMethod.Post, $"/v0/batch?{quorum.TrimStart('&')}")
+    private Request RequestFor(Node node, List<BatchSlot> sent) =>
+        new(HttpMethod.Post, $"/v0/batch?{quorum.TrimStart('&')}")
+        {
+            Body = BatchFormat.Write(sent.Select(slot => slot.Operation)),
+            IsJson = true,
+            NotAfter = BatchExpiry.For(node, ring.Timeouts.Attempt, ring.Clock.Provider),
+        };
+
+    private Attempt<KvResult?>[] Read(Answer answer, int count)
     {
-        Body = BatchFormat.Write(sent.Select(slot => slot.Operation)),
-        IsJson = true,
-    };
+        BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+        return BatchFormat.Read(answer, count);
+    }
 
     /// <returns>A failure for which the node is to get a pause, if there is one.</returns>
     private Failure? Apply(List<BatchSlot> sent, Attempt<KvResult?>[] results)

@@ -101,6 +101,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, TimeP
 
         if (request.LastEventId is { Length: > 0 } id)
             message.Headers.TryAddWithoutValidation("Last-Event-ID", id);
+        if (request.NotAfter is { } expiry)
+            message.Headers.TryAddWithoutValidation("Kv-Not-After", expiry.ToString(CultureInfo.InvariantCulture));
         return message;
     }
 }

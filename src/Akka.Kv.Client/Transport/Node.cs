@@ -16,6 +16,9 @@ internal sealed class Node(Uri url)
     /// <summary>It has failed, and not answered since.</summary>
     public bool IsAvoided => _isAvoided;
 
+    /// <summary>By how many milliseconds its clock is ahead of the client's, as far as is known.</summary>
+    public long ClockOffset { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     public Uri Resolve(string target) => new(_root + target);
 
     /// <returns>True if it was in use until now.</returns>

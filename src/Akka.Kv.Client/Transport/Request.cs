@@ -15,6 +15,9 @@ internal sealed record Request(HttpMethod Method, string Target)
 
     public string? LastEventId { get; init; }
 
+    /// <summary>When a batch expires, in Unix milliseconds.</summary>
+    public long? NotAfter { get; init; }
+
     /// <summary>The body is read as it comes, and the reader disposes of the response.</summary>
     public bool IsStream { get; init; }
 

@@ -50,6 +50,8 @@ internal sealed class BatchCheck(HttpSettings settings)
     {
         if (headers.IfMatch.Count + headers.IfNoneMatch.Count + headers.IfUnmodifiedSince.Count > 0)
             return Problems.BadBatch("a batch cannot have conditional headers: use ifMatch or ifNoneMatch instead");
+        if (BatchExpiry.In(headers) is null)
+            return Problems.BadBatch($"{BatchExpiry.Header} must be a time in Unix milliseconds");
         if (!EntityCheck.IsPlain(headers.ContentEncoding))
             return Problems.ContentEncodingUnsupported.WithDetail("send the batch without a Content-Encoding");
         if (headers is { ContentLength: null, TransferEncoding.Count: 0 })

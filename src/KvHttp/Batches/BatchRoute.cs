@@ -76,7 +76,7 @@ internal sealed class BatchRoute
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)
             await context.RefuseAsync(refusal);
-        else if (await TryRunAsync(Exchange.Of(context), operations, memory) is { } results)
+        else if (await TryRunAsync(context, operations, memory) is { } results)
             await SendAsync(context, results, memory.ResultSize);
         else
             await context.RefuseAsync(_full);
@@ -95,14 +95,15 @@ internal sealed class BatchRoute
 
     /// <returns>Null when too many batches are open.</returns>
     private async Task<BatchResult[]?> TryRunAsync(
-        Exchange exchange, IReadOnlyList<BatchOperation> operations, BatchMemory memory)
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory)
     {
         if (!_open.TryEnter())
             return null;
         try
         {
             Interlocked.Add(ref _operations, operations.Count);
-            return await new BatchRun(_settings, _gate, exchange, memory, _log).RunAsync(operations);
+            var (exchange, expiry) = (Exchange.Of(context), BatchExpiry.In(context.Request.Headers)!.Value);
+            return await new BatchRun(_settings, _gate, exchange, memory, expiry, _log).RunAsync(operations);
         }
         finally
         {
@@ -115,6 +116,7 @@ internal sealed class BatchRoute
         using var transfer = new SlowTransfer(_budget, _settings, size);
         await using var cutOff = transfer.CutOff.Register(context.Abort);
         context.Response.ContentType = "application/json";
+        BatchExpiry.TellTime(context.Response, _settings.TimeProvider);
         await context.Response.StartAsync();
         using var json = new Utf8JsonWriter(context.Response.BodyWriter, EntryJson.Options);
         json.WriteStartObject();

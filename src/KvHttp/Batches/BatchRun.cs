@@ -10,8 +10,9 @@ using Microsoft.Extensions.Logging;
 namespace KvHttp.Batches;
 
 /// <summary>Runs the operations of one batch, a few at a time, each as an ordinary request.</summary>
+/// <param name="expiry">See <see cref="BatchExpiry"/>.</param>
 internal sealed class BatchRun(
-    HttpSettings settings, EntityGate gate, Exchange exchange, BatchMemory memory, ILogger log)
+    HttpSettings settings, EntityGate gate, Exchange exchange, BatchMemory memory, long expiry, ILogger log)
 {
     private readonly long _beganAt = settings.TimeProvider.GetTimestamp();
 
@@ -45,6 +46,13 @@ internal sealed class BatchRun(
         // A batch that outlasted the drain would lose the results of all its operations.
         if (exchange.IsDraining)
             return Problems.Unavailable(BatchRoute.Stopping, settings.RetryAfter, isWrite);
+        if (settings.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds() - expiry is > 0 and var late)
+        {
+            return Problems.Unavailable(
+                $"the time in {BatchExpiry.Header} passed {late} ms ago by this node's clock", settings.RetryAfter,
+                isWrite);
+        }
+
         if (settings.TimeProvider.GetElapsedTime(_beganAt, now) < options.Timeout)
             return isWrite ? null : memory.WhyFull;
         return Problems.Unavailable(

@@ -48,4 +48,21 @@ public sealed class BatchTests(LiveRing ring)
         Assert.Equal("value-too-large", Assert.Single(written, each => each.Error is not null).Error!.ProblemType);
         Assert.All(read, result => Assert.Equal(1 << 20, result.Entry?.Value.Length));
     }
+
+    [Fact]
+    public async Task A_client_whose_clock_is_behind_learns_when_its_batches_expire_on_the_nodes()
+    {
+        var options = ring.Options();
+        options.TimeProvider = new Yesterday();
+        using var kv = new KvClient(options);
+
+        var result = Assert.Single(await kv.BatchAsync([KvOperation.Put("behind", "v")]));
+
+        Assert.Equal(KvOutcome.Succeeded, result.Outcome);
+    }
+
+    private sealed class Yesterday : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddDays(-1);
+    }
 }

@@ -48,6 +48,19 @@ public sealed class BatchLimitTests
         Assert.Equal("201", (await listener.PostAsync(Batch.Puts(1))).Outcomes());
     }
 
+    [Fact]
+    public async Task No_operation_starts_after_the_time_at_which_the_client_gives_up()
+    {
+        await using var listener = await StartAsync(new());
+        var headers = $"{Batch.Json}\r\nKv-Not-After: {_time.GetUtcNow().ToUnixTimeMilliseconds()}";
+        Assert.Equal("201", (await listener.PostAsync(Batch.Puts(1), "", headers)).Outcomes());
+
+        _time.Advance(TimeSpan.FromMilliseconds(1));
+
+        Assert.Equal("503 not-applied", (await listener.PostAsync(Batch.Puts(1), "", headers)).Outcomes());
+        Assert.Equal(400, (await listener.PostAsync(Batch.Puts(1), "", headers + "x")).Status);
+    }
+
     [Theory]
     [InlineData("timeout")]
     [InlineData("stopping")]

@@ -9,7 +9,10 @@ namespace KvHttp.Tests.OpenApi;
 public sealed class OpenApiTests
 {
     private static readonly string[] Headers =
-        ["ETag", "Last-Modified", "Kv-Expires-At", "Kv-Acks", "Retry-After", "Accept-Encoding", "WWW-Authenticate"];
+    [
+        "ETag", "Last-Modified", "Kv-Expires-At", "Kv-Acks", "Kv-Time", "Retry-After", "Accept-Encoding",
+        "WWW-Authenticate",
+    ];
 
     public static IEnumerable<object[]> Answers => ApiDescription.Answers
         .Where(answer => answer.Status != "default")

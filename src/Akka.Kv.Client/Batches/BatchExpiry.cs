@@ -1,0 +1,21 @@
+using System.Globalization;
+using Akka.Kv.Client.Transport;
+
+namespace Akka.Kv.Client.Batches;
+
+/// <summary>Tells a node, by its own clock, when the client gives up on a batch. It starts nothing later.</summary>
+internal static class BatchExpiry
+{
+    /// <summary>The longest that <c>akka-kv import</c> waits for unconfirmed puts.</summary>
+    private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
+
+    /// <returns>Unix milliseconds.</returns>
+    public static long For(Node node, TimeSpan timeout, TimeProvider time) =>
+        (time.GetUtcNow() + (timeout < Longest ? timeout : Longest)).ToUnixTimeMilliseconds() + node.ClockOffset;
+
+    public static void ReadClock(Answer answer, TimeProvider time)
+    {
+        if (long.TryParse(answer.Header("Kv-Time"), CultureInfo.InvariantCulture, out var told))
+            answer.Node.ClockOffset = told - time.GetUtcNow().ToUnixTimeMilliseconds();
+    }
+}
