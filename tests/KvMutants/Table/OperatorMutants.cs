@@ -83,8 +83,8 @@ internal static class OperatorMutants
             new Edit("src/KvNode/Restore/RingRestore.cs", "var suffices = isMerging &&", "var suffices = isMerging ||"))
         {
             ChangesMembers = true,
-            Options = "--nodes 5 --copies 3 --spares 6 --faults relocation --conditions mixed "
-                + "--set akka.simulation.buffered-table=off",
+            HasConditions = true,
+            Options = "--nodes 5 --copies 3 --spares 6 --faults relocation --set akka.simulation.buffered-table=off",
             Limit = 20,
         },
     ];
