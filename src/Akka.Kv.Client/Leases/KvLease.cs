@@ -5,7 +5,7 @@ using Akka.Kv.Client.Transport;
 namespace Akka.Kv.Client;
 
 /// <summary>The exclusive right to a key, which renews itself until it is released or lost.</summary>
-public sealed class KvLease : IAsyncDisposable
+public sealed class KvLease : IKvLease
 {
     private const string NotRenewed = "no node renewed it in time.";
 
@@ -29,22 +29,16 @@ public sealed class KvLease : IAsyncDisposable
         _renewing = RenewAsync(grant);
     }
 
-    /// <summary>The key that stands for the lease.</summary>
+    /// <inheritdoc/>
     public string Key => _record.Key;
 
-    /// <summary>
-    /// Greater than that of every earlier holder. A process can stall at any moment, so pass it to the resource that
-    /// the lease guards, and let that refuse a token below the highest that it has seen.
-    /// </summary>
+    /// <inheritdoc/>
     public ulong FencingToken { get; }
 
-    /// <summary>
-    /// Cancelled when the holder must stop: a safety margin before the lease could expire, when a renewal finds the key
-    /// changed, and when the lease is released or its client disposed of. A lost lease never comes back.
-    /// </summary>
+    /// <inheritdoc/>
     public CancellationToken Lost { get; }
 
-    /// <summary>Whether the holder may act. It reads the clock, so it is right even when timers run late.</summary>
+    /// <inheritdoc/>
     public bool IsHeld
     {
         get
@@ -54,9 +48,7 @@ public sealed class KvLease : IAsyncDisposable
         }
     }
 
-    /// <summary>Cancels <see cref="Lost"/>, and then frees the key for the next holder.</summary>
-    /// <param name="cancellationToken">Ends the wait, not the release.</param>
-    /// <exception cref="KvException">The key was not freed, and is left to expire.</exception>
+    /// <inheritdoc/>
     public Task ReleaseAsync(CancellationToken cancellationToken = default) =>
         _release.Value.WaitAsync(cancellationToken);
 

@@ -1,0 +1,28 @@
+namespace Akka.Kv.Client;
+
+/// <summary>A <see cref="KvLease"/>, or a test's substitute for one. Disposing of it releases it.</summary>
+public interface IKvLease : IAsyncDisposable
+{
+    /// <summary>The key that stands for the lease.</summary>
+    string Key { get; }
+
+    /// <summary>
+    /// Greater than that of every earlier holder. A process can stall at any moment, so pass it to the resource that
+    /// the lease guards, and let that refuse a token below the highest that it has seen.
+    /// </summary>
+    ulong FencingToken { get; }
+
+    /// <summary>
+    /// Cancelled when the holder must stop: a safety margin before the lease could expire, when a renewal finds the key
+    /// changed, and when the lease is released or its client disposed of. A lost lease never comes back.
+    /// </summary>
+    CancellationToken Lost { get; }
+
+    /// <summary>Whether the holder may act. It reads the clock, so it is right even when timers run late.</summary>
+    bool IsHeld { get; }
+
+    /// <summary>Cancels <see cref="Lost"/>, and then frees the key for the next holder.</summary>
+    /// <param name="cancellationToken">Ends the wait, not the release.</param>
+    /// <exception cref="KvException">The key was not freed, and is left to expire.</exception>
+    Task ReleaseAsync(CancellationToken cancellationToken = default);
+}
