@@ -5,6 +5,7 @@ using KvHttp.Connections;
 using KvHttp.Logging;
 using KvHttp.Metrics;
 using KvHttp.Requests;
+using KvHttp.Responses;
 using KvHttp.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
@@ -32,8 +33,9 @@ internal static class ListenerHost
         var meter = new RequestMeter(settings.TimeProvider, node.Traffic, node.Meter);
         var log = loggers.CreateLogger<KvHttpServer>();
         var limit = new ConnectionLimit(settings, node.Meter, log);
+        var ring = new RingName(settings.RingIdentity);
         var kestrel = new KestrelConfiguration(
-            settings, ports, connections, limit, () => new Exchange(settings, meter, connections));
+            settings, ports, connections, limit, () => new Exchange(settings, meter, connections, ring));
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore();
         builder.Services
@@ -49,7 +51,7 @@ internal static class ListenerHost
             .Configure<HostOptions>(options => options.ShutdownTimeout = Timeout.InfiniteTimeSpan)
             .AddSingleton<IHostLifetime, NodeLifetime>()
             .AddSingleton<ILoggerFactory>(new HostLoggers(loggers, hidesInput: settings.Secure is not null))
-            .AddSingleton<DiagnosticSource>(new RefusedByKestrel(settings))
+            .AddSingleton<DiagnosticSource>(new RefusedByKestrel(settings, ring))
             .AddSingleton(services => ReaderOf(node.Meter, services.GetRequiredService<IMeterFactory>()));
         // Every node has the same metrics, secured or not.
         var refusals = new AccessRefusals(settings, node.Meter, log);

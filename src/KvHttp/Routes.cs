@@ -52,7 +52,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         application.Run(RefuseAsync);
 
         IEndpointConventionBuilder MapStore(string path, Func<HttpContext, ValueTask> route) =>
-            Map(path, RoutePolicies.PlainOrChunked(limited(route)));
+            Map(path, RoutePolicies.OwnRing(RoutePolicies.PlainOrChunked(limited(route))));
     }
 
     /// <summary>

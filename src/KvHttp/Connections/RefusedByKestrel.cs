@@ -13,7 +13,7 @@ namespace KvHttp.Connections;
 /// Adds a problem document when Kestrel rejects malformed HTTP before any route sees it. Kestrel raises a diagnostic
 /// event before it responds. This handler starts the response first, so Kestrel only closes the connection.
 /// </summary>
-internal sealed class RefusedByKestrel(HttpSettings settings) : DiagnosticSource
+internal sealed class RefusedByKestrel(HttpSettings settings, RingName ring) : DiagnosticSource
 {
     private const string BadRequest = "Microsoft.AspNetCore.Server.Kestrel.BadRequest";
 
@@ -33,12 +33,13 @@ internal sealed class RefusedByKestrel(HttpSettings settings) : DiagnosticSource
     /// follow the headers, since Kestrel flushes each response before it reads the next request. Closing the connection
     /// flushes this response.
     /// </summary>
-    private static void Answer(IFeatureCollection features, IHttpResponseFeature response, ProblemDocument problem)
+    private void Answer(IFeatureCollection features, IHttpResponseFeature response, ProblemDocument problem)
     {
         response.StatusCode = problem.Status;
         response.Headers.Clear();
         response.Headers.Connection = "close";
         response.Headers.CacheControl = Answers.NoStore;
+        response.Headers[RingName.Header] = ring.Current;
         response.Headers.ContentType = ProblemDocument.ContentType;
         response.Headers.ContentLength = problem.Json.Length;
         features.GetRequiredFeature<IHttpResponseBodyFeature>().StartAsync().GetAwaiter().GetResult();

@@ -15,7 +15,7 @@ namespace KvHttp.Requests;
 /// Holds a request's state until its response is sent, and sets the headers common to all responses. Each connection
 /// reuses one instance, since it handles one request at a time.
 /// </summary>
-internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenConnections connections)
+internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenConnections connections, RingName ring)
 {
     private static readonly Func<object, Task> Starting = exchange => ((Exchange)exchange).CompleteHeaders();
     private static readonly Func<object, Task> Completed = exchange => ((Exchange)exchange).End();
@@ -72,6 +72,7 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
         response.Headers.CacheControl = Answers.NoStore;
         // Otherwise a browser would run a stored value that a script element names.
         response.Headers.XContentTypeOptions = "nosniff";
+        response.Headers[RingName.Header] = ring.Current;
         response.OnStarting(Starting, this);
         response.OnCompleted(Completed, this);
         meter.Begin(this);

@@ -12,6 +12,17 @@ internal static class RoutePolicies
             ? route(context)
             : context.RefuseAsync(Problems.MethodNotAllowed(context.Request.Method, "GET, HEAD"));
 
+    /// <summary>Refuses a request that names another ring than its response does.</summary>
+    public static Func<HttpContext, ValueTask> OwnRing(Func<HttpContext, ValueTask> route) => context =>
+    {
+        var own = context.Response.Headers[RingName.Header];
+        if (!context.Request.Headers.TryGetValue(RingName.Header, out var wanted) || wanted == own)
+            return route(context);
+        // A load balancer may choose another node for the client's next connection.
+        context.CloseAfterwards();
+        return context.RefuseAsync(Problems.OtherRing(context.Request.Method, wanted.ToString(), own.ToString()));
+    };
+
     /// <summary>Refuses other transfer codings, which can only precede the final <c>chunked</c>.</summary>
     public static Func<HttpContext, ValueTask> PlainOrChunked(Func<HttpContext, ValueTask> route) => context =>
         context.Request.Headers.TransferEncoding is { Count: > 0 } codings

@@ -143,6 +143,15 @@ internal static class Problems
     public static ProblemDocument MediaTypeUnsupported(string detail) =>
         new(Kind + "media-type-unsupported", "Media Type Unsupported", 415, detail);
 
+    public static ProblemDocument OtherRing(string method, string wanted, string own) =>
+        new(
+            Kind + "other-ring", "Other Ring", 421,
+            $"the request has Kv-Ring '{wanted}', but the identity of this node's ring is '{own}'. "
+            + "Check that all URLs lead to one ring; to use this one, send its identity")
+        {
+            Outcome = method is "PUT" or "DELETE" or "POST" ? "not-applied" : null,
+        };
+
     public static ProblemDocument TooManyRequests(string method, HttpSettings settings) =>
         new(
             Kind + "too-many-requests", "Too Many Requests", 429,

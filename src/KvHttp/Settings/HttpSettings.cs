@@ -135,5 +135,8 @@ public sealed record HttpSettings
     /// </summary>
     public required Func<int> NodesInRing { get; init; }
 
+    /// <summary>The ring's identity now; 0 = it has none yet. Called for each request, from any thread.</summary>
+    internal Func<ulong> RingIdentity { get; init; } = () => 0;
+
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 }

@@ -126,6 +126,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         return WithinDescriptors(http, DescriptorBudget.OfProcess) with
         {
             NodesInRing = () => replication.Ring.Members.Length,
+            RingIdentity = () => replication.Ring.State?.Identity ?? 0,
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
             DefaultTimeout = settings.Replication.Deadline,

@@ -49,7 +49,7 @@ internal static class NodeStartup
         var handoff = new HintStartup(node, settings.Hints, peers.Table, clock);
         var shared = ReplicationOf(node, settings, peers.Table, clock, handoff.Buffer, store.State);
         past.NoticeDump(ring);
-        gossiper.Tell(Describe(store.State, grace, time));
+        await ring.OpenAsync(gossiper, Describe(store.State, grace, time));
         var context = new RepairContext(node, settings.Repair, shared, store.State, marks, ring.Restore);
         var repair = new RepairStartup(context, store.Promises);
         await repair.AdmitDamageAsync(store, gossiper);

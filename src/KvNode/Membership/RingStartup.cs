@@ -77,6 +77,16 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
         return node.System.ActorOf(gossiper.WithDispatcher(StorageDispatchers.Blocking), RingGossiper.Name);
     }
 
+    /// <summary>Tells the gossiper that the data is open, and waits until a ring of one has its identity.</summary>
+    public Task OpenAsync(IActorRef gossiper, OwnData data)
+    {
+        gossiper.Tell(data);
+        // Akka answers this after the message above, even while the gossiper ignores all others for a restart.
+        return State.Identity == 0 && State.Members.Length == 1
+            ? gossiper.Ask<ActorIdentity>(new Identify(null))
+            : Task.CompletedTask;
+    }
+
     internal static RingState? Read(IRingStore store)
     {
         try

@@ -15,7 +15,7 @@ internal static class Provocation
             return await ProvokeRefusalAsync(method, path, problem);
         if (problem == "origin-not-allowed")
             return await ProvokeRebindingAsync(method, path);
-        if (path == "/v0/batch")
+        if (path == "/v0/batch" && problem != "other-ring")
             return await BatchProvocation.ProvokeAsync(SettingsFor(problem), problem);
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
         if (path is "/v0/entities" or "/v0/keys")
@@ -113,6 +113,7 @@ internal static class Provocation
         ("202", _) => ["If-Match: *"],
         ("412", _) => ["If-Match: \"other\""],
         (_, "condition-unsupported") => ["If-None-Match: \"other\""],
+        (_, "other-ring") => ["Kv-Ring: 0000000000000001"],
         (_, "bad-condition") => ["If-Match: unquoted"],
         (_, "transfer-encoding-unsupported") => ["Transfer-Encoding: gzip, chunked"],
         (_, "part-unsupported") => ["Content-Range: bytes 0-0/3"],
