@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Akka.Kv.Client.Batches;
 using Akka.Kv.Client.Transport;
 using Akka.Kv.Client.Watches;
@@ -10,7 +11,7 @@ namespace Akka.Kv.Client;
 /// A write that may have been applied is repeated only if it cannot apply twice. Otherwise the call throws
 /// <see cref="KvOutcomeUnknownException"/>. A write that is cancelled may also have been applied.
 /// </remarks>
-public sealed class KvClient : IDisposable
+public sealed class KvClient : IKvClient, IDisposable
 {
     /// <summary>The name of the <see cref="System.Diagnostics.ActivitySource"/> that traces the calls.</summary>
     public const string ActivitySourceName = Tracing.SourceName;
@@ -51,24 +52,41 @@ public sealed class KvClient : IDisposable
 
     internal Ring Ring { get; }
 
-    /// <summary>Reads a key.</summary>
-    /// <returns>Null if it has no value.</returns>
-    /// <exception cref="KvException">The read was refused, or no node served it in time.</exception>
+    /// <inheritdoc/>
     public Task<KvEntry?> GetAsync(string key, CancellationToken cancellationToken = default) =>
         _requests.GetAsync(key, Ring.NewDeadline(), cancellationToken);
 
-    /// <summary>Stores a value. It expires after <paramref name="ttl"/>, or never if that is null.</summary>
-    /// <returns>The version of the write.</returns>
-    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied.</exception>
-    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    /// <inheritdoc/>
+    public Task<KvVersion> PutAsync(
+        string key, byte[] value, TimeSpan? ttl = null, CancellationToken cancellationToken = default) =>
+        PutAsync(key, Values.Check(value), ttl, cancellationToken);
+
+    /// <inheritdoc cref="IKvClient.PutAsync"/>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Task<KvVersion> PutAsync(
+        string key, KvUntypedValue value, TimeSpan? ttl = null, CancellationToken cancellationToken = default) =>
+        PutAsync(key, value.Memory, ttl, cancellationToken);
+
+    /// <inheritdoc cref="IKvClient.PutAsync"/>
     public async Task<KvVersion> PutAsync(
         string key, ReadOnlyMemory<byte> value, TimeSpan? ttl = null, CancellationToken cancellationToken = default) =>
         (await _requests.PutAsync(key, value, null, ttl, Ring.NewDeadline(), cancellationToken).ConfigureAwait(false))
         .Version!.Value;
 
-    /// <summary>Stores a value if the condition holds. It expires after <paramref name="ttl"/>, or never.</summary>
-    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied, but at most once.</exception>
-    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    /// <inheritdoc/>
+    public Task<KvWriteResult> TryPutAsync(
+        string key, byte[] value, KvCondition condition, TimeSpan? ttl = null,
+        CancellationToken cancellationToken = default) =>
+        TryPutAsync(key, Values.Check(value), condition, ttl, cancellationToken);
+
+    /// <inheritdoc cref="IKvClient.TryPutAsync"/>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Task<KvWriteResult> TryPutAsync(
+        string key, KvUntypedValue value, KvCondition condition, TimeSpan? ttl = null,
+        CancellationToken cancellationToken = default) =>
+        TryPutAsync(key, value.Memory, condition, ttl, cancellationToken);
+
+    /// <inheritdoc cref="IKvClient.TryPutAsync"/>
     public Task<KvWriteResult> TryPutAsync(
         string key, ReadOnlyMemory<byte> value, KvCondition condition, TimeSpan? ttl = null,
         CancellationToken cancellationToken = default)
@@ -77,15 +95,11 @@ public sealed class KvClient : IDisposable
         return _requests.PutAsync(key, value, condition, ttl, Ring.NewDeadline(), cancellationToken);
     }
 
-    /// <summary>Deletes a key. It is no error if the key has no value.</summary>
-    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied.</exception>
-    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    /// <inheritdoc/>
     public Task DeleteAsync(string key, CancellationToken cancellationToken = default) =>
         _requests.DeleteAsync(key, null, Ring.NewDeadline(), cancellationToken);
 
-    /// <summary>Deletes a key if the condition holds.</summary>
-    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied, but at most once.</exception>
-    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    /// <inheritdoc/>
     public Task<KvWriteResult> TryDeleteAsync(
         string key, KvCondition condition, CancellationToken cancellationToken = default)
     {
@@ -93,17 +107,7 @@ public sealed class KvClient : IDisposable
         return _requests.DeleteAsync(key, condition, Ring.NewDeadline(), cancellationToken);
     }
 
-    /// <summary>Changes a value by compare-and-set, and starts over whenever another writer was faster.</summary>
-    /// <param name="key">The key.</param>
-    /// <param name="change">
-    /// Gets the entry, or null if there is none. Returns the new value, or null to delete the key. It may be called
-    /// several times, so it should have no side effects.
-    /// </param>
-    /// <param name="ttl">Null keeps the entry's expiry; <see cref="Timeout.InfiniteTimeSpan"/> removes it.</param>
-    /// <param name="cancellationToken">Ends the call.</param>
-    /// <returns>The entry as it was written, with its expiry by this machine's clock; null after a deletion.</returns>
-    /// <exception cref="KvOutcomeUnknownException">The change may or may not be applied, but at most once.</exception>
-    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    /// <inheritdoc/>
     public Task<KvEntry?> UpdateAsync(
         string key, Func<KvEntry?, byte[]?> change, TimeSpan? ttl = null, CancellationToken cancellationToken = default)
     {
@@ -111,47 +115,32 @@ public sealed class KvClient : IDisposable
         return Tracing.TraceAsync("update", () => new Update(Ring, key, change, ttl).RunAsync(cancellationToken));
     }
 
-    /// <summary>Runs any number of operations. They are no transaction: <b>check each result</b>.</summary>
-    /// <remarks>
-    /// Operations on one key run in their order, others in any. Once the ring refuses a whole request, as for a missing
-    /// role, or serves nothing until the deadline, the operations that are left fail without being sent.
-    /// </remarks>
-    /// <returns>A result for each operation, in their order.</returns>
+    /// <inheritdoc/>
     public Task<IReadOnlyList<KvResult>> BatchAsync(
         IEnumerable<KvOperation> operations, CancellationToken cancellationToken = default) =>
         Tracing.TraceAsync("batch", () => new Batch(Ring, _quorum).RunAsync(operations, cancellationToken));
 
-    /// <summary>The entries under a prefix, sorted by the UTF-8 of their keys. They are no snapshot.</summary>
-    /// <param name="prefix">Empty for all keys.</param>
-    /// <param name="after">Only keys that sort after this one, to continue an earlier listing.</param>
-    /// <param name="cancellationToken">Ends the listing.</param>
-    /// <exception cref="KvException">A page was refused, or no node served it in time.</exception>
+    /// <inheritdoc/>
     public IAsyncEnumerable<KvEntry> ListAsync(
         string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
         new Listing<KvEntry>(Ring, Utf8.CheckPrefix(prefix), withValues: true, entry => entry.ToEntry())
             .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), cancellationToken);
 
-    /// <summary>As <see cref="ListAsync"/>, without the values.</summary>
+    /// <inheritdoc/>
     public IAsyncEnumerable<KvKeyInfo> ListKeysAsync(
         string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
         new Listing<KvKeyInfo>(Ring, Utf8.CheckPrefix(prefix), withValues: false, entry => entry.ToKeyInfo())
             .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), cancellationToken);
 
-    /// <summary>A key's current entry, and then each new one; null while it has no value.</summary>
-    /// <remarks>It delivers state, not history: of quick changes, only the last one is certain to come.</remarks>
-    /// <exception cref="KvUnavailableException">The first entry did not come in time. Later outages pass.</exception>
-    /// <exception cref="KvRefusedException">The API key does not grant it, or no longer does.</exception>
+    /// <inheritdoc/>
     public IAsyncEnumerable<KvEntry?> WatchAsync(string key, CancellationToken cancellationToken = default) =>
         KeyWatch.FollowAsync(Ring, Utf8.CheckKey(key), cancellationToken);
 
-    /// <summary>The entries under a prefix, and then their changes, as steps that keep a copy up to date.</summary>
-    /// <remarks>It delivers state, not history: of quick changes, only the last one is certain to come.</remarks>
-    /// <exception cref="KvUnavailableException">The first copy did not come in time. Later outages pass.</exception>
-    /// <exception cref="KvRefusedException">The API key does not grant it, or no longer does.</exception>
+    /// <inheritdoc/>
     public IAsyncEnumerable<KvChange> WatchPrefixAsync(string prefix, CancellationToken cancellationToken = default) =>
         PrefixWatch.FollowAsync(Ring, Utf8.CheckPrefix(prefix), cancellationToken);
 
-    /// <summary>Asks each configured node whether it is ready.</summary>
+    /// <inheritdoc/>
     public async Task<IReadOnlyList<KvNodeHealth>> CheckNodesAsync(CancellationToken cancellationToken = default)
     {
         ObjectDisposedException.ThrowIf(Ring.Closed.IsCancellationRequested, this);
@@ -170,6 +159,16 @@ public sealed class KvClient : IDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(ack, from ?? ack);
         return new(Ring, from is null ? $"&ack={ack}" : $"&ack={ack}&from={from}", ownsRing: false);
     }
+
+    IKvClient IKvClient.WithQuorum(int ack, int? from) => WithQuorum(ack, from);
+
+    async Task<IKvLease?> IKvClient.TryAcquireLeaseAsync(
+        string key, KvLeaseOptions? options, CancellationToken cancellationToken) =>
+        await KvLeaseExtensions.TryAcquireLeaseAsync(this, key, options, cancellationToken).ConfigureAwait(false);
+
+    async Task<IKvLease> IKvClient.AcquireLeaseAsync(
+        string key, KvLeaseOptions? options, CancellationToken cancellationToken) =>
+        await KvLeaseExtensions.AcquireLeaseAsync(this, key, options, cancellationToken).ConfigureAwait(false);
 
     /// <summary>Ends the client's watches and leases, and closes its own connections.</summary>
     public void Dispose()

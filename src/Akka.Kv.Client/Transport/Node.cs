@@ -7,14 +7,14 @@ internal sealed class Node(Uri url)
 
     private readonly string _root = url.AbsoluteUri.TrimEnd('/');
     private readonly Lock _gate = new();
-    private volatile bool _isAvoided;
+    private volatile int _isAvoided;
     private bool _isProbing;
     private TimeSpan _probeAt;
 
     public Uri Url { get; } = url;
 
     /// <summary>It has failed, and not answered since.</summary>
-    public bool IsAvoided => _isAvoided;
+    public bool IsAvoided => _isAvoided == 1;
 
     /// <summary>By how many milliseconds its clock is ahead of the client's, as far as is known.</summary>
     public long ClockOffset { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
@@ -27,17 +27,17 @@ internal sealed class Node(Uri url)
         lock (_gate)
         {
             _probeAt = now + (retryAfter > ProbeInterval ? retryAfter.Value : ProbeInterval);
-            return !Interlocked.Exchange(ref _isAvoided, true);
+            return Interlocked.Exchange(ref _isAvoided, 1) == 0;
         }
     }
 
     /// <returns>True if it was avoided until now.</returns>
-    public bool Restore() => _isAvoided && Interlocked.Exchange(ref _isAvoided, false);
+    public bool Restore() => IsAvoided && Interlocked.Exchange(ref _isAvoided, 0) == 1;
 
     /// <returns>True if the caller is to probe the node, and then to call <see cref="EndProbe"/>.</returns>
     public bool TryBeginProbe(TimeSpan now)
     {
-        if (!_isAvoided)
+        if (!IsAvoided)
             return false;
         lock (_gate)
         {

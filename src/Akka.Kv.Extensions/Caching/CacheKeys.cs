@@ -34,6 +34,6 @@ internal sealed class CacheKeys(string prefix)
         var units = new byte[key.Length * sizeof(char)];
         for (var i = 0; i < key.Length; i++)
             BinaryPrimitives.WriteUInt16LittleEndian(units.AsSpan(i * sizeof(char)), key[i]);
-        return Convert.ToHexStringLower(SHA256.HashData(units));
+        return Convert.ToHexString(SHA256.HashData(units)).ToLowerInvariant();
     }
 }

@@ -34,7 +34,7 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
             element.WriteTo(writer);
         var bytes = buffer.ToArray();
         var name = string.Concat((friendlyName ?? "").Where(IsPlain).Take(MaxNameLength));
-        var key = $"{prefix}{name}.{Convert.ToHexStringLower(SHA256.HashData(bytes))}";
+        var key = $"{prefix}{name}.{Convert.ToHexString(SHA256.HashData(bytes)).ToLowerInvariant()}";
         Repeat(() => client.PutAsync(key, bytes));
     }
 

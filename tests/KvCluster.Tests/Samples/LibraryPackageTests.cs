@@ -34,7 +34,7 @@ public sealed class LibraryPackageTests
         Assert.Empty(package.Elements("Akka.Kv.Client.nuspec", "frameworkReference"));
         Assert.All(
             package.Elements("Akka.Kv.Client.nuspec", "dependency"),
-            dependency => Assert.StartsWith("Microsoft.Extensions.", dependency.Attribute("id")!.Value));
+            dependency => Assert.Matches(@"^(System|Microsoft\.Extensions)\.", dependency.Attribute("id")!.Value));
         Assert.All(
             metadata.AssemblyReferences.Select(used => metadata.GetString(metadata.GetAssemblyReference(used).Name)),
             name => Assert.Matches(@"^(System|Microsoft\.Extensions)\.", name));

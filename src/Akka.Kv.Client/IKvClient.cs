@@ -1,0 +1,98 @@
+namespace Akka.Kv.Client;
+
+/// <summary>A <see cref="KvClient"/>, or a test's substitute for one.</summary>
+/// <remarks>No member is overloaded. The methods for text and JSON are extensions that call these members.</remarks>
+public interface IKvClient
+{
+    /// <summary>Reads a key.</summary>
+    /// <returns>Null if it has no value.</returns>
+    /// <exception cref="KvException">The read was refused, or no node served it in time.</exception>
+    Task<KvEntry?> GetAsync(string key, CancellationToken cancellationToken = default);
+
+    /// <summary>Stores a value. It expires after <paramref name="ttl"/>, or never if that is null.</summary>
+    /// <returns>The version of the write.</returns>
+    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    Task<KvVersion> PutAsync(
+        string key, byte[] value, TimeSpan? ttl = null, CancellationToken cancellationToken = default);
+
+    /// <summary>Stores a value if the condition holds. It expires after <paramref name="ttl"/>, or never.</summary>
+    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied, but at most once.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    Task<KvWriteResult> TryPutAsync(
+        string key, byte[] value, KvCondition condition, TimeSpan? ttl = null,
+        CancellationToken cancellationToken = default);
+
+    /// <summary>Deletes a key. It is no error if the key has no value.</summary>
+    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    Task DeleteAsync(string key, CancellationToken cancellationToken = default);
+
+    /// <summary>Deletes a key if the condition holds.</summary>
+    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied, but at most once.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    Task<KvWriteResult> TryDeleteAsync(
+        string key, KvCondition condition, CancellationToken cancellationToken = default);
+
+    /// <summary>Changes a value by compare-and-set, and starts over whenever another writer was faster.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="change">
+    /// Gets the entry, or null if there is none. Returns the new value, or null to delete the key. It may be called
+    /// several times, so it should have no side effects.
+    /// </param>
+    /// <param name="ttl">Null keeps the entry's expiry; <see cref="Timeout.InfiniteTimeSpan"/> removes it.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <returns>The entry as it was written, with its expiry by this machine's clock; null after a deletion.</returns>
+    /// <exception cref="KvOutcomeUnknownException">The change may or may not be applied, but at most once.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied.</exception>
+    Task<KvEntry?> UpdateAsync(
+        string key, Func<KvEntry?, byte[]?> change, TimeSpan? ttl = null,
+        CancellationToken cancellationToken = default);
+
+    /// <summary>Runs any number of operations. They are no transaction: <b>check each result</b>.</summary>
+    /// <remarks>
+    /// Operations on one key run in their order, others in any. Once the ring refuses a whole request, as for a missing
+    /// role, or serves nothing until the deadline, the operations that are left fail without being sent.
+    /// </remarks>
+    /// <returns>A result for each operation, in their order.</returns>
+    Task<IReadOnlyList<KvResult>> BatchAsync(
+        IEnumerable<KvOperation> operations, CancellationToken cancellationToken = default);
+
+    /// <summary>The entries under a prefix, sorted by the UTF-8 of their keys. They are no snapshot.</summary>
+    /// <param name="prefix">Empty for all keys.</param>
+    /// <param name="after">Only keys that sort after this one, to continue an earlier listing.</param>
+    /// <param name="cancellationToken">Ends the listing.</param>
+    /// <exception cref="KvException">A page was refused, or no node served it in time.</exception>
+    IAsyncEnumerable<KvEntry> ListAsync(
+        string prefix = "", string? after = null, CancellationToken cancellationToken = default);
+
+    /// <summary>As <see cref="ListAsync"/>, without the values.</summary>
+    IAsyncEnumerable<KvKeyInfo> ListKeysAsync(
+        string prefix = "", string? after = null, CancellationToken cancellationToken = default);
+
+    /// <summary>A key's current entry, and then each new one; null while it has no value.</summary>
+    /// <remarks>It delivers state, not history: of quick changes, only the last one is certain to come.</remarks>
+    /// <exception cref="KvUnavailableException">The first entry did not come in time. Later outages pass.</exception>
+    /// <exception cref="KvRefusedException">The API key does not grant it, or no longer does.</exception>
+    IAsyncEnumerable<KvEntry?> WatchAsync(string key, CancellationToken cancellationToken = default);
+
+    /// <summary>The entries under a prefix, and then their changes, as steps that keep a copy up to date.</summary>
+    /// <remarks>It delivers state, not history: of quick changes, only the last one is certain to come.</remarks>
+    /// <exception cref="KvUnavailableException">The first copy did not come in time. Later outages pass.</exception>
+    /// <exception cref="KvRefusedException">The API key does not grant it, or no longer does.</exception>
+    IAsyncEnumerable<KvChange> WatchPrefixAsync(string prefix, CancellationToken cancellationToken = default);
+
+    /// <summary>Asks each configured node whether it is ready.</summary>
+    Task<IReadOnlyList<KvNodeHealth>> CheckNodesAsync(CancellationToken cancellationToken = default);
+
+    /// <inheritdoc cref="KvLeaseExtensions.TryAcquireLeaseAsync"/>
+    Task<IKvLease?> TryAcquireLeaseAsync(
+        string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default);
+
+    /// <inheritdoc cref="KvLeaseExtensions.AcquireLeaseAsync"/>
+    Task<IKvLease> AcquireLeaseAsync(
+        string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default);
+
+    /// <inheritdoc cref="KvClient.WithQuorum"/>
+    IKvClient WithQuorum(int ack, int? from = null);
+}
