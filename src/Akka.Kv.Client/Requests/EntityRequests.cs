@@ -11,6 +11,12 @@ internal sealed class EntityRequests(Ring ring, string quorum)
     public Task<KvEntry?> GetAsync(string key, Deadline deadline, CancellationToken cancellationToken) =>
         Call("get", new(HttpMethod.Get, TargetOf(key)), answer => EntryIn(answer, key), deadline, cancellationToken);
 
+    /// <summary>A get that also tells the node's time, in whole seconds.</summary>
+    public Task<(KvEntry? Entry, DateTimeOffset? Date)> GetDatedAsync(
+        string key, Deadline deadline, CancellationToken cancellationToken) => Call(
+        "get", new(HttpMethod.Get, TargetOf(key)), answer => (EntryIn(answer, key), answer.Response.Headers.Date),
+        deadline, cancellationToken);
+
     public Task<KvWriteResult> PutAsync(
         string key, ReadOnlyMemory<byte> value, KvCondition? condition, TimeSpan? ttl, Deadline deadline,
         CancellationToken cancellationToken)
@@ -18,6 +24,17 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         var target = TargetOf(key) + (Expiry.ToMilliseconds(ttl) is { } milliseconds ? $"&ttl={milliseconds}" : "");
         var request = new Request(HttpMethod.Put, target) { Body = value, Condition = condition };
         return Call("put", request, ResultIn, deadline, cancellationToken);
+    }
+
+    /// <summary>A conditional put that also tells the stored expiry, unless the node is too old for that.</summary>
+    /// <param name="ttl">In milliseconds. Such a node uses it even with <paramref name="keepsExpiry"/>.</param>
+    public Task<(KvWriteResult Result, long? ExpiresAt)> ReplaceAsync(
+        string key, byte[] value, KvCondition condition, long? ttl, bool keepsExpiry, Deadline deadline,
+        CancellationToken cancellationToken)
+    {
+        var target = TargetOf(key) + (ttl is null ? "" : $"&ttl={ttl}") + (keepsExpiry ? "&keepExpiry=1" : "");
+        var request = new Request(HttpMethod.Put, target) { Body = value, Condition = condition };
+        return Call("put", request, answer => (ResultIn(answer), ExpiryIn(answer)), deadline, cancellationToken);
     }
 
     public Task<KvWriteResult> DeleteAsync(
@@ -35,10 +52,12 @@ internal sealed class EntityRequests(Ring ring, string quorum)
     {
         if (answer.Status == HttpStatusCode.NotFound)
             return null;
-        var expires = long.TryParse(answer.Header("Kv-Expires-At"), CultureInfo.InvariantCulture, out var time);
         var version = Wire.VersionOf(answer.Header("ETag"));
-        return new(key, answer.Body, version, Expiry.FromUnixMilliseconds(expires ? time : null));
+        return new(key, answer.Body, version, Expiry.FromUnixMilliseconds(ExpiryIn(answer)));
     }
+
+    private static long? ExpiryIn(Answer answer) =>
+        long.TryParse(answer.Header("Kv-Expires-At"), CultureInfo.InvariantCulture, out var time) ? time : null;
 
     private static KvWriteResult ResultIn(Answer answer)
     {

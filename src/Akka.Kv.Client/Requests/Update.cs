@@ -12,18 +12,19 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
         var until = ring.NewDeadline().At;
         for (var conflicts = 1; ; conflicts++)
         {
+            var askedAt = ring.Clock.Now;
             // Each request has its whole time. One that the update's deadline cut short would have no outcome.
-            var current = await _requests.GetAsync(key, ring.NewDeadline(), cancellationToken).ConfigureAwait(false);
-            var (condition, life) = (KvCondition.Unchanged(current), ttl ?? LifeLeftOf(current));
-            var value = change(current);
-            if (value is null && current is null)
+            var (current, date) =
+                await _requests.GetDatedAsync(key, ring.NewDeadline(), cancellationToken).ConfigureAwait(false);
+            if (change(current) is { } value)
+            {
+                var written = await TryPutAsync(current, value, date, askedAt, cancellationToken).ConfigureAwait(false);
+                if (written is not null)
+                    return written;
+            }
+            else if (current is null || await TryDeleteAsync(current, cancellationToken).ConfigureAwait(false))
                 return null;
-            var result = await (value is null
-                ? _requests.DeleteAsync(key, condition, ring.NewDeadline(), cancellationToken)
-                : _requests.PutAsync(key, value, condition, life, ring.NewDeadline(), cancellationToken))
-                .ConfigureAwait(false);
-            if (result.IsApplied)
-                return value is null ? null : new(key, value, result.Version!.Value, ExpiryAfter(life));
+
             if (ring.Clock.Now >= until)
             {
                 throw new KvUnavailableException(
@@ -34,10 +35,27 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
         }
     }
 
-    private TimeSpan? LifeLeftOf(KvEntry? entry) => entry?.ExpiresAt - ring.Clock.Provider.GetUtcNow() is { } left
-        ? TimeSpan.FromTicks(Math.Max(left.Ticks, 1))
-        : null;
+    private async Task<bool> TryDeleteAsync(KvEntry current, CancellationToken cancellationToken) =>
+        (await _requests.DeleteAsync(key, KvCondition.Unchanged(current), ring.NewDeadline(), cancellationToken)
+            .ConfigureAwait(false)).IsApplied;
 
-    private DateTimeOffset? ExpiryAfter(TimeSpan? life) => Expiry.FromUnixMilliseconds(
-        ring.Clock.Provider.GetUtcNow().ToUnixTimeMilliseconds() + Expiry.ToMilliseconds(life));
+    /// <returns>Null if the key has changed.</returns>
+    private async Task<KvEntry?> TryPutAsync(
+        KvEntry? current, byte[] value, DateTimeOffset? date, TimeSpan askedAt, CancellationToken cancellationToken)
+    {
+        var (start, sentAt) = (ring.Clock.Now, ring.Clock.Provider.GetUtcNow().ToUnixTimeMilliseconds());
+        var kept = ttl is null ? current?.ExpiresAt?.ToUnixTimeMilliseconds() : null;
+        // A node that ignores keepExpiry would store the value for ever without a ttl, or with one of 0.
+        var life = kept is { } end
+            ? Math.Max(1, end - ring.Stamps.Predict(sentAt, date, start - askedAt))
+            : Expiry.ToMilliseconds(ttl);
+        var (result, expiresAt) = await _requests.ReplaceAsync(
+            key, value, KvCondition.Unchanged(current), life, keepsExpiry: kept is not null, ring.NewDeadline(),
+            cancellationToken).ConfigureAwait(false);
+        if (result is not { IsApplied: true, Version: { } version })
+            return null;
+        if (life is not null)
+            expiresAt ??= ring.Stamps.Learn(sentAt, version, ring.Clock.Now - start) + life;
+        return new(key, value, version, Expiry.FromUnixMilliseconds(expiresAt));
+    }
 }

@@ -37,6 +37,8 @@ internal sealed class Ring : IDisposable
 
     public Clock Clock { get; }
 
+    public StampClock Stamps { get; } = new();
+
     public ILogger Log { get; }
 
     public NodePool Pool { get; }
