@@ -32,7 +32,7 @@ public sealed class EditorTests(WebCluster cluster)
             await browser.AssertStored($"exact/{i}", value.Replace('7', '8'));
         }
 
-        Assert.InRange(await ExpiryOf(browser, "exact/0") - expiry, -20_000, 20_000);
+        Assert.Equal(expiry, await ExpiryOf(browser, "exact/0"));
     }
 
     [Fact]

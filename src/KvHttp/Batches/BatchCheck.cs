@@ -41,8 +41,9 @@ internal sealed class BatchCheck(HttpSettings settings)
         var query = default(EntityQuery);
         if (QueryText.ReadAll(parameters.Value, ref query) is { } malformed)
             return Problems.BadParameter(malformed);
-        return query.Ttl != 0
-            ? Problems.BadParameter(new ParameterError("ttl", "ttl does not apply to a batch: set it on each put"))
+        var misplaced = query.Ttl != 0 ? "ttl" : query.KeepsExpiry ? "keepExpiry" : null;
+        return misplaced is not null
+            ? Problems.BadParameter(new(misplaced, $"{misplaced} does not apply to a batch: set it on each put"))
             : _entities.Resolve(Operation.Get, query, out common);
     }
 

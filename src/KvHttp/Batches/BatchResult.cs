@@ -15,6 +15,8 @@ internal readonly record struct BatchResult(
     private static readonly ProblemDocument NoMatch =
         Problems.ReadConditionFailed.WithDetail("the condition in ifMatch does not hold");
 
+    private long? ExpiresAt { get; init; } = Entry?.ExpiresAt;
+
     public static BatchResult Of(Key key, ProblemDocument problem) => new(key, problem.Status, Problem: problem);
 
     public static BatchResult Of(BatchOperation operation, ClientRequest request, ClientReply reply)
@@ -27,7 +29,7 @@ internal readonly record struct BatchResult(
             Found { Entry.Tag: var tag } when operation.IfNoneMatch?.Holds(tag) == true => new(key, 304, tag),
             Found found => new(key, status, found.Entry.Tag, found.Entry),
             Written when request is DeleteEntity { Condition: null } => new(key, status),
-            Written written => new(key, status, written.Version),
+            Written written => new(key, status, written.Version) { ExpiresAt = written.ExpiresAt },
             _ => Of(key, EntityReply.ProblemOf(request, reply)) with { Tag = (reply as ConditionFailed)?.Tag },
         };
     }
@@ -39,7 +41,7 @@ internal readonly record struct BatchResult(
         json.WriteNumber("status"u8, Status);
         if (Tag is { } tag)
             json.WriteString("version"u8, tag.ToString());
-        if (Entry?.ExpiresAt is { } expiresAt)
+        if (ExpiresAt is { } expiresAt)
             json.WriteNumber("expiresAt"u8, expiresAt);
         if (Entry is not null)
             json.WriteBase64String("value"u8, Entry.Value.Span);

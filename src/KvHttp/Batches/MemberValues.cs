@@ -67,6 +67,13 @@ internal static class MemberValues
         _ => throw new BatchException($"expected a whole number of milliseconds, from 0 to {long.MaxValue}"),
     };
 
+    public static bool FlagOf(ref Utf8JsonReader json) => json.TokenType switch
+    {
+        JsonTokenType.True => true,
+        JsonTokenType.False or JsonTokenType.Null => false,
+        _ => throw new BatchException("expected true or false"),
+    };
+
     /// <summary>Null is refused: a version that a client failed to read must not make a write unconditional.</summary>
     /// <returns>A condition that holds for the named version, or for any with <c>*</c>.</returns>
     public static Condition MatchOf(ref Utf8JsonReader json)

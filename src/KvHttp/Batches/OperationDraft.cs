@@ -13,6 +13,7 @@ internal struct OperationDraft
     private Key? _key;
     private byte[]? _value;
     private long _ttl;
+    private bool _keepsExpiry;
     private Condition? _ifMatch;
     private Condition? _ifNoneMatch;
 
@@ -23,9 +24,11 @@ internal struct OperationDraft
         "key" => this with { _key = MemberValues.KeyOf(ref json) },
         "value" => this with { _value = MemberValues.ValueOf(ref json, maxValueSize) },
         "ttl" => this with { _ttl = MemberValues.TimeToLiveOf(ref json) },
+        "keepExpiry" => this with { _keepsExpiry = MemberValues.FlagOf(ref json) },
         "ifMatch" => this with { _ifMatch = MemberValues.MatchOf(ref json) },
         "ifNoneMatch" => this with { _ifNoneMatch = MemberValues.MatchOf(ref json) },
-        _ => throw new BatchException("unknown member; expected op, key, value, ttl, ifMatch or ifNoneMatch"),
+        _ => throw new BatchException(
+            "unknown member; expected op, key, value, ttl, keepExpiry, ifMatch or ifNoneMatch"),
     };
 
     /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
@@ -37,8 +40,11 @@ internal struct OperationDraft
             throw Fault("value", "a put needs a value");
         if (operation != Operation.Put && (_value is not null || _ttl != 0))
             throw Fault(_value is null ? "ttl" : "value", "only a put may have this member");
+        if (_keepsExpiry && (operation != Operation.Put || WriteCondition() is null))
+            throw Fault("keepExpiry", "only a put with a condition may have this member; ifMatch * accepts any value");
 
-        var options = check.WithTimeToLive(common with { Operation = operation, Key = key }, _ttl);
+        var options = check.WithTimeToLive(
+            common with { Operation = operation, Key = key, KeepsExpiry = _keepsExpiry }, _ttl);
         if (operation == Operation.Get)
             return new BatchOperation(options, default, _ifMatch, _ifNoneMatch);
         return check.AddCondition(WriteCondition(), ref options) is { } unfit

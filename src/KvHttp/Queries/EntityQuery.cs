@@ -14,6 +14,7 @@ internal struct EntityQuery : IQueryParameters
     private long _from;
     private long _ttl;
     private long _timeout;
+    private long _keepExpiry;
 
     [Flags]
     private enum Given
@@ -23,6 +24,7 @@ internal struct EntityQuery : IQueryParameters
         From = 4,
         Ttl = 8,
         Timeout = 16,
+        KeepExpiry = 32,
     }
 
     /// <summary>The entity's key; never null after a success.</summary>
@@ -36,6 +38,8 @@ internal struct EntityQuery : IQueryParameters
 
     /// <summary>Milliseconds to live; 0 = for ever.</summary>
     public readonly long Ttl => _ttl;
+
+    public readonly bool KeepsExpiry => _keepExpiry == 1;
 
     /// <summary>Milliseconds; 0 = not given.</summary>
     public readonly long Timeout => _timeout;
@@ -60,6 +64,8 @@ internal struct EntityQuery : IQueryParameters
         "replicas" => Once(Given.Ack | Given.From, "replicas") ?? TakeReplicas(value, buffer),
         "ttl" => Once(Given.Ttl, "ttl")
             ?? QueryText.ReadNumber("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl),
+        "keepExpiry" => Once(Given.KeepExpiry, "keepExpiry")
+            ?? QueryText.ReadNumber("keepExpiry", value, buffer, min: 0, max: 1, out _keepExpiry),
         "timeout" => Once(Given.Timeout, "timeout")
             ?? QueryText.ReadNumber("timeout", value, buffer, min: 1, max: long.MaxValue, out _timeout),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),

@@ -25,6 +25,7 @@ internal sealed class EntityCheck(HttpSettings settings)
             return Problems.MethodNotAllowed(context.Request.Method, Allow);
         return CheckParameters(operation, context.Request.QueryString, out options)
             ?? (operation == Operation.Get ? null : CheckCondition(context.Request.Headers, ref options))
+            ?? CheckKeepExpiry(options)
             ?? (operation == Operation.Put ? CheckContent(context.Request.Headers) : null);
     }
 
@@ -54,6 +55,7 @@ internal sealed class EntityCheck(HttpSettings settings)
         options = WithTimeToLive(
             new EntityOptions(operation, query.Key, quorum, timeout, null, new Quorum(query.Ack, query.From)),
             query.Ttl);
+        options = options with { KeepsExpiry = query.KeepsExpiry };
         return null;
     }
 
@@ -83,6 +85,15 @@ internal sealed class EntityCheck(HttpSettings settings)
         options = options with { Condition = condition, Given = default };
         return null;
     }
+
+    private static ProblemDocument? CheckKeepExpiry(in EntityOptions options) => options switch
+    {
+        { KeepsExpiry: true, Operation: not Operation.Put } =>
+            Problems.BadParameter(new("keepExpiry", "keepExpiry applies only to a PUT: omit it")),
+        { KeepsExpiry: true, Condition: null } => Problems.BadParameter(
+            new("keepExpiry", "keepExpiry needs a condition: send If-Match with an ETag, or with * for any value")),
+        _ => null,
+    };
 
     private ProblemDocument? CheckContent(IHeaderDictionary headers) =>
         headers.ContentRange.Count > 0 ? Problems.PartUnsupported

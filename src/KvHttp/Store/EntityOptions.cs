@@ -11,6 +11,9 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="PutEntity.TimeToLive"/>
     public long? TimeToLive { get; init; }
 
+    /// <inheritdoc cref="PutEntity.KeepsExpiry"/>
+    public bool KeepsExpiry { get; init; }
+
     /// <inheritdoc cref="ClientRequest.Condition"/>
     public Condition? Condition { get; init; }
 
@@ -25,6 +28,7 @@ internal readonly record struct EntityOptions(
         {
             Given = Given,
             TimeToLive = TimeToLive,
+            KeepsExpiry = KeepsExpiry,
             Condition = Condition,
             Memory = memory,
         },

@@ -30,6 +30,7 @@ internal static class EntityReply
                     AddValidators(context, written.Version, time.GetUtcNow());
                 else if (request.Condition is not null)
                     context.Response.Headers.ETag = EntityTag.Of(written.Version);
+                AddExpiry(context, written.ExpiresAt);
                 context.Send(status, contentLength: 0);
                 return default;
             default:
@@ -52,10 +53,15 @@ internal static class EntityReply
     private static ValueTask WriteFound(HttpContext context, Entry entry, DateTimeOffset time)
     {
         var (tag, modified) = AddValidators(context, entry.Tag, time);
-        if (entry.ExpiresAt is { } expiresAt)
-            context.Response.Headers["Kv-Expires-At"] = expiresAt.ToString(CultureInfo.InvariantCulture);
+        AddExpiry(context, entry.ExpiresAt);
         var status = ReadConditions.Evaluate(context.Request.Headers, tag, modified);
         return status == 200 ? context.SendAsync(status, Octets, entry.Value) : WriteUnmet(context, status);
+    }
+
+    private static void AddExpiry(HttpContext context, long? expiresAt)
+    {
+        if (expiresAt is { } time)
+            context.Response.Headers["Kv-Expires-At"] = time.ToString(CultureInfo.InvariantCulture);
     }
 
     /// <summary>Answers a read whose condition does not hold.</summary>

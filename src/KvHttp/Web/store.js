@@ -34,8 +34,9 @@ export const changed = (id, seen, signal) => ask(
 
 /** Replaces the value with this tag and keeps its expiry. Returns the new tag, or null if the key has changed. */
 export async function save(id, tag, bytes) {
+    // Behind a load balancer the write may reach a node of an earlier release, which knows only the ttl.
     const ttl = tag === null ? 0 : await timeToLive(id, tag);
-    return ttl === null ? null : write(url('entity', { id, ttl }), tag, { method: 'PUT', body: bytes });
+    return ttl === null ? null : write(url('entity', { id, ttl, keepExpiry: 1 }), tag, { method: 'PUT', body: bytes });
 }
 
 /** Deletes the value with this tag. Returns false if the key has changed. */

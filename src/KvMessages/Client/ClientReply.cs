@@ -7,7 +7,11 @@ public abstract record ClientReply(int Acks, int From);
 
 /// <summary><c>ack</c> replicas have journaled the entry.</summary>
 /// <param name="Version">The entry's <see cref="Entry.Tag"/>.</param>
-public sealed record Written(Version Version, int Acks, int From) : ClientReply(Acks, From);
+public sealed record Written(Version Version, int Acks, int From) : ClientReply(Acks, From)
+{
+    /// <summary>The <see cref="Entry.ExpiresAt"/> of a conditional write; other writes need not tell it.</summary>
+    internal long? ExpiresAt { get; init; }
+}
 
 /// <summary>The newest version among <c>ack</c> replicas is a live value.</summary>
 public sealed record Found(Entry Entry, int Acks, int From) : ClientReply(Acks, From);

@@ -39,6 +39,12 @@ public sealed record PutEntity(Key Key, Quorum Quorum, TimeSpan Timeout, ReadOnl
     /// which it stamps the write.
     /// </summary>
     public long? TimeToLive { get; init; }
+
+    /// <summary>
+    /// The value takes over the expiry of the one that it replaces; its own applies only if the key has no value. Needs
+    /// a <see cref="ClientRequest.Condition"/>, since only a ballot knows what it replaces.
+    /// </summary>
+    internal bool KeepsExpiry { get; init; }
 }
 
 public sealed record DeleteEntity(Key Key, Quorum Quorum, TimeSpan Timeout) : ClientRequest(Key, Quorum, Timeout);

@@ -30,8 +30,8 @@ internal sealed class BallotCoordinator : UntypedActor
     private bool _answered;
     private int _conflicts;
 
-    /// <summary>The tag of the request's entry while a replica may hold that, and the ring it was sent in.</summary>
-    private (Version Tag, HashRing? Ring) _attempt;
+    /// <summary>The request's entry while a replica may hold that, and the ring it was sent in.</summary>
+    private (Version Tag, long? ExpiresAt, HashRing? Ring) _attempt;
 
     /// <summary>The requests that had entered a queue when the running read or ballot began.</summary>
     private long _arrivals;
@@ -47,7 +47,7 @@ internal sealed class BallotCoordinator : UntypedActor
         _asks = new ReplicaAsks(Context, _shared, plan.Request);
         _alarm = new Alarm(_shared.Time, Self);
         _until = plan.Unfinished?.Until ?? Now + plan.Request.Timeout;
-        _attempt = (plan.Unfinished?.Version ?? Version.None, plan.Unfinished?.Ring);
+        _attempt = (plan.Unfinished?.Version ?? Version.None, null, plan.Unfinished?.Ring);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.ballots", ActivityKind.Internal);
     }
 
@@ -111,7 +111,7 @@ internal sealed class BallotCoordinator : UntypedActor
                 action();
                 break;
             case Deadline:
-                Fail(WhyLate());
+                Fail(_plan.WhyLate(_conflicts, _isVoting ? _ballot!.Quorum : null));
                 break;
         }
     }
@@ -213,8 +213,10 @@ internal sealed class BallotCoordinator : UntypedActor
                 break;
             case BallotStep.Write:
                 _alarm.Clear();
-                (_attempt.Ring, _arrivals) = (_ballot.Ring, _plan.Node.Turns.Arrivals);
-                _ballot.Write(_shared.Stamp(_plan.Request, quorum.Ballot));
+                _arrivals = _plan.Node.Turns.Arrivals;
+                var sent = KeptExpiry.Apply(_plan.Request, _shared.Stamp(_plan.Request, quorum.Ballot), quorum.Live);
+                _attempt = (sent.Tag, sent.ExpiresAt, _ballot.Ring);
+                _ballot.Write(sent);
                 break;
             case BallotStep.Lift:
                 _alarm.Clear();
@@ -224,7 +226,7 @@ internal sealed class BallotCoordinator : UntypedActor
             case BallotStep.Applied:
                 if (_ballot.Written is { } entry && (entry.IsTombstone || entry.IsLiveAt(_shared.Clock.Expiry.Now)))
                     See(entry.IsTombstone ? null : entry.Tag, quorum.Acks, from);
-                Answer(new Written(_attempt.Tag, quorum.Acks, from));
+                Answer(new Written(_attempt.Tag, quorum.Acks, from) { ExpiresAt = _attempt.ExpiresAt });
                 break;
             case BallotStep.Refused:
                 Answer(See(quorum.LiveTag, quorum.Acks, from));
@@ -255,14 +257,6 @@ internal sealed class BallotCoordinator : UntypedActor
     {
         _isVoting = false;
         _alarm.Set(pause, Begin);
-    }
-
-    private string WhyLate()
-    {
-        var silence = Deadline.Explain(_plan.Request.Timeout);
-        if (_conflicts > 0)
-            return $"{silence}: conflicted with other writes to the key {_conflicts} times";
-        return _isVoting ? _ballot!.Quorum.Explain(silence) : $"{silence}: queued behind other requests for the key";
     }
 
     /// <summary>Answers 503, which says that nothing was written, unless something may have been.</summary>

@@ -38,6 +38,16 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
     public bool TryCharge(Entry? stored) =>
         stored is null || Request.Memory?.TryGrowTo((1L + Request.Quorum.From) * stored.Value.Length) != false;
 
+    /// <summary>Why the request has missed its deadline, for a person.</summary>
+    /// <param name="voting">The ballot that is under way, if one is.</param>
+    public string WhyLate(int conflicts, BallotQuorum? voting)
+    {
+        var silence = Deadline.Explain(Request.Timeout);
+        if (conflicts > 0)
+            return $"{silence}: conflicted with other writes to the key {conflicts} times";
+        return voting?.Explain(silence) ?? $"{silence}: queued behind other requests for the key";
+    }
+
     public Props ToProps() => Props.CreateBy(this);
 
     public ActorBase Produce() => new BallotCoordinator(this);

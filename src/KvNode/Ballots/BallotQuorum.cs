@@ -44,8 +44,10 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// <summary>The basis under this ballot. A key without a row gets a tombstone.</summary>
     public Entry? Lifted { get; private set; }
 
-    /// <summary>The tag of the basis; null if that is absent, deleted or expired.</summary>
-    public Version? LiveTag { get; private set; }
+    /// <summary>The basis; null if that is absent, deleted or expired.</summary>
+    public Entry? Live { get; private set; }
+
+    public Version? LiveTag => Live?.Tag;
 
     /// <summary>Whether a majority has taken the written or lifted entry.</summary>
     public bool IsAccepted => acceptors.IsMajority(position => _acceptances[position] is Journaled);
@@ -107,7 +109,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         _isFirm = version >= Attempt.Tag && acceptors.IsMajority(
             position => _promises[position] is Promised promise && (promise.Entry?.Version ?? Version.None) == version);
         _mayLearnMore = Array.Exists(_promises, answer => answer is null or Superseded);
-        LiveTag = basis?.IsLiveAt(now) == true ? basis.Tag : null;
+        Live = basis?.IsLiveAt(now) == true ? basis : null;
         _isImpatient = false;
         if (_isFirm && _fate == Fate.Dead && IsTrue())
         {

@@ -35,7 +35,7 @@ public sealed class RecipeTests(SharedRing ring)
     public async Task Each_example_prints_what_the_page_says()
     {
         Assert.All(Blocks, block => Assert.Contains(block[0], (string[])["bash", "text"]));
-        Assert.Equal(4, Blocks.Count(block => block[0] == "text"));
+        Assert.Equal(5, Blocks.Count(block => block[0] == "text"));
 
         Assert.Equal(All("text"), await Run(All("bash")));
 

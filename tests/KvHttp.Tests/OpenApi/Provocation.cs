@@ -26,6 +26,8 @@ internal static class Provocation
             listener.Reporter.Answer = Report;
         if ((path, status) is ("/v0/watch", "304"))
             listener.Front.Answer = _ => new Unchanged();
+        if (status == "201")
+            listener.Front.Answer = _ => new Written(new(1), 2, 3) { ExpiresAt = 1 };
         Prepare(listener, problem);
 
         var target = path + (problem == "bad-parameter" ? "?limit=0" : "?id=k&start=k&seen=0000000000000001");

@@ -18,7 +18,7 @@ public sealed class CoreTests
         "Horizon", "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
         "RingMove", "FormerQuorums", "HandoverTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
-        "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare",
+        "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
