@@ -42,7 +42,7 @@ public interface IKvClient
     /// </param>
     /// <param name="ttl">Null keeps the entry's expiry; <see cref="Timeout.InfiniteTimeSpan"/> removes it.</param>
     /// <param name="cancellationToken">Ends the call.</param>
-    /// <returns>The entry as it was written, with its expiry by this machine's clock; null after a deletion.</returns>
+    /// <returns>The entry as it was written, with its expiry; null after a deletion.</returns>
     /// <exception cref="KvOutcomeUnknownException">The change may or may not be applied, but at most once.</exception>
     /// <exception cref="KvException">Any other type: it was not applied.</exception>
     Task<KvEntry?> UpdateAsync(
