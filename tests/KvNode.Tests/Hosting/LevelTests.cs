@@ -24,6 +24,18 @@ public sealed class LevelTests : IDisposable
     public void Dispose() => Directory.Delete(_root, recursive: true);
 
     [Fact]
+    public async Task A_lone_node_names_its_ring_as_soon_as_it_is_ready()
+    {
+        await using var node = await Start("node");
+        var identity = node.Replication.Ring.State!.Identity;
+        using var http = new HttpClient();
+
+        using var ready = await http.GetAsync(new Uri($"{node.Urls[0]}/health/ready"));
+
+        Assert.Equal([$"{identity:x16}"], ready.Headers.GetValues("Kv-Ring"));
+    }
+
+    [Fact]
     public async Task A_folder_gets_format_4_with_the_level_and_a_node_without_tags_cannot_join_then()
     {
         await using var first = await Start("first");
