@@ -52,6 +52,8 @@ public sealed class KvClient : IKvClient, IDisposable
 
     internal Ring Ring { get; }
 
+    internal EntityRequests Requests => _requests;
+
     /// <inheritdoc/>
     public Task<KvEntry?> GetAsync(string key, CancellationToken cancellationToken = default) =>
         _requests.GetAsync(key, Ring.NewDeadline(), cancellationToken);

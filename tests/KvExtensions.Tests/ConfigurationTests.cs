@@ -1,5 +1,5 @@
-using System.Collections.Concurrent;
 using System.Net;
+using System.Collections.Concurrent;
 using System.Net.Http.Headers;
 using Akka.Kv.Extensions;
 using Microsoft.Extensions.Configuration;
@@ -138,7 +138,7 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         _app.Wire.Always = (_, _) =>
         {
             Interlocked.Increment(ref refusals);
-            return Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden));
+            return Interceptor.Refuse();
         };
         Add(optional: true);
         await Wait.Until(() => refusals >= 3, "it tries again");

@@ -1,4 +1,3 @@
-using System.Net;
 using System.Security.Cryptography;
 using System.Xml.Linq;
 using Microsoft.AspNetCore.DataProtection;
@@ -78,7 +77,7 @@ public sealed class DataProtectionTests : IDisposable
         foreach (var name in new[] { "a", "b", "c", "kept" })
             Repository.StoreElement(new(name), name);
         _app.Wire.Always = (request, send) => request.RequestUri!.Query.Contains("%2Fb.")
-            ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden))
+            ? Interceptor.Refuse()
             : send();
         Assert.False(Repository.DeleteElements(Choose));
         Assert.Equal(["a", "b", "kept"], Names);

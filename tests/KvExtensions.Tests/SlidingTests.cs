@@ -96,7 +96,7 @@ public sealed class SlidingTests : IDisposable
     {
         await SetEntryThatIsDue();
         _app.Wire.Always = (request, send) =>
-            Interceptor.IsWrite(request) ? Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden)) : send();
+            Interceptor.IsWrite(request) ? Interceptor.Refuse() : send();
 
         Assert.Equal("old", await _app.Cache.GetStringAsync("k"));
         Assert.Contains(_app.Log, line => line.Contains("could not be renewed"));

@@ -109,7 +109,7 @@ public sealed class UnknownOutcomeTests : IDisposable
         await Write(_other, "old");
         _app.Wire.LoseNextAnswer(meanwhile: () =>
         {
-            _app.Wire.Always = (_, _) => Task.FromResult(new HttpResponseMessage(HttpStatusCode.Forbidden));
+            _app.Wire.Always = (_, _) => Interceptor.Refuse();
             return Task.CompletedTask;
         });
         await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => Write(_app, "mine"));

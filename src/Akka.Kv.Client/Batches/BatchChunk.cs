@@ -16,16 +16,13 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
     /// <returns>Null if every slot has its result; else why the others have none.</returns>
     public async Task<KvException?> RunAsync(CancellationToken cancellationToken)
     {
-        var (attempts, deadline, count) = (ring.Pool.Begin(), ring.NewDeadline(), 0);
+        var call = new Call(ring, ring.NewDeadline(), cancellationToken);
         Failure? last = null;
         while (slots.Where(slot => slot.Result is null).Take(_limit).ToList() is [_, ..] sent)
         {
-            if (await ring.NextNodeAsync(attempts, deadline, cancellationToken).ConfigureAwait(false) is not { } node)
-                return Ring.Unavailable(last, count);
-            count++;
-            var (results, failure) = await ring.AttemptAsync(
-                node, RequestFor(node, sent), answer => Read(answer, sent.Count), deadline, cancellationToken)
-                .ConfigureAwait(false);
+            if (await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent))
+                .ConfigureAwait(false) is not var (node, (results, failure)))
+                return Ring.Unavailable(last, call.Count);
             if (failure is { Status: HttpStatusCode.RequestEntityTooLarge } && sent.Count > 1)
             {
                 _limit = (sent.Count + 1) / 2;
@@ -39,9 +36,9 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
             else
                 sent.ForEach(slot => slot.Failed(failure));
             if (sent.Any(slot => slot.Result is { Error: null or KvRefusedException }))
-                deadline = ring.NewDeadline();
+                call.RenewDeadline();
             if (failure is { Kind: not FailureKind.Refused })
-                attempts.Failed(node, last = failure, ring.Clock.Now);
+                call.Failed(node, last = failure);
         }
 
         return null;
@@ -55,10 +52,12 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
             NotAfter = BatchExpiry.For(node, ring.Timeouts.Attempt, ring.Clock.Provider),
         };
 
-    private Attempt<KvResult?>[] Read(Answer answer, int count)
+    private Attempt<KvResult?>[] Read(Answer answer, List<BatchSlot> sent)
     {
         BatchExpiry.ReadClock(answer, ring.Clock.Provider);
-        return BatchFormat.Read(answer, count);
+        if (answer.MayBeOfRepeat)
+            sent.ForEach(slot => slot.Doubt(Failure.OfPossibleRepeat(answer.Node, answer.Status)));
+        return BatchFormat.Read(answer, sent.Count);
     }
 
     /// <returns>A failure for which the node is to get a pause, if there is one.</returns>

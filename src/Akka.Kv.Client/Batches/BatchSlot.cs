@@ -23,15 +23,16 @@ internal sealed class BatchSlot(KvOperation operation)
     /// <summary>Ends the operation, unless it is safe and useful to send it again.</summary>
     public void Failed(Failure failure)
     {
-        if (failure.Kind == FailureKind.Refused)
-        {
+        if (failure.Kind == FailureKind.Unknown)
+            Doubt(failure);
+        if (failure.Kind == FailureKind.Refused || (_open is not null && Operation.Condition?.Expected is null))
             Fail(failure.AsRefusal());
-        }
-        else if (failure.Kind == FailureKind.Unknown && Operation.Kind != OperationKind.Get)
-        {
+    }
+
+    /// <summary>An attempt may have written.</summary>
+    public void Doubt(Failure failure)
+    {
+        if (Operation.Kind != OperationKind.Get)
             _open ??= failure;
-            if (Operation.Condition?.Expected is null)
-                Fail(failure.AsUnknownOutcome());
-        }
     }
 }

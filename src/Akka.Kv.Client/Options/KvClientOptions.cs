@@ -27,6 +27,17 @@ public sealed class KvClientOptions
     /// <remarks>Keep it at three times the nodes' <c>kv.watch.heartbeat</c>.</remarks>
     public TimeSpan WatchIdleTimeout { get; set; } = TimeSpan.FromSeconds(15);
 
+    /// <summary>The calls in flight at one node; more wait in a queue. The default is 64.</summary>
+    /// <remarks>
+    /// Raise it for a distant ring, or for one URL that stands for many nodes. Time in the queue counts towards
+    /// <see cref="Timeout"/> only while the node serves nothing. Watches and lease renewals do not wait in it.
+    /// </remarks>
+    public int MaxRequestsPerNode { get; set; } = 64;
+
+    /// <summary>Whether to go on when all URLs lead to a new ring, as after a restore. The default is true.</summary>
+    /// <remarks>Turn it off for a job whose writes must all reach one ring.</remarks>
+    public bool FollowNewRing { get; set; } = true;
+
     /// <summary>The clock for deadlines, pauses and leases.</summary>
     public TimeProvider TimeProvider { get; set; } = TimeProvider.System;
 
@@ -34,35 +45,58 @@ public sealed class KvClientOptions
     public ILoggerFactory? LoggerFactory { get; set; }
 
     /// <summary>Adds nodes by their URLs. Each text may hold several, separated by commas.</summary>
+    /// <remarks>A text may also be a <see cref="WithConnectionString">connection string</see>.</remarks>
     /// <returns>These options.</returns>
     /// <exception cref="ArgumentException">A text is not a URL.</exception>
     public KvClientOptions WithNodes(params IEnumerable<string> urls)
     {
-        const StringSplitOptions Tidy = StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries;
-        foreach (var url in urls.SelectMany(text => text.Split(',', Tidy)))
-        {
-            if (!Uri.TryCreate(url, UriKind.Absolute, out var node))
-                throw new ArgumentException(NoUrl(url));
-            Nodes.Add(node);
-        }
-
+        foreach (var text in NotNull(urls, nameof(urls)))
+            ConnectionString.Read(text, this);
         return this;
     }
 
+    /// <summary>Takes options from a text such as <c>Nodes=http://a:8080,http://b:8080;ApiKey=...</c>.</summary>
+    /// <remarks>The keys are the options' names. <c>Nodes=</c> may be left out at the start.</remarks>
+    /// <returns>These options.</returns>
+    /// <exception cref="ArgumentException">The text is malformed, or has an unknown key.</exception>
+    public KvClientOptions WithConnectionString(string connectionString) =>
+        WithNodes(NotNull([connectionString], nameof(connectionString)));
+
     /// <summary>Takes the options that a section sets. <c>Nodes</c> is a list, or one text with commas.</summary>
+    /// <remarks>A section with a value, such as <c>ConnectionStrings:Kv</c>, is a connection string.</remarks>
     /// <returns>These options.</returns>
     public KvClientOptions Read(IConfiguration section)
     {
+        ArgumentNullException.ThrowIfNull(section);
         var nodes = section.GetSection(nameof(Nodes));
         ApiKey = section[nameof(ApiKey)] ?? ApiKey;
         CertificateAuthorityFile = section[nameof(CertificateAuthorityFile)] ?? CertificateAuthorityFile;
         Timeout = section.GetValue(nameof(Timeout), Timeout);
         AttemptTimeout = section.GetValue(nameof(AttemptTimeout), AttemptTimeout);
         WatchIdleTimeout = section.GetValue(nameof(WatchIdleTimeout), WatchIdleTimeout);
+        MaxRequestsPerNode = section.GetValue(nameof(MaxRequestsPerNode), MaxRequestsPerNode);
+        FollowNewRing = section.GetValue(nameof(FollowNewRing), FollowNewRing);
+        if (section is IConfigurationSection { Value: { Length: > 0 } connectionString })
+            return WithConnectionString(connectionString);
         // A text, as from an environment variable, replaces a file's list.
         return string.IsNullOrEmpty(nodes.Value)
             ? WithNodes(nodes.GetChildren().Select(node => node.Value ?? ""))
             : WithNodes(nodes.Value);
+    }
+
+    internal static string[] NotNull(IEnumerable<string>? texts, string name) =>
+        texts?.ToArray() is { } all && Array.TrueForAll(all, text => text is not null)
+            ? all
+            : throw new ArgumentNullException(name, "A URL or connection string is null. Is its setting missing?");
+
+    internal void AddUrls(string list)
+    {
+        foreach (var url in list.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (!Uri.TryCreate(url, UriKind.Absolute, out var node))
+                throw new ArgumentException(NoUrl(url));
+            Nodes.Add(node);
+        }
     }
 
     /// <summary>What is wrong with these options, a sentence each.</summary>
@@ -80,6 +114,8 @@ public sealed class KvClientOptions
 
         if (ApiKey.AsSpan().ContainsAnyExceptInRange('!', '~'))
             yield return "The API key must be printable ASCII, without spaces or line breaks.";
+        if (MaxRequestsPerNode < 1)
+            yield return $"{nameof(MaxRequestsPerNode)} is {MaxRequestsPerNode}, but must be at least 1.";
 
         (string Name, TimeSpan Value)[] timeouts =
         [

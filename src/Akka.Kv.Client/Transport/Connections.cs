@@ -18,6 +18,7 @@ internal static class Connections
         ConnectTimeout = options.AttemptTimeout,
         // A response is abandoned only when it is a stream, which has no end to wait for.
         MaxResponseDrainSize = 0,
+        PlaintextStreamFilter = (connection, _) => new(ConnectionStream.Around(connection)),
         SslOptions = { CertificateChainPolicy = PolicyFor(options.CertificateAuthorityFile) },
     };
 

@@ -20,9 +20,13 @@ internal sealed record Failure(FailureKind Kind, string Text)
         var kind = (int)status switch
         {
             _ when problem?.Outcome == "unknown" => FailureKind.Unknown,
-            408 or 429 => FailureKind.NotApplied,
-            >= 400 and < 500 or 501 or 505 => FailureKind.Refused,
-            >= 300 and < 400 => FailureKind.Refused,
+            408 or 421 or 429 => FailureKind.NotApplied,
+            // Too large for a proxy, which no retry changes.
+            413 or 414 or 431 => FailureKind.Refused,
+            // A proxy may lead to its error page that way, after it has forwarded the request.
+            302 or 303 or 499 when problem is null => FailureKind.Unknown,
+            >= 300 and < 500 or 501 or 505 when problem is null => FailureKind.NotApplied,
+            >= 300 and < 500 or 501 or 505 => FailureKind.Refused,
             503 when problem is not null => FailureKind.NotApplied,
             _ => problem?.Outcome == "not-applied" ? FailureKind.NotApplied : FailureKind.Unknown,
         };
@@ -30,6 +34,13 @@ internal sealed record Failure(FailureKind Kind, string Text)
             ? $"{node} answered {(int)status}, but not as an Akka.Kv node does. Check the URL and any proxy."
             : $"{node} answered {(int)status} {problem.Name}: {problem.Detail?.TrimEnd('.')}.";
         return new(kind, text) { Status = status, ProblemType = problem?.Name };
+    }
+
+    public static Failure OfPossibleRepeat(Node node, HttpStatusCode status)
+    {
+        var text = $"{node} answered {(int)status} to a handler's copy of the write, which may not have been the "
+            + "first. Add that handler through AddKvClient, where it cannot repeat a write.";
+        return new(FailureKind.Unknown, text) { Status = status };
     }
 
     public KvException AsRefusal() =>

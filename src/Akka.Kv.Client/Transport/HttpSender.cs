@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
 using System.Text.Json;
@@ -7,8 +6,10 @@ using System.Text.Json;
 namespace Akka.Kv.Client.Transport;
 
 /// <summary>Sends one request to one node, once, and says what became of it.</summary>
-internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, TimeProvider time)
+internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingPin pin, Clock clock)
 {
+    private readonly OpenConnections _connections = new();
+
     private readonly AuthenticationHeaderValue? _authorization =
         string.IsNullOrEmpty(apiKey) ? null : new("Bearer", apiKey);
 
@@ -16,22 +17,25 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, TimeP
     public async Task<Attempt<T>> SendAsync<T>(
         Node node, Request request, Func<Answer, T> read, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        using var timer = new CancellationTokenSource(timeout, time);
+        using var timer = new CancellationTokenSource(timeout, clock.Provider);
         using var link = cancellationToken.UnsafeRegister(source => ((CancellationTokenSource)source!).Cancel(), timer);
-        using var message = MessageFor(node, request);
-        var content = (SingleUseContent?)message.Content;
+        var (sentAt, write) = (clock.Now, request.Body is null ? null : new WriteTicket());
+        var exchange = Exchange.Current = new(node, write, _connections);
+        using var message = MessageFor(node, request, write);
         var http = clients();
         HttpResponseMessage? response = null;
+        var isHandedOver = false;
         try
         {
             response = await http.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, timer.Token)
                 .ConfigureAwait(false);
             var streams = request.IsStream && response.IsSuccessStatusCode;
             var body = streams ? [] : await response.Content.ReadAsByteArrayAsync(timer.Token).ConfigureAwait(false);
-            if (FailureOf(node, response, body) is { } failure)
+            var answer = new Answer(node, response, body) { MayBeOfRepeat = write?.MayAnswerRepeat(response) == true };
+            if (AnswerCheck.FailureOf(request, answer, pin, clock.Now) is { } failure)
                 return new(default!, failure);
-            var value = read(new(node, response, body));
-            response = streams ? null : response;
+            var value = read(answer);
+            isHandedOver = streams;
             return new(value, null);
         }
         catch (Exception e) when (e is InvalidDataException or JsonException)
@@ -43,27 +47,19 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, TimeP
         catch (Exception e)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var wroteNothing = content?.TryWithdraw() != false;
+            if (timer.IsCancellationRequested)
+                _connections.CloseIdle(node, since: sentAt + request.Wait);
+            var wroteNothing = write?.TryWithdraw() != false;
             return new(default!, FailureOf(node, e, wroteNothing, timer.IsCancellationRequested ? timeout : null));
         }
         finally
         {
-            response?.Dispose();
+            if (!isHandedOver)
+            {
+                response?.Dispose();
+                exchange.EndedAt = clock.Now;
+            }
         }
-    }
-
-    private static Failure? FailureOf(Node node, HttpResponseMessage response, byte[] body)
-    {
-        if (response.IsSuccessStatusCode || response.StatusCode == HttpStatusCode.NotModified)
-            return null;
-        var problem = Problem.Parse(body);
-        if (problem?.Name is "not-found" or "precondition-failed")
-            return null;
-        var retry = response.Headers.RetryAfter;
-        return Failure.OfAnswer(node, response.StatusCode, problem) with
-        {
-            RetryAfter = retry?.Delta ?? retry?.Date - response.Headers.Date,
-        };
     }
 
     private static Failure FailureOf(Node node, Exception cause, bool wroteNothing, TimeSpan? timeout)
@@ -82,13 +78,15 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, TimeP
         return failure with { Cause = cause };
     }
 
-    private HttpRequestMessage MessageFor(Node node, Request request)
+    private HttpRequestMessage MessageFor(Node node, Request request, WriteTicket? write)
     {
         var message = new HttpRequestMessage(request.Method, node.Resolve(request.Target));
         message.Headers.Authorization = _authorization;
+        if (pin.Name is { } ring)
+            message.Headers.TryAddWithoutValidation(RingPin.Header, ring);
         if (request.Body is { } body)
         {
-            message.Content = new SingleUseContent(body);
+            message.Content = new SingleUseContent(body, write!, message);
             message.Content.Headers.ContentType = request.IsJson ? new("application/json") : null;
         }
 

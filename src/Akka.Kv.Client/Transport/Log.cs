@@ -10,6 +10,9 @@ internal static partial class Log
     [LoggerMessage(4002, LogLevel.Information, "{Node} is in use again.")]
     public static partial void NodeRestored(this ILogger log, Uri node);
 
+    [LoggerMessage(4020, LogLevel.Warning, "All URLs now lead to the ring {New} instead of {Old}. The client follows.")]
+    public static partial void RingChanged(this ILogger log, string old, string @new);
+
     [LoggerMessage(4003, LogLevel.Warning, "A watch is cut off from the ring and keeps trying. {Failure}")]
     public static partial void WatchCutOff(this ILogger log, string failure);
 

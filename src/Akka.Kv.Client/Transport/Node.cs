@@ -1,7 +1,7 @@
 namespace Akka.Kv.Client.Transport;
 
-/// <summary>A node's address, and whether calls avoid it.</summary>
-internal sealed class Node(Uri url)
+/// <summary>A node's address, its queues, and whether calls avoid it.</summary>
+internal sealed class Node(Uri url, int maxRequests)
 {
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(1);
 
@@ -10,8 +10,22 @@ internal sealed class Node(Uri url)
     private volatile int _isAvoided;
     private bool _isProbing;
     private TimeSpan _probeAt;
+    private long _servedAt;
+    private long _failingSince = long.MaxValue;
 
     public Uri Url { get; } = url;
+
+    /// <summary>One for each request that may be in flight.</summary>
+    public SemaphoreSlim Places { get; } = new(maxRequests);
+
+    /// <summary>See <see cref="Deadline.IsUrgent"/>.</summary>
+    public SemaphoreSlim UrgentPlaces { get; } = new(maxRequests);
+
+    /// <summary>When it last served a call. Probes do not count, since a ready node may lack a quorum.</summary>
+    public TimeSpan ServedAt => new(Volatile.Read(ref _servedAt));
+
+    /// <summary>Since when it has failed every call; <see cref="TimeSpan.MaxValue"/> if it served the last.</summary>
+    public TimeSpan FailingSince => new(Volatile.Read(ref _failingSince));
 
     /// <summary>It has failed, and not answered since.</summary>
     public bool IsAvoided => _isAvoided == 1;
@@ -21,12 +35,23 @@ internal sealed class Node(Uri url)
 
     public Uri Resolve(string target) => new(_root + target);
 
+    public void Served(TimeSpan now)
+    {
+        Volatile.Write(ref _servedAt, now.Ticks);
+        Volatile.Write(ref _failingSince, long.MaxValue);
+    }
+
+    public void Failed(TimeSpan sentAt) =>
+        Interlocked.CompareExchange(ref _failingSince, Math.Max(sentAt.Ticks, ServedAt.Ticks), long.MaxValue);
+
     /// <returns>True if it was in use until now.</returns>
     public bool Avoid(TimeSpan now, TimeSpan? retryAfter)
     {
         lock (_gate)
         {
-            _probeAt = now + (retryAfter > ProbeInterval ? retryAfter.Value : ProbeInterval);
+            // A steady stream of failures must not put the probe off for ever.
+            if (!IsAvoided || _isProbing)
+                _probeAt = now + (retryAfter > ProbeInterval ? retryAfter.Value : ProbeInterval);
             return Interlocked.Exchange(ref _isAvoided, 1) == 0;
         }
     }

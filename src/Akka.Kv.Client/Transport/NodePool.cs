@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 
@@ -8,13 +9,14 @@ namespace Akka.Kv.Client.Transport;
 /// node that may hang. Probes ride on calls: an idle client sends nothing.
 /// </summary>
 internal sealed class NodePool(
-    Node[] nodes, HttpSender sender, TimeSpan probeTimeout, ILogger log, Clock clock, CancellationToken closed)
+    Node[] nodes, HttpSender sender, TimeSpan attemptTimeout, ILogger log, Clock clock, CancellationToken closed)
 {
-    private static readonly Request Probe = new(HttpMethod.Get, "/health/ready");
-
     private uint _turn = (uint)RandomNumberGenerator.GetInt32(nodes.Length);
 
     public IReadOnlyList<Node> Nodes => nodes;
+
+    /// <summary>Whether every node has been failing for longer than a hiccup lasts.</summary>
+    public bool IsDown => Array.TrueForAll(nodes, node => node.FailingSince <= clock.Now - (attemptTimeout / 5));
 
     public Attempts Begin()
     {
@@ -39,10 +41,12 @@ internal sealed class NodePool(
     /// <returns>Null if the node is ready.</returns>
     public async Task<Failure?> ProbeAsync(Node node, CancellationToken cancellationToken)
     {
-        var (_, failure) = await sender.SendAsync(node, Probe, _ => true, probeTimeout, cancellationToken)
+        var (_, failure) = await sender.SendAsync(node, Request.Probe, _ => true, attemptTimeout, cancellationToken)
             .ConfigureAwait(false);
-        // Any answer but 503 comes from a proxy that does not route the probe. Only a real request can tell then.
-        Report(node, failure is { Kind: FailureKind.Refused } ? null : failure);
+        // A proxy may not route the probe. Only a real request can tell then.
+        var isUnrouted = failure is { Kind: FailureKind.Refused }
+            or { ProblemType: null, Status: < HttpStatusCode.InternalServerError };
+        Report(node, isUnrouted ? null : failure);
         return failure;
     }
 

@@ -6,6 +6,8 @@ namespace Akka.Kv.Client.Transport;
 /// <param name="Target">The path and query.</param>
 internal sealed record Request(HttpMethod Method, string Target)
 {
+    public static Request Probe { get; } = new(HttpMethod.Get, "/health/ready");
+
     /// <summary>Every write has one, even if it is empty: see <see cref="SingleUseContent"/>.</summary>
     public ReadOnlyMemory<byte>? Body { get; init; }
 
@@ -34,6 +36,9 @@ internal readonly record struct Attempt<T>(T Value, Failure? Failure);
 internal sealed record Answer(Node Node, HttpResponseMessage Response, byte[] Body)
 {
     public HttpStatusCode Status => Response.StatusCode;
+
+    /// <summary>See <see cref="WriteTicket.MayAnswerRepeat"/>.</summary>
+    public bool MayBeOfRepeat { get; init; }
 
     public string? Header(string name) =>
         Response.Headers.NonValidated.TryGetValues(name, out var values) ? values.ToString() : null;

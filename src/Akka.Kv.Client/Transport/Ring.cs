@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using Microsoft.Extensions.Logging;
@@ -14,7 +13,6 @@ internal sealed class Ring : IDisposable
 
     private readonly CancellationTokenSource _closed = new();
     private readonly HttpClient? _ownClient;
-    private readonly HttpSender _sender;
 
     /// <param name="clients">Null to have connections of its own.</param>
     public Ring(KvClientOptions options, Func<HttpClient>? clients)
@@ -28,9 +26,11 @@ internal sealed class Ring : IDisposable
         Closed = _closed.Token;
         if (clients is null)
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
-        _sender = new(clients ?? (() => _ownClient!), options.ApiKey, options.TimeProvider);
-        Pool = new(
-            [.. options.Nodes.Distinct().Select(url => new Node(url))], _sender, Timeouts.Attempt, Log, Clock, Closed);
+        Node[] nodes = [.. options.Nodes.Distinct().Select(url => new Node(url, options.MaxRequestsPerNode))];
+        Pin = new(nodes.Length, options.FollowNewRing, Log.RingChanged);
+        Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Pin, Clock);
+        Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed);
+        Survey = new(this);
     }
 
     public Timeouts Timeouts { get; }
@@ -43,6 +43,12 @@ internal sealed class Ring : IDisposable
 
     public NodePool Pool { get; }
 
+    public RingPin Pin { get; }
+
+    public RingSurvey Survey { get; }
+
+    public HttpSender Sender { get; }
+
     /// <summary>Cancelled when the client is disposed of.</summary>
     public CancellationToken Closed { get; }
 
@@ -54,15 +60,11 @@ internal sealed class Ring : IDisposable
     public async Task<T> SendAsync<T>(
         Request request, Func<Answer, T> read, Deadline deadline, CancellationToken cancellationToken)
     {
-        var attempts = Pool.Begin();
+        var call = new Call(this, deadline, cancellationToken) { IsLongPoll = request.Wait > TimeSpan.Zero };
         Failure? last = null, open = null;
-        var count = 0;
-        while (await NextNodeAsync(attempts, deadline, cancellationToken).ConfigureAwait(false) is { } node)
+        while (await call.AttemptAsync(_ => request, answer => (answer.Status, read(answer))).ConfigureAwait(false)
+            is var (node, ((status, value), failure)))
         {
-            count++;
-            var ((status, value), failure) = await AttemptAsync(
-                node, request, answer => (answer.Status, read(answer)), deadline, cancellationToken)
-                .ConfigureAwait(false);
             // After an attempt without outcome, a failed condition may be that attempt's own doing.
             var isRejected = status == HttpStatusCode.PreconditionFailed || failure?.Kind is FailureKind.Refused;
             if (open is not null && isRejected)
@@ -79,44 +81,17 @@ internal sealed class Ring : IDisposable
             }
 
             // An attempt that the deadline has cut short says less than the one before it.
-            last = Clock.Now < deadline.At ? failure : last ?? failure;
-            attempts.Failed(node, failure, Clock.Now);
+            last = call.Left > TimeSpan.Zero ? failure : last ?? failure;
+            call.Failed(node, failure);
         }
 
-        throw open?.AsUnknownOutcome() ?? Unavailable(last, count);
+        throw open?.AsUnknownOutcome() ?? Unavailable(last, call.Count);
     }
 
-    /// <summary>Waits until a node is due.</summary>
-    /// <returns>Null if none is before the deadline.</returns>
-    public async ValueTask<Node?> NextNodeAsync(
-        Attempts attempts, Deadline deadline, CancellationToken cancellationToken)
+    public void ThrowIfClosed()
     {
-        while (true)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            if (Closed.IsCancellationRequested)
-                throw new ObjectDisposedException(PublicName);
-            var now = Clock.Now;
-            var (node, wait) = attempts.Next(now);
-            if (wait >= deadline.At - now)
-                return null;
-            if (wait == TimeSpan.Zero)
-                return node;
-            // Timers count whole milliseconds.
-            await PauseAsync(wait + TimeSpan.FromMilliseconds(1), cancellationToken).ConfigureAwait(false);
-        }
-    }
-
-    public async Task<Attempt<T>> AttemptAsync<T>(
-        Node node, Request request, Func<Answer, T> read, Deadline deadline, CancellationToken cancellationToken)
-    {
-        var left = TimeSpan.FromTicks(Math.Clamp((deadline.At - Clock.Now).Ticks, 0, deadline.PerAttempt.Ticks));
-        Tracing.Attempting(Activity.Current, node);
-        var attempt = await _sender.SendAsync(node, request, read, left + request.Wait, cancellationToken)
-            .ConfigureAwait(false);
-        if (!Closed.IsCancellationRequested)
-            Pool.Report(node, attempt.Failure);
-        return attempt;
+        if (Closed.IsCancellationRequested)
+            throw new ObjectDisposedException(PublicName);
     }
 
     public Task PauseAsync(TimeSpan pause, CancellationToken cancellationToken) =>
@@ -139,4 +114,11 @@ internal sealed record Timeouts(TimeSpan Call, TimeSpan Attempt, TimeSpan WatchI
 
 /// <param name="At">By the client's <see cref="Clock"/>.</param>
 /// <param name="PerAttempt">The time that one node has.</param>
-internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt);
+internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
+{
+    /// <summary>The call does not queue behind ordinary ones, and no wait extends its time.</summary>
+    public bool IsUrgent { get; init; }
+
+    /// <summary>The call does not wait for a ring that is down.</summary>
+    public bool FailsFast { get; init; }
+}

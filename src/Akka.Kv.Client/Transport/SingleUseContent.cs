@@ -8,24 +8,41 @@ namespace Akka.Kv.Client.Transport;
 /// connection closes. HTTP/1.1's headers are flushed with the body, so a body that was never taken proves that no node
 /// has the request.
 /// </summary>
-internal sealed class SingleUseContent(ReadOnlyMemory<byte> bytes) : HttpContent
+internal sealed class SingleUseContent(ReadOnlyMemory<byte> bytes, WriteTicket ticket, HttpRequestMessage request)
+    : HttpContent
 {
-    private int _isTaken;
-
-    /// <returns>True if the body was not sent. Then it never will be.</returns>
-    public bool TryWithdraw() => Interlocked.Exchange(ref _isTaken, 1) == 0;
+    /// <summary>A handler has read it into memory, as for a log.</summary>
+    public bool IsCopied { get; private set; }
 
     protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>
         SerializeToStreamAsync(stream, context, CancellationToken.None);
 
     protected override Task SerializeToStreamAsync(
-        Stream stream, TransportContext? context, CancellationToken cancellationToken) => TryWithdraw()
-        ? stream.WriteAsync(bytes, cancellationToken).AsTask()
-        : throw new InvalidOperationException("A handler tried to repeat a write, which could apply it twice");
+        Stream stream, TransportContext? context, CancellationToken cancellationToken)
+    {
+        // An unknown kind of buffer counts as the connection, which fails the write instead of repeating it.
+        if (stream is MemoryStream || stream.GetType().DeclaringType == typeof(HttpContent))
+            Retire();
+        else
+            ticket.Use();
+        return stream.WriteAsync(bytes, cancellationToken).AsTask();
+    }
 
     protected override bool TryComputeLength(out long length)
     {
         length = bytes.Length;
         return true;
+    }
+
+    /// <summary>A buffered content is sent from its buffer, any number of times. So a fresh one replaces it.</summary>
+    private void Retire()
+    {
+        IsCopied = true;
+        ticket.NoteCopy();
+        if (request.Content != this)
+            return;
+        request.Content = new SingleUseContent(bytes, ticket, request);
+        foreach (var (name, values) in Headers.NonValidated)
+            request.Content.Headers.TryAddWithoutValidation(name, values);
     }
 }

@@ -15,7 +15,8 @@ internal static class KeyWatch
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, ring.Closed);
         var reconnection = new Reconnection(ring);
-        var wait = TimeSpan.FromTicks(Math.Min(ring.Timeouts.WatchIdle.Ticks * 2 / 3, LongestWait.Ticks));
+        // By default well below the 10 s after which .NET's standard resilience handler cuts a request off.
+        var wait = TimeSpan.FromTicks(Math.Min(ring.Timeouts.WatchIdle.Ticks / 2, LongestWait.Ticks));
         KvVersion? seen = null;
         for (var isFirst = true; ; isFirst = false)
         {

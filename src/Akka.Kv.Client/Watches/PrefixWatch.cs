@@ -15,14 +15,14 @@ internal static class PrefixWatch
         {
             IsStream = true,
         };
-        var isSynced = false;
+        var (isSynced, moves) = (false, ring.Pin.Moves);
         while (true)
         {
             var answer = await reconnection.SendAsync(request, EventStream.Check, ended.Token).ConfigureAwait(false);
             using var response = answer.Response;
             var events = await EventStream.OpenAsync(ring, answer, ended.Token).ConfigureAwait(false);
             await using var closing = events.ConfigureAwait(false);
-            while (await events.NextAsync().ConfigureAwait(false) is var (change, id))
+            while (await events.NextAsync().ConfigureAwait(false) is var (change, id) && moves == ring.Pin.Moves)
             {
                 request = id is null ? request : request with { LastEventId = id };
                 var isHeartbeat = isSynced && change is KvChange.Synced;
@@ -35,7 +35,11 @@ internal static class PrefixWatch
                     reconnection.Progressed();
             }
 
-            await reconnection.InterruptedAsync(answer.Node, events.End, ended.Token).ConfigureAwait(false);
+            // A position in one ring means nothing in another, and a stream without one begins with a reset.
+            if (moves != ring.Pin.Moves)
+                (request, moves) = (request with { LastEventId = null }, ring.Pin.Moves);
+            else
+                await reconnection.InterruptedAsync(answer.Node, events.End, ended.Token).ConfigureAwait(false);
         }
     }
 }

@@ -43,7 +43,7 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
 
     private async Task RepeatAsync(CancellationToken cancellationToken)
     {
-        var current = await client.GetAsync(key, cancellationToken).ConfigureAwait(false);
+        var current = await client.GetOrFailFastAsync(key, cancellationToken).ConfigureAwait(false);
         var replaced = WriterOf(current);
         for (var attempts = 0; !IsSettled(current, replaced); attempts++)
         {

@@ -17,13 +17,13 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
 
     private long Now => time.GetUtcNow().ToUnixTimeMilliseconds();
 
-    public byte[]? Get(string key) => GetAsync(key).GetAwaiter().GetResult();
+    public byte[]? Get(string key) => Blocking.Wait(() => GetAsync(key));
 
     public async Task<byte[]?> GetAsync(string key, CancellationToken token = default) =>
         (await AccessAsync(key, token).ConfigureAwait(false))?.Value.ToArray();
 
     public bool TryGet(string key, IBufferWriter<byte> destination) =>
-        TryGetAsync(key, destination).AsTask().GetAwaiter().GetResult();
+        Blocking.Wait(() => TryGetAsync(key, destination).AsTask());
 
     public async ValueTask<bool> TryGetAsync(
         string key, IBufferWriter<byte> destination, CancellationToken token = default)
@@ -37,10 +37,10 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
     }
 
     public void Set(string key, byte[] value, DistributedCacheEntryOptions options) =>
-        SetAsync(key, value, options).GetAwaiter().GetResult();
+        Blocking.Wait(() => SetAsync(key, value, options));
 
     public void Set(string key, ReadOnlySequence<byte> value, DistributedCacheEntryOptions options) =>
-        SetAsync(key, value, options).AsTask().GetAwaiter().GetResult();
+        Blocking.Wait(() => SetAsync(key, value, options).AsTask());
 
     public Task SetAsync(
         string key, byte[] value, DistributedCacheEntryOptions options, CancellationToken token = default)
@@ -55,7 +55,7 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
         new(new CacheWrite(client, _keys.For(key), CacheRecord.New(Lifetime.Of(options, Now), value), time)
             .RunAsync(token));
 
-    public void Refresh(string key) => RefreshAsync(key).GetAwaiter().GetResult();
+    public void Refresh(string key) => Blocking.Wait(() => RefreshAsync(key));
 
     public async Task RefreshAsync(string key, CancellationToken token = default)
     {
@@ -63,7 +63,7 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
         await renewal.WaitAsync(token).ConfigureAwait(false);
     }
 
-    public void Remove(string key) => RemoveAsync(key).GetAwaiter().GetResult();
+    public void Remove(string key) => Blocking.Wait(() => RemoveAsync(key));
 
     public Task RemoveAsync(string key, CancellationToken token = default) =>
         new CacheWrite(client, _keys.For(key), record: null, time).RunAsync(token);
@@ -82,7 +82,7 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
 
     private async Task<(CacheRecord? Record, Task Renewal)> ReadAsync(string key, CancellationToken token)
     {
-        if (await client.GetAsync(_keys.For(key), token).ConfigureAwait(false) is not { } entry)
+        if (await client.GetOrFailFastAsync(_keys.For(key), token).ConfigureAwait(false) is not { } entry)
             return (null, Task.CompletedTask);
         var (record, now) = (CacheRecord.Parse(entry.Value), Now);
         if (record is null)

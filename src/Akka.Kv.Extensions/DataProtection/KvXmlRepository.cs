@@ -24,7 +24,7 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
     };
 
     public IReadOnlyCollection<XElement> GetAllElements() =>
-        [.. ListAsync().GetAwaiter().GetResult().Select(stored => stored.Element)];
+        [.. Blocking.Wait(ListAsync).Select(stored => stored.Element)];
 
     public void StoreElement(XElement element, string friendlyName)
     {
@@ -41,7 +41,7 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
     public bool DeleteElements(Action<IReadOnlyCollection<IDeletableElement>> chooseElements)
     {
         ArgumentNullException.ThrowIfNull(chooseElements);
-        var all = ListAsync().GetAwaiter().GetResult();
+        var all = Blocking.Wait(ListAsync);
         chooseElements(all);
         foreach (var stored in all.Where(stored => stored.DeletionOrder is not null).OrderBy(s => s.DeletionOrder))
         {
@@ -70,7 +70,7 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
         {
             try
             {
-                write().GetAwaiter().GetResult();
+                Blocking.Wait(write);
                 return;
             }
             catch (KvOutcomeUnknownException) when (attempt < MaxAttempts)

@@ -26,11 +26,15 @@ public static class KvCacheServiceCollectionExtensions
                 options => CacheKeys.IsPrefix(options.Prefix),
                 $"The cache's prefix must be valid text of at most {CacheKeys.MaxPrefixSize} bytes of UTF-8.")
             .ValidateOnStart();
-        return services.RemoveAll<IDistributedCache>().AddSingleton<IDistributedCache>(provider =>
-            new KvDistributedCache(
-                RegisteredClient.In(provider, nameof(AddKvDistributedCache)),
-                provider.GetRequiredService<IOptions<KvCacheOptions>>().Value.Prefix,
-                provider.GetService<TimeProvider>() ?? TimeProvider.System,
-                provider.GetRequiredService<ILogger<KvDistributedCache>>()));
+        return services.RemoveAll<IDistributedCache>().AddSingleton<IDistributedCache>(CreateCache);
+    }
+
+    private static KvDistributedCache CreateCache(IServiceProvider provider)
+    {
+        var options = provider.GetRequiredService<IOptions<KvCacheOptions>>().Value;
+        return new(
+            RegisteredClient.In(provider, nameof(AddKvDistributedCache), options.ClientKey), options.Prefix,
+            provider.GetService<TimeProvider>() ?? TimeProvider.System,
+            provider.GetRequiredService<ILogger<KvDistributedCache>>());
     }
 }

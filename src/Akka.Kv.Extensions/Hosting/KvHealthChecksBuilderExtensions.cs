@@ -16,11 +16,18 @@ public static class KvHealthChecksBuilderExtensions
     /// <param name="timeout">The check fails after this time. By default only the client's timeouts apply.</param>
     public static IHealthChecksBuilder AddKv(
         this IHealthChecksBuilder builder, string name = "akka-kv", string probeKey = "health",
+        HealthStatus? failureStatus = null, IEnumerable<string>? tags = null, TimeSpan? timeout = null) =>
+        builder.AddKeyedKv(clientKey: null, name, probeKey, failureStatus, tags, timeout);
+
+    /// <summary>As <see cref="AddKv"/>, for a client of <c>AddKeyedKvClient</c>, whose key is in the name.</summary>
+    public static IHealthChecksBuilder AddKeyedKv(
+        this IHealthChecksBuilder builder, string? clientKey, string? name = null, string probeKey = "health",
         HealthStatus? failureStatus = null, IEnumerable<string>? tags = null, TimeSpan? timeout = null)
     {
         ArgumentException.ThrowIfNullOrEmpty(probeKey);
         return builder.Add(new(
-            name, services => new KvHealthCheck(RegisteredClient.In(services, "The health check"), probeKey),
+            name ?? $"akka-kv:{clientKey}",
+            services => new KvHealthCheck(RegisteredClient.In(services, "The health check", clientKey), probeKey),
             failureStatus, tags, timeout));
     }
 }

@@ -7,6 +7,10 @@ namespace Akka.Kv.Extensions.Hosting;
 internal static class RegisteredClient
 {
     /// <param name="user">The call that needs it.</param>
-    public static KvClient In(IServiceProvider services, string user) => services.GetService<KvClient>()
-        ?? throw new InvalidOperationException($"{user} needs a KvClient. Call services.AddKvClient(...) as well.");
+    /// <param name="key">Null for the client without one.</param>
+    public static KvClient In(IServiceProvider services, string user, string? key) =>
+        (key is null ? services.GetService<KvClient>() : services.GetKeyedService<KvClient>(key))
+        ?? throw new InvalidOperationException(
+            $"{user} needs a KvClient. Call services."
+            + (key is null ? "AddKvClient(...)" : $"AddKeyedKvClient(\"{key}\", ...)") + " as well.");
 }

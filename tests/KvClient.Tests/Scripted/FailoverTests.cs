@@ -82,11 +82,25 @@ public sealed class FailoverTests
 
     [Theory]
     [InlineData(404)]
-    [InlineData(302)]
-    [InlineData(413)]
-    public async Task Another_server_s_answer_is_not_taken_for_the_store_s(int status)
+    [InlineData(403)]
+    [InlineData(307)]
+    public async Task Writes_and_watches_outlast_another_server_s_answer(int status)
     {
-        using var node = new ScriptedNode(Reply.Of(status, "<html>", "Location: /elsewhere\r\n"));
+        var foreign = Reply.Of(status, "<html>", "Location: /elsewhere\r\n");
+        using var node = new ScriptedNode(foreign, Reply.Created(1), Reply.Value("a", 1), foreign, Reply.Value("b", 2));
+        using var kv = Clients.Of(node);
+
+        await kv.PutAsync("k", "a");
+
+        Assert.Equal(["a", "b"], await kv.WatchAsync("k").Take(2).Select(entry => entry!.AsText()).ToListAsync());
+    }
+
+    [Theory]
+    [InlineData(413)]
+    [InlineData(414)]
+    public async Task A_request_that_is_too_large_for_a_proxy_is_refused(int status)
+    {
+        using var node = new ScriptedNode(Reply.Of(status, "<html>"));
         using var kv = Clients.Of(node);
 
         var error = await Assert.ThrowsAsync<KvRefusedException>(() => kv.GetAsync("k"));

@@ -1,5 +1,4 @@
 using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 
@@ -23,6 +22,7 @@ public sealed class WriteRetryTests
         ["defect"] = Reply.Problem(500, "internal-error"),
         ["a proxy's 502"] = Reply.Of(502, "<html>"),
         ["a proxy's 503"] = Reply.Of(503, "upstream reset"),
+        ["a proxy's redirect to its error page"] = Reply.Of(302, headers: "Location: /sorry\r\n"),
         ["another server's 200"] = Reply.Of(200, "welcome"),
     };
 
@@ -98,30 +98,5 @@ public sealed class WriteRetryTests
         await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.UpdateTextAsync("k", _ => $"{++calls}"));
 
         Assert.Equal(1, calls);
-    }
-
-    [Fact]
-    public async Task A_retrying_handler_of_the_application_cannot_repeat_a_write()
-    {
-        using var node = new ScriptedNode(Reply.Unknown, Reply.Deleted);
-        var services = new ServiceCollection();
-        services.AddKvClient(node.Url).AddHttpMessageHandler(() => new Retrying());
-        await using var provider = services.BuildServiceProvider();
-        var kv = provider.GetRequiredService<KvClient>();
-
-        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.DeleteAsync("k"));
-        await kv.DeleteAsync("other");
-
-        Assert.Single(node.Requests, request => request.Line.Contains("id=k"));
-    }
-
-    private sealed class Retrying : DelegatingHandler
-    {
-        protected override async Task<HttpResponseMessage> SendAsync(
-            HttpRequestMessage request, CancellationToken cancellationToken)
-        {
-            var response = await base.SendAsync(request, cancellationToken);
-            return response.IsSuccessStatusCode ? response : await base.SendAsync(request, cancellationToken);
-        }
     }
 }

@@ -13,6 +13,7 @@ internal sealed class ScriptedNode : IDisposable
     private readonly CancellationTokenSource _stopped = new();
     private readonly ConcurrentQueue<Received> _received = new();
     private readonly Func<Received, Reply> _script;
+    private int _connections;
 
     public ScriptedNode(Func<Received, Reply> script)
     {
@@ -31,6 +32,11 @@ internal sealed class ScriptedNode : IDisposable
     /// <summary>The answer to probes, which are not among the <see cref="Requests"/>.</summary>
     public Reply Readiness { get; set; } = Reply.Problem(503, "not-ready");
 
+    /// <summary>The ring that it names. Requests for another are refused, and not recorded.</summary>
+    public string? Ring { get; set; }
+
+    public int Connections => Volatile.Read(ref _connections);
+
     public IReadOnlyList<Received> Requests => [.. _received];
 
     public void Dispose()
@@ -48,6 +54,7 @@ internal sealed class ScriptedNode : IDisposable
     private async Task Serve(TcpClient connection)
     {
         using var closing = connection;
+        var number = Interlocked.Increment(ref _connections);
         var stream = connection.GetStream();
         using var reader = new StreamReader(stream, Encoding.Latin1);
         while (await reader.ReadLineAsync(_stopped.Token) is { } line)
@@ -58,22 +65,27 @@ internal sealed class ScriptedNode : IDisposable
             var body = new char[int.Parse(headers.GetValueOrDefault("Content-Length", "0"))];
             if (body.Length > 0)
                 await reader.ReadBlockAsync(body, _stopped.Token);
-            var reply = line.Contains("/health/ready") ? Readiness : _script(Record(line, headers, new(body)));
-            await stream.WriteAsync(Encoding.UTF8.GetBytes(reply.Text), _stopped.Token);
+            var ring = Ring;
+            var reply = line.Contains("/health/ready") ? Readiness
+                : headers.TryGetValue("Kv-Ring", out var wanted) && wanted != ring ? Reply.Problem(421, "other-ring")
+                : _script(Record(line, headers, new(body), number));
+            var text = ring is null ? reply.Text : reply.Text.Insert(reply.Text.IndexOf('\r'), $"\r\nKv-Ring: {ring}");
+            await stream.WriteAsync(Encoding.UTF8.GetBytes(text), _stopped.Token);
             if (reply.Closes)
                 return;
         }
     }
 
-    private Received Record(string line, Dictionary<string, string> headers, string body)
+    private Received Record(string line, Dictionary<string, string> headers, string body, int connection)
     {
         lock (_received)
         {
-            var request = new Received(_received.Count, line, headers, body, Stopwatch.GetTimestamp());
+            var request = new Received(_received.Count, line, headers, body, Stopwatch.GetTimestamp(), connection);
             _received.Enqueue(request);
             return request;
         }
     }
 }
 
-internal sealed record Received(int Index, string Line, Dictionary<string, string> Headers, string Body, long At);
+internal sealed record Received(
+    int Index, string Line, Dictionary<string, string> Headers, string Body, long At, int Connection);

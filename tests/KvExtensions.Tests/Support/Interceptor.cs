@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace KvExtensions.Tests.Support;
 
 /// <summary>Stands between a client and its nodes, where a test can hold back, lose or count what passes.</summary>
@@ -16,6 +18,12 @@ internal sealed class Interceptor
     public int Writes => Volatile.Read(ref _writes);
 
     public static bool IsWrite(HttpRequestMessage request) => request.Method != HttpMethod.Get;
+
+    public static Task<HttpResponseMessage> Refuse() => Task.FromResult(
+        new HttpResponseMessage(HttpStatusCode.Forbidden)
+        {
+            Content = new StringContent("""{"type":"urn:akka-kv:problem:forbidden"}"""),
+        });
 
     public void OnNextWrite(Rule rule) => _nextWrite = rule;
 

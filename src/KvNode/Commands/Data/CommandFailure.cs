@@ -31,9 +31,9 @@ internal sealed class CommandFailure(int code, string message, Exception? cause 
         KvOutcomeUnknownException => (ExitCode.OutcomeUnknown, adviceIfUnknown),
         KvUnavailableException { StatusCode: null } =>
             (ExitCode.Unreachable, " Check that the ring runs, and that --url or KV_URL names it."),
-        KvUnavailableException => (ExitCode.Unreachable, ""),
         KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, " Check KV_API_KEY."),
         KvException { StatusCode: HttpStatusCode.Forbidden } => (ExitCode.AccessDenied, ""),
+        KvUnavailableException => (ExitCode.Unreachable, ""),
         _ => (ExitCode.Failure, ""),
     };
 }

@@ -84,6 +84,7 @@ internal sealed class TransferCommand(ParseResult parsed, KvClient client, RingP
         options.Timeout = TimeoutIn(parsed);
         // A node that hangs must leave time for the others.
         options.AttemptTimeout = options.Timeout / 3;
+        options.FollowNewRing = false;
         return options;
     }
 

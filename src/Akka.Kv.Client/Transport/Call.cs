@@ -1,0 +1,136 @@
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>The attempts of one call: each waits until a node is due, and then for a free place at that node.</summary>
+internal sealed class Call(Ring ring, Deadline deadline, CancellationToken cancellationToken)
+{
+    private readonly Attempts _attempts = ring.Pool.Begin();
+    private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
+    private TimeSpan _endsAt = deadline.At;
+
+    /// <summary>The attempts so far.</summary>
+    public int Count { get; private set; }
+
+    public TimeSpan Left => _endsAt - ring.Clock.Now;
+
+    /// <summary>It would keep a place for seconds, so it takes none.</summary>
+    public bool IsLongPoll { get; init; }
+
+    public void RenewDeadline() => _endsAt = ring.NewDeadline().At;
+
+    public void Failed(Node node, Failure failure) => _attempts.Failed(node, failure, ring.Clock.Now);
+
+    /// <returns>Null if no node was due and free before the deadline.</returns>
+    public async Task<(Node Node, Attempt<T> Attempt)?> AttemptAsync<T>(
+        Func<Node, Request> requestFor, Func<Answer, T> read)
+    {
+        var survey = ring.Survey.CheckAsync();
+        if (!await EndsInTimeAsync(survey).ConfigureAwait(false))
+            return null;
+        if (await survey.ConfigureAwait(false) is { } refusal)
+            return (ring.Pool.Nodes[0], new(default!, refusal));
+
+        while (await NextNodeAsync().ConfigureAwait(false) is { } node)
+        {
+            var places = IsLongPoll ? null : deadline.IsUrgent ? node.UrgentPlaces : node.Places;
+            if (places is not null && !await TryEnterAsync(node, places).ConfigureAwait(false))
+                return null;
+            try
+            {
+                if (IsStillBest(node))
+                    return (node, await SendAsync(node, requestFor(node), read).ConfigureAwait(false));
+            }
+            finally
+            {
+                places?.Release();
+            }
+        }
+
+        return null;
+    }
+
+    private async ValueTask<Node?> NextNodeAsync()
+    {
+        while (true)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            ring.ThrowIfClosed();
+            var (node, wait) = _attempts.Next(ring.Clock.Now);
+            ShortenIfDown(node);
+            if (wait >= Left || (wait > TimeSpan.Zero && !_mayPause))
+                return null;
+            if (wait == TimeSpan.Zero)
+                return node;
+            // Timers count whole milliseconds.
+            await ring.PauseAsync(wait + TimeSpan.FromMilliseconds(1), cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>Leaves just enough time to notice that the ring is back.</summary>
+    private void ShortenIfDown(Node next)
+    {
+        var brief = ring.Timeouts.Attempt / 20;
+        if (deadline.FailsFast && next.IsAvoided && ring.Pool.IsDown && Left > brief)
+            _endsAt = ring.Clock.Now + brief;
+    }
+
+    /// <summary>The node may have failed while the call was in its queue.</summary>
+    private bool IsStillBest(Node node)
+    {
+        ShortenIfDown(node);
+        return Left > TimeSpan.Zero && !ring.Closed.IsCancellationRequested
+            && (!node.IsAvoided || _attempts.Next(ring.Clock.Now).Node.IsAvoided);
+    }
+
+    /// <summary>Time in a queue that moves is not counted: a burst is slow, but no call fails for it.</summary>
+    private async ValueTask<bool> TryEnterAsync(Node node, SemaphoreSlim places)
+    {
+        if (places.Wait(0, CancellationToken.None))
+            return true;
+        using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var (entering, left) = (places.WaitAsync(leaving.Token), Left);
+        do
+        {
+            await WaitAsync(entering, CancellationToken.None);
+            if (!deadline.IsUrgent && node.ServedAt + left > _endsAt)
+                _endsAt = node.ServedAt + left;
+        }
+        while (!entering.IsCompleted && Left > TimeSpan.Zero);
+
+        leaving.Cancel();
+        await entering.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (entering.IsCanceled)
+            cancellationToken.ThrowIfCancellationRequested();
+        return entering.IsCompletedSuccessfully;
+    }
+
+    private async ValueTask<bool> EndsInTimeAsync(Task task)
+    {
+        await WaitAsync(task, cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        return task.IsCompleted;
+    }
+
+    /// <summary>Until the task ends or the deadline passes. The caller looks which it was.</summary>
+    private ConfiguredTaskAwaitable WaitAsync(Task task, CancellationToken token) => task
+        .WaitAsync(TimeSpan.FromMilliseconds(Math.Max(Left.TotalMilliseconds, 0) + 1), ring.Clock.Provider, token)
+        .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    private async Task<Attempt<T>> SendAsync<T>(Node node, Request request, Func<Answer, T> read)
+    {
+        Count++;
+        Tracing.Attempting(Activity.Current, node);
+        var (sentAt, time) = (ring.Clock.Now, TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks)));
+        var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)
+            .ConfigureAwait(false);
+        if (attempt.Failure is null or { Kind: FailureKind.Refused })
+            node.Served(ring.Clock.Now);
+        else
+            node.Failed(IsLongPoll ? ring.Clock.Now : sentAt);
+        if (!ring.Closed.IsCancellationRequested)
+            ring.Pool.Report(node, attempt.Failure);
+        return attempt;
+    }
+}

@@ -1,0 +1,67 @@
+namespace Akka.Kv.Client.Transport;
+
+/// <summary>
+/// Keeps a client on one ring, by the name that nodes give in <c>Kv-Ring</c>. Requests carry that name, and nodes of
+/// other rings refuse them. The client moves only when all its URLs have led to one other ring for a while.
+/// </summary>
+/// <param name="moved">Gets the old name and the new one.</param>
+internal sealed class RingPin(int urls, bool mayMove, Action<string, string> moved)
+{
+    public const string Header = "Kv-Ring";
+
+    /// <summary>The name of a ring whose first members have not all started.</summary>
+    public const string Unnamed = "none";
+
+    private static readonly TimeSpan BeforeMoving = TimeSpan.FromSeconds(1);
+
+    /// <summary>A ring that reappears may share a balancer with the other, and the client must not alternate.</summary>
+    private static readonly TimeSpan BeforeReturning = TimeSpan.FromMinutes(1);
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<Node, string> _heard = [];
+    private readonly HashSet<string> _left = [];
+    private (string Name, TimeSpan Since)? _successor;
+    private volatile string? _name;
+    private volatile int _moves;
+
+    /// <summary>Null until a node has named its ring.</summary>
+    public string? Name => _name;
+
+    /// <summary>How often the client has moved to another ring.</summary>
+    public int Moves => _moves;
+
+    /// <summary>Chooses the ring, unless one is chosen.</summary>
+    public void Offer(string name)
+    {
+        if (_name is null && name != Unnamed)
+            Interlocked.CompareExchange(ref _name, name, null);
+    }
+
+    /// <returns>Null, or why an answer with this name must not be used.</returns>
+    public string? Hear(Node node, string name, TimeSpan now)
+    {
+        string own;
+        bool hasMoved;
+        lock (_gate)
+        {
+            _heard[node] = name;
+            own = _name ?? name;
+            var isSuccessor = own != name && mayMove && _heard.Count(heard => heard.Value == name) == urls;
+            _successor = !isSuccessor ? null : _successor?.Name == name ? _successor : (name, now);
+            hasMoved = now - _successor?.Since >= (_left.Contains(name) ? BeforeReturning : BeforeMoving);
+            if (hasMoved)
+            {
+                _left.Add(own);
+                _moves++;
+                (_name, _successor) = (name == Unnamed ? null : name, null);
+            }
+        }
+
+        if (hasMoved)
+            moved(own, name);
+        return own == name
+            ? null
+            : $"{node} belongs to another ring ({name}) than the one that this client uses ({own}). "
+                + (mayMove ? "The client changes rings only once all its URLs lead to the new one." : "Check the URL.");
+    }
+}

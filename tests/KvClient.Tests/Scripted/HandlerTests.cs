@@ -1,0 +1,108 @@
+using Akka.Kv.Client.Tests.Support;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Http.Resilience;
+
+namespace Akka.Kv.Client.Tests.Scripted;
+
+/// <summary>The application's own handlers stand between the client and its nodes.</summary>
+public sealed class HandlerTests
+{
+    public enum Body
+    {
+        Untouched,
+        Logged,
+        Cloned,
+    }
+
+    [Theory]
+    [InlineData(Body.Untouched, true)]
+    [InlineData(Body.Logged, true)]
+    [InlineData(Body.Cloned, true)]
+    [InlineData(Body.Untouched, false)]
+    [InlineData(Body.Logged, false)]
+    public async Task A_retrying_handler_cannot_repeat_a_write(Body body, bool isRegistered)
+    {
+        using var node = new ScriptedNode(Reply.Unknown, Reply.Unknown, Reply.Created(1));
+        await using var provider = Register(body, node.Url);
+        using var http = new HttpClient(new Retrying(body) { InnerHandler = new SocketsHttpHandler() });
+        using var kv = isRegistered ? provider.GetRequiredService<KvClient>() : new(Clients.OptionsFor(node), http);
+
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.PutAsync("k", "first"));
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.DeleteAsync("k"));
+        await kv.PutAsync("k", "last");
+
+        Assert.Equal(["first", "", "last"], node.Requests.Select(request => request.Body));
+    }
+
+    [Fact]
+    public async Task An_update_does_not_start_over_when_a_handler_s_own_copy_was_rejected()
+    {
+        using var node = new ScriptedNode(Reply.NotFound, Reply.Unknown, Reply.ConditionFailed);
+        using var http = new HttpClient(new Retrying(Body.Cloned) { InnerHandler = new SocketsHttpHandler() });
+        using var kv = new KvClient(Clients.OptionsFor(node), http);
+
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.UpdateTextAsync("k", _ => "1"));
+
+        Assert.Equal(3, node.Requests.Count);
+    }
+
+    [Fact]
+    public async Task A_logged_write_still_passes_over_a_dead_node_and_learns_that_its_condition_failed()
+    {
+        using var node = new ScriptedNode(Reply.ConditionFailed);
+        await using var provider = Register(Body.Logged, $"http://127.0.0.1:{FreePorts.Next()}", node.Url);
+        var kv = provider.GetRequiredService<KvClient>();
+
+        for (var turn = 0; turn < 2; turn++)
+            Assert.False((await kv.TryPutAsync("k", "v", KvCondition.Absent)).IsApplied);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Of_the_application_s_default_handlers_only_resilience_is_left_out(bool defaultsComeFirst)
+    {
+        var services = new ServiceCollection();
+        if (!defaultsComeFirst)
+            services.AddKvClient("http://node");
+        services.ConfigureHttpClientDefaults(
+            http => http.AddHttpMessageHandler(() => new Retrying(Body.Logged)).AddStandardResilienceHandler());
+        if (defaultsComeFirst)
+            services.AddKvClient("http://node");
+        using var provider = services.BuildServiceProvider();
+
+        Assert.Empty(ChainOf(KvClient.HttpClientName).OfType<ResilienceHandler>());
+        Assert.Single(ChainOf(KvClient.HttpClientName).OfType<Retrying>());
+        Assert.Single(ChainOf("another").OfType<ResilienceHandler>());
+
+        IEnumerable<HttpMessageHandler> ChainOf(string name)
+        {
+            var handler = provider.GetRequiredService<IHttpMessageHandlerFactory>().CreateHandler(name);
+            for (; handler is DelegatingHandler outer; handler = outer.InnerHandler)
+                yield return handler;
+        }
+    }
+
+    private static ServiceProvider Register(Body body, params string[] urls) => new ServiceCollection()
+        .AddKvClient(urls).AddHttpMessageHandler(() => new Retrying(body)).Services.BuildServiceProvider();
+
+    private sealed class Retrying(Body body) : DelegatingHandler
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            var response = await base.SendAsync(await PrepareAsync(request), cancellationToken);
+            return (int)response.StatusCode < 500
+                ? response
+                : await base.SendAsync(await PrepareAsync(request), cancellationToken);
+        }
+
+        private async Task<HttpRequestMessage> PrepareAsync(HttpRequestMessage request)
+        {
+            if (body == Body.Untouched || request.Content is null)
+                return request;
+            var copy = new StringContent(await request.Content.ReadAsStringAsync());
+            return body == Body.Logged ? request : new(request.Method, request.RequestUri) { Content = copy };
+        }
+    }
+}

@@ -1,0 +1,74 @@
+using Akka.Kv.Client.Tests.Support;
+
+namespace Akka.Kv.Client.Tests.Scripted;
+
+public sealed class OneRingTests
+{
+    [Fact]
+    public async Task URLs_of_two_rings_are_refused_before_anything_is_written_until_they_agree()
+    {
+        using ScriptedNode one = NodeOf("aa", Reply.Created(1)), two = NodeOf("bb", Reply.Created(1));
+        using var kv = Clients.Of(one, two);
+
+        var error = await Assert.ThrowsAsync<KvRefusedException>(() => kv.TryAcquireLeaseAsync("lock"));
+        Assert.IsType<KvRefusedException>(Assert.Single(await kv.BatchAsync([KvOperation.Put("k", "v")])).Error);
+
+        Assert.Contains($"2 different rings: aa at {one.Url}; bb at {two.Url}.", error.Message);
+        Assert.Empty(one.Requests.Concat(two.Requests));
+        two.Ring = "aa";
+        await kv.PutAsync("k", "v");
+    }
+
+    [Theory]
+    [InlineData("bb")]
+    [InlineData("none")]
+    public async Task A_URL_that_comes_to_lead_elsewhere_is_not_used_even_when_the_ring_is_down(string other)
+    {
+        using ScriptedNode own = NodeOf("aa", Reply.Created(1)), stray = NodeOf("aa", Reply.Created(2));
+        var options = Clients.OptionsFor(own, stray);
+        options.Timeout = TimeSpan.FromSeconds(4);
+        using var kv = new KvClient(options);
+        await kv.PutAsync("k", "v");
+        stray.Ring = other;
+
+        for (var turn = 0; turn < 4; turn++)
+            Assert.Equal(new KvVersion(1), await kv.PutAsync("k", "v"));
+        Assert.Contains($"another ring ({other})", (await kv.CheckNodesAsync())[1].Problem);
+        own.Dispose();
+
+        await Assert.ThrowsAsync<KvUnavailableException>(() => kv.GetAsync("k"));
+    }
+
+    [Fact]
+    public async Task The_client_follows_when_all_URLs_lead_to_one_new_ring_but_a_listing_does_not_span_both()
+    {
+        var page = Reply.Of(200, """{"entries":[{"key":"a","version":"0000000000000001"}],"next":"a"}""");
+        using ScriptedNode one = NodeOf("aa", page), two = NodeOf("aa", page);
+        using var kv = Clients.Of(one, two);
+        await using var listing = kv.ListKeysAsync().GetAsyncEnumerator();
+        await listing.Next();
+
+        one.Ring = two.Ring = "bb";
+
+        Assert.Contains("was replaced", (await Assert.ThrowsAsync<KvUnavailableException>(listing.Next)).Message);
+        Assert.Equal("a", (await kv.ListKeysAsync().FirstAsync()).Key);
+    }
+
+    [Fact]
+    public async Task A_prefix_watch_starts_over_in_a_new_ring()
+    {
+        using var node = NodeOf("aa", Reply.Events("event: synced\nid: 7\ndata: {}\n\n") with { Closes = true });
+        using var kv = Clients.Of(node);
+        var watch = kv.WatchPrefixAsync("").GetAsyncEnumerator();
+        await watch.Next();
+
+        node.Ring = "bb";
+        _ = watch.Next();
+
+        await Clients.Until(
+            () => node.Requests.Skip(1).Any(request => !request.Headers.ContainsKey("Last-Event-ID")), "a new start");
+    }
+
+    private static ScriptedNode NodeOf(string ring, Reply reply) =>
+        new(reply) { Ring = ring, Readiness = Reply.Of(200) };
+}

@@ -1,0 +1,60 @@
+using Microsoft.Extensions.Caching.Distributed;
+
+namespace KvExtensions.Tests;
+
+[Collection(nameof(SharedNode))]
+public sealed class CacheUnderStressTests(SharedNode node)
+{
+    [Fact]
+    public async Task A_burst_of_synchronous_calls_does_not_starve_the_thread_pool()
+    {
+        const int Calls = 500;
+        using var app = new Application(node.Configure, all => all.AddKvDistributedCache(SharedNode.NewPrefix()));
+        await app.Cache.SetStringAsync("k", "v");
+        var (started, allHaveStarted) = (0, new TaskCompletionSource());
+        app.Wire.Always = async (_, send) =>
+        {
+            await allHaveStarted.Task;
+            return await send();
+        };
+
+        var values = await Task.WhenAll(Enumerable.Range(0, Calls).Select(_ => Task.Run(() =>
+        {
+            if (Interlocked.Increment(ref started) == Calls)
+                allHaveStarted.SetResult();
+            return app.Cache.GetString("k");
+        }))).WaitAsync(Wait.Limit);
+
+        Assert.All(values, value => Assert.Equal("v", value));
+        ThreadPool.GetMinThreads(out var minimum, out _);
+        Assert.True(minimum < Calls, $"The pool's minimum stays at {minimum}");
+    }
+
+    [Fact]
+    public async Task While_the_ring_is_down_a_call_makes_one_attempt_and_the_cache_returns_with_the_ring()
+    {
+        using var app = new Application(
+            options =>
+            {
+                node.Configure(options);
+                (options.Timeout, options.AttemptTimeout) = (TimeSpan.FromHours(1), TimeSpan.FromSeconds(5));
+            },
+            all => all.AddKvDistributedCache(SharedNode.NewPrefix()));
+        var attempts = 0;
+        app.Wire.Always = (request, _) =>
+        {
+            Interlocked.Add(ref attempts, request.RequestUri!.AbsolutePath == "/v0/entity" ? 1 : 0);
+            throw new IOException("Connection refused");
+        };
+        await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.GetAsync("k").WaitAsync(Wait.Limit));
+        attempts = 0;
+
+        await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.GetAsync("k"));
+        await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.SetStringAsync("k", "v"));
+        await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.RemoveAsync("k"));
+
+        Assert.InRange(attempts, 1, 3);
+        app.Wire.Always = null;
+        await Wait.Until(async () => await Record.ExceptionAsync(() => app.Cache.GetAsync("k")) is null, "it is back");
+    }
+}

@@ -1,0 +1,27 @@
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.Extensions.Caching.Distributed;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace KvExtensions.Tests;
+
+[Collection(nameof(SharedNode))]
+public sealed class KeyedClientTests(SharedNode node)
+{
+    [Fact]
+    public async Task Cache_keys_and_health_check_can_use_a_keyed_client()
+    {
+        var (services, prefix) = (new ServiceCollection(), SharedNode.NewPrefix());
+        services.AddKeyedKvClient("second", node.Configure);
+        services.AddKvDistributedCache(options => (options.ClientKey, options.Prefix) = ("second", prefix));
+        services.AddDataProtection().PersistKeysToKeyedKv("second", $"{prefix}keys");
+        services.AddHealthChecks().AddKeyedKv("second");
+        await using var provider = services.BuildServiceProvider();
+
+        await provider.GetRequiredService<IDistributedCache>().SetStringAsync("k", "v");
+        provider.GetDataProtector("test").Protect("secret");
+        var health = await provider.GetRequiredService<HealthCheckService>().CheckHealthAsync();
+
+        Assert.Equal(2, await node.Client.ListKeysAsync(prefix).CountAsync());
+        Assert.Equal(HealthStatus.Healthy, health.Entries["akka-kv:second"].Status);
+    }
+}
