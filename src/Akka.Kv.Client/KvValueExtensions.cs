@@ -65,11 +65,14 @@ public static class KvValueExtensions
     {
         ArgumentNullException.ThrowIfNull(change);
         T? changed = default;
-        await client.UpdateAsync(key, Change, ttl, cancellationToken).ConfigureAwait(false);
-        return changed;
+        var wasCalled = false;
+        var updated = await client.UpdateAsync(key, Change, ttl, cancellationToken).ConfigureAwait(false);
+        // A substitute may answer without calling the change.
+        return wasCalled || updated is null ? changed : updated.AsJson(type);
 
         byte[]? Change(KvEntry? entry)
         {
+            wasCalled = true;
             changed = change(entry is null ? default : entry.AsJson(type));
             return changed is null ? null : JsonSerializer.SerializeToUtf8Bytes(changed, type);
         }

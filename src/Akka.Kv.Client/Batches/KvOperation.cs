@@ -8,13 +8,27 @@ public sealed class KvOperation
     /// <summary>The key that it reads or writes.</summary>
     public string Key { get; }
 
+    /// <summary>Whether it reads the key.</summary>
+    public bool IsGet => Kind == OperationKind.Get;
+
+    /// <summary>Whether it stores a value.</summary>
+    public bool IsPut => Kind == OperationKind.Put;
+
+    /// <summary>Whether it deletes the key.</summary>
+    public bool IsDelete => Kind == OperationKind.Delete;
+
+    /// <summary>The value of a put; otherwise empty.</summary>
+    public ReadOnlyMemory<byte> Value { get; private init; }
+
+    /// <summary>The <c>ttl</c> of a put; null if the value never expires.</summary>
+    public TimeSpan? Lifetime { get; private init; }
+
+    /// <summary>What must hold for a write to apply, if anything.</summary>
+    public KvCondition? Condition { get; private init; }
+
     internal OperationKind Kind { get; }
 
-    internal ReadOnlyMemory<byte> Value { get; private init; }
-
     internal long? Ttl { get; private init; }
-
-    internal KvCondition? Condition { get; private init; }
 
     /// <summary>Reads a key.</summary>
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
@@ -24,12 +38,22 @@ public sealed class KvOperation
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
     public static KvOperation Put(
         string key, ReadOnlyMemory<byte> value, TimeSpan? ttl = null, KvCondition? condition = null) =>
-        new(OperationKind.Put, key) { Value = value, Ttl = Expiry.ToMilliseconds(ttl), Condition = condition };
+        new(OperationKind.Put, key)
+        {
+            Value = value,
+            Ttl = Expiry.ToMilliseconds(ttl),
+            Lifetime = ttl == Timeout.InfiniteTimeSpan ? null : ttl,
+            Condition = condition,
+        };
+
+    /// <inheritdoc cref="Put(string, ReadOnlyMemory{byte}, TimeSpan?, KvCondition?)"/>
+    public static KvOperation Put(string key, byte[] value, TimeSpan? ttl = null, KvCondition? condition = null) =>
+        Put(key, Values.Check(value), ttl, condition);
 
     /// <summary>Stores a text as UTF-8.</summary>
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
     public static KvOperation Put(string key, string value, TimeSpan? ttl = null, KvCondition? condition = null) =>
-        Put(key, Utf8.Strict.GetBytes(value), ttl, condition);
+        Put(key, Values.Encode(value), ttl, condition);
 
     /// <summary>Deletes a key.</summary>
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>

@@ -22,6 +22,10 @@ public sealed record KvCondition
     /// <summary>The key is as a read found it: with that entry's version, or absent if there was none.</summary>
     public static KvCondition Unchanged(KvEntry? entry) => entry is null ? Absent : Version(entry.Version);
 
+    /// <summary>Whether it holds for this entry, or for no value if that is null. For a test's fake store.</summary>
+    public bool IsMetBy(KvEntry? entry) =>
+        entry is null ? !NeedsValue : NeedsValue && (Expected is null || Expected == entry.Version);
+
     /// <inheritdoc/>
     public override string ToString() => Expected is { } version ? $"version {version}"
         : NeedsValue ? "present"

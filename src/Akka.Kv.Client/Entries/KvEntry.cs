@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -12,10 +13,10 @@ namespace Akka.Kv.Client;
 public sealed class KvEntry(string key, byte[] value, KvVersion version, DateTimeOffset? expiresAt = null)
 {
     /// <summary>The key.</summary>
-    public string Key { get; } = key;
+    public string Key { get; } = key ?? throw new ArgumentNullException(nameof(key));
 
     /// <summary>The value. The array belongs to the caller.</summary>
-    public byte[] Value { get; } = value;
+    public byte[] Value { get; } = value ?? throw new ArgumentNullException(nameof(value));
 
     /// <summary>The version of the write that stored the value.</summary>
     public KvVersion Version { get; } = version;
@@ -34,6 +35,11 @@ public sealed class KvEntry(string key, byte[] value, KvVersion version, DateTim
         var mark = Encoding.UTF8.Preamble;
         return JsonSerializer.Deserialize(Value.AsSpan(Value.AsSpan().StartsWith(mark) ? mark.Length : 0), type);
     }
+
+    /// <summary>Deserializes the value by reflection. A leading byte order mark is skipped.</summary>
+    /// <exception cref="JsonException">The value is not JSON of that type.</exception>
+    [RequiresUnreferencedCode(JsonReflection.Warning), RequiresDynamicCode(JsonReflection.Warning)]
+    public T? AsJson<T>(JsonSerializerOptions? options = null) => AsJson(JsonReflection.TypeOf<T>(options));
 }
 
 /// <summary>An entry without its value.</summary>

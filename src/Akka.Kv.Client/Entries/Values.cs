@@ -7,4 +7,6 @@ internal static class Values
 
     public static byte[] Encode(string value) =>
         Utf8.Strict.GetBytes(value ?? throw new ArgumentNullException(nameof(value)));
+
+    public static T NotNull<T>(T value) => value ?? throw new ArgumentNullException(nameof(value));
 }
