@@ -102,7 +102,7 @@ void Pack()
         MoveFile(standalone + File(program), standalone + File(command));
     }
 
-    foreach (var library in new[] { "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination" })
+    foreach (var library in new[] { "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination", "Akka.Kv.Testing" })
         Make("pack", library, packages, target == "test" ? ["--no-build"] : []);
 }
 

@@ -4,6 +4,9 @@ using Microsoft.AspNetCore.DataProtection;
 var builder = WebApplication.CreateBuilder(args);
 var ring = builder.Configuration.GetSection("Kv");
 
+// As in Aspire's template: retries, timeouts and a circuit breaker for every HttpClient.
+builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
+
 builder.Configuration.AddKv(new KvClientOptions().Read(ring), "visits/config/");
 builder.Services.AddKvClient(ring);
 builder.Services.AddKvDistributedCache("visits/cache/");

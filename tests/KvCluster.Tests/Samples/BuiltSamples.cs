@@ -25,7 +25,13 @@ public sealed class BuiltSamples : IAsyncLifetime
         RestoreWithoutNetwork();
         await File.WriteAllTextAsync(
             At("All.slnx"),
-            """<Solution><Project Path="Visits/Visits.csproj" /><Project Path="Readme/Readme.csproj" /></Solution>""");
+            """
+            <Solution>
+              <Project Path="Visits/Visits.csproj" />
+              <Project Path="Visits.Tests/Visits.Tests.csproj" />
+              <Project Path="Readme/Readme.csproj" />
+            </Solution>
+            """);
 
         // The variable beats every configuration: the machine's cache is neither asked for ours, nor given them.
         using var build = new ChildProcess(

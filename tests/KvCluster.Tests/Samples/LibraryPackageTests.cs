@@ -9,12 +9,14 @@ public sealed class LibraryPackageTests
     [InlineData("Akka.Kv.Client")]
     [InlineData("Akka.Kv.Extensions")]
     [InlineData("Akka.Kv.Coordination")]
+    [InlineData("Akka.Kv.Testing")]
     public void A_library_comes_with_documentation_a_readme_and_symbols(string id)
     {
         using var package = LibraryPackage.Open(id);
         using var symbols = LibraryPackage.Open(id, "snupkg");
         using var readme = new StreamReader(package.Read(package.Elements($"{id}.nuspec", "readme").Single().Value));
 
+        Assert.NotEmpty(package.Elements($"lib/net8.0/{id}.xml", "summary"));
         Assert.NotEmpty(package.Elements($"lib/net10.0/{id}.xml", "summary"));
         Assert.Equal($"# {id}", readme.ReadLine());
         Assert.Contains(symbols.Entries, entry => entry.FullName == $"lib/net10.0/{id}.pdb" && entry.Length > 0);

@@ -42,6 +42,24 @@ public sealed class SampleTests(SharedRing ring, BuiltSamples built) : IClassFix
             "the new greeting", Shell.Limit);
     }
 
+    [Fact]
+    public async Task The_test_of_the_sample_passes_whatever_the_variables_say_and_leaves_no_folder()
+    {
+        using var temporary = new TestFolder();
+        var output = built.OutputOf("Visits.Tests");
+        using var test = new ChildProcess(
+            [
+                "no_proxy=*", "KV_DEFAULT_FROM=nonsense", $"TMPDIR={temporary.Path}", "DOTNET_CLI_UI_LANGUAGE=en",
+                "dotnet", "test", Path.Combine(output, "Visits.Tests.dll"),
+            ],
+            program: "env");
+        await test.WaitForExit(TimeSpan.FromMinutes(2));
+
+        Assert.True(test.ExitCode == 0 && test.Output.Contains("Passed!"), test.Output);
+        Assert.Empty(Directory.GetDirectories(temporary.Path, "akka-kv-*"));
+        Assert.False(File.Exists(Path.Combine(output, "Akka.dll")), "the node's dependencies have reached the tests");
+    }
+
     private static async Task<string> UrlOf(ChildProcess instance)
     {
         await Shell.Says(instance, "Application started");

@@ -1,0 +1,38 @@
+using System.Runtime.InteropServices;
+
+namespace Akka.Kv.Testing;
+
+/// <summary>Finds a <c>dotnet</c> that can run the node. The tests may run on an older one.</summary>
+internal static class DotnetHost
+{
+    private const int NodeRuntime = 10;
+
+    public static string Find()
+    {
+        string?[] folders =
+        [
+            Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."),
+            Path.GetDirectoryName(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH")),
+            Environment.GetEnvironmentVariable("DOTNET_ROOT"),
+            .. Environment.GetEnvironmentVariable("PATH")?.Split(Path.PathSeparator) ?? [],
+        ];
+        var name = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
+        var hosts = folders
+            .Where(folder => !string.IsNullOrEmpty(folder))
+            .Select(folder => new FileInfo(Path.Combine(folder!, name)))
+            .Where(host => host.Exists)
+            .Select(host => (host.ResolveLinkTarget(returnFinalTarget: true) ?? host).FullName)
+            .Distinct();
+        return hosts.FirstOrDefault(RunsNode) ?? throw new InvalidOperationException(
+            $"The test node needs the ASP.NET Core runtime {NodeRuntime} or newer, and no dotnet here has it "
+            + $"(found: {string.Join(", ", hosts.DefaultIfEmpty("none"))}). "
+            + $"Install the .NET {NodeRuntime} SDK, or add its folder to PATH.");
+    }
+
+    private static bool RunsNode(string host)
+    {
+        var runtimes = new DirectoryInfo(Path.Combine(host, "..", "shared", "Microsoft.AspNetCore.App"));
+        return runtimes.Exists && runtimes.EnumerateDirectories()
+            .Any(version => int.TryParse(version.Name.Split('.')[0], out var major) && major >= NodeRuntime);
+    }
+}

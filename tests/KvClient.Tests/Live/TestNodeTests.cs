@@ -1,0 +1,62 @@
+using Akka.Kv.Testing;
+
+namespace Akka.Kv.Client.Tests.Live;
+
+public sealed class TestNodeTests
+{
+    private readonly KvTestNodeOptions _options = new() { NodeAssembly = KvNodeBinary.Path };
+
+    [Fact]
+    public async Task Nodes_start_side_by_side_share_nothing_and_leave_nothing()
+    {
+        var starting = KvTestNode.StartAsync(_options);
+        await using var one = await KvTestNode.StartAsync(_options);
+        await using var two = await starting;
+
+        await using (var lease = await ((IKvClient)one.Client).AcquireLeaseAsync("k"))
+        {
+            Assert.Null(await ((IKvClient)one.Client).TryAcquireLeaseAsync("k"));
+            Assert.Null(await two.Client.GetAsync(lease.Key));
+        }
+
+        Assert.NotEmpty(Directory.GetFileSystemEntries(one.Folder));
+        Assert.Contains("--end-with-stdin", await File.ReadAllTextAsync($"/proc/{one.ProcessId}/cmdline"));
+        await one.DisposeAsync();
+
+        Assert.False(Directory.Exists(one.Folder));
+        Assert.False(Directory.Exists($"/proc/{one.ProcessId}"));
+        Assert.Contains(one.ConnectionString, one.Log);
+    }
+
+    [Fact]
+    public async Task A_failed_start_is_explained_by_the_log()
+    {
+        _options.Settings["kv.storage.durability"] = "sometimes";
+
+        var failure = await Assert.ThrowsAsync<InvalidOperationException>(() => KvTestNode.StartAsync(_options));
+
+        Assert.Matches("(?s)exited with code 2.*kv.storage.durability", failure.Message);
+    }
+
+    [Fact]
+    public async Task A_slow_start_names_the_limit()
+    {
+        _options.StartTimeout = TimeSpan.Zero;
+
+        var failure = await Assert.ThrowsAsync<InvalidOperationException>(() => KvTestNode.StartAsync(_options));
+
+        Assert.Contains("StartTimeout", failure.Message);
+    }
+
+    [Theory]
+    [InlineData("kv.node.data", "elsewhere")]
+    [InlineData("kv.log.level", "error")]
+    public async Task A_setting_that_a_test_node_cannot_take_is_refused(string key, string value)
+    {
+        _options.Settings[key] = value;
+
+        var failure = await Assert.ThrowsAsync<ArgumentException>(() => KvTestNode.StartAsync(_options));
+
+        Assert.Contains(key, failure.Message);
+    }
+}
