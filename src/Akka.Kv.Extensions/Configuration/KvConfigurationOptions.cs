@@ -10,7 +10,7 @@ public sealed class KvConfigurationOptions
     /// <summary>The pause before a watch that failed or was refused starts again. The default is 5 seconds.</summary>
     public TimeSpan RetryInterval { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Gets each error that the provider carries on after. It must not throw.</summary>
+    /// <summary>Gets each error that the provider carries on after. What it throws goes to standard error.</summary>
     /// <remarks>The default writes to standard error, since configuration is built before logging.</remarks>
     public Action<KvConfigurationException> OnError { get; set; } = error => Console.Error.WriteLine(error.Message);
 

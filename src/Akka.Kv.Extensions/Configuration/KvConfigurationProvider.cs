@@ -7,7 +7,7 @@ internal sealed class KvConfigurationProvider(KvConfigurationSource source) : Co
 {
     private readonly Lock _gate = new();
     private SettingsWatch? _watch;
-    private Dictionary<string, string?> _published = [];
+    private Reading? _published;
     private bool _isDisposed;
 
     /// <summary>Starts a new watch, so that an explicit reload sees every write that came before it.</summary>
@@ -18,7 +18,7 @@ internal sealed class KvConfigurationProvider(KvConfigurationSource source) : Co
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
-            watch = new(source, Publish);
+            watch = new(source, _published, Publish);
             (former, _watch) = (_watch, watch);
         }
 
@@ -27,7 +27,7 @@ internal sealed class KvConfigurationProvider(KvConfigurationSource source) : Co
             return;
         if (source.Options.Optional)
         {
-            source.Options.OnError(error);
+            source.Report(error);
             return;
         }
 
@@ -45,16 +45,20 @@ internal sealed class KvConfigurationProvider(KvConfigurationSource source) : Co
         watch?.Dispose();
     }
 
-    public override string ToString() => $"Akka.Kv under '{source.Prefix}'";
+    public override string ToString() => $"Akka.Kv under '{source.Path}'";
 
-    private void Publish(SettingsWatch from, Dictionary<string, string?> settings)
+    private void Publish(SettingsWatch from, Reading reading)
     {
         lock (_gate)
         {
-            if (from != _watch || settings.ToHashSet().SetEquals(_published))
+            if (from != _watch)
+                return;
+            var isSame = reading.Settings.ToHashSet().SetEquals(_published?.Settings ?? []);
+            _published = reading;
+            if (isSame)
                 return;
             // A copy, since Set writes to Data.
-            (_published, Data) = (settings, new Dictionary<string, string?>(settings, settings.Comparer));
+            Data = new Dictionary<string, string?>(reading.Settings, reading.Settings.Comparer);
         }
 
         // The caller of Load tells the listeners itself.
@@ -71,8 +75,8 @@ internal sealed class KvConfigurationProvider(KvConfigurationSource source) : Co
         // IOptionsMonitor throws here for a value that it cannot bind. The correction must still arrive.
         catch (AggregateException e)
         {
-            source.Options.OnError(new(
-                $"A listener failed on the new settings under '{source.Prefix}': {e.GetBaseException().Message}", e));
+            source.Report(new(
+                $"A listener failed on the new settings under '{source.Path}': {e.GetBaseException().Message}", e));
         }
     }
 }

@@ -2,14 +2,16 @@ using Akka.Kv.Client;
 
 namespace Akka.Kv.Extensions.Configuration;
 
-/// <summary>Follows a prefix until it is disposed of, and hands over each complete state.</summary>
+/// <summary>Follows a source until it is disposed of, and hands over each complete state.</summary>
 /// <param name="publish">Gets this watch and its settings. It must not throw.</param>
+/// <param name="last">What the former watch has published; null at the start.</param>
 internal sealed class SettingsWatch(
-    KvConfigurationSource source, Action<SettingsWatch, Dictionary<string, string?>> publish) : IDisposable
+    KvConfigurationSource source, Reading? last, Action<SettingsWatch, Reading> publish) : IDisposable
 {
     private readonly KvClient _client = source.Client();
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource<KvConfigurationException?> _first = new();
+    private Reading? _last = last;
     private List<string> _reportedFaults = [];
     private Type? _reportedFailure;
 
@@ -52,7 +54,7 @@ internal sealed class SettingsWatch(
             var reason = e is OperationCanceledException or ObjectDisposedException
                 ? "The KvClient was disposed of."
                 : e.Message;
-            Fail(new($"The settings under '{source.Prefix}' are no longer watched. {reason}", e));
+            Fail(new($"The settings under '{source.Path}' are no longer watched. {reason}", e));
         }
     }
 
@@ -61,35 +63,37 @@ internal sealed class SettingsWatch(
     {
         try
         {
-            var copy = new PrefixCopy(source.Prefix);
-            await foreach (var change in _client.WatchPrefixAsync(source.Prefix, _stop.Token).ConfigureAwait(false))
-            {
-                copy.Apply(change);
-                if (change is KvChange.Synced)
-                    Publish(copy);
-            }
+            await new SourceCopy(_client, source, Publish).FollowAsync(_stop.Token).ConfigureAwait(false);
         }
         catch (KvException e)
         {
             if (_reportedFailure != e.GetType() && !_stop.IsCancellationRequested)
-                Fail(new($"The settings under '{source.Prefix}' could not be loaded. {e.Message}", e));
+                Fail(new($"The settings under '{source.Path}' could not be loaded. {e.Message}", e));
             _reportedFailure = e.GetType();
         }
     }
 
-    private void Publish(PrefixCopy copy)
+    private void Publish(KvEntry[] entries, string? notice)
     {
-        var (settings, faults) = copy.Read();
-        foreach (var fault in faults.Except(_reportedFaults, StringComparer.Ordinal))
-            source.Options.OnError(new(fault));
-        (_reportedFaults, _reportedFailure) = (faults, null);
-        publish(this, settings);
+        var reading = new Reading(source.Prefix, entries, _last);
+        if (_last is null && !source.Options.Optional && reading.Broken is { } broken)
+        {
+            Fail(broken);
+            return;
+        }
+
+        if (notice is not null)
+            reading.Faults.Add(notice);
+        foreach (var fault in reading.Faults.Except(_reportedFaults, StringComparer.Ordinal))
+            source.Report(new(fault));
+        (_last, _reportedFaults, _reportedFailure) = (reading, reading.Faults, null);
+        publish(this, reading);
         _first.TrySetResult(null);
     }
 
     private void Fail(KvConfigurationException error)
     {
         if (!_first.TrySetResult(error))
-            source.Options.OnError(error);
+            source.Report(error);
     }
 }

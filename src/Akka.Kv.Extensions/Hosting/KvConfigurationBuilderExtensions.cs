@@ -4,11 +4,12 @@ using Akka.Kv.Extensions.Configuration;
 
 namespace Microsoft.Extensions.Configuration;
 
-/// <summary>Adds the keys under a prefix as settings, and reloads them when they change.</summary>
+/// <summary>Adds a JSON document or the keys under a prefix as settings, and reloads them when they change.</summary>
 /// <remarks>
 /// With the prefix <c>config/</c>, the key <c>config/Shop/Title</c> is the setting <c>Shop:Title</c>. A prefix that
-/// ends in neither <c>/</c> nor <c>:</c> gets a <c>/</c>. Unless the source is optional, loading it throws
-/// <see cref="KvConfigurationException"/> if the ring is unavailable or refuses.
+/// ends in neither <c>/</c> nor <c>:</c> gets a <c>/</c>, and is also a key: a JSON document there is loaded as
+/// <c>appsettings.json</c> is, and the keys under it override it. Unless the source is optional, loading it throws
+/// <see cref="KvConfigurationException"/> if the ring is unavailable or refuses, or if that document is broken.
 /// </remarks>
 public static class KvConfigurationBuilderExtensions
 {
@@ -22,7 +23,7 @@ public static class KvConfigurationBuilderExtensions
         this IConfigurationBuilder builder, KvClient client, string prefix, Action<KvConfigurationOptions> configure)
     {
         ArgumentNullException.ThrowIfNull(client);
-        return builder.Add(new KvConfigurationSource(() => client, false, FolderOf(prefix), OptionsOf(configure)));
+        return Add(builder, () => client, ownsClient: false, prefix, configure);
     }
 
     /// <summary>Adds settings with a client of their own, which is disposed of with the configuration.</summary>
@@ -36,13 +37,17 @@ public static class KvConfigurationBuilderExtensions
         Action<KvConfigurationOptions> configure)
     {
         ArgumentNullException.ThrowIfNull(client);
-        return builder.Add(new KvConfigurationSource(() => new(client), true, FolderOf(prefix), OptionsOf(configure)));
+        return Add(builder, () => new(client), ownsClient: true, prefix, configure);
     }
 
-    private static string FolderOf(string prefix)
+    private static IConfigurationBuilder Add(
+        IConfigurationBuilder builder, Func<KvClient> client, bool ownsClient, string prefix,
+        Action<KvConfigurationOptions> configure)
     {
+        ArgumentNullException.ThrowIfNull(builder);
         ArgumentNullException.ThrowIfNull(prefix);
-        return prefix is [] or [.., '/' or ':'] ? prefix : prefix + '/';
+        ArgumentNullException.ThrowIfNull(configure);
+        return builder.Add(new KvConfigurationSource(client, ownsClient, prefix, OptionsOf(configure)));
     }
 
     private static KvConfigurationOptions OptionsOf(Action<KvConfigurationOptions> configure)
