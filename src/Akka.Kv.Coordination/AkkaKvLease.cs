@@ -78,7 +78,7 @@ public sealed class AkkaKvLease : Lease
 
     /// <summary>Gives up the lease at once, and then frees its key for the next holder.</summary>
     /// <remarks>The key of a cluster singleton's lease is freed only when the singleton has stopped.</remarks>
-    /// <returns>True, also if the lease was not held. The key of a lost lease is left to expire.</returns>
+    /// <returns>True, also if the lease was not held. A lost lease keeps its key for the safety margin.</returns>
     /// <exception cref="LeaseException">The lease is given up, but its key may stay until it expires.</exception>
     public override Task<bool> Release()
     {
@@ -184,15 +184,22 @@ public sealed class AkkaKvLease : Lease
             (onLost, _onLost, _held) = (_onLost, null, null);
         }
 
+        if (onLost is not null)
+            _ = TellAsync(onLost);
+    }
+
+    private async Task TellAsync(Action<Exception> onLost)
+    {
+        // Never within a turn: the callback may block, or wait for a call of its own.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
-            onLost?.Invoke(new LeaseException(
+            onLost(new LeaseException(
                 $"The lease '{Key}' is lost: it was not renewed in time, its key was changed, or its actor system "
                 + "has terminated."));
         }
         catch (Exception e)
         {
-            // On a timer's thread, it would end the process.
             _log.CallbackFailed(e, Key);
         }
     }

@@ -136,6 +136,24 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_callback_that_waits_for_the_lease_and_then_blocks_holds_up_no_call()
+    {
+        var (lease, end, isAgain) = (NewLease(), new ManualResetEventSlim(), false);
+        Assert.True(await lease.Acquire(_ =>
+        {
+            isAgain = lease.Release().Result && lease.Acquire().Result;
+            end.Wait();
+        }));
+
+        await store.Client.DeleteAsync(lease.Key);
+        await Wait.Until(() => isAgain, "the callback has acquired the lease");
+
+        Assert.True(await lease.Release());
+        Assert.Null(await store.Client.GetAsync(lease.Key));
+        end.Set();
+    }
+
+    [Fact]
     public async Task Termination_finishes_the_releases_and_leaves_what_is_held_to_expire()
     {
         using var relay = new Relay(store.Urls);

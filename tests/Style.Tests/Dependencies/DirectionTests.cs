@@ -11,7 +11,7 @@ public sealed class DirectionTests
     [InlineData("Pbm")]
     [InlineData("Akka.Kv.Client")]
     [InlineData("Akka.Kv.Extensions", "Akka.Kv.Client")]
-    [InlineData("Akka.Kv.Coordination", "Akka.Kv.Client", "Akka", "Akka.Coordination")]
+    [InlineData("Akka.Kv.Coordination", "Akka.Kv.Client", "Akka", "Akka.Coordination", "Akka.Hosting")]
     [InlineData("KvMessages", "Akka")]
     [InlineData("KvHttp", "KvMessages", "Akka")]
     [InlineData(
