@@ -4,16 +4,17 @@ using Akka.Kv.Client.Transport;
 namespace Akka.Kv.Client;
 
 /// <summary>Leases: locks that end by themselves when their holder dies.</summary>
+/// <remarks>An acquisition that is cancelled or fails frees the key, and waits up to a second for that.</remarks>
 public static class KvLeaseExtensions
 {
     /// <summary>Acquires the lease unless somebody holds it.</summary>
     /// <returns>Null if somebody does.</returns>
-    /// <exception cref="KvException">The lease is not held. Its key may stay taken for one duration.</exception>
+    /// <exception cref="KvException">The lease is not held. What was written is taken back.</exception>
     public static Task<KvLease?> TryAcquireLeaseAsync(
         this KvClient client, string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default)
     {
-        options = (options ?? new()).Checked();
-        return TryAsync(client.Ring, new(client.Ring, Utf8.CheckKey(key), options), options, cancellationToken);
+        ArgumentNullException.ThrowIfNull(client);
+        return TryOnceAsync(new(client.Ring, key, options), cancellationToken);
     }
 
     /// <summary>Waits until the lease is free, and acquires it. Contenders are served in no fixed order.</summary>
@@ -22,31 +23,36 @@ public static class KvLeaseExtensions
     public static async Task<KvLease> AcquireLeaseAsync(
         this KvClient client, string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default)
     {
-        options = (options ?? new()).Checked();
-        var (ring, record) = (client.Ring, new LeaseRecord(client.Ring, Utf8.CheckKey(key), options));
-        var lease = await TryAsync(ring, record, options, cancellationToken).ConfigureAwait(false);
+        ArgumentNullException.ThrowIfNull(client);
+        var contender = new Contender(client.Ring, key, options);
+        await using var withdrawal = contender.ConfigureAwait(false);
+        var lease = await contender.TryAsync(cancellationToken).ConfigureAwait(false);
         for (var failures = 1; lease is null;)
         {
             try
             {
-                await client.WatchAsync(key, cancellationToken).FirstAsync(entry => entry is null, cancellationToken)
-                    .ConfigureAwait(false);
-                lease = await TryAsync(ring, record, options, cancellationToken).ConfigureAwait(false);
+                await foreach (var entry in client.WatchAsync(key, cancellationToken).ConfigureAwait(false))
+                {
+                    if (contender.CanClaim(entry))
+                        break;
+                }
+
+                lease = await contender.TryAsync(cancellationToken).ConfigureAwait(false);
             }
             catch (KvUnavailableException e)
             {
-                ring.Log.LeaseNotAcquired(key, e.Message);
-                await ring.PauseAsync(Backoff.AfterFailures(failures++), cancellationToken).ConfigureAwait(false);
+                client.Ring.Log.LeaseNotAcquired(key, e.Message);
+                await client.Ring.PauseAsync(Backoff.AfterFailures(failures++), cancellationToken)
+                    .ConfigureAwait(false);
             }
         }
 
         return lease;
     }
 
-    private static async Task<KvLease?> TryAsync(
-        Ring ring, LeaseRecord record, KvLeaseOptions options, CancellationToken cancellationToken) =>
-        await record.ClaimAsync(isRenewal: false, ring.NewDeadline().At, cancellationToken).ConfigureAwait(false)
-            is { } grant
-            ? new KvLease(ring, record, options, grant)
-            : null;
+    private static async Task<KvLease?> TryOnceAsync(Contender contender, CancellationToken cancellationToken)
+    {
+        await using var withdrawal = contender.ConfigureAwait(false);
+        return await contender.TryAsync(cancellationToken).ConfigureAwait(false);
+    }
 }

@@ -22,7 +22,8 @@ public interface IKvLease : IAsyncDisposable
     bool IsHeld { get; }
 
     /// <summary>Cancels <see cref="Lost"/>, and then frees the key for the next holder.</summary>
+    /// <remarks>In between, the callbacks of <see cref="Lost"/> have the safety margin to end.</remarks>
     /// <param name="cancellationToken">Ends the wait, not the release.</param>
-    /// <exception cref="KvException">The key was not freed, and is left to expire.</exception>
+    /// <exception cref="KvException">The key was not freed. The client keeps trying until it expires.</exception>
     Task ReleaseAsync(CancellationToken cancellationToken = default);
 }

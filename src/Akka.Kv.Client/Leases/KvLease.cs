@@ -9,24 +9,35 @@ public sealed class KvLease : IKvLease
 {
     private const string NotRenewed = "no node renewed it in time.";
 
+    /// <summary>What the callbacks get at least; and at most if one of them may be waiting for the release.</summary>
+    private static readonly TimeSpan ShortGrace = TimeSpan.FromSeconds(1);
+
+    /// <summary>How long disposing waits for the callbacks; and for the ring, beyond one node that hangs.</summary>
+    private static readonly TimeSpan DisposalPatience = TimeSpan.FromSeconds(3.5);
+
     private readonly Ring _ring;
     private readonly LeaseRecord _record;
     private readonly KvLeaseOptions _options;
-    private readonly CancellationTokenSource _lost;
-    private readonly Task _renewing;
-    private readonly Lazy<Task> _release;
+    private readonly LossSignal _loss;
+
+    /// <summary>Ends the renewals. Unlike <see cref="Lost"/>, it has none of the user's callbacks.</summary>
+    private readonly CancellationTokenSource _ended;
+    private readonly TaskCompletionSource _stopped = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Task _freed;
     private readonly Lock _gate = new();
     private TimeSpan _validUntil;
     private volatile bool _isReleased;
 
-    internal KvLease(Ring ring, LeaseRecord record, KvLeaseOptions options, Grant grant)
+    internal KvLease(Ring ring, LeaseRecord record, LeaseCleanup cleanup, KvLeaseOptions options, Grant grant)
     {
         (_ring, _record, _options, FencingToken) = (ring, record, options, grant.Version.Value);
-        _lost = new(Timeout.InfiniteTimeSpan, ring.Clock.Provider);
-        _release = new(ReleaseOnceAsync);
-        Lost = _lost.Token;
+        _loss = new(record.Key, ring.Log);
+        _ended = new(Timeout.InfiniteTimeSpan, ring.Clock.Provider);
+        _ended.Token.Register(() => _ = _loss.RaiseAsync());
         Extend(grant);
-        _renewing = RenewAsync(grant);
+        _freed = HoldAsync(grant, cleanup);
+        // Its failure is logged, and there may be no caller left to observe it.
+        _ = _freed.EndsWithinAsync(Timeout.InfiniteTimeSpan);
     }
 
     /// <inheritdoc/>
@@ -36,7 +47,7 @@ public sealed class KvLease : IKvLease
     public ulong FencingToken { get; }
 
     /// <inheritdoc/>
-    public CancellationToken Lost { get; }
+    public CancellationToken Lost => _loss.Token;
 
     /// <inheritdoc/>
     public bool IsHeld
@@ -49,26 +60,57 @@ public sealed class KvLease : IKvLease
     }
 
     /// <inheritdoc/>
-    public Task ReleaseAsync(CancellationToken cancellationToken = default) =>
-        _release.Value.WaitAsync(cancellationToken);
+    public Task ReleaseAsync(CancellationToken cancellationToken = default)
+    {
+        _ = StopHolderAsync();
+        return _freed.WaitAsync(cancellationToken);
+    }
 
-    /// <summary>Releases the lease. If the ring cannot be reached, it logs that and lets the lease expire.</summary>
+    /// <summary>Releases the lease, also after its client was disposed of. It never throws.</summary>
+    /// <remarks>If a callback or the ring takes more than some seconds, the release goes on without it.</remarks>
     public async ValueTask DisposeAsync()
     {
-        try
-        {
-            await ReleaseAsync().ConfigureAwait(false);
-        }
-        catch (Exception e) when (e is KvException or ObjectDisposedException)
-        {
-            _ring.Log.LeaseNotReleased(Key, e.Message);
-        }
+        _ = StopHolderAsync();
+        if (await _stopped.Task.EndsWithinAsync(DisposalPatience).ConfigureAwait(false))
+            await _freed.EndsWithinAsync(_record.PerAttempt + DisposalPatience).ConfigureAwait(false);
     }
+
+    private async Task StopHolderAsync()
+    {
+        var grace = _loss.IsInCallback || _options.Margin < ShortGrace ? ShortGrace : _options.Margin;
+        _isReleased = true;
+        var callbacks = _loss.RaiseAsync();
+        _ = _ended.CancelAsync();
+        var haveEnded = await callbacks.EndsWithinAsync(grace).ConfigureAwait(false);
+        if (_stopped.TrySetResult() && !haveEnded)
+            _ring.Log.LeaseCallbackStuck(Key, grace);
+    }
+
+    private async Task HoldAsync(Grant grant, LeaseCleanup cleanup)
+    {
+        // Renewals are no part of the trace that acquired the lease.
+        Activity.Current = null;
+        await RenewAsync(grant).ConfigureAwait(false);
+        // A renewal whose answer was lost keeps the key for longer than the holder was promised to have for stopping.
+        using var margin = _ring.Clock.Provider.CreateTimer(
+            _ => EndMargin(), null, TimeUntil(_validUntil + _options.Margin), Timeout.InfiniteTimeSpan);
+        await _stopped.Task.ConfigureAwait(false);
+        await cleanup.FreeAsync().ConfigureAwait(false);
+    }
+
+    private void EndMargin()
+    {
+        // A client that is disposed of sends nothing unasked.
+        if (!_ring.Closed.IsCancellationRequested)
+            _stopped.TrySetResult();
+    }
+
+    private TimeSpan TimeUntil(TimeSpan moment) => TimeSpan.FromTicks(Math.Max((moment - _ring.Clock.Now).Ticks, 0));
 
     private void Extend(Grant grant)
     {
         _validUntil = grant.StartedAt + _options.Validity;
-        _lost.CancelAfter(TimeSpan.FromTicks(Math.Max((_validUntil - _ring.Clock.Now).Ticks, 0)));
+        _ended.CancelAfter(TimeUntil(_validUntil));
     }
 
     /// <summary>One step for readers of <see cref="IsHeld"/>, which must never turn true again.</summary>
@@ -85,27 +127,25 @@ public sealed class KvLease : IKvLease
 
     private async Task RenewAsync(Grant grant)
     {
-        // Renewals are no part of the trace that acquired the lease.
-        Activity.Current = null;
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(Lost, _ring.Closed);
+        using var closing = _ring.Closed.Register(_ended.Cancel);
         string reason;
         try
         {
-            reason = await RenewUntilLostAsync(grant, ended.Token).ConfigureAwait(false);
+            reason = await RenewUntilLostAsync(grant, _ended.Token).ConfigureAwait(false);
         }
         catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException)
         {
             reason = _ring.Closed.IsCancellationRequested ? "its client was disposed of." : NotRenewed;
         }
-        catch (KvException e)
+        catch (Exception e)
         {
             reason = e.Message;
         }
 
-        if (!_isReleased)
+        var isLost = !_isReleased;
+        _ = _loss.RaiseAsync();
+        if (isLost)
             _ring.Log.LeaseLost(Key, reason);
-        // Not awaited: the holder's callbacks may take long, and the release waits for this method.
-        _ = _lost.CancelAsync();
     }
 
     private async Task<string> RenewUntilLostAsync(Grant grant, CancellationToken cancellationToken)
@@ -121,13 +161,5 @@ public sealed class KvLease : IKvLease
                 return NotRenewed;
             grant = renewed;
         }
-    }
-
-    private async Task ReleaseOnceAsync()
-    {
-        _isReleased = true;
-        await _lost.CancelAsync().ConfigureAwait(false);
-        await _renewing.ConfigureAwait(false);
-        await _record.RemoveAsync(CancellationToken.None).ConfigureAwait(false);
     }
 }

@@ -22,7 +22,9 @@ public sealed class KvLeaseOptions
     internal TimeSpan Interval => RenewInterval ?? Duration / 4;
 
     /// <summary>How long after the start of a successful write the holder may act.</summary>
-    internal TimeSpan Validity => Duration - (SafetyMargin ?? Duration / 5);
+    internal TimeSpan Validity => Duration - Margin;
+
+    internal TimeSpan Margin => SafetyMargin ?? Duration / 5;
 
     internal KvLeaseOptions Checked()
     {

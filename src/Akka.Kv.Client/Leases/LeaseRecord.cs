@@ -9,7 +9,8 @@ namespace Akka.Kv.Client.Leases;
 /// </summary>
 internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
 {
-    private readonly EntityRequests _requests = new(ring, quorum: "");
+    /// <summary>How long a proxy or a stalled node is expected to hold a write back.</summary>
+    private static readonly TimeSpan LongestDelay = TimeSpan.FromMinutes(2);
 
     private readonly byte[] _value = Utf8.Strict.GetBytes(
         $"{options.Owner ?? $"{Environment.MachineName}:{Environment.ProcessId}"} "
@@ -17,17 +18,35 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
 
     private KvVersion? _version;
 
+    /// <summary>Writes without outcome that expect a free key: no delete keeps them from applying later.</summary>
+    private int _strays;
+    private TimeSpan _straysUntil;
+
     public string Key => key;
+
+    /// <summary>Whether the key may have the entry, or may yet get it.</summary>
+    public bool MayExist => _version is not null || _strays > 0;
+
+    /// <summary>When all that was written so far will have expired.</summary>
+    public TimeSpan GoneBy => ring.Clock.Now + options.Duration + (_strays > 0 ? LongestDelay : TimeSpan.Zero);
+
+    /// <summary>A renewal has time for two nodes that hang, and then for one that answers.</summary>
+    public TimeSpan PerAttempt => Min(ring.Timeouts.Attempt, (options.Validity - options.Interval) / 3);
+
+    public bool IsMine(KvEntry? entry) => entry is not null && entry.Value.AsSpan().SequenceEqual(_value);
 
     /// <summary>Writes the entry if the key is free, or still has it.</summary>
     /// <returns>Null if the key is another's, or if a renewal finds it gone.</returns>
     public async Task<Grant?> ClaimAsync(bool isRenewal, TimeSpan until, CancellationToken cancellationToken)
     {
-        var deadline = DeadlineAt(until);
+        var deadline = DeadlineAt(until, isUrgent: isRenewal);
+        // An acquisition's write runs to its end: only its answer tells that there is an entry to take back.
+        var cutsWrite = isRenewal ? cancellationToken : CancellationToken.None;
         while (true)
         {
+            cancellationToken.ThrowIfCancellationRequested();
             var startedAt = ring.Clock.Now;
-            if (await WriteAsync(_value, deadline, cancellationToken).ConfigureAwait(false) is { } version)
+            if (await WriteAsync(ring, _value, deadline, cutsWrite).ConfigureAwait(false) is { } version)
             {
                 _version = version;
                 if (ring.Clock.Now < startedAt + options.Validity)
@@ -35,48 +54,64 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
                 continue;
             }
 
-            var entry = await _requests.GetAsync(key, deadline, cancellationToken).ConfigureAwait(false);
-            _version = IsMine(entry) ? entry!.Version : null;
+            var entry = await ReadAsync(ring, deadline, cancellationToken).ConfigureAwait(false);
             if (_version is null && (entry is not null || isRenewal))
                 return null;
         }
     }
 
     /// <summary>Deletes the entry, and never a successor's.</summary>
-    public async Task RemoveAsync(CancellationToken cancellationToken)
+    /// <param name="via">The contender's client, or its stand-in.</param>
+    public async Task RemoveAsync(Ring via, bool isUrgent)
     {
-        var deadline = DeadlineAt(ring.Clock.Now + Min(ring.Timeouts.Call, options.Duration));
+        var deadline = DeadlineAt(via.Clock.Now + Min(via.Timeouts.Call, options.Duration), isUrgent);
+        var haveStraysEnded = ring.Clock.Now > _straysUntil;
+        if (_version is null && _strays > 0)
+            await ReadAsync(via, deadline, CancellationToken.None).ConfigureAwait(false);
         while (_version is not null)
         {
-            var entry = await WriteAsync(null, deadline, cancellationToken).ConfigureAwait(false) is null
-                ? await _requests.GetAsync(key, deadline, cancellationToken).ConfigureAwait(false)
-                : null;
-            _version = IsMine(entry) ? entry!.Version : null;
+            if (await WriteAsync(via, null, deadline, CancellationToken.None).ConfigureAwait(false) is null)
+                await ReadAsync(via, deadline, CancellationToken.None).ConfigureAwait(false);
+            else
+                _version = null;
         }
+
+        if (haveStraysEnded)
+            _strays = 0;
     }
 
     private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
 
-    private bool IsMine(KvEntry? entry) => entry is not null && entry.Value.AsSpan().SequenceEqual(_value);
+    private Deadline DeadlineAt(TimeSpan until, bool isUrgent) => new(until, PerAttempt) { IsUrgent = isUrgent };
 
-    /// <summary>A renewal has time for two nodes that hang, and then for one that answers.</summary>
-    private Deadline DeadlineAt(TimeSpan until) =>
-        new(until, Min(ring.Timeouts.Attempt, (options.Validity - options.Interval) / 3));
+    private async Task<KvEntry?> ReadAsync(Ring via, Deadline deadline, CancellationToken cancellationToken)
+    {
+        var entry = await new EntityRequests(via, quorum: "").GetAsync(key, deadline, cancellationToken)
+            .ConfigureAwait(false);
+        if (IsMine(entry) && _version is null && _strays > 0)
+            _strays--;
+        _version = IsMine(entry) ? entry!.Version : null;
+        return entry;
+    }
 
     /// <returns>Null if the write was not applied, or if that is unknown.</returns>
-    private async Task<KvVersion?> WriteAsync(byte[]? value, Deadline deadline, CancellationToken cancellationToken)
+    private async Task<KvVersion?> WriteAsync(
+        Ring via, byte[]? value, Deadline deadline, CancellationToken cancellationToken)
     {
+        var requests = new EntityRequests(via, quorum: "");
         var condition = _version is { } version ? KvCondition.Version(version) : KvCondition.Absent;
         try
         {
             var result = value is null
-                ? await _requests.DeleteAsync(key, condition, deadline, cancellationToken).ConfigureAwait(false)
-                : await _requests.PutAsync(key, value, condition, options.Duration, deadline, cancellationToken)
+                ? await requests.DeleteAsync(key, condition, deadline, cancellationToken).ConfigureAwait(false)
+                : await requests.PutAsync(key, value, condition, options.Duration, deadline, cancellationToken)
                     .ConfigureAwait(false);
             return result.IsApplied ? result.Version : null;
         }
         catch (KvOutcomeUnknownException)
         {
+            if (_version is null)
+                (_strays, _straysUntil) = (_strays + 1, ring.Clock.Now + LongestDelay);
             await ring.PauseAsync(Backoff.AfterFailures(1), cancellationToken).ConfigureAwait(false);
             return null;
         }

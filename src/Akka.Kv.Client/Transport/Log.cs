@@ -19,9 +19,19 @@ internal static partial class Log
     [LoggerMessage(4004, LogLevel.Warning, "The lease {Key} is lost: {Reason}")]
     public static partial void LeaseLost(this ILogger log, string key, string reason);
 
-    [LoggerMessage(4005, LogLevel.Warning, "The lease {Key} could not be released, and is left to expire. {Failure}")]
+    [LoggerMessage(4005, LogLevel.Warning, "The lease {Key} could not be released, and may stay taken. {Failure}")]
     public static partial void LeaseNotReleased(this ILogger log, string key, string failure);
 
     [LoggerMessage(4006, LogLevel.Warning, "The lease {Key} could not be acquired yet. {Failure}")]
     public static partial void LeaseNotAcquired(this ILogger log, string key, string failure);
+
+    [LoggerMessage(4007, LogLevel.Error, "A callback on the Lost token of the lease {Key} has failed.")]
+    public static partial void LeaseCallbackFailed(this ILogger log, Exception error, string key);
+
+    [LoggerMessage(4008, LogLevel.Warning,
+        "The lease {Key} is freed although a callback on its Lost token still runs after {Grace}. Do not block there.")]
+    public static partial void LeaseCallbackStuck(this ILogger log, string key, TimeSpan grace);
+
+    [LoggerMessage(4009, LogLevel.Debug, "A further attempt to free the lease {Key} has failed. {Failure}")]
+    public static partial void LeaseNotSwept(this ILogger log, string key, string failure);
 }

@@ -13,16 +13,20 @@ internal sealed class Ring : IDisposable
 
     private readonly CancellationTokenSource _closed = new();
     private readonly HttpClient? _ownClient;
+    private readonly KvClientOptions _options;
+    private readonly Func<HttpClient>? _clients;
 
     /// <param name="clients">Null to have connections of its own.</param>
-    public Ring(KvClientOptions options, Func<HttpClient>? clients)
+    /// <param name="log">Null to take one from the options' factory.</param>
+    public Ring(KvClientOptions options, Func<HttpClient>? clients, ILogger? log = null)
     {
         ArgumentNullException.ThrowIfNull(options);
         if (options.Faults().ToList() is [_, ..] faults)
             throw new ArgumentException(string.Join(' ', faults));
+        (_options, _clients) = (options, clients);
         Timeouts = new(options.Timeout, options.AttemptTimeout, options.WatchIdleTimeout);
         Clock = new(options.TimeProvider);
-        Log = options.LoggerFactory?.CreateLogger(PublicName) ?? NullLogger.Instance;
+        Log = log ?? options.LoggerFactory?.CreateLogger(PublicName) ?? NullLogger.Instance;
         Closed = _closed.Token;
         if (clients is null)
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
@@ -102,6 +106,14 @@ internal sealed class Ring : IDisposable
             CultureInfo.InvariantCulture,
             $"No node served the request in {attempts} {(attempts == 1 ? "attempt" : "attempts")}."))
         ?? new KvUnavailableException("The call's deadline passed before the request was sent.");
+
+    /// <summary>A way to reach the nodes after this is disposed of, for a lease that is released later.</summary>
+    public Func<Ring> ReserveStandIn()
+    {
+        // Taken now: a container that is disposed of makes neither handlers nor loggers.
+        var http = _clients?.Invoke();
+        return () => new(_options, http is null ? null : () => http, Log);
+    }
 
     public void Dispose()
     {
