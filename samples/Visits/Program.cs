@@ -18,7 +18,7 @@ var app = builder.Build();
 app.UseSession();
 app.MapHealthChecks("/health");
 
-app.MapGet("/", async (HttpContext http, KvClient kv, IConfiguration settings, CancellationToken aborted) =>
+app.MapGet("/", async (HttpContext http, IKvClient kv, IConfiguration settings, CancellationToken aborted) =>
 {
     // Compare-and-set: no visit is lost, however many instances count.
     var total = await kv.UpdateTextAsync(
