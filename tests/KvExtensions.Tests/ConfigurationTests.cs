@@ -1,5 +1,5 @@
-using System.Net;
 using System.Collections.Concurrent;
+using System.Net;
 using System.Net.Http.Headers;
 using Akka.Kv.Extensions;
 using Microsoft.Extensions.Configuration;
