@@ -14,11 +14,15 @@ namespace Akka.Kv.Extensions;
 /// </remarks>
 internal static class Blocking
 {
-    /// <summary>The client takes the ring for down by then, and its first attempts are brief.</summary>
-    private const int RepeatsAfterStarving = 3;
+    /// <summary>The client takes the ring for down by then, and gives each attempt little time.</summary>
+    private static readonly TimeSpan AfterStarving = TimeSpan.FromSeconds(3);
 
     private static readonly TimeSpan LongestDelay = TimeSpan.FromMilliseconds(500);
     private static readonly Lock Gate = new();
+    private static long _starvedAt;
+
+    private static bool HasJustStarved =>
+        Volatile.Read(ref _starvedAt) is not 0 and var at && TimeProvider.System.GetElapsedTime(at) < AfterStarving;
 
     public static T Wait<T>(Func<Task<T>> start) => Finish(start).GetAwaiter().GetResult();
 
@@ -27,15 +31,19 @@ internal static class Blocking
     private static TTask Finish<TTask>(Func<TTask> start)
         where TTask : Task
     {
-        for (var repeats = 0; ; repeats--)
+        while (true)
         {
             var call = start();
-            if (!TryWaitReplaced(call) && StarvesDuring(call))
-                repeats = RepeatsAfterStarving;
-            if (repeats == 0 || call.Exception?.InnerException is not KvUnavailableException)
+            if (TryWaitReplaced(call))
+                return call;
+            WaitWatchingPool(call);
+            if (!HasJustStarved || !IsTimeout(call.Exception?.InnerException))
                 return call;
         }
     }
+
+    private static bool IsTimeout(Exception? error) =>
+        error is KvUnavailableException { StatusCode: null, InnerException: null or OperationCanceledException };
 
     private static bool TryWaitReplaced(Task call)
     {
@@ -53,19 +61,16 @@ internal static class Blocking
     }
 
     /// <summary>Waits for the call, and meanwhile watches how long the pool's queue takes.</summary>
-    private static bool StarvesDuring(Task call)
+    private static void WaitWatchingPool(Task call)
     {
-        var hasStarved = false;
         var ended = Task.WhenAny(call);
         while (!ended.Wait(LongestDelay / 10))
         {
             var marker = new TaskCompletionSource();
             ThreadPool.UnsafeQueueUserWorkItem(reached => reached.SetResult(), marker, preferLocal: false);
-            hasStarved |= !marker.Task.Wait(LongestDelay);
-            WaitFor(marker.Task);
+            while (!marker.Task.Wait(LongestDelay))
+                Volatile.Write(ref _starvedAt, TimeProvider.System.GetTimestamp());
         }
-
-        return hasStarved;
     }
 
     /// <summary>The task keeps its exception.</summary>
