@@ -63,7 +63,8 @@ public sealed class WatchCommandTests(SharedRing ring) : IDisposable
     public async Task A_stream_that_starts_over_prints_only_the_difference()
     {
         await using var server = new ScriptedServer(
-            Stream(("a", 1), ("b", 1), ("c", 1)), Stream(("a", 1), ("c", 2)), ScriptedServer.Answer(403, "text/a", ""));
+            Stream(("a", 1), ("b", 1), ("c", 1)), Stream(("a", 1), ("c", 2)),
+            ScriptedServer.Answer(403, "application/problem+json", """{"type":"urn:akka-kv:problem:forbidden"}"""));
 
         Assert.Equal(
             "put\ta\t1\nput\tb\t1\nput\tc\t1\nsynced\nput\tc\t2\ndelete\tb\n4",
