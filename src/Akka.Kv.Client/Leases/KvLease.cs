@@ -128,6 +128,8 @@ public sealed class KvLease : IKvLease
     private async Task RenewAsync(Grant grant)
     {
         using var closing = _ring.Closed.Register(_ended.Cancel);
+        var leaving = _ring.Pin.Leaving;
+        using var moving = leaving.Register(_ended.Cancel);
         string reason;
         try
         {
@@ -135,7 +137,9 @@ public sealed class KvLease : IKvLease
         }
         catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException)
         {
-            reason = _ring.Closed.IsCancellationRequested ? "its client was disposed of." : NotRenewed;
+            reason = _ring.Closed.IsCancellationRequested ? "its client was disposed of."
+                : leaving.IsCancellationRequested ? "its ring was replaced."
+                : NotRenewed;
         }
         catch (Exception e)
         {

@@ -42,14 +42,18 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         var deadline = DeadlineAt(until, isUrgent: isRenewal);
         // An acquisition's write runs to its end: only its answer tells that there is an entry to take back.
         var cutsWrite = isRenewal ? cancellationToken : CancellationToken.None;
-        while (true)
+        for (var hasQueued = !isRenewal; ; hasQueued = false)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var startedAt = ring.Clock.Now;
-            if (await WriteAsync(ring, _value, deadline, cutsWrite).ConfigureAwait(false) is { } version)
+            var (startedAt, strays) = (ring.Clock.Now, _strays);
+            var written = await WriteAsync(ring, _value, deadline, cutsWrite).ConfigureAwait(false);
+            // The wait behind a burst may have used up the call's time, and most of the lease's.
+            if (hasQueued && strays == _strays)
+                deadline = DeadlineAt(ring.NewDeadline().At, isUrgent: true);
+            if (written is { } version)
             {
                 _version = version;
-                if (ring.Clock.Now < startedAt + options.Validity)
+                if (ring.Clock.Now < startedAt + (hasQueued ? options.Validity / 2 : options.Validity))
                     return new(version, startedAt);
                 continue;
             }

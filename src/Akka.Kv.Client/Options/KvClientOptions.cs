@@ -106,7 +106,8 @@ public sealed class KvClientOptions
             yield return "No node is configured. Add at least one URL, such as http://localhost:8080.";
         foreach (var node in Nodes)
         {
-            if (node is not { IsAbsoluteUri: true, Scheme: "http" or "https" })
+            // .NET's service discovery resolves the last.
+            if (node is not { IsAbsoluteUri: true, Scheme: "http" or "https" or "https+http" })
                 yield return NoUrl(node?.OriginalString);
             else if (node is not { UserInfo: "", Query: "", Fragment: "" })
                 yield return $"The URL of {node.Authority} must have no user name, password, query or fragment.";

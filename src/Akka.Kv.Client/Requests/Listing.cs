@@ -13,12 +13,12 @@ internal sealed class Listing<T>(Ring ring, string prefix, bool withValues, Func
     public async IAsyncEnumerable<T> ReadAsync(
         string? after, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        int? moves = null;
+        CancellationToken? leaving = null;
         do
         {
             (var entries, after) = await Tracing.TraceAsync("list", () => PageAsync(after, cancellationToken))
                 .ConfigureAwait(false);
-            if ((moves ??= ring.Pin.Moves) != ring.Pin.Moves)
+            if ((leaving ??= ring.Pin.Leaving).IsCancellationRequested)
                 throw new KvUnavailableException("The ring was replaced during the listing. Start the listing again.");
             foreach (var entry in entries)
                 yield return entry;

@@ -7,24 +7,19 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
 {
     private readonly EntityRequests _requests = new(ring, quorum: "");
 
-    public async Task<KvEntry?> RunAsync(CancellationToken cancellationToken)
+    public async Task<KvEntry?> RunAsync(CancellationToken cancellationToken) =>
+        await TryOnceAsync(cancellationToken).ConfigureAwait(false) is (true, var written)
+            ? written
+            : await ring.Updates.RunAsync(key, () => RepeatAsync(cancellationToken), cancellationToken)
+                .ConfigureAwait(false);
+
+    private async Task<KvEntry?> RepeatAsync(CancellationToken cancellationToken)
     {
         var until = ring.NewDeadline().At;
-        for (var conflicts = 1; ; conflicts++)
+        for (var conflicts = 2; ; conflicts++)
         {
-            var askedAt = ring.Clock.Now;
-            // Each request has its whole time. One that the update's deadline cut short would have no outcome.
-            var (current, date) =
-                await _requests.GetDatedAsync(key, ring.NewDeadline(), cancellationToken).ConfigureAwait(false);
-            if (change(current) is { } value)
-            {
-                var written = await TryPutAsync(current, value, date, askedAt, cancellationToken).ConfigureAwait(false);
-                if (written is not null)
-                    return written;
-            }
-            else if (current is null || await TryDeleteAsync(current, cancellationToken).ConfigureAwait(false))
-                return null;
-
+            if (await TryOnceAsync(cancellationToken).ConfigureAwait(false) is (true, var written))
+                return written;
             if (ring.Clock.Now >= until)
             {
                 throw new KvUnavailableException(
@@ -33,6 +28,18 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
 
             await ring.PauseAsync(Backoff.AfterConflicts(conflicts), cancellationToken).ConfigureAwait(false);
         }
+    }
+
+    private async Task<(bool IsApplied, KvEntry? Written)> TryOnceAsync(CancellationToken cancellationToken)
+    {
+        var askedAt = ring.Clock.Now;
+        // Each request has its whole time. One that the update's deadline cut short would have no outcome.
+        var (current, date) =
+            await _requests.GetDatedAsync(key, ring.NewDeadline(), cancellationToken).ConfigureAwait(false);
+        if (change(current) is not { } value)
+            return (current is null || await TryDeleteAsync(current, cancellationToken).ConfigureAwait(false), null);
+        var written = await TryPutAsync(current, value, date, askedAt, cancellationToken).ConfigureAwait(false);
+        return (written is not null, written);
     }
 
     private async Task<bool> TryDeleteAsync(KvEntry current, CancellationToken cancellationToken) =>

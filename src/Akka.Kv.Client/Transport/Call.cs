@@ -9,6 +9,7 @@ internal sealed class Call(Ring ring, Deadline deadline, CancellationToken cance
     private readonly Attempts _attempts = ring.Pool.Begin();
     private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
     private TimeSpan _endsAt = deadline.At;
+    private int _missedQuorums;
 
     /// <summary>The attempts so far.</summary>
     public int Count { get; private set; }
@@ -20,7 +21,14 @@ internal sealed class Call(Ring ring, Deadline deadline, CancellationToken cance
 
     public void RenewDeadline() => _endsAt = ring.NewDeadline().At;
 
-    public void Failed(Node node, Failure failure) => _attempts.Failed(node, failure, ring.Clock.Now);
+    public void Failed(Node node, Failure failure)
+    {
+        _attempts.Failed(node, failure, ring.Clock.Now);
+        // The ring is down for this key, however well it serves others. Fewer nodes could just be cut off.
+        if (deadline.FailsFast && failure.ProblemType == "not-enough-replicas"
+            && ++_missedQuorums > Math.Max(2, ring.Pool.Nodes.Count / 2))
+            _endsAt = ring.Clock.Now;
+    }
 
     /// <returns>Null if no node was due and free before the deadline.</returns>
     public async Task<(Node Node, Attempt<T> Attempt)?> AttemptAsync<T>(
@@ -123,14 +131,31 @@ internal sealed class Call(Ring ring, Deadline deadline, CancellationToken cance
         Count++;
         Tracing.Attempting(Activity.Current, node);
         var (sentAt, time) = (ring.Clock.Now, TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks)));
-        var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)
-            .ConfigureAwait(false);
-        if (attempt.Failure is null or { Kind: FailureKind.Refused })
+        try
+        {
+            var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)
+                .ConfigureAwait(false);
+            Report(node, attempt.Failure, sentAt);
+            return attempt;
+        }
+        catch (OperationCanceledException) when (!IsLongPoll && node.ServedAt <= sentAt)
+        {
+            // Callers who give up before the attempt's timeout would never find out that the node hangs.
+            ring.Pool.ProbeIfDue(node);
+            throw;
+        }
+    }
+
+    private void Report(Node node, Failure? failure, TimeSpan sentAt)
+    {
+        if (ring.Closed.IsCancellationRequested)
+            return;
+        if (failure is null or { Kind: FailureKind.Refused })
             node.Served(ring.Clock.Now);
         else
             node.Failed(IsLongPoll ? ring.Clock.Now : sentAt);
-        if (!ring.Closed.IsCancellationRequested)
-            ring.Pool.Report(node, attempt.Failure);
-        return attempt;
+        ring.Pool.Report(node, failure);
+        if (failure?.ProblemType == "other-ring" && ring.Pin.HasSuccessor)
+            ring.Survey.Sample(node);
     }
 }

@@ -84,6 +84,9 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
         message.Headers.Authorization = _authorization;
         if (pin.Name is { } ring)
             message.Headers.TryAddWithoutValidation(RingPin.Header, ring);
+        // So that a balancer chooses anew.
+        if (pin.HasSuccessor)
+            message.Headers.ConnectionClose = true;
         if (request.Body is { } body)
         {
             message.Content = new SingleUseContent(body, write!, message);

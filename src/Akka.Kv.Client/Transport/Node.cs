@@ -62,12 +62,11 @@ internal sealed class Node(Uri url, int maxRequests)
     /// <returns>True if the caller is to probe the node, and then to call <see cref="EndProbe"/>.</returns>
     public bool TryBeginProbe(TimeSpan now)
     {
-        if (!IsAvoided)
-            return false;
         lock (_gate)
         {
             if (_isProbing || now < _probeAt)
                 return false;
+            _probeAt = now + ProbeInterval;
             return _isProbing = true;
         }
     }

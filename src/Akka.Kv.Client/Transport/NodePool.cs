@@ -22,11 +22,17 @@ internal sealed class NodePool(
     {
         foreach (var node in nodes)
         {
-            if (node.TryBeginProbe(clock.Now))
-                _ = ProbeInBackgroundAsync(node);
+            if (node.IsAvoided)
+                ProbeIfDue(node);
         }
 
         return new(nodes, (int)(Interlocked.Increment(ref _turn) % nodes.Length));
+    }
+
+    public void ProbeIfDue(Node node)
+    {
+        if (!closed.IsCancellationRequested && node.TryBeginProbe(clock.Now))
+            _ = ProbeInBackgroundAsync(node);
     }
 
     /// <param name="failure">Null if the node has served a request.</param>

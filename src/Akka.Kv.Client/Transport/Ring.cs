@@ -53,6 +53,8 @@ internal sealed class Ring : IDisposable
 
     public HttpSender Sender { get; }
 
+    public UpdateQueues Updates { get; } = new();
+
     /// <summary>Cancelled when the client is disposed of.</summary>
     public CancellationToken Closed { get; }
 

@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace Akka.Kv.Client.Transport;
 
 /// <summary>
@@ -5,12 +7,16 @@ namespace Akka.Kv.Client.Transport;
 /// other rings refuse them. The client moves only when all its URLs have led to one other ring for a while.
 /// </summary>
 /// <param name="moved">Gets the old name and the new one.</param>
+[SuppressMessage("Design", "CA1001", Justification = "The source has no timer.")]
 internal sealed class RingPin(int urls, bool mayMove, Action<string, string> moved)
 {
     public const string Header = "Kv-Ring";
 
     /// <summary>The name of a ring whose first members have not all started.</summary>
     public const string Unnamed = "none";
+
+    /// <summary>Too many in a row for a balancer that still has the client's ring, and picks by chance.</summary>
+    private const int AnswersBeforeMoving = 48;
 
     private static readonly TimeSpan BeforeMoving = TimeSpan.FromSeconds(1);
 
@@ -20,15 +26,18 @@ internal sealed class RingPin(int urls, bool mayMove, Action<string, string> mov
     private readonly Lock _gate = new();
     private readonly Dictionary<Node, string> _heard = [];
     private readonly HashSet<string> _left = [];
-    private (string Name, TimeSpan Since)? _successor;
+    private volatile Successor? _successor;
+    private volatile CancellationTokenSource _stay = new();
     private volatile string? _name;
-    private volatile int _moves;
 
     /// <summary>Null until a node has named its ring.</summary>
     public string? Name => _name;
 
-    /// <summary>How often the client has moved to another ring.</summary>
-    public int Moves => _moves;
+    /// <summary>Cancelled when the client moves from its present ring to another.</summary>
+    public CancellationToken Leaving => _stay.Token;
+
+    /// <summary>Whether all URLs have last led to one other ring.</summary>
+    public bool HasSuccessor => _successor is not null;
 
     /// <summary>Chooses the ring, unless one is chosen.</summary>
     public void Offer(string name)
@@ -41,27 +50,34 @@ internal sealed class RingPin(int urls, bool mayMove, Action<string, string> mov
     public string? Hear(Node node, string name, TimeSpan now)
     {
         string own;
-        bool hasMoved;
+        CancellationTokenSource? ended = null;
         lock (_gate)
         {
             _heard[node] = name;
             own = _name ?? name;
             var isSuccessor = own != name && mayMove && _heard.Count(heard => heard.Value == name) == urls;
-            _successor = !isSuccessor ? null : _successor?.Name == name ? _successor : (name, now);
-            hasMoved = now - _successor?.Since >= (_left.Contains(name) ? BeforeReturning : BeforeMoving);
-            if (hasMoved)
+            _successor = !isSuccessor ? null
+                : _successor?.Name == name ? _successor with { Answers = _successor.Answers + 1 }
+                : new(name, now, Answers: 1);
+            if (_successor is { Answers: >= AnswersBeforeMoving, Since: var since }
+                && now - since >= (_left.Contains(name) ? BeforeReturning : BeforeMoving))
             {
                 _left.Add(own);
-                _moves++;
-                (_name, _successor) = (name == Unnamed ? null : name, null);
+                (ended, _stay, _successor, _name) = (_stay, new(), null, name == Unnamed ? null : name);
             }
         }
 
-        if (hasMoved)
+        if (ended is not null)
+        {
+            ended.Cancel();
             moved(own, name);
+        }
+
         return own == name
             ? null
             : $"{node} belongs to another ring ({name}) than the one that this client uses ({own}). "
                 + (mayMove ? "The client changes rings only once all its URLs lead to the new one." : "Check the URL.");
     }
+
+    private sealed record Successor(string Name, TimeSpan Since, int Answers);
 }

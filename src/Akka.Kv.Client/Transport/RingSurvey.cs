@@ -6,7 +6,10 @@ namespace Akka.Kv.Client.Transport;
 /// </summary>
 internal sealed class RingSurvey(Ring ring)
 {
+    private const int SampleSize = 16;
+
     private readonly Lock _gate = new();
+    private Task _sampling = Task.CompletedTask;
     private Task<Failure?>? _latest = ring.Pool.Nodes.Count == 1 ? Task.FromResult<Failure?>(null) : null;
 
     /// <returns>Null, or why calls are refused. Then the next call asks again.</returns>
@@ -17,6 +20,16 @@ internal sealed class RingSurvey(Ring ring)
             if (_latest is null or { IsCompletedSuccessfully: true, Result: not null })
                 _latest = AskAsync();
             return _latest;
+        }
+    }
+
+    /// <summary>Gets the <see cref="RingPin"/> more answers to judge by than the retries of a call would.</summary>
+    public void Sample(Node node)
+    {
+        lock (_gate)
+        {
+            if (_sampling.IsCompleted)
+                _sampling = Task.WhenAll(Enumerable.Range(0, SampleSize).Select(_ => NameOfAsync(node)));
         }
     }
 

@@ -15,14 +15,15 @@ internal static class PrefixWatch
         {
             IsStream = true,
         };
-        var (isSynced, moves) = (false, ring.Pin.Moves);
+        var (isSynced, leaving) = (false, ring.Pin.Leaving);
         while (true)
         {
             var answer = await reconnection.SendAsync(request, EventStream.Check, ended.Token).ConfigureAwait(false);
             using var response = answer.Response;
             var events = await EventStream.OpenAsync(ring, answer, ended.Token).ConfigureAwait(false);
             await using var closing = events.ConfigureAwait(false);
-            while (await events.NextAsync().ConfigureAwait(false) is var (change, id) && moves == ring.Pin.Moves)
+            while (await events.NextAsync().ConfigureAwait(false) is var (change, id)
+                && !leaving.IsCancellationRequested)
             {
                 request = id is null ? request : request with { LastEventId = id };
                 var isHeartbeat = isSynced && change is KvChange.Synced;
@@ -36,8 +37,8 @@ internal static class PrefixWatch
             }
 
             // A position in one ring means nothing in another, and a stream without one begins with a reset.
-            if (moves != ring.Pin.Moves)
-                (request, moves) = (request with { LastEventId = null }, ring.Pin.Moves);
+            if (leaving.IsCancellationRequested)
+                (request, leaving) = (request with { LastEventId = null }, ring.Pin.Leaving);
             else
                 await reconnection.InterruptedAsync(answer.Node, events.End, ended.Token).ConfigureAwait(false);
         }

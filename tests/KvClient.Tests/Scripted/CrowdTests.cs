@@ -87,6 +87,42 @@ public sealed class CrowdTests
         await kv.PutAsync("k", "next").WaitAsync(Clients.Patience);
     }
 
+    [Fact]
+    public async Task Updates_of_one_key_need_a_few_requests_each()
+    {
+        var version = 1UL;
+        using var node = new ScriptedNode(request => !request.Headers.TryGetValue("If-Match", out var tag)
+            ? Reply.Value("v", version)
+            : tag == $"\"{version:x16}\"" ? Reply.Created(++version) : Reply.ConditionFailed);
+        var options = Clients.OptionsFor(node);
+        options.MaxRequestsPerNode = 1;
+        using var kv = new KvClient(options);
+
+        await Task.WhenAll(Enumerable.Range(0, 500).Select(_ => kv.UpdateTextAsync("k", text => text)));
+
+        Assert.Equal(501UL, version);
+        Assert.InRange(node.Requests.Count, 2 * 500, 6 * 500);
+    }
+
+    [Fact]
+    public async Task A_lease_is_acquired_behind_a_burst_that_outlasts_its_deadline()
+    {
+        var hasQueued = new TaskCompletionSource();
+        using var node = new ScriptedNode(request =>
+        {
+            hasQueued.Task.Wait();
+            _time.Advance(request.Body == "slow" ? Clients.Patience / 4 : TimeSpan.Zero);
+            return Reply.Created(1);
+        });
+        using var kv = ClientOf(places: 1, node);
+        _ = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => kv.PutAsync("k", "slow")));
+
+        var acquiring = kv.AcquireLeaseAsync("lock");
+        hasQueued.SetResult();
+
+        Assert.True((await acquiring.WaitAsync(Clients.Patience)).IsHeld);
+    }
+
     private KvClient ClientOf(int places, params ScriptedNode[] nodes)
     {
         var options = Clients.OptionsFor(nodes);

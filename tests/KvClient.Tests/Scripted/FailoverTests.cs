@@ -66,7 +66,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task Cancellation_ends_a_call_that_waits_for_a_node()
+    public async Task Cancellation_ends_a_call_that_waits_for_a_node_which_is_then_probed()
     {
         using var node = new ScriptedNode(Reply.Silence);
         using var kv = Clients.Of(node);
@@ -78,6 +78,18 @@ public sealed class FailoverTests
 
         var error = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
         Assert.Equal(cancellation.Token, error.CancellationToken);
+        await Clients.Until(() => node.Connections == 2, "a probe");
+    }
+
+    [Fact]
+    public async Task A_read_that_fails_fast_does_not_wait_for_its_key_s_quorum()
+    {
+        using var node = new ScriptedNode(Reply.Problem(504, "not-enough-replicas"));
+        using var kv = Clients.Of(node);
+
+        await Assert.ThrowsAsync<KvUnavailableException>(() => kv.GetOrFailFastAsync("k"));
+
+        Assert.Equal(3, node.Requests.Count);
     }
 
     [Theory]

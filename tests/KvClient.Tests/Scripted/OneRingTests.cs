@@ -1,4 +1,5 @@
 using Akka.Kv.Client.Tests.Support;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 
@@ -67,6 +68,36 @@ public sealed class OneRingTests
 
         await Clients.Until(
             () => node.Requests.Skip(1).Any(request => !request.Headers.ContainsKey("Last-Event-ID")), "a new start");
+    }
+
+    [Fact]
+    public async Task A_lease_is_lost_when_its_client_follows_to_a_new_ring()
+    {
+        using var node = NodeOf("aa", Reply.Created(1));
+        using var kv = Clients.Of(node);
+        var lease = await kv.AcquireLeaseAsync("lock", new() { Duration = TimeSpan.FromHours(1) });
+
+        node.Ring = "bb";
+        await kv.PutAsync("k", "v");
+
+        await lease.Lost.Cancelled();
+    }
+
+    [Fact]
+    public async Task A_short_run_of_answers_from_another_ring_does_not_move_the_client_however_long_it_takes()
+    {
+        using var balancer = NodeOf("aa", Reply.Created(1));
+        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(balancer));
+        options.TimeProvider = time;
+        using var kv = new KvClient(options);
+        await kv.PutAsync("k", "v");
+
+        for (var turn = 1; turn <= 100; turn++)
+        {
+            balancer.Ring = turn % 20 == 0 ? "aa" : "bb";
+            time.Advance(TimeSpan.FromSeconds(1));
+            Assert.Equal(balancer.Ring == "aa", (await kv.CheckNodesAsync())[0].IsReady);
+        }
     }
 
     private static ScriptedNode NodeOf(string ring, Reply reply) =>
