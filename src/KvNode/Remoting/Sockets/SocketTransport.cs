@@ -26,14 +26,11 @@ internal sealed class SocketTransport : Transport, IDisposable
     private readonly Dialer _dialer;
     private readonly AddressTurns _turns = new();
     private readonly PendingHandshakes _pending;
-    private readonly HashSet<SocketConnection> _open = [];
+    private readonly ConnectionSet _open;
     private readonly CancellationTokenSource _ending = new();
     private ICancelable? _reviews;
     private Socket? _listener;
     private Address? _local;
-
-    /// <summary>The open connections that have a thread.</summary>
-    private int _readers;
 
     /// <param name="config">The section <c>akka.remote.dot-netty.tcp</c>.</param>
     public SocketTransport(ActorSystem system, Config config)
@@ -50,6 +47,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         _settings = new SocketSettings(config);
         (_names, _dialer) = (new NameResolver(lookUp, _log), new Dialer(_tls, _log));
         _pending = new PendingHandshakes(_settings.MaxPendingHandshakes);
+        _open = new ConnectionSet(_settings.ReaderThreads);
         SchemeIdentifier = SchemeOf(_tls);
         MaximumPayloadBytes = _settings.MaxFrame;
     }
@@ -125,7 +123,7 @@ internal sealed class SocketTransport : Transport, IDisposable
     public override async Task<bool> Shutdown()
     {
         await _ending.CancelAsync();
-        var open = OpenConnections();
+        var open = _open.ToArray();
         foreach (var connection in open)
             connection.Close();
         await Task.WhenAll(open.Select(connection => connection.Ended));
@@ -240,48 +238,24 @@ internal sealed class SocketTransport : Transport, IDisposable
         _settings.LimitRetransmission(stream.Socket);
         // An outbound connection has no reader: peers send over those that they have opened.
         var reader = (stream as ReaderStream)?.Reader;
-        SocketConnection connection;
-        lock (_open)
+        var connection = _open.Add(mayHaveThread => new SocketConnection(stream, _settings, _local!, remote, _log)
         {
-            connection = new SocketConnection(stream, _settings, _local!, remote, _log)
-            {
-                Tls = tls,
-                Reader = _readers < _settings.ReaderThreads ? reader : null,
-                Greeting = greeting,
-                Verify = verify,
-                Peers = ConnectedPeers.Of(System),
-            };
-            _readers += connection.Reader is null ? 0 : 1;
-            _open.Add(connection);
-        }
-
-        _ = ForgetAsync(connection);
+            Tls = tls,
+            Reader = mayHaveThread ? reader : null,
+            Greeting = greeting,
+            Verify = verify,
+            Peers = ConnectedPeers.Of(System),
+        });
         connection.Begin();
         return connection;
     }
 
     private void ReviewTrust()
     {
-        foreach (var connection in OpenConnections())
+        foreach (var connection in _open.ToArray())
         {
             if (!connection.Tls!.Review(System.Scheduler.MonotonicClock, _settings.ConnectionTimeout))
                 connection.Close();
-        }
-    }
-
-    private SocketConnection[] OpenConnections()
-    {
-        lock (_open)
-            return [.. _open];
-    }
-
-    private async Task ForgetAsync(SocketConnection connection)
-    {
-        await connection.Ended;
-        lock (_open)
-        {
-            _open.Remove(connection);
-            _readers -= connection.Reader is null ? 0 : 1;
         }
     }
 }
