@@ -56,6 +56,7 @@ public sealed class RegistrationTests
     [Theory]
     [InlineData("Nodes=http://a;Password=secret", "unknown key")]
     [InlineData("Nodes=http://a;secret", "not a list of Key=value")]
+    [InlineData("http://a;secret", "not a list of Key=value")]
     [InlineData("http://a,ApiKey=secret", "invalid value for Nodes")]
     [InlineData("http://a;Timeout=1", "invalid value for Timeout")]
     [InlineData("http://a;MaxRequestsPerNode=0", "at least 1")]
@@ -67,6 +68,10 @@ public sealed class RegistrationTests
         Assert.Contains(message, error.Message);
         Assert.DoesNotContain("secret", error.ToString());
     }
+
+    [Fact]
+    public void A_connection_string_of_only_a_URL_may_end_with_a_semicolon() =>
+        Assert.Equal([new Uri("http://a:8080")], new KvClientOptions().WithConnectionString("http://a:8080;").Nodes);
 
     [Fact]
     public void A_null_URL_is_a_null_argument()

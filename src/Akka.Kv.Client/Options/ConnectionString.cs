@@ -24,7 +24,7 @@ internal static class ConnectionString
     public static void Read(string text, KvClientOptions options)
     {
         var startsWithUrls = text.TrimStart().StartsWith("http", StringComparison.OrdinalIgnoreCase);
-        if (!text.Contains('=') || (startsWithUrls && !text.Contains(';') && !text.Contains(',')))
+        if (!text.Contains(';') && (!text.Contains('=') || (startsWithUrls && !text.Contains(','))))
         {
             options.AddUrls(text);
             return;
