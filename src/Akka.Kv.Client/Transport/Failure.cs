@@ -38,8 +38,8 @@ internal sealed record Failure(FailureKind Kind, string Text)
 
     public static Failure OfPossibleRepeat(Node node, HttpStatusCode status)
     {
-        var text = $"{node} answered {(int)status} to a handler's copy of the write, which may not have been the "
-            + "first. Add that handler through AddKvClient, where it cannot repeat a write.";
+        var text = $"{node} answered {(int)status}, but a handler of the HttpClient copied the write, and may have "
+            + "sent it twice. Add that handler through AddKvClient, which prevents repeats.";
         return new(FailureKind.Unknown, text) { Status = status };
     }
 

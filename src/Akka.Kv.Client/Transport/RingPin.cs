@@ -75,7 +75,7 @@ internal sealed class RingPin(int urls, bool mayMove, Action<string, string> mov
 
         return own == name
             ? null
-            : $"{node} belongs to another ring ({name}) than the one that this client uses ({own}). "
+            : $"{node} belongs to another ring ({name}); this client uses the ring {own}. "
                 + (mayMove ? "The client changes rings only once all its URLs lead to the new one." : "Check the URL.");
     }
 
