@@ -25,4 +25,11 @@ internal sealed class Exchange(Node node, WriteTicket? write, OpenConnections co
         get => new(Volatile.Read(ref _endedAt));
         set => Volatile.Write(ref _endedAt, value.Ticks);
     }
+
+    /// <returns>Null unless it is this attempt's write: a handler may send other requests, as for a token.</returns>
+    public WriteTicket? TicketOf(HttpRequestMessage request)
+    {
+        var isForStore = request.RequestUri?.AbsolutePath.Contains("/v0/", StringComparison.Ordinal) == true;
+        return isForStore && request.Method != HttpMethod.Get ? write : null;
+    }
 }

@@ -39,6 +39,7 @@ internal sealed class SingleUseContent(ReadOnlyMemory<byte> bytes, WriteTicket t
     {
         IsCopied = true;
         ticket.NoteCopy();
+        SendObserver.Start();
         if (request.Content != this)
             return;
         request.Content = new SingleUseContent(bytes, ticket, request);

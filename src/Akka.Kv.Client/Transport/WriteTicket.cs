@@ -2,25 +2,30 @@ namespace Akka.Kv.Client.Transport;
 
 /// <summary>
 /// The permission to send a write once, and what has become of it. <see cref="SingleUseContent"/> enforces it under any
-/// <see cref="HttpClient"/>; <see cref="WriteGuard"/> also stops copies of the body.
+/// <see cref="HttpClient"/>; each <see cref="Checkpoint"/> also stops copies of the body.
 /// </summary>
 internal sealed class WriteTicket
 {
     private int _isUsed;
-    private int _hasPassedGuard;
+    private int _passed;
     private volatile bool _isCopied;
-    private volatile bool _isOriginalAtGuard;
+    private volatile bool _hasOriginalPassed;
     private volatile bool _hasMetClosedConnection;
     private volatile bool _hasMetOpenConnection;
 
-    /// <exception cref="InvalidOperationException">The body has been sent or withdrawn.</exception>
-    public void Use() => Once(ref _isUsed);
+    public bool IsCopied => _isCopied;
 
-    /// <exception cref="InvalidOperationException">The write has passed before.</exception>
-    public void PassGuard(HttpContent? content)
+    /// <exception cref="InvalidOperationException">The body has been sent or withdrawn.</exception>
+    public void Use() => Once(ref _isUsed, 1);
+
+    /// <exception cref="InvalidOperationException">The write has been sent, or has passed there.</exception>
+    public void Pass(Checkpoint checkpoint, HttpContent? content)
     {
-        Once(ref _hasPassedGuard);
-        _isOriginalAtGuard = IsOriginal(content);
+        // The original may have left before any copy made the observer listen.
+        if (Volatile.Read(ref _isUsed) != 0)
+            throw Repeat();
+        Once(ref _passed, (int)checkpoint);
+        _hasOriginalPassed = IsOriginal(content);
     }
 
     /// <summary>A handler has read the body, and could send it without this ticket.</summary>
@@ -37,18 +42,32 @@ internal sealed class WriteTicket
     public bool TryWithdraw()
     {
         var isUnsent = Interlocked.Exchange(ref _isUsed, 1) == 0 || (_hasMetClosedConnection && !_hasMetOpenConnection);
-        return isUnsent && (!_isCopied || _isOriginalAtGuard);
+        return isUnsent && (!_isCopied || _hasOriginalPassed);
     }
 
     /// <summary>Whether this may answer a repeat, so that a rejection says nothing of the write.</summary>
-    public bool MayAnswerRepeat(HttpResponseMessage response) => _isCopied && Volatile.Read(ref _hasPassedGuard) == 0
+    public bool MayAnswerRepeat(HttpResponseMessage response) => _isCopied && Volatile.Read(ref _passed) == 0
         && response.RequestMessage?.Content is { } sent && !IsOriginal(sent);
 
     private static bool IsOriginal(HttpContent? content) => content is SingleUseContent { IsCopied: false };
 
-    private static void Once(ref int flag)
+    private static void Once(ref int flags, int flag)
     {
-        if (Interlocked.Exchange(ref flag, 1) != 0)
-            throw new InvalidOperationException("A handler tried to repeat a write, which could apply it twice");
+        if ((Interlocked.Or(ref flags, flag) & flag) != 0)
+            throw Repeat();
     }
+
+    private static InvalidOperationException Repeat() =>
+        new("A handler tried to repeat a write, which could apply it twice");
+}
+
+/// <summary>A place below the application's handlers. A write passes both, one or none.</summary>
+[Flags]
+internal enum Checkpoint
+{
+    /// <summary><see cref="WriteGuard"/>.</summary>
+    Guard = 1,
+
+    /// <summary><see cref="SendObserver"/>.</summary>
+    Observer = 2,
 }

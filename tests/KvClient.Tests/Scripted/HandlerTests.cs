@@ -12,6 +12,7 @@ public sealed class HandlerTests
         Untouched,
         Logged,
         Cloned,
+        ClonedForRetry,
     }
 
     [Theory]
@@ -20,6 +21,8 @@ public sealed class HandlerTests
     [InlineData(Body.Cloned, true)]
     [InlineData(Body.Untouched, false)]
     [InlineData(Body.Logged, false)]
+    [InlineData(Body.Cloned, false)]
+    [InlineData(Body.ClonedForRetry, false)]
     public async Task A_retrying_handler_cannot_repeat_a_write(Body body, bool isRegistered)
     {
         using var node = new ScriptedNode(Reply.Unknown, Reply.Unknown, Reply.Created(1));
@@ -35,10 +38,21 @@ public sealed class HandlerTests
     }
 
     [Fact]
-    public async Task An_update_does_not_start_over_when_a_handler_s_own_copy_was_rejected()
+    public async Task A_copied_write_learns_that_its_condition_failed()
+    {
+        using var node = new ScriptedNode(Reply.ConditionFailed);
+        using var http = new HttpClient(new Retrying(Body.Cloned) { InnerHandler = new HttpClientHandler() });
+        using var kv = new KvClient(Clients.OptionsFor(node), http);
+
+        Assert.False((await kv.TryPutAsync("k", "v", KvCondition.Absent)).IsApplied);
+    }
+
+    [Fact]
+    public async Task An_update_does_not_start_over_when_an_unobserved_copy_was_rejected()
     {
         using var node = new ScriptedNode(Reply.NotFound, Reply.Unknown, Reply.ConditionFailed);
-        using var http = new HttpClient(new Retrying(Body.Cloned) { InnerHandler = new SocketsHttpHandler() });
+        var unobserved = new SocketsHttpHandler { ActivityHeadersPropagator = null };
+        using var http = new HttpClient(new Retrying(Body.Cloned) { InnerHandler = unobserved });
         using var kv = new KvClient(Clients.OptionsFor(node), http);
 
         await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.UpdateTextAsync("k", _ => "1"));
@@ -91,7 +105,8 @@ public sealed class HandlerTests
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            var response = await base.SendAsync(await PrepareAsync(request), cancellationToken);
+            var first = body == Body.ClonedForRetry ? request : await PrepareAsync(request);
+            var response = await base.SendAsync(first, cancellationToken);
             return (int)response.StatusCode < 500
                 ? response
                 : await base.SendAsync(await PrepareAsync(request), cancellationToken);
