@@ -5,7 +5,7 @@ internal static class BallotMutants
 {
     private const string Quorum = "src/KvNode/Ballots/BallotQuorum.cs";
     private const string Attempt = "src/KvNode/Ballots/Attempt.cs";
-    private const string Plain = "src/KvNode/Requests/WriteCoordinator.cs";
+    private const string Plain = "src/KvNode/Requests/Writes/WriteCoordinator.cs";
     private const string Lift = "basis?.Lift(ballot)";
 
     public static IReadOnlyList<Mutant> All { get; } =

@@ -12,7 +12,7 @@ internal static class MoveMutants
             "new-owner-answers-too-early",
             "While the new owners catch up, requests use them without handing their key over",
             new Edit(
-                "src/KvNode/Requests/ReplicaAsks.cs",
+                "src/KvNode/Requests/Asks/ReplicaAsks.cs",
                 "ring.Former is not null",
                 "ring.Former is { Members.Length: 0 }"))
         {

@@ -81,7 +81,7 @@ internal static class PromiseMutants
         new(
             "handover-waits",
             "A key is handed over while its former owners have open promises",
-            new Edit("src/KvNode/Requests/KeyHandover.cs", "AwaitsPromise = true", "AwaitsPromise = false"))
+            new Edit("src/KvNode/Requests/Asks/KeyHandover.cs", "AwaitsPromise = true", "AwaitsPromise = false"))
         {
             Test = "KeyHandoverTests.The_former_replicas_are_read_only_when_their_promises_are_closed",
         },

@@ -3,7 +3,7 @@ namespace KvMutants.Table;
 /// <summary>Bugs of who counts the answers to a read.</summary>
 internal static class ReadMutants
 {
-    private const string Quorum = "src/KvNode/Requests/ReadQuorum.cs";
+    private const string Quorum = "src/KvNode/Requests/Reads/ReadQuorum.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -11,7 +11,7 @@ internal static class ReadMutants
             "write-back-skipped",
             "A quorum read returns an entry that one replica holds, without a write-back",
             new Edit(
-                "src/KvNode/Requests/ReadCoordinator.cs",
+                "src/KvNode/Requests/Reads/ReadCoordinator.cs",
                 "WriteBack(replica, _quorum.Newest!);",
                 "_quorum = _quorum.Add(replica, new Journaled(_quorum.Newest!.Version));"))
         {

@@ -3,9 +3,9 @@ namespace KvMutants.Table;
 /// <summary>Bugs of who counts the answers to a write.</summary>
 internal static class WriteMutants
 {
-    private const string Quorum = "src/KvNode/Requests/WriteQuorum.cs";
-    private const string Coordinator = "src/KvNode/Requests/WriteCoordinator.cs";
-    private const string Ask = "src/KvNode/Requests/ReplicaAsk.cs";
+    private const string Quorum = "src/KvNode/Requests/Writes/WriteQuorum.cs";
+    private const string Coordinator = "src/KvNode/Requests/Writes/WriteCoordinator.cs";
+    private const string Ask = "src/KvNode/Requests/Asks/ReplicaAsk.cs";
     private const string Link = "src/KvNode/Peers/Links/PeerLink.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
