@@ -1,5 +1,5 @@
 # Three nodes on one machine: docker compose -f deploy/compose.yaml up --build --wait
-# KV_SECURE_DIR, the full path of a folder from `akka-kv secure init`, turns on TLS and API keys: docs/containers.md.
+# KV_SECURE_DIR, the full path of a folder from `akka-kv secure init`, turns on TLS and API keys: docs/operate/containers.md.
 name: akka-kv
 
 x-ring: &ring

@@ -1,4 +1,4 @@
-# Prometheus alerting rules. They expect the nodes in the job "kv". docs/metrics.md describes each metric.
+# Prometheus alerting rules. They expect the nodes in the job "kv". docs/reference/metrics.md describes each metric.
 groups:
   - name: kv
     rules:
@@ -36,7 +36,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is refusing {{ $value | humanize }} requests per second"
-          description: "The node is answering 429 or 503, usually because of overload; the responses give the reason. See docs/overload.md."
+          description: "The node is answering 429 or 503, usually because of overload; the responses give the reason. See docs/operate/troubleshoot.md."
 
       - alert: KvHintsDropped
         expr: sum by (instance, reason) (increase(kv_hints_dropped_total{reason!="moved"}[15m])) > 0
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has dropped hints: {{ $labels.reason }}"
-          description: "A replica has missed writes, and stays stale until the next repair or a read of the keys. See docs/hints.md."
+          description: "A replica has missed writes, and stays stale until the next repair or a read of the keys. See docs/design/repair.md."
 
       - alert: KvHintsOld
         expr: kv_hints_oldest_age_seconds > 3600
@@ -61,7 +61,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} damaged rows"
-          description: "Other replicas normally still have these keys. Check the disk, and see docs/storage.md."
+          description: "Other replicas normally still have these keys. Check the disk, and see docs/operate/troubleshoot.md."
 
       - alert: KvClockAhead
         expr: kv_clock_ahead_seconds > 5
@@ -106,7 +106,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is refusing new values: its disk is nearly full"
-          description: "Reads and deletes still work. Delete keys or add space. See docs/storage.md."
+          description: "Reads and deletes still work. Delete keys or add space. See docs/operate/troubleshoot.md."
 
       - alert: KvRingsDiffer
         expr: count(count by (version) (kv_ring_info)) > 1
@@ -115,7 +115,7 @@ groups:
           severity: warning
         annotations:
           summary: "The nodes report {{ $value }} different ring versions"
-          description: "Ring changes normally spread within seconds. Check that the nodes can reach each other. See docs/ring.md."
+          description: "Ring changes normally spread within seconds. Check that the nodes can reach each other. See docs/operate/troubleshoot.md."
 
       # The hour suits the default kv.repair.interval of 10 minutes.
       - alert: KvRepairOverdue
@@ -133,7 +133,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} cannot refill {{ $value }} partitions: a majority of their copies is lost"
-          description: "Requests for these partitions fail, and acknowledged writes may be lost. Restore a backup if there is one, then run 'pbm kv accept-loss'. See docs/repair.md."
+          description: "Requests for these partitions fail, and acknowledged writes may be lost. Restore a backup if there is one, then run 'pbm kv accept-loss'. See docs/operate/troubleshoot.md."
 
       - alert: KvBackupsMissing
         expr: max(kv_restore_lost_partitions) > 0
@@ -141,7 +141,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value }} partitions were restored from too few backups"
-          description: "Keys may be missing or stale. 'pbm kv status' names the missing backups. See docs/backup.md."
+          description: "Keys may be missing or stale. 'pbm kv status' names the missing backups. See docs/operate/backup.md."
 
       - alert: KvMoveStalled
         expr: sum(kv_transfer_waiting) > 0 and sum(kv_transfer_waiting) == sum(kv_transfer_active)
@@ -160,7 +160,7 @@ groups:
           severity: warning
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          description: "Clients and peers will then refuse the node, and so will this scraper. Renew it; no restart is needed. See docs/security.md."
+          description: "Clients and peers will then refuse the node, and so will this scraper. Renew it; no restart is needed. See docs/operate/security.md."
 
       - alert: KvCertificateExpired
         expr: kv_access_certificate_time_left_seconds <= 0
@@ -168,7 +168,7 @@ groups:
           severity: critical
         annotations:
           summary: "The certificate of {{ $labels.instance }} has expired"
-          description: "New connections fail until it is renewed. See docs/security.md."
+          description: "New connections fail until it is renewed. See docs/operate/security.md."
 
       - alert: KvAccessFileRejected
         expr: kv_access_files_rejected > 0

@@ -66,7 +66,8 @@ public sealed partial class MetricsSpecs : IAsyncLifetime
         var metrics = await _client.Read(_cluster[0]);
         var known = metrics.Names.Concat(metrics.Types.Keys).ToHashSet();
 
-        foreach (var file in new[] { "metrics.md", "monitoring/kv-rules.yml", "monitoring/kv-dashboard.json" })
+        string[] files = ["reference/metrics.md", "monitoring/kv-rules.yml", "monitoring/kv-dashboard.json"];
+        foreach (var file in files)
         {
             var text = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", file));
             var named = MetricNames().Matches(text).Select(match => match.Value).ToHashSet();

@@ -5,7 +5,7 @@ using TestPostgres;
 
 namespace KvNode.MultiNode;
 
-/// <summary>The cases that docs/watches.md lists.</summary>
+/// <summary>The cases that docs/use/watches.md lists.</summary>
 public sealed class WatchSpecs : IAsyncLifetime
 {
     private static readonly string[] Settings =

@@ -7,7 +7,7 @@ using Microsoft.Playwright;
 
 namespace KvWeb.Tests;
 
-/// <summary>Watches as other people's clients see them. The browser runs the example of docs/watches.md.</summary>
+/// <summary>Watches as other people's clients see them. The browser runs the example of docs/use/watches.md.</summary>
 [Collection(nameof(WebCluster))]
 public sealed class WatchClientTests(WebCluster cluster)
 {
@@ -42,7 +42,7 @@ public sealed class WatchClientTests(WebCluster cluster)
 
     private static async Task Follow(IPage page)
     {
-        var manual = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs", "watches.md"));
+        var manual = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/use/watches.md"));
         await page.EvaluateAsync($$"""
             () => {
               window.resets = 0;

@@ -3,7 +3,7 @@ using static Style.Tests.Finding;
 
 namespace Style.Tests;
 
-/// <summary>Nodes log events with ids, and docs/events.md describes each.</summary>
+/// <summary>Nodes log events with ids, and docs/reference/events.md describes each.</summary>
 public sealed class LogEventTests
 {
     [Fact]
@@ -23,7 +23,7 @@ public sealed class LogEventTests
     [InlineData("LoggerMessage")]
     public void Every_event_is_described(string attribute)
     {
-        var description = SourceTree.File("docs/events.md").Text;
+        var description = SourceTree.File("docs/reference/events.md").Text;
         var events = (
             from file in SourceTree.CSharp("src")
             from mark in file.Nodes<AttributeSyntax>()
@@ -33,6 +33,6 @@ public sealed class LogEventTests
         Assert.NotEmpty(events);
         AssertNone(events
             .Where(logged => !description.Contains($"\n| {logged.Id} |", StringComparison.Ordinal))
-            .Select(logged => logged.File.At(logged.Id, $"event {logged.Id} is not in docs/events.md")));
+            .Select(logged => logged.File.At(logged.Id, $"event {logged.Id} is not in docs/reference/events.md")));
     }
 }

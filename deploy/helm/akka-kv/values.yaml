@@ -5,7 +5,7 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
-# Raising it joins nodes. Before lowering it, have the nodes leave the ring: docs/containers.md.
+# Raising it joins nodes. Before lowering it, have the nodes leave the ring: docs/operate/containers.md.
 replicas: 3
 
 # Copies of each key.
@@ -20,7 +20,7 @@ ring:
   # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
   restoreFrom: ""
 
-# Names of Secrets: docs/containers.md. Nodes reload them without a restart.
+# Names of Secrets: docs/operate/containers.md. Nodes reload them without a restart.
 secure:
   # Turns on HTTPS, API keys and TLS between nodes. Holds ca.pem, node.pem, node.key, access.conf and monitor.key.
   secret: ""
@@ -29,7 +29,7 @@ secure:
   # Optional: a ca.crt with the authorities to trust, in place of those above.
   caSecret: ""
 
-# A CronJob that saves snapshots of the whole ring: docs/containers.md. Changing these restarts no node.
+# A CronJob that saves snapshots of the whole ring: docs/operate/containers.md. Changing these restarts no node.
 snapshots:
   # In cron's form, as "0 3 * * *". Empty = no CronJob.
   schedule: ""

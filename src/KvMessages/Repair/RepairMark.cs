@@ -1,6 +1,6 @@
 namespace KvMessages.Repair;
 
-/// <summary>The GC watermark of a node's replica of a partition. docs/repair.md explains the two versions.</summary>
+/// <summary>The GC watermark of a node's replica of a partition. See docs/design/repair.md.</summary>
 /// <param name="RepairedAt">When the last repair with all nodes began, in Unix milliseconds; 0 = never.</param>
 /// <param name="Floor">The replica accepts no client's write and no hint below this version.</param>
 /// <param name="Settled">The replica has every live entry below this version, and needs no tombstone there.</param>

@@ -28,7 +28,7 @@ internal static partial class AccessLog
 
     [LoggerMessage(3007, LogLevel.Warning,
         "This node listens beyond loopback without --secure ({Listeners}): anyone who reaches it has full access. "
-        + "See docs/security.md")]
+        + "See docs/operate/security.md")]
     public static partial void Open(ILogger log, string listeners);
 
     [LoggerMessage(3008, LogLevel.Warning, "Access control is weakened by {Setting}: {Effect}")]

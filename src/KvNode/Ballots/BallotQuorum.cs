@@ -9,7 +9,7 @@ namespace KvNode.Ballots;
 /// One ballot of a conditional write: CASPaxos (Rystsov, 2018) with versions as ballots. It counts the promises, and
 /// takes their newest entry as its <em>basis</em>. If a majority holds that and the condition is true, it writes the
 /// new entry. Otherwise it lifts the basis to the ballot, which makes it firm and closes the promises.
-/// docs/conditions.md has the rules and their reasons.
+/// docs/design/consistency.md has the rules and their reasons.
 /// </summary>
 /// <param name="condition">Null = the write applies to any value.</param>
 /// <param name="attempt">What the request's earlier ballots have left open.</param>

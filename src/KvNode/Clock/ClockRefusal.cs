@@ -19,7 +19,8 @@ internal sealed record ClockRefusal(ClockVerdict Verdict, string Reason)
         ClockVerdict.Agrees,
         $"this node may have issued versions up to {Seconds(ahead)} in the future while a clock was wrong. New "
         + $"versions must be higher, but replicas reject versions more than kv.clock.max-drift = {Seconds(maxDrift)} "
-        + $"ahead; refusing writes for another {Seconds(ahead - maxDrift)}. See docs/operations.md, 'Wrong clocks'");
+        + $"ahead; refusing writes for another {Seconds(ahead - maxDrift)}. "
+        + "See docs/operate/troubleshoot.md, 'Wrong clocks'");
 
     private static string Seconds(long milliseconds) =>
         string.Create(CultureInfo.InvariantCulture, $"{Math.Round(milliseconds / 1000.0)} s");

@@ -4,7 +4,7 @@ using KvNode.Logging;
 
 namespace KvNode.Hints;
 
-/// <summary>The log events of this folder. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>The log events of this folder. docs/reference/events.md explains each event.</summary>
 internal static class HintEvents
 {
     [LogEvent(2501, "peer", "delivered", "counters")]

@@ -18,7 +18,7 @@ internal sealed class RestoreCheck(
     private const string Steps =
         "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty data folder, "
         + "with kv.ring.nodes naming all members, and without --join. To keep the ring's current data, give this node "
-        + "an empty data folder (and database schema) instead. See docs/backup.md";
+        + "an empty data folder (and database schema) instead. See docs/operate/backup.md";
 
     private volatile Lineage? _lineage = lineage;
     private long _checkedFor = checkedFor;

@@ -4,7 +4,7 @@ using KvNode.Logging;
 
 namespace KvNode.Membership;
 
-/// <summary>What the cluster and its sharding log. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>What the cluster and its sharding log. docs/reference/events.md explains each event.</summary>
 internal static class ClusterEvents
 {
     [LogEvent(2602, "peer")]

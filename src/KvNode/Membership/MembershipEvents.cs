@@ -4,13 +4,13 @@ using KvNode.Logging;
 
 namespace KvNode.Membership;
 
-/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
 internal static class MembershipEvents
 {
     [LogEvent(2201, "configured", "stored")]
     public const string RingConfiguredOtherwise =
         "kv.ring.nodes names {0}, but the ring stored in the data folder has {1}; using the stored ring. See "
-        + "docs/ring.md";
+        + "docs/operate/troubleshoot.md";
 
     [LogEvent(2202, "change")]
     public const string RingChanged = "ring: {0}";

@@ -4,7 +4,7 @@ using KvNode.Logging;
 
 namespace KvNode.Migration;
 
-/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
 internal static class MigrationEvents
 {
     [LogEvent(2451, "folder", "bytes")]

@@ -4,7 +4,7 @@ using KvNode.Logging;
 
 namespace KvNode.Peers;
 
-/// <summary>The log events of this folder. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>The log events of this folder. docs/reference/events.md explains each event.</summary>
 internal static class PeerEvents
 {
     [LogEvent(2101, "peer")]

@@ -4,7 +4,7 @@ using KvNode.Logging;
 
 namespace KvNode.Repair;
 
-/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
 internal static class RepairEvents
 {
     [LogEvent(2701, "partitions", "entries")]

@@ -4,13 +4,13 @@ using KvNode.Logging;
 
 namespace KvNode.Replica;
 
-/// <summary>What this folder logs. docs/events.md says what each event means, and what to do.</summary>
+/// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
 internal static class ReplicaEvents
 {
     [LogEvent(2124, "time")]
     public const string EntriesAhead =
         "this node has stored an entry with the future timestamp {0:u}: either a wrong clock stamped it, or this "
-        + "node's clock is behind. See docs/operations.md, 'Entries from the future'";
+        + "node's clock is behind. See docs/operate/troubleshoot.md, 'Entries from the future'";
 
     [LogEvent(2125, "entries")]
     public const string WritesRestamped = "reached a peer and restamped {0} provisional writes";

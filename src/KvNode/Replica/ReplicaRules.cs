@@ -6,7 +6,7 @@ namespace KvNode.Replica;
 
 /// <summary>
 /// Decides what a partition's replica does with each request; the actor does the lookups and the journaling.
-/// docs/consistency.md and docs/conditions.md explain the rules.
+/// docs/design/consistency.md explains the rules.
 /// </summary>
 /// <param name="place">The table's location, for error messages.</param>
 internal sealed class ReplicaRules(ReplicaState state, string place)

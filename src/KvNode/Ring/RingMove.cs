@@ -4,8 +4,8 @@ namespace KvNode.Ring;
 
 /// <summary>
 /// The two stages of a change of the members, or of the number of copies. While nodes <em>copy</em>, requests use the
-/// old owners. Once the ring is <em>switched</em> they use the new ones, which catch up. docs/moves.md explains why
-/// this is safe.
+/// old owners. Once the ring is <em>switched</em> they use the new ones, which catch up. docs/design/ring.md explains
+/// why this is safe.
 /// </summary>
 internal static class RingMove
 {

@@ -20,7 +20,7 @@ public interface INodeStorage : IDisposable
 
     /// <summary>
     /// Called once. If the store keeps nothing, writes may be ordered wrongly, but no entry is lost: see
-    /// docs/clocks.md, 'A node alone'.
+    /// docs/design/clocks.md, 'A node alone'.
     /// </summary>
     ILoneStore OpenLone() => new NoProvisionalStore();
 

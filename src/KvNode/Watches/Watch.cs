@@ -7,7 +7,8 @@ namespace KvNode.Watches;
 
 /// <summary>
 /// What a <see cref="LongPoll"/> and a <see cref="PrefixStream"/> share: take cursors first, then read each key that
-/// is reported, and start over when the followed nodes are too few. docs/watching.md says why that misses nothing.
+/// is reported, and start over when the followed nodes are too few. docs/design/watching.md says why that
+/// misses nothing.
 /// </summary>
 /// <param name="only">The key of a long poll.</param>
 /// <param name="timeout">How long the watch goes on without a majority.</param>

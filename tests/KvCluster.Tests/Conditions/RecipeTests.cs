@@ -3,8 +3,8 @@ using KvCluster.Tests.Processes;
 namespace KvCluster.Tests.Conditions;
 
 /// <summary>
-/// Runs docs/recipes.md. A block of bash that a block of text follows is an example with its output; the other blocks
-/// define functions.
+/// Runs docs/use/recipes.md. A block of bash that a block of text follows is an example with its output; the other
+/// blocks define functions.
 /// </summary>
 [Collection(nameof(SharedRing))]
 public sealed class RecipeTests(SharedRing ring)
@@ -26,7 +26,7 @@ public sealed class RecipeTests(SharedRing ring)
 
     private static readonly string[][] Blocks =
     [
-        .. File.ReadAllText(Path.Combine(KvNodeBinary.Root, "docs", "recipes.md")).Split("```")
+        .. File.ReadAllText(Path.Combine(KvNodeBinary.Root, "docs/use/recipes.md")).Split("```")
             .Where((_, i) => i % 2 == 1)
             .Select(block => block.Split('\n', 2)),
     ];

@@ -15,7 +15,8 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task The_examples_of_the_manual_print_what_it_says()
     {
-        var blocks = (await File.ReadAllTextAsync(Path.Combine(KvNodeBinary.Root, "docs", "cli.md"))).Split("```")
+        var page = await File.ReadAllTextAsync(Path.Combine(KvNodeBinary.Root, "docs/reference/commands.md"));
+        var blocks = page.Split("```")
             .Where((_, i) => i % 2 == 1).Select(block => block.Split('\n', 2)).ToLookup(part => part[0], p => p[1]);
 
         Assert.NotEmpty(blocks["bash"]);

@@ -2,7 +2,7 @@ using Xunit.Abstractions;
 
 namespace KvCluster.Tests.Moves;
 
-/// <summary>One quick run in the suite; docs/moves.md has the variables for long ones.</summary>
+/// <summary>One quick run in the suite; tests/README.md has the variables for long ones.</summary>
 public sealed class MoveTests(ITestOutputHelper output)
 {
     public static TheoryData<int> Seeds =>

@@ -2,7 +2,7 @@ using Xunit.Abstractions;
 
 namespace KvNode.MultiNode.Deploy;
 
-/// <summary>Runs what the files in <c>deploy/</c> say, and the procedures of docs/containers.md.</summary>
+/// <summary>Runs what the files in <c>deploy/</c> say, and the procedures of docs/operate/containers.md.</summary>
 public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     private const string Long = "KV_CONTAINERS";

@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace KvNode.MultiNode.Deploy;
 
-/// <summary>Runs the secured chart and Compose file, on files made as docs/containers.md says.</summary>
+/// <summary>Runs the secured chart and Compose file, on files made as docs/operate/containers.md says.</summary>
 public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     private const string Long = "KV_CONTAINERS";

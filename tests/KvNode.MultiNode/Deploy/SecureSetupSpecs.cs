@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 
 namespace KvNode.MultiNode.Deploy;
 
-/// <summary>Follows docs/security.md in an empty folder. A sandbox has the documented ports to itself.</summary>
+/// <summary>Follows docs/operate/security.md in an empty folder. A sandbox has its ports to itself.</summary>
 public sealed class SecureSetupSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     private readonly SandboxHost _host = new();

@@ -10,7 +10,7 @@ using RingChange = KvNode.Membership.RingChange;
 namespace KvSimulation.Faults;
 
 /// <summary>
-/// Changes the members as docs/moves.md tells an operator to. A step that is not possible at its time is left out. A
+/// Changes the members as docs/operate/members.md describes. A step that is not possible at its time is left out. A
 /// machine that has left the ring is emptied, and may join again under the same address.
 /// </summary>
 internal sealed class RingOperator

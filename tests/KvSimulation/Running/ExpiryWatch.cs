@@ -6,7 +6,7 @@ using KvSimulation.Clients;
 namespace KvSimulation.Running;
 
 /// <summary>
-/// Tells by which times a node may set and judge expiry, as docs/clocks.md promises it. A clock that is far off may
+/// Tells by which times a node may set and judge expiry, as docs/design/clocks.md says. A clock that is far off may
 /// shorten a life only at a node that has heard no peer. It may prolong one at a node that has no majority to go by.
 /// </summary>
 internal sealed class ExpiryWatch(SimulationWorld world, ClockErrors errors)

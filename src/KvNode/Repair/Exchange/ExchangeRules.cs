@@ -9,7 +9,7 @@ namespace KvNode.Repair.Exchange;
 /// owner's, is whole, and has taken part in the repairs that settled that version. The first of them raised the floors,
 /// which keep older writes out; the second made the owners equal below the floors. Since then a sound copy has dropped
 /// only tombstones there. So an old key for which no sound copy has a value was deleted, whatever the other copies
-/// hold. docs/repair.md follows one such key.</para>
+/// hold. docs/design/repair.md follows one such key.</para>
 /// </summary>
 internal sealed class ExchangeRules
 {

@@ -87,7 +87,7 @@ internal sealed class ReplicaAsk : UntypedActor
     {
         if (_arguments.Ring is not { } ring || IsForeign(other, ring))
         {
-            Finish(new NotAsked("the node belongs to another ring, see docs/ring.md"));
+            Finish(new NotAsked("the node belongs to another ring, see docs/operate/troubleshoot.md"));
             return;
         }
 
