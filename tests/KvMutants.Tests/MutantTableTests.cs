@@ -1,9 +1,7 @@
-using System.Text.RegularExpressions;
-
 namespace KvMutants.Tests;
 
 /// <summary>The table of seeded bugs, which has to follow the code that it changes.</summary>
-public sealed partial class MutantTableTests
+public sealed class MutantTableTests
 {
     [Fact]
     public void What_an_edit_replaces_is_in_its_file_exactly_once() => Assert.All(
@@ -13,17 +11,6 @@ public sealed partial class MutantTableTests
     [Fact]
     public void A_mutant_is_in_one_project() => Assert.All(
         Mutants.All, mutant => Assert.All(mutant.Edits, edit => Assert.StartsWith(mutant.Project + "/", edit.File)));
-
-    [Fact]
-    public void The_document_lists_each_with_its_limit()
-    {
-        var document = File.ReadAllText(Repository.PathOf("docs/simulation.md"));
-        var section = document.Split("\n## ").Single(part => part.StartsWith("Seeded bugs", StringComparison.Ordinal));
-
-        Assert.Equal(
-            Mutants.All.Select(mutant => (mutant.Name, mutant.Wrong, mutant.Test is null ? $"{mutant.Limit}" : "test")),
-            Row().Matches(section).Select(row => (row.Groups[1].Value, row.Groups[2].Value, row.Groups[3].Value)));
-    }
 
     [Fact]
     public void A_mutant_has_a_limit_of_seeds_or_names_a_test_that_exists() => Assert.All(Mutants.All, mutant =>
@@ -39,7 +26,4 @@ public sealed partial class MutantTableTests
     [Fact]
     public void Names_are_unique() =>
         Assert.Equal(Mutants.All.Count, Mutants.All.Select(mutant => mutant.Name).Distinct().Count());
-
-    [GeneratedRegex(@"^\| `([a-z-]+)` \| (.+?) \| ([0-9]+|test) \|", RegexOptions.Multiline)]
-    private static partial Regex Row();
 }

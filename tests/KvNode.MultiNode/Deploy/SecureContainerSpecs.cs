@@ -116,7 +116,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
     [ToolFact("docker-compose", runsNodes: true, Long)]
     public async Task The_secured_compose_services_form_a_ring_and_take_a_key_that_is_added_outside()
     {
-        var commands = Manual.Commands("containers.md", "Securing Compose");
+        var commands = Manual.Commands("operate/containers.md", "Securing Compose");
         _adminKey = await Shell($"{commands} printf %s $KV_API_KEY");
 
         var nodes = await Compose.Up(_host, Path.Combine(_folder.Path, "secure"));
@@ -156,7 +156,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
 
     private async Task<Pods> Prepare(string values)
     {
-        var commands = Manual.Commands("containers.md", "Securing the chart").Replace(".default.", ".store.");
+        var commands = Manual.Commands("operate/containers.md", "Securing the chart").Replace(".default.", ".store.");
         _adminKey = await Shell($"{commands} printf %s $ADMIN_KEY");
         var chart = await Chart.Render(values);
         return new(_host, chart) { Secrets = { ["kv-secure"] = $"{_folder.Path}/secure/{Nodes}" } };

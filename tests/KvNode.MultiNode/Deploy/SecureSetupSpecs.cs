@@ -11,7 +11,7 @@ public sealed class SecureSetupSpecs(ITestOutputHelper output) : IAsyncLifetime
     [ToolFact("openssl", runsNodes: true)]
     public async Task Three_commands_lead_from_an_empty_folder_to_a_write_on_three_secured_nodes()
     {
-        var commands = Manual.Commands("security.md", "Setting up");
+        var commands = Manual.Commands("operate/security.md", "Setting up");
         Assert.Equal(3, commands.Split("\n\n").Length);
 
         var box = await Start($"{commands} echo $KV_API_KEY > key; echo finished; wait", until: "finished");
