@@ -118,14 +118,15 @@ public sealed class FolderSpecs : IAsyncLifetime
         await Eventually.Holds(
             Node.Repair, outcome => outcome.Repaired == outcome.Partitions, "a complete repair", Repairs.Patience);
         await Stop(Node);
-        var floor = Node.HistoryOf().Floor;
+        var cutoff = Node.HistoryOf().Cutoff;
         Node.PutBack(null, "repairs");
 
         await Start(Node);
 
         Assert.True(Node.HasLostData());
         await Eventually.Holds(
-            () => Task.FromResult(Node.HistoryOf().Floor), now => now == floor, "the floor is back", Repairs.Patience);
+            () => Task.FromResult(Node.HistoryOf().Cutoff), now => now == cutoff, "the cutoff is back",
+            Repairs.Patience);
     }
 
     [Fact]

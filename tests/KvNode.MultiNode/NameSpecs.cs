@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
 using KvHttp.Tests;
-using KvNode.Membership;
+using KvNode.Clustering;
 using KvNode.MultiNode.Support;
 using KvNode.Remoting;
 

@@ -10,7 +10,7 @@ using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Event;
 using KvNode.Access;
-using KvNode.Membership;
+using KvNode.Clustering;
 using KvNode.MultiNode.Support;
 using KvNode.Remoting;
 using KvNode.Remoting.Sockets;

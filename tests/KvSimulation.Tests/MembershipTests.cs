@@ -1,9 +1,9 @@
 using Akka.Actor;
-using Simulator;
 using KvHistory;
-using KvNode.Membership;
+using KvNode.Clustering;
 using KvSimulation.Plans;
 using KvSimulation.Running;
+using Simulator;
 
 namespace KvSimulation.Tests;
 

@@ -7,6 +7,7 @@ using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Repair;
 using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Settings;
 using Microsoft.Extensions.Logging;
 

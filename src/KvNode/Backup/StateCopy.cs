@@ -4,6 +4,7 @@ using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Sqlite;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Backup;
 

@@ -6,6 +6,7 @@ using KvNode.Replica;
 using KvNode.Requests;
 using KvNode.Ring;
 using KvNode.Storage;
+using KvNode.Storage.State;
 
 namespace KvNode.Ballots;
 

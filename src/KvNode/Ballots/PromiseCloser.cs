@@ -2,6 +2,7 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
 using KvNode.Replica;
+using KvNode.Replica.Partitions;
 using KvNode.Requests;
 using KvNode.Ring;
 

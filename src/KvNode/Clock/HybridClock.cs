@@ -156,11 +156,11 @@ public sealed class HybridClock : IDisposable
             return false;
         }
 
-        var floor = (long)(seen.Value >> CounterBits);
+        var atLeast = (long)(seen.Value >> CounterBits);
         var last = Volatile.Read(ref _last);
-        while (last < floor)
+        while (last < atLeast)
         {
-            var found = Interlocked.CompareExchange(ref _last, floor, last);
+            var found = Interlocked.CompareExchange(ref _last, atLeast, last);
             if (found == last)
                 break;
             last = found;

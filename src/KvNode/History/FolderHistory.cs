@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 using KvMessages.Peer;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 
 namespace KvNode.History;
 
@@ -29,8 +29,8 @@ internal sealed record FolderHistory
     /// </summary>
     public long Serial { get; init; }
 
-    /// <summary>The highest floor among the node's GC watermarks.</summary>
-    public Version Floor { get; init; }
+    /// <summary>The highest cutoff among the node's GC watermarks.</summary>
+    public Version Cutoff { get; init; }
 
     public Lineage? Lineage { get; init; }
 

@@ -1,4 +1,4 @@
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Storage;
 
 namespace KvNode.History;

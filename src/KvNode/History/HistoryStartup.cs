@@ -5,10 +5,11 @@ using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Repair;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Storage;
+using KvNode.Storage.State;
 
 namespace KvNode.History;
 
@@ -116,7 +117,7 @@ internal sealed class HistoryStartup
     /// watermarks of the other replicas.
     /// </summary>
     private string? WhyWatermarksLost(RepairContext repair) =>
-        LiveHistory.FloorOf(repair) < _history.Floor && repair.Shared.Settings.ReplicasIn(repair.Ring) > 1
+        LiveHistory.CutoffOf(repair) < _history.Cutoff && repair.Shared.Settings.ReplicasIn(repair.Ring) > 1
             ? "its file 'repairs' was deleted, or is an older copy"
             : null;
 

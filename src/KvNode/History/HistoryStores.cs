@@ -1,4 +1,4 @@
-using KvNode.Storage;
+using KvNode.Storage.Stores;
 
 namespace KvNode.History;
 

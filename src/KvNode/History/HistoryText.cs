@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using KvMessages.Peer;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 
 namespace KvNode.History;
 
@@ -20,7 +20,7 @@ internal static class HistoryText
         {
             text.Append(Plain, $"node {history.Address} {history.Incarnation}\n")
                 .Append(Plain, $"table {history.Table} {history.Serial}\n")
-                .Append(Plain, $"floor {history.Floor.Value}\n");
+                .Append(Plain, $"floor {history.Cutoff.Value}\n");
         }
 
         if (history.Lineage is { } lineage)
@@ -56,7 +56,7 @@ internal static class HistoryText
         ["node", var address, var incarnation, ..] =>
             history with { Address = address, Incarnation = Number(incarnation) },
         ["table", var id, var serial, ..] => history with { Table = id, Serial = Number(serial) },
-        ["floor", var floor, ..] => history with { Floor = new Version(ulong.Parse(floor, Plain)) },
+        ["floor", var cutoff, ..] => history with { Cutoff = new Version(ulong.Parse(cutoff, Plain)) },
         ["ring", var ring, var time, var dead, ..] => history with { Lineage = LineageIn(ring, time, dead) },
         ["origin", var ring, var time, var dead, ..] => history with { Origin = LineageIn(ring, time, dead) },
         ["run", var began, var journal, var last, ..] => history with

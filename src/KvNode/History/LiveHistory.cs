@@ -20,8 +20,8 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
     /// <inheritdoc cref="Witness.IsDoubtedIn"/>
     public bool IsDoubted => witness.IsDoubtedIn(repair.Ring.State!);
 
-    /// <inheritdoc cref="FolderHistory.Floor"/>
-    public static Version FloorOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Floor);
+    /// <inheritdoc cref="FolderHistory.Cutoff"/>
+    public static Version CutoffOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Cutoff);
 
     /// <summary>
     /// The <see cref="Peers.RingGuard.Refusal"/>: the history's reasons, then those of the watermarks and a restore.
@@ -70,7 +70,7 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
         return witness.History with
         {
             Incarnation = self.Incarnation,
-            Floor = FloorOf(repair),
+            Cutoff = CutoffOf(repair),
             Origin = origin,
             // A ring of one has all of the data. It keeps the origin in case it rejoins the ring that it came from.
             Lineage = origin is not null && ring.Nodes.Length > 1 ? origin : Lineage.Of(ring, time),

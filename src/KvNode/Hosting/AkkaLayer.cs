@@ -2,7 +2,7 @@ using Akka.Configuration;
 using KvNode.Files;
 using KvNode.Remoting;
 using KvNode.Settings;
-using KvNode.Storage;
+using KvNode.Storage.Journals;
 
 namespace KvNode.Hosting;
 

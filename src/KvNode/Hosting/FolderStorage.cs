@@ -3,14 +3,17 @@ using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Hints;
 using KvNode.History;
+using KvNode.Migration;
 using KvNode.Repair.Watermarks;
 using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.Journals;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
-using KvNode.Migration;
+using KvNode.Storage.Space;
+using KvNode.Storage.Stores;
 
 namespace KvNode.Hosting;
 

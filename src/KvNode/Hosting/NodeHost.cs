@@ -8,6 +8,7 @@ using KvNode.Remoting;
 using KvNode.Requests;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.Journals;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode;

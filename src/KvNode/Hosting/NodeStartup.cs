@@ -4,6 +4,7 @@ using KvNode.Access;
 using KvNode.Admin;
 using KvNode.Ballots;
 using KvNode.Clock;
+using KvNode.Clustering;
 using KvNode.Hints;
 using KvNode.History;
 using KvNode.Lifecycle;
@@ -20,6 +21,7 @@ using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.State;
 using KvNode.Telemetry;
 using Microsoft.Extensions.Logging;
 

@@ -4,15 +4,17 @@ using Akka.Persistence;
 using KvNode.History;
 using KvNode.Lifecycle;
 using KvNode.Membership;
+using KvNode.Migration;
 using KvNode.Remoting;
 using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Space;
-using KvNode.Migration;
+using KvNode.Storage.State;
 
 namespace KvNode.Hosting;
 
@@ -40,8 +42,8 @@ internal static class NodeStorage
         if (storage is FolderStorage files && table is RocksTable rocks)
         {
             var disk = new DataDisk(files.Folder.Files);
-            store.Space.Watcher = node.System.ActorOf(
-                SpaceWatcher.Props(node.Status, store.Space, disk, rocks, settings.MinFreeSpace), SpaceWatcher.Name);
+            store.Space.Monitor = node.System.ActorOf(
+                SpaceMonitor.Props(node.Status, store.Space, disk, rocks, settings.MinFreeSpace), SpaceMonitor.Name);
         }
 
         return store;
@@ -82,7 +84,7 @@ internal static class NodeStorage
 
         var table = await MigrationStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
         if (files.SchemaLock is { } schema)
-            node.System.ActorOf(PostgresWatcher.Props(node, schema), PostgresWatcher.Name);
+            node.System.ActorOf(PostgresMonitor.Props(node, schema), PostgresMonitor.Name);
         return table;
     }
 

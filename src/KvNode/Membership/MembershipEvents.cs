@@ -74,8 +74,4 @@ internal static class MembershipEvents
 
     [LogEvent(2217, "peer", "reason")]
     public const string LevelUnsupported = "this node cannot take part in the ring of {0}: {1}";
-
-    [LogEvent(2601, "members")]
-    public const string ClusterGivenUp =
-        "this node's cluster (size {0}) is outranked by another one; leaving to join that cluster";
 }

@@ -3,6 +3,8 @@ using Akka.Event;
 using KvNode.Files;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.Journals;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Migration;
 

@@ -2,6 +2,7 @@ using Akka.Actor;
 using KvMessages;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Migration;
 

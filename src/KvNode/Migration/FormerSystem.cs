@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using KvNode.Settings;
-using KvNode.Storage;
+using KvNode.Storage.Journals;
 using Microsoft.Data.Sqlite;
 
 namespace KvNode.Migration;

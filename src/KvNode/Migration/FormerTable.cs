@@ -2,6 +2,7 @@ using System.Globalization;
 using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Migration;
 

@@ -26,12 +26,12 @@ internal sealed class PeerMonitor(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly PeerHello _hello = new(node.Remoting.Address, node.Remoting.Run);
     private readonly PeerAlive _alive = new(node.Remoting.Address, node.Remoting.Run);
-    private readonly ClockWatch _clocks = new(
+    private readonly ClockMonitor _clocks = new(
         clock, node.Time, peers, settings.SilentAfter,
         reason => node.Status.Set("clock", reason is null ? null : new Refusal(reason, OnlyWrites: true)),
         Context.GetLogger());
 
-    private readonly SettingsWatch _settings = new(common, Context.GetLogger());
+    private readonly SettingsMonitor _settings = new(common, Context.GetLogger());
     private readonly PeerConnections _connections = new(node.Remoting.LongestDial + settings.SilentAfter, node.Time);
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
     private readonly Dictionary<Peer, ProbeSchedule> _schedules = [];

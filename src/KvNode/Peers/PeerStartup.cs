@@ -77,12 +77,12 @@ internal sealed class PeerStartup
         var polled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var releases = _node.System.ActorOf(
-            Props.Create(() => new ReleaseWatch(_node, Table, settings.SilentAfter, polled)), ReleaseWatch.Name);
+            Props.Create(() => new ReleaseMonitor(_node, Table, settings.SilentAfter, polled)), ReleaseMonitor.Name);
         var monitor = Props.Create(
             () => new PeerMonitor(_node, settings, common, Table, _clock, witness, slowAfter, greeted));
         _node.System.ActorOf(monitor, PeerMonitor.Name);
         await greeted.Task;
-        releases.Tell(ReleaseWatch.Poll.Instance);
+        releases.Tell(ReleaseMonitor.Poll.Instance);
         await polled.Task;
     }
 

@@ -1,4 +1,4 @@
-using KvNode.Replica;
+using KvNode.Replica.Partitions;
 using KvNode.Settings;
 
 namespace KvNode.Ranges;

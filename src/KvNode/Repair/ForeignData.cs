@@ -22,7 +22,7 @@ internal static class ForeignData
 
     /// <summary>
     /// Finds a value that another ring may purge. Below its settled version, a ring treats a value that no owner has as
-    /// deleted. That version is at least the grace behind. One step of the floor is left for the node's values to
+    /// deleted. That version is at least the grace behind. One step of the cutoff is left for the node's values to
     /// reach their owners.
     /// </summary>
     /// <param name="grace">Null = tombstones stay.</param>

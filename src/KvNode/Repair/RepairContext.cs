@@ -3,7 +3,7 @@ using KvNode.Repair.Watermarks;
 using KvNode.Requests;
 using KvNode.Restore;
 using KvNode.Ring;
-using KvNode.Storage;
+using KvNode.Storage.State;
 
 namespace KvNode.Repair;
 

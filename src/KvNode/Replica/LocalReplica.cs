@@ -1,8 +1,11 @@
 using Akka.Actor;
 using KvMessages;
+using KvNode.Replica.Journaling;
+using KvNode.Replica.Partitions;
 using KvNode.Storage;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Space;
+using KvNode.Storage.State;
 
 namespace KvNode.Replica;
 
@@ -14,7 +17,7 @@ internal sealed record LocalReplica
     /// <summary>The table under the state, without the state's buffers or cache. The scrubber reads it.</summary>
     public required IEntryTable Table { get; init; }
 
-    /// <summary>The <see cref="Replica.Journal"/>.</summary>
+    /// <summary>The <see cref="Journaling.Journal"/>.</summary>
     public required IActorRef Journal { get; init; }
 
     public required OpenPromises Promises { get; init; }

@@ -1,5 +1,6 @@
 using KvMessages;
 using KvNode.Storage;
+using KvNode.Storage.State;
 
 namespace KvNode.Replica;
 

@@ -4,11 +4,16 @@ using KvMessages;
 using KvMessages.Repair;
 using KvNode.Clock;
 using KvNode.Lifecycle;
+using KvNode.Replica.Journaling;
+using KvNode.Replica.Partitions;
+using KvNode.Replica.Restamping;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Cache;
+using KvNode.Storage.Journals;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.State;
 using KvNode.Storage.Trees;
 
 namespace KvNode.Replica;

@@ -3,6 +3,7 @@ using KvMessages;
 using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Clock;
+using KvNode.Replica.Partitions;
 
 namespace KvNode.Replica;
 

@@ -32,7 +32,7 @@ public sealed record Replication(
     /// </summary>
     public IHintSink? Hints { get; init; }
 
-    /// <inheritdoc cref="Storage.IEntryState.CachedVersion"/>
+    /// <inheritdoc cref="Storage.State.IEntryState.CachedVersion"/>
     internal Func<Key, Version> CachedVersion { get; init; } = static _ => Version.None;
 
     /// <summary>

@@ -1,5 +1,5 @@
 using KvNode.Files;
-using KvNode.Storage;
+using KvNode.Storage.Stores;
 
 namespace KvNode.Restore;
 

@@ -2,7 +2,7 @@ using KvMessages.Client;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvNode.Ring;
-using KvNode.Storage;
+using KvNode.Storage.Stores;
 
 namespace KvNode.Restore;
 

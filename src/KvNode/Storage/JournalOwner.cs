@@ -1,3 +1,4 @@
+using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
 
 namespace KvNode.Storage;

@@ -1,5 +1,5 @@
 using System.Diagnostics.Metrics;
-using KvNode.Replica;
+using KvNode.Replica.Partitions;
 using KvNode.Requests;
 
 namespace KvNode.Telemetry;

@@ -23,7 +23,8 @@ internal static class StorageMetrics
         meter.CreateObservableGauge(
             "kv.disk.free", () => store.Space.Reading.Free, "By", "Free space on the data disk.");
         meter.CreateObservableGauge(
-            "kv.disk.floor", () => store.Space.Reading.Floor.Bytes, "By", "Free space below which values are refused.");
+            "kv.disk.floor", () => store.Space.Reading.Threshold.Bytes, "By",
+            "Free space below which values are refused.");
         meter.CreateObservableGauge(
             "kv.disk.full", () => store.Space.Reading.Refusal is null ? 0 : 1, null, "1 while values are refused.");
     }

@@ -39,7 +39,7 @@ public sealed class DiskTests
     }
 
     [Fact]
-    public async Task At_the_floor_values_are_refused_and_deletes_make_room_even_after_the_last_byte_is_taken()
+    public async Task At_the_threshold_values_are_refused_and_deletes_make_room_even_after_the_last_byte_is_taken()
     {
         using var disk = new SmallDisk(128);
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
@@ -56,7 +56,7 @@ public sealed class DiskTests
         await Eventually.Holds(
             () => client.Put("new", "v"),
             put => put.Status == Unavailable && put.Body.Contains("min-free-space", StringComparison.Ordinal),
-            "the refusal names the floor", Limit);
+            "the refusal names the threshold", Limit);
         await node.WaitUntilReady();
         for (var i = 1; i < count; i++)
             await Eventually.Holds(() => client.Delete($"k{i}"), delete => delete.IsSuccess, $"k{i} is deleted", Limit);

@@ -3,8 +3,9 @@ namespace KvMutants.Table;
 /// <summary>Bugs of the replicas' part in a ballot. Each is named after the rule that it breaks.</summary>
 internal static class PromiseMutants
 {
-    private const string Rules = "src/KvNode/Replica/ReplicaRules.cs";
-    private const string State = "src/KvNode/Replica/ReplicaState.cs";
+    private const string Rules = "src/KvNode/Replica/Partitions/ReplicaRules.cs";
+    private const string Log = "src/KvNode/Replica/Journaling/JournalLog.cs";
+    private const string State = "src/KvNode/Replica/Partitions/ReplicaState.cs";
     private const string Waits = "case WriteDecision.Journal when entry.Version < stored.Promise";
 
     public static IReadOnlyList<Mutant> All { get; } =
@@ -27,9 +28,9 @@ internal static class PromiseMutants
         new(
             "promise-durable",
             "A restart forgets an open promise",
-            new Edit("src/KvNode/Replica/JournalLog.cs", "_promises.Record(group.Entries, LastSequenceNr);", ""),
+            new Edit(Log, "_promises.Record(group.Entries, LastSequenceNr);", ""),
             new Edit(
-                "src/KvNode/Replica/JournalLog.cs",
+                Log,
                 "_promises.Apply(_state, group.Entries,",
                 "_promises.Apply(_state, [.. group.Entries.Where(entry => !entry.IsPromise)],"))
         {
@@ -40,7 +41,7 @@ internal static class PromiseMutants
             "A replica promises a ballot below its open promise",
             new Edit(Rules, "state.JournalingOf(prepare.Key), stored.Promise, ", ""))
         {
-            Test = "PartitionPromiseTests.A_ballot_must_exceed_the_entry_the_promise_and_the_floor",
+            Test = "PartitionPromiseTests.A_ballot_must_exceed_the_entry_the_promise_and_the_cutoff",
         },
         new(
             "promise-closed",
@@ -74,9 +75,9 @@ internal static class PromiseMutants
         new(
             "floor-ends-trace",
             "A replica that may have purged the key still vouches for an attempt",
-            new Edit(Rules, "prepare.Attempt < stored.Watermark.Floor", "false"))
+            new Edit(Rules, "prepare.Attempt < stored.Watermark.Cutoff", "false"))
         {
-            Test = "PartitionPromiseTests.An_attempt_below_the_floor_cannot_be_traced",
+            Test = "PartitionPromiseTests.An_attempt_below_the_cutoff_cannot_be_traced",
         },
         new(
             "handover-waits",

@@ -63,11 +63,11 @@ internal static class RepairMutants
         },
         new(
             "old-hint-brings-deleted-back",
-            "A replica takes a hint below its floor",
+            "A replica takes a hint below its cutoff",
             new Edit(
-                "src/KvNode/Replica/WatermarkRules.cs",
-                "_ => version < watermark.Floor ?",
-                "_ => request.Ring != 0 && version < watermark.Floor ?"))
+                "src/KvNode/Replica/Partitions/WatermarkRules.cs",
+                "_ => version < watermark.Cutoff ?",
+                "_ => request.Ring != 0 && version < watermark.Cutoff ?"))
         {
             ChangesMembers = true,
             Options = Quick + " --faults crash --set kv.hints.enabled=on --set kv.hints.batch=1 "

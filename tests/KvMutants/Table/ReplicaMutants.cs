@@ -3,7 +3,7 @@ namespace KvMutants.Table;
 /// <summary>Bugs of a partition's replica.</summary>
 internal static class ReplicaMutants
 {
-    private const string Partition = "src/KvNode/Replica/PartitionReplica.cs";
+    private const string Partition = "src/KvNode/Replica/Partitions/PartitionReplica.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -21,7 +21,7 @@ internal static class ReplicaMutants
         new(
             "older-write-not-looked-up",
             "A write that may be older than the stored entry is journaled without a lookup",
-            new Edit("src/KvNode/Replica/ReplicaRules.cs", "state.IsNewest(entry) ?", "true ?"))
+            new Edit("src/KvNode/Replica/Partitions/ReplicaRules.cs", "state.IsNewest(entry) ?", "true ?"))
         {
             Limit = 40,
         },

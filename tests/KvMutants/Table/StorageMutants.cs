@@ -3,8 +3,8 @@ namespace KvMutants.Table;
 /// <summary>Bugs of what brings entries to the disk.</summary>
 internal static class StorageMutants
 {
-    private const string Journal = "src/KvNode/Replica/Journal.cs";
-    private const string Log = "src/KvNode/Replica/JournalLog.cs";
+    private const string Journal = "src/KvNode/Replica/Journaling/Journal.cs";
+    private const string Log = "src/KvNode/Replica/Journaling/JournalLog.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -23,7 +23,7 @@ internal static class StorageMutants
             "trimmed-before-the-flush",
             "The journal is trimmed of events that the state has not flushed",
             new Edit(
-                "src/KvNode/Replica/StateFlusher.cs",
+                "src/KvNode/Replica/Journaling/StateFlusher.cs",
                 "var sequenceNr = state.Flush();",
                 "var sequenceNr = state.Mark.SequenceNr;"))
         {

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using KvNode.Membership.Sharding;
+using KvNode.Clustering.Sharding;
 using KvNode.Ring;
 
 namespace KvNode.MultiNode.Namespaces;

@@ -3,7 +3,7 @@ using KvMessages;
 using KvMessages.Replica;
 using KvNode.Ballots;
 using KvNode.Membership;
-using KvNode.Replica;
+using KvNode.Replica.Partitions;
 using KvNode.Ring;
 using KvNode.Tests.Requests;
 using KvNode.Tests.Ring;

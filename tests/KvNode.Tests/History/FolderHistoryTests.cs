@@ -1,6 +1,6 @@
 using KvMessages.Peer;
 using KvNode.History;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 
 namespace KvNode.Tests.History;
 
@@ -75,7 +75,7 @@ public sealed class FolderHistoryTests
             + "run 100 1 12\nrun 200 1 20\npeer b:1 1 2 3 4\n";
         var history = TwoRuns with
         {
-            Floor = new Version(3),
+            Cutoff = new Version(3),
             Lineage = new Lineage(0xab, 9, Dead: 1),
             Origin = new Lineage(0, 8),
             Peers = TwoRuns.Peers.Add("b:1", new FolderProgress(1, 2, 3, 4)),

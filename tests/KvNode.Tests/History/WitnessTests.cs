@@ -2,7 +2,7 @@ using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.History;
 using KvNode.Peers;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Ring;
 using KvNode.Settings;
 

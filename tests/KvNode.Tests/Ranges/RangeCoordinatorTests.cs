@@ -4,7 +4,7 @@ using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Ranges;
-using KvNode.Replica;
+using KvNode.Replica.Partitions;
 using KvNode.Settings;
 using KvNode.Tests.Requests;
 

@@ -2,7 +2,7 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Ranges;
-using KvNode.Replica;
+using KvNode.Replica.Partitions;
 using KvNode.Settings;
 
 namespace KvNode.Tests.Ranges;

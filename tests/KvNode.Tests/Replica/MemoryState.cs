@@ -2,6 +2,7 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Storage;
+using KvNode.Storage.State;
 
 namespace KvNode.Tests.Replica;
 

@@ -4,6 +4,8 @@ using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica;
+using KvNode.Replica.Journaling;
+using KvNode.Replica.Partitions;
 using KvNode.Tests.Clock;
 
 namespace KvNode.Tests.Replica;
@@ -18,7 +20,7 @@ public abstract class PartitionTest : ActorTest
         var (node, settings) = (TestNode.In(Sys), KvNode.Tests.Storage.Samples.Settings);
         var (progress, recovered) = (KvNode.Tests.Storage.Samples.Progress(), new TaskCompletionSource());
         Journal = Sys.ActorOf(
-            Props.Create(() => new KvNode.Replica.Journal(node, State, Promises, settings, progress, recovered)));
+            Props.Create(() => new Journal(node, State, Promises, settings, progress, recovered)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
     }
 

@@ -1,8 +1,10 @@
 using Akka.Actor;
 using KvMessages;
 using KvNode.Replica;
-using KvNode.Storage;
+using KvNode.Replica.Journaling;
+using KvNode.Replica.Partitions;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.State;
 
 namespace KvNode.Tests.Replica;
 

@@ -4,7 +4,7 @@ using KvMessages.Replica;
 using KvNode.Repair.Moves;
 using KvNode.Restore;
 using KvNode.Ring;
-using KvNode.Storage;
+using KvNode.Storage.Stores;
 using static KvNode.Tests.Restore.Restores;
 
 namespace KvNode.Tests.Restore;

@@ -1,5 +1,5 @@
 using KvMessages;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Settings;
 
 namespace KvNode.Tests.Storage;

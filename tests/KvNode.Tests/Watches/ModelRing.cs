@@ -1,7 +1,7 @@
 using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Requests;
 
 namespace KvNode.Tests.Watches;

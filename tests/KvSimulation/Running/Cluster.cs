@@ -24,7 +24,7 @@ internal sealed class Cluster : IService
         _world = world;
         _options = options;
         _ways = world.Random("clients' ways");
-        Answers = new AnswerWatch(world);
+        Answers = new AnswerChecker(world);
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
         var ring = addresses[..options.Nodes];
         _ring = HashRing.Of(ring);
@@ -40,7 +40,7 @@ internal sealed class Cluster : IService
         Rings = new StoredRings(Machines);
         Strays = new Strays(world, Rings);
         Clocks = new ClockErrors(world, Machines, Rings);
-        Expiry = new ExpiryWatch(world, Clocks);
+        Expiry = new ExpiryOracle(world, Clocks);
     }
 
     public IReadOnlyList<Machine> Machines { get; }
@@ -61,7 +61,7 @@ internal sealed class Cluster : IService
 
     public ClockErrors Clocks { get; }
 
-    public ExpiryWatch Expiry { get; }
+    public ExpiryOracle Expiry { get; }
 
     public Tally Reached { get; } = new();
 
@@ -69,7 +69,7 @@ internal sealed class Cluster : IService
     public bool HasBufferedTables { get; }
 
     /// <summary>Sees every request that reaches a node.</summary>
-    public AnswerWatch Answers { get; }
+    public AnswerChecker Answers { get; }
 
     /// <summary>Gets every answer that a node has given.</summary>
     public Action<ClientReply>? Answered { get; set; }
@@ -96,7 +96,7 @@ internal sealed class Cluster : IService
         }
 
         var process = machine.Hardware.Process;
-        var (request, withTimes) = (ClientCalls.RequestOf(call), Expiry.Watch(call, machine));
+        var (request, withTimes) = (ClientCalls.RequestOf(call), Expiry.Observe(call, machine));
         var open = new OpenCall(_world, machine.Number, told => answer(withTimes(told)));
         open.GiveUpAfter(call.Planned.Patience);
         process.Died += () => _world.After(Way(), open.Break);
@@ -112,7 +112,7 @@ internal sealed class Cluster : IService
             return;
         }
 
-        var (start, clocks) = (_world.Now, Expiry.WatchReads(machine));
+        var (start, clocks) = (_world.Now, Expiry.ObserveReads(machine));
         var open = new OpenRange(_world, machine, range, Way, (outcome, items) => done(new RangeRead
         {
             Client = range.Client,
@@ -140,7 +140,7 @@ internal sealed class Cluster : IService
         }
 
         var asked = machine.Ask(request);
-        Answers.Watch(machine, request, asked);
+        Answers.Observe(machine, request, asked);
         asked.ContinueWith(
             reply => Return(machine, request, open, reply),
             CancellationToken.None,

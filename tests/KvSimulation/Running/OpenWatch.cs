@@ -18,7 +18,7 @@ internal sealed class OpenWatch(
     private readonly SimulatedProcess _process = machine.Hardware.Process;
     private readonly IActorRef _front = machine.Node!.Front;
     private readonly TimeSpan _start = world.Now;
-    private readonly Func<TimeSpan, ClockReadings> _clocks = cluster.Expiry.WatchReads(machine);
+    private readonly Func<TimeSpan, ClockReadings> _clocks = cluster.Expiry.ObserveReads(machine);
     private WorldEvent? _patience;
     private TimeSpan _askedAt;
     private bool _isDelivered;

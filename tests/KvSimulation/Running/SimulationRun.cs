@@ -123,7 +123,7 @@ internal sealed class SimulationRun
         for (var client = 0; client < _clients.Length; client++)
             _clients[client].Plan(timed.Where(request => request.Client == client));
         _watchers.Plan(_plan.Requests.OfType<PlannedWatch>());
-        new SwitchWatch(_world, _cluster, operation => _clients[operation.Client].Take(operation))
+        new SwitchTrigger(_world, _cluster, operation => _clients[operation.Client].Take(operation))
             .Plan(_plan.Operations.Where(operation => operation.AwaitsSwitch), _plan.Options.Length);
     }
 

@@ -1,6 +1,7 @@
-using Simulator;
 using KvMessages;
 using KvNode.Storage;
+using KvNode.Storage.Journals;
+using Simulator;
 
 namespace KvSimulation.Storage;
 

@@ -1,9 +1,10 @@
-using Simulator;
 using KvNode.Clock;
 using KvNode.Hints;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.Stores;
+using Simulator;
 
 namespace KvSimulation.Storage;
 

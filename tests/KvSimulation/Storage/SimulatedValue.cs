@@ -1,7 +1,8 @@
-using Simulator;
 using KvNode.Clock;
 using KvNode.Ring;
 using KvNode.Storage;
+using KvNode.Storage.Stores;
+using Simulator;
 
 namespace KvSimulation.Storage;
 

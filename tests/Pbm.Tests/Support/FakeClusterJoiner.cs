@@ -1,6 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster;
-using KvNode.Membership;
+using KvNode.Clustering;
 
 namespace Pbm.Tests.Support;
 

@@ -19,13 +19,14 @@ public sealed class FloorTests
         (4, "Backup", []),
 
         (3, "History", ["Repair", "Requests", "Membership"]),
-        (3, "Repair", ["Requests", "Membership"]),
+        (3, "Repair", ["Requests", "Membership", "Clustering"]),
         (3, "Ballots", ["Requests", "Membership"]),
         (3, "Watches", ["Ranges", "Requests"]),
         (3, "Ranges", ["Requests"]),
         (3, "Hints", ["Requests"]),
         (3, "Requests", []),
         (3, "Membership", []),
+        (3, "Clustering", []),
 
         (2, "Peers", ["Remoting"]),
         (2, "Remoting", []),

@@ -6,8 +6,8 @@ namespace KvNode.Repair.Exchange;
 /// Decides where the copies of a partition must be compared, and what happens to each key there. The newest entry wins,
 /// unless it is <em>old</em>: below <see cref="Settled"/>, where the tombstone that deleted it may have been collected.
 /// <para>The invariant: <b>every sound copy holds every old value that is still alive</b>. A copy is sound if it is an
-/// owner's, is whole, and has taken part in the repairs that settled that version. The first of them raised the floors,
-/// which keep older writes out; the second made the owners equal below the floors. Since then a sound copy has dropped
+/// owner's, is whole, and has taken part in the repairs that settled that version. The first raised the cutoffs,
+/// which keep older writes out; the second made the owners equal below the cutoffs. Since then a sound copy has dropped
 /// only tombstones there. So an old key for which no sound copy has a value was deleted, whatever the other copies
 /// hold. docs/design/repair.md follows one such key.</para>
 /// </summary>
@@ -71,10 +71,10 @@ internal sealed class ExchangeRules
     private static bool IsWholeOwner(Party party) => party is { IsOwner: true, Summary.IsWhole: true };
 
     /// <summary>
-    /// Every node's floor had reached a version before it was settled. A lower floor shows a copy that has missed those
+    /// Every node's cutoff had reached a version before it was settled. A lower cutoff shows a copy that missed those
     /// repairs, as one that was rolled back.
     /// </summary>
-    private bool IsSound(Party party) => IsWholeOwner(party) && party.Summary.Mark.Floor >= Settled;
+    private bool IsSound(Party party) => IsWholeOwner(party) && party.Summary.Mark.Cutoff >= Settled;
 
     /// <summary>A source is only read, so its own gaps and stale rows are no work for this exchange.</summary>
     private bool MayChange(int party) => Parties[party].Role != Role.Source;

@@ -20,7 +20,7 @@ internal sealed class Throttle(long rate, double share, NodeContext node)
     public long Rate => rate;
 
     /// <summary>Sets the share instead; null = it is fixed.</summary>
-    public ClientWatch? Clients { get; init; }
+    public ClientMonitor? Clients { get; init; }
 
     public static long SizeOf(EntryStamp digest) => digest.Key.Utf8.Length + DigestOverhead;
 

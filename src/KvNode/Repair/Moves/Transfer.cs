@@ -15,7 +15,7 @@ internal sealed class Transfer(
     /// <summary>How long one run salvages, in <see cref="RepairSettings.LookInterval"/>s.</summary>
     private const int SalvagePolls = 10;
 
-    private readonly ClientWatch _clients = new(repair, ring);
+    private readonly ClientMonitor _clients = new(repair, ring);
     private readonly SortedSet<int> _left = [.. partitions];
     private readonly HashSet<int> _salvaged = [];
     private readonly List<Job> _unsaved = [];
@@ -56,7 +56,7 @@ internal sealed class Transfer(
 
         var work = Plan(survey);
         repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
-        if (work.Exists(HasFloorRisen))
+        if (work.Exists(HasCutoffRisen))
         {
             // An old hint may have arrived since this node's roots were read.
             await RunAsync();
@@ -177,9 +177,9 @@ internal sealed class Transfer(
         // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
         if (stage is TransferStage.CleaningUp or TransferStage.Refilling)
             sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });
-        // A new copy gets no old tombstones, so its floor has to turn old hints away from the start.
+        // A new copy gets no old tombstones, so its cutoff has to turn old hints away from the start.
         return stage is TransferStage.Copying or TransferStage.Refilling
-            ? sheet.Raise(job.Partition, new RepairMark(0, FloorOf(job.Parties), Version.None))
+            ? sheet.Raise(job.Partition, new RepairMark(0, CutoffOf(job.Parties), Version.None))
             : sheet;
     }
 
@@ -189,16 +189,16 @@ internal sealed class Transfer(
         var (partition, parties, _) = job;
         // An owner now holds every value that the sound copies have, so their settled version holds for it too.
         if (parties.Any(party => party.Node == repair.Self && party.IsOwner))
-            sheet = sheet.Raise(partition, new RepairMark(0, FloorOf(parties), new ExchangeRules(parties).Settled));
+            sheet = sheet.Raise(partition, new RepairMark(0, CutoffOf(parties), new ExchangeRules(parties).Settled));
         return IsRefill
             ? sheet with { Refilled = sheet.Refilled.SetItem(partition, ring.LossOf(repair.Self)) }
             : sheet;
     }
 
-    private bool HasFloorRisen(Job job) => job.Parties.Any(
-        party => party.Node == repair.Self && party.Summary.Mark.Floor < repair.Marks.Of(job.Partition).Floor);
+    private bool HasCutoffRisen(Job job) => job.Parties.Any(
+        party => party.Node == repair.Self && party.Summary.Mark.Cutoff < repair.Marks.Of(job.Partition).Cutoff);
 
-    private static Version FloorOf(Party[] parties) => parties.Max(party => party.Summary.Mark.Floor);
+    private static Version CutoffOf(Party[] parties) => parties.Max(party => party.Summary.Mark.Cutoff);
 
     /// <param name="IsSalvage">The sources do not suffice to end the partition's refill. What they have is fetched all
     /// the same, since they may fail too.</param>

@@ -3,18 +3,18 @@ using KvNode.Repair.Exchange;
 namespace KvNode.Repair.Rounds;
 
 /// <summary>
-/// The versions below which tombstones may go. It takes two repairs with all nodes. The first raises their floor, so
-/// that nothing older enters the ring any more. The second then leaves all owners equal below that floor.
+/// The versions below which tombstones may go. It takes two repairs with all nodes. The first raises their cutoff, so
+/// that nothing older enters the ring any more. The second then leaves all owners equal below that cutoff.
 /// </summary>
 internal static class Horizon
 {
-    /// <summary>The floor rises in steps, because each rise makes the nodes list their partitions.</summary>
+    /// <summary>The cutoff rises in steps, because each rise makes the nodes list their partitions.</summary>
     public static TimeSpan Step(TimeSpan grace) => grace / 10;
 
     /// <param name="now">Milliseconds since the Unix epoch.</param>
     /// <param name="grace">Null = tombstones stay.</param>
-    /// <param name="highest">The newest version in the ring. A clock that is ahead raises the floor no further.</param>
-    public static Version Floor(long now, TimeSpan? grace, Version highest)
+    /// <param name="highest">The newest version in the ring. A fast clock raises the cutoff no further.</param>
+    public static Version Cutoff(long now, TimeSpan? grace, Version highest)
     {
         if (grace is not { } age || highest == Version.None)
             return Version.None;
@@ -32,8 +32,8 @@ internal static class Horizon
         // That copy may hold a deleted value, and the tombstones have to stay until it is cleaned up.
         if (Array.Exists(all, MayBeStale))
             return Version.None;
-        // No node has accepted a write below the lowest floor since the repair began, so the repair has seen them all.
-        return all.Min(one => one.Summary.Mark.Floor);
+        // No node has accepted a write below the lowest cutoff since the repair began, so the repair has seen them all.
+        return all.Min(one => one.Summary.Mark.Cutoff);
     }
 
     /// <summary>The repair has only read this copy, and has not refreshed its rows.</summary>

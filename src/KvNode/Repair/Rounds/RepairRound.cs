@@ -69,12 +69,13 @@ internal sealed class RepairRound(RepairContext repair)
     {
         var highest = survey.Answers.Max(answer => answer.Roots.Highest);
         var grace = repair.Shared.Clock.Refusal is null ? repair.Settings.Grace : null;
-        var floor = Horizon.Floor(_began, grace, highest);
+        var cutoff = Horizon.Cutoff(_began, grace, highest);
         var calls = await _caller.CallAsync(survey.Answers.Select((answer, party) => new Call(
             answer.Node,
             new RaiseMarks(
                 [.. repaired.Keys],
-                [.. repaired.Values.Select(all => new RepairMark(_began, floor, Horizon.Settled(all, all[party])))]))));
+                [.. repaired.Values.Select(
+                    all => new RepairMark(_began, cutoff, Horizon.Settled(all, all[party])))]))));
         return calls.Select(call => call.Fault).FirstOrDefault(fault => fault is not null);
     }
 }

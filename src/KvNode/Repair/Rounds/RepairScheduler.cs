@@ -1,5 +1,5 @@
 using Akka.Actor;
-using KvNode.Membership.Sharding;
+using KvNode.Clustering.Sharding;
 
 namespace KvNode.Repair.Rounds;
 

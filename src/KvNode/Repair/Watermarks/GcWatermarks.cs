@@ -18,7 +18,7 @@ internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember s
 
     public WatermarkSheet Sheet => _sheet;
 
-    /// <summary>Without a store there is no floor, since the node would forget its promise.</summary>
+    /// <summary>Without a store there is no cutoff, since the node would forget its promise.</summary>
     public RepairMark Of(int partition) => _sheet.Marks[partition] is var mark && store is null
         ? new RepairMark(mark.RepairedAt, Version.None, Version.None)
         : mark;

@@ -51,7 +51,7 @@ internal sealed record WatermarkSheet(
     {
         var text = new StringBuilder(Head(Ring)).Append(Plain, $"{CleanedAt}\n");
         foreach (var (mark, refilled) in Marks.Zip(Refilled))
-            text.Append(Plain, $"{mark.RepairedAt} {mark.Floor.Value} {mark.Settled.Value} {refilled}\n");
+            text.Append(Plain, $"{mark.RepairedAt} {mark.Cutoff.Value} {mark.Settled.Value} {refilled}\n");
         return text.ToString();
     }
 

@@ -3,6 +3,7 @@ using KvMessages;
 using KvMessages.Replica;
 using KvNode.Storage.Cache;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.State;
 using KvNode.Storage.Trees;
 
 namespace KvNode.Storage.Buffered;

@@ -1,4 +1,5 @@
 using KvNode.Settings;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Storage.Buffered;
 

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using KvMessages;
 using KvMessages.Repair;
+using KvNode.Storage.Tables;
 using KvNode.Storage.Trees;
 using Npgsql;
 using NpgsqlTypes;

@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Storage.Tables;
 using Npgsql;
 using NpgsqlTypes;
 using static KvNode.Storage.Postgres.PostgresSession;

@@ -1,3 +1,4 @@
+using KvNode.Storage.Stores;
 using Npgsql;
 
 namespace KvNode.Storage.Postgres;

@@ -1,3 +1,4 @@
+using KvNode.Storage.Journals;
 using LinqToDB;
 using LinqToDB.Data;
 using Npgsql;

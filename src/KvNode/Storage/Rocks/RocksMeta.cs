@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
+using KvNode.Storage.Journals;
 using KvNode.Storage.Scrub;
 using RocksDbSharp;
 

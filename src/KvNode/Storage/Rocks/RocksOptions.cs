@@ -1,3 +1,4 @@
+using KvNode.Storage.State;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

@@ -5,20 +5,20 @@ using KvMessages.Replica;
 namespace KvNode.Storage.Space;
 
 /// <summary>
-/// Stands between the partitions, which must not wait for the disk, and the <see cref="SpaceWatcher"/>, which measures
-/// it. Without a watcher it admits everything. Thread-safe.
+/// Stands between the partitions, which must not wait for the disk, and the <see cref="SpaceMonitor"/>, which measures
+/// it. Without a monitor it admits everything. Thread-safe.
 /// </summary>
 internal sealed class SpaceGate
 {
     /// <summary>The disk is measured after so many bytes, since fast writers would outrun a timer.</summary>
     private const long MeasureEvery = 1 << 20;
 
-    private volatile SpaceReading _reading = new(SpaceLevel.Enough, 0, new SpaceFloor(0));
+    private volatile SpaceReading _reading = new(SpaceLevel.Enough, 0, new SpaceThreshold(0));
     private volatile bool _isDeleteWanted;
     private long _admitted;
     private long _deletes;
 
-    public IActorRef Watcher { get; set; } = ActorRefs.Nobody;
+    public IActorRef Monitor { get; set; } = ActorRefs.Nobody;
 
     public SpaceReading Reading
     {
@@ -41,13 +41,13 @@ internal sealed class SpaceGate
     public string? Refusal(ReplicaRequest request, Entry entry)
     {
         var (reading, size) = (_reading, entry.Value.Length);
-        if (!SpaceFloor.Admits(reading.Level, request))
+        if (!SpaceThreshold.Admits(reading.Level, request))
             return reading.Refusal;
         var isFirstDelete = reading.Level != SpaceLevel.Enough && entry.IsTombstone && !_isDeleteWanted;
         if (isFirstDelete)
             _isDeleteWanted = true;
         if (isFirstDelete || Interlocked.Add(ref _admitted, size) % MeasureEvery < size)
-            Watcher.Tell(SpaceWatcher.Measure.Instance, ActorRefs.NoSender);
+            Monitor.Tell(SpaceMonitor.Measure.Instance, ActorRefs.NoSender);
         return null;
     }
 
@@ -59,10 +59,10 @@ internal sealed class SpaceGate
 }
 
 /// <param name="Free">In bytes, less what the ballast lacks of its size.</param>
-internal sealed record SpaceReading(SpaceLevel Level, long Free, SpaceFloor Floor)
+internal sealed record SpaceReading(SpaceLevel Level, long Free, SpaceThreshold Threshold)
 {
     public string? Refusal { get; } = Level == SpaceLevel.Enough
         ? null
-        : $"the disk is nearly full: {Free >> 20} MiB free; refusing new values until {Floor.ResumeAt >> 20} MiB are "
-        + "free (kv.storage.min-free-space). Delete keys or add space";
+        : $"the disk is nearly full: {Free >> 20} MiB free; refusing new values until {Threshold.ResumeAt >> 20} MiB "
+        + "are free (kv.storage.min-free-space). Delete keys or add space";
 }

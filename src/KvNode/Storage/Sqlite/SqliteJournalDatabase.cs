@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Runtime.CompilerServices;
 using KvNode.Files;
+using KvNode.Storage.Journals;
 using LinqToDB;
 using Microsoft.Data.Sqlite;
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using KvMessages;
 using KvMessages.Repair;
+using KvNode.Storage.State;
 
 namespace KvNode.Storage.Trees;
 

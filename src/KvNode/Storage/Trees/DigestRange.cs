@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Repair;
+using KvNode.Storage.State;
 
 namespace KvNode.Storage.Trees;
 

@@ -4,6 +4,7 @@ using KvMessages;
 using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Storage;
 using KvNode.Tests.Clock;
 

@@ -1,7 +1,7 @@
 using System.Collections;
 using KvMessages;
-using KvNode.Storage;
 using KvNode.Storage.Cache;
+using KvNode.Storage.State;
 using KvNode.Tests.Storage.Buffered;
 using KvNode.Tests.Storage.Rocks;
 

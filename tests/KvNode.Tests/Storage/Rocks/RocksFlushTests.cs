@@ -1,4 +1,4 @@
-using KvNode.Storage;
+using KvNode.Storage.State;
 
 namespace KvNode.Tests.Storage.Rocks;
 

@@ -1,6 +1,7 @@
 using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage;
+using KvNode.Storage.State;
 using KvNode.Storage.Trees;
 using KvNode.Tests.Storage.Rocks;
 

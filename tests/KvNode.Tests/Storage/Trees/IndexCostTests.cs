@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using KvMessages;
-using KvNode.Storage;
 using KvNode.Storage.Rocks;
+using KvNode.Storage.State;
 using KvNode.Tests.Storage.Rocks;
 using Xunit.Abstractions;
 

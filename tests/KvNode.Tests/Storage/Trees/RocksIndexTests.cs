@@ -1,6 +1,7 @@
 using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
+using KvNode.Storage.State;
 using KvNode.Tests.Storage.Rocks;
 using RocksDbSharp;
 using static KvNode.Tests.Storage.Samples;

@@ -4,6 +4,7 @@ using KvMessages.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Cache;
+using KvNode.Storage.State;
 using KvNode.Tests.Storage.Rocks;
 
 namespace KvNode.Tests.Storage.Trees;

@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Akka.Actor;
 using Akka.Cluster;
-using KvNode.Membership;
-using KvNode.Membership.Sharding;
+using KvNode.Clustering;
+using KvNode.Clustering.Sharding;
 using KvNode.Peers;
 using KvNode.Ring;
 

@@ -2,8 +2,8 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
 using KvMessages;
-using KvNode.Membership;
-using KvNode.Membership.Sharding;
+using KvNode.Clustering;
+using KvNode.Clustering.Sharding;
 
 namespace KvNode.Admin.Commands.Palettes;
 

@@ -1,6 +1,0 @@
-using Akka.Actor;
-
-namespace KvNode.Membership.Sharding;
-
-/// <summary>Tells a partition's scheduler to see whether work is due. It never leaves the process.</summary>
-internal sealed record WakeScheduler(int Partition) : INoSerializationVerificationNeeded;

@@ -1,0 +1,115 @@
+using Akka.Event;
+using KvMessages.Peer;
+using KvNode.Clock;
+using KvNode.Peers.Health;
+using KvNode.Ring;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// The part of the <see cref="PeerMonitor"/> that measures the peers' clocks from its probes. It passes the comparison
+/// to this node's clock, and logs each change once.
+/// </summary>
+internal sealed class ClockMonitor
+{
+    private readonly HybridClock _clock;
+    private readonly TimeProvider _time;
+    private readonly PeerTable _peers;
+    private readonly Action<string?> _setRefusal;
+    private readonly ILoggingAdapter _log;
+    private readonly TimeSpan _silentAfter;
+    private readonly Holdover _holdover;
+    private readonly Dictionary<Peer, (ClockReading Reading, ClockReading? RingTime, long At)> _readings = [];
+
+    /// <summary>A voter has answered, with its time if its release tells it, or the ring had no other voter.</summary>
+    private bool _isAnswered;
+
+    private ClockVerdict _verdict = ClockVerdict.Agrees;
+    private ClockVerdict? _refused;
+
+    /// <param name="silentAfter">A peer that is silent this long has no vote.</param>
+    /// <param name="setRefusal">Is told why the clock refuses to stamp, and null when the refusal ends.</param>
+    public ClockMonitor(
+        HybridClock clock, TimeProvider time, PeerTable peers, TimeSpan silentAfter, Action<string?> setRefusal,
+        ILoggingAdapter log)
+    {
+        (_clock, _time, _peers, _silentAfter) = (clock, time, peers, silentAfter);
+        (_setRefusal, _log) = (setRefusal, log);
+        _holdover = new Holdover(clock.Restored);
+        Poll();
+    }
+
+    public PeerHello Ask(PeerHello hello) => hello with { AskedAt = _clock.Steady };
+
+    /// <summary>Adds this node's time to the answer if the hello asks for it.</summary>
+    public PeerAlive Answer(PeerAlive alive, PeerHello hello) => hello.AskedAt is null
+        ? alive
+        : alive with { AskedAt = hello.AskedAt, Time = WallClock, RingTime = _holdover.Reached + _clock.Steady };
+
+    public void Hear(PeerAlive alive)
+    {
+        if (_peers.FindOther(alive.Node) is not { } peer)
+            return;
+        var now = _clock.Steady;
+        // Skip answers to a former run of this node, whose steady clock had another origin.
+        if (alive.AskedAt > now)
+            return;
+        // A node without a vote, such as one that is joining, leaves the local clock unchecked.
+        var isNews = !_isAnswered && IsVoter(peer, _peers.Ring);
+        _isAnswered |= isNews;
+        if (alive.AskedAt is { } asked)
+        {
+            var reading = ClockReading.Of(alive.Time, asked, now);
+            isNews |= !_readings.TryGetValue(peer, out var former);
+            // Rounded down: nodes take the latest of these from each other, so a rounding error would accumulate.
+            ClockReading? ringTime = alive.RingTime is { } time ? ClockReading.Of(time, asked, now + 1) : null;
+            _readings[peer] = (isNews ? reading : former.Reading.With(reading), ringTime, now);
+        }
+
+        if (isNews)
+            Poll();
+    }
+
+    /// <summary>Compares the clocks as they are now.</summary>
+    public void Poll()
+    {
+        var ring = _peers.Ring;
+        var voters = _peers.Others.Where(peer => IsVoter(peer, ring)).ToList();
+        var (members, own) = (voters.Count + 1, WallClock - _clock.Steady);
+        // Only answers count: a peer's own hellos also arrive over a link that works one way only.
+        var heardSince = _clock.Steady - (long)_silentAfter.TotalMilliseconds;
+        var known = voters.Where(_readings.ContainsKey).Select(peer => new PeerClock(
+            peer.Member.Address, _readings[peer].Reading,
+            IsHeard: peer.State != HealthState.Open && _readings[peer].At >= heardSince,
+            _readings[peer].RingTime)).ToList();
+        _isAnswered |= voters.Count == 0;
+        var comparison = ClockComparison.Of(members, own, known, _clock.MaxDrift, _isAnswered);
+        _clock.Comparison = _holdover.Apply(comparison, members, own, known);
+        Tell(_clock.Comparison, _clock.Refusal);
+    }
+
+    private static bool IsVoter(Peer peer, HashRing ring) =>
+        ring.Members.Contains(peer.Member) && !ring.IsDead(peer.Member);
+
+    private void Tell(ClockComparison comparison, ClockRefusal? refusal)
+    {
+        if (refusal is not null || _refused is not null)
+            _setRefusal(refusal?.Reason);
+        if (refusal is not null && refusal.Verdict != _refused)
+            _log.Error(PeerEvents.ClockRefuses, refusal.Reason);
+        else if (refusal is null && _refused is not null)
+            _log.Info(PeerEvents.ClockServes);
+        _refused = refusal?.Verdict;
+
+        if (comparison.Verdict == ClockVerdict.Differs && _verdict != ClockVerdict.Differs)
+        {
+            _log.Warning(
+                PeerEvents.ClocksDiffer, string.Join(" and ", comparison.Nodes),
+                Math.Abs(comparison.Difference) / 1000);
+        }
+
+        _verdict = comparison.Verdict;
+    }
+
+    private long WallClock => _time.GetUtcNow().ToUnixTimeMilliseconds();
+}

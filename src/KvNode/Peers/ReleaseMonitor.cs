@@ -1,0 +1,86 @@
+using Akka.Actor;
+using Akka.Event;
+using Akka.Remote;
+using KvNode.Lifecycle;
+using KvNode.Peers.Health;
+using KvNode.Remoting;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// Checks whether disconnected peers run a former release (<see cref="FormerRelease"/>). While one does, this node is
+/// not ready, because the two releases would form separate rings that both take writes.
+/// </summary>
+/// <param name="interval">The time between two checks, and the timeout of each.</param>
+/// <param name="firstPoll">Completes when the node's status has the result of the first check.</param>
+internal sealed class ReleaseMonitor(
+    NodeContext node, PeerTable peers, TimeSpan interval, TaskCompletionSource firstPoll) : UntypedActor, IWithTimers
+{
+    public const string Name = "releases";
+
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private readonly Func<string, Task<bool>> _isFormer =
+        RemotingStartup.ProbeForFormer(node.System, interval, node.Time);
+
+    private readonly HashSet<Peer> _former = [];
+
+    /// <summary>Peers that closed or refused a connection since the last check; silence does not count.</summary>
+    private readonly HashSet<Peer> _suspects = [];
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart() => Context.System.EventStream.Subscribe(Self, typeof(AssociationEvent));
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case DisassociatedEvent or AssociationErrorEvent:
+                var address = ((AssociationEvent)message).RemoteAddress;
+                if (peers.FindOther($"{address.Host}:{address.Port}") is { } peer)
+                    _suspects.Add(peer);
+                break;
+            case AssociationEvent:
+                break;
+            case Poll:
+                SeeAsync([.. _suspects.Where(suspect => suspect.State != HealthState.Closed).Union(_former)])
+                    .PipeTo(Self);
+                _suspects.Clear();
+                break;
+            case Seen seen:
+                Take(seen);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    private async Task<Seen> SeeAsync(Peer[] suspects) =>
+        new(await Task.WhenAll(suspects.Select(async peer => (peer, await _isFormer(peer.Member.Address)))));
+
+    private void Take(Seen seen)
+    {
+        foreach (var (peer, isFormer) in seen.Peers)
+        {
+            if (!isFormer)
+                _former.Remove(peer);
+            else if (_former.Add(peer))
+                _log.Error(PeerEvents.PeerOfFormerRelease, peer.Member.Address);
+        }
+
+        node.Status.Set("release", _former.FirstOrDefault() is { } former
+            ? new Refusal($"{former.Member.Address} runs an older, incompatible release")
+            : null);
+        firstPoll.TrySetResult();
+        Timers.StartSingleTimer(Name, Poll.Instance, interval);
+    }
+
+    /// <summary>Starts the checks. Send it once, after the peers have been greeted.</summary>
+    internal sealed class Poll : INoSerializationVerificationNeeded
+    {
+        public static readonly Poll Instance = new();
+    }
+
+    private sealed record Seen((Peer Peer, bool IsFormer)[] Peers) : INoSerializationVerificationNeeded;
+}

@@ -1,0 +1,69 @@
+using KvMessages;
+using KvMessages.Replica;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>The latest commits of this node, without their values. The oldest go when it is full.</summary>
+/// <param name="id">Differs from that of every other log, and from 0.</param>
+/// <param name="capacity">In bytes.</param>
+internal sealed class ChangeLog(ulong id, int capacity)
+{
+    /// <summary>The bytes that a change takes besides its key.</summary>
+    public const int Overhead = 128;
+
+    /// <summary>With <see cref="PageBytes"/>, bounds the time for which one reader holds up the journal.</summary>
+    public const int PageScan = 4096;
+
+    private const int PageBytes = 32 * 1024;
+    private const int WireOverhead = 12;
+
+    private readonly List<Change> _changes = [];
+
+    /// <summary>The slots at the list's start that are no longer in use.</summary>
+    private int _dropped;
+
+    private long _end;
+
+    public long Bytes { get; private set; }
+
+    public void Append(IReadOnlyList<Entry> committed)
+    {
+        // Neither changes the result of a read: a purge removes a tombstone, or a row that its node does not own.
+        foreach (var entry in committed.Where(static entry => !entry.IsPromise && !entry.IsPurge))
+        {
+            _changes.Add(Change.Of(entry));
+            Bytes += entry.Key.Utf8.Length + Overhead;
+            _end++;
+        }
+
+        while (Bytes > capacity)
+        {
+            Bytes -= _changes[_dropped].Key.Utf8.Length + Overhead;
+            _changes[_dropped++] = default;
+        }
+
+        if (_dropped <= _changes.Count / 4)
+            return;
+        _changes.RemoveRange(0, _dropped);
+        _dropped = 0;
+    }
+
+    public Changes Read(ChangeFilter filter, ChangeCursor after)
+    {
+        var first = _end - _changes.Count;
+        if (after.Log != id || after.Position < first + _dropped || after.Position > _end)
+            return new Changes([], new ChangeCursor(id, _end)) { IsGap = true };
+
+        var (page, position) = (new List<Change>(), after.Position);
+        for (var bytes = 0; position < Math.Min(_end, after.Position + PageScan) && bytes < PageBytes; position++)
+        {
+            var change = _changes[(int)(position - first)];
+            if (!filter.Passes(change.Key))
+                continue;
+            page.Add(change);
+            bytes += change.Key.Utf8.Length + WireOverhead;
+        }
+
+        return new Changes(page, new ChangeCursor(id, position)) { HasMore = position < _end };
+    }
+}

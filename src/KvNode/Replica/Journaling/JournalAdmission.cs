@@ -1,0 +1,35 @@
+using KvMessages;
+using KvNode.Storage;
+using KvNode.Storage.State;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>The reasons in the state for which the <see cref="Journal"/> refuses an entry.</summary>
+/// <param name="maxUnflushed">The bytes at which the state is full.</param>
+internal sealed class JournalAdmission(IEntryState state, long maxUnflushed)
+{
+    /// <summary>Whether a log has been reopened in this run, and may have replayed refused writes.</summary>
+    public bool HasReplayed { get; set; }
+
+    /// <returns>Null if the entry may be journaled.</returns>
+    public string? Refusal(Entry entry) => state.IsFull
+        ? $"the state is full: {maxUnflushed} bytes are waiting to be flushed to {state.Table.Place}"
+        : PurgeIsStale(entry);
+
+    /// <summary>A replay may have applied a refused write just after the replica decided to purge its key.</summary>
+    private string? PurgeIsStale(Entry entry)
+    {
+        if (!entry.IsPurge || !HasReplayed)
+            return null;
+        try
+        {
+            return state.TryFind(entry.Key, entry.Version, out var held) && held?.Version > entry.Version
+                ? $"'{entry.Key}' was written while the journal was being reopened"
+                : null;
+        }
+        catch (EntryTableException e)
+        {
+            return e.Message;
+        }
+    }
+}

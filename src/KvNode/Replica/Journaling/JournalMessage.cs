@@ -1,0 +1,45 @@
+using Akka.Actor;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>
+/// Local messages between <see cref="Journal"/>, <see cref="JournalLog"/> and <see cref="StateFlusher"/>.
+/// </summary>
+internal abstract record JournalMessage : INoSerializationVerificationNeeded;
+
+/// <summary>The log has replayed its events into the state.</summary>
+internal sealed record LogRecovered(long Entries) : JournalMessage;
+
+/// <summary>The log has written its first event since recovery.</summary>
+internal sealed record LogWritten : JournalMessage;
+
+/// <summary>The state has switched to a new journal. The log stops, and must be recreated at once.</summary>
+internal sealed record LogReplaced : JournalMessage;
+
+/// <summary>The log has failed and stops.</summary>
+internal sealed record LogFailed(Exception Cause) : JournalMessage;
+
+/// <summary>The group sent last is committed under this sequence number.</summary>
+internal sealed record GroupCommitted(long SequenceNr) : JournalMessage;
+
+/// <summary>Enough was committed, or enough time has passed, to flush the state.</summary>
+internal sealed record FlushDue : JournalMessage
+{
+    public static FlushDue Instance { get; } = new();
+}
+
+/// <summary>Requests a flush and a trim of all earlier commits. Answer: <see cref="FlushDone"/>.</summary>
+internal sealed record FlushNow : JournalMessage;
+
+internal sealed record FlushDone : JournalMessage;
+
+/// <summary>
+/// Deletes the events up to this one, which the state holds durably. Answer: <see cref="LogTrimmed"/>.
+/// </summary>
+internal sealed record TrimLog(long SequenceNr) : JournalMessage;
+
+/// <summary>The trim is done, or postponed until the next flush.</summary>
+internal sealed record LogTrimmed : JournalMessage
+{
+    public static LogTrimmed Instance { get; } = new();
+}

@@ -1,0 +1,75 @@
+using KvNode.Storage;
+using KvNode.Storage.Journals;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>Where the journal ended when the node started, and how far it is durable now. Thread-safe.</summary>
+/// <param name="table">The id of the entry table.</param>
+/// <param name="found">
+/// Gets the journal's end once, before anything is added. An <see cref="EntryTableException"/> fails the start.
+/// </param>
+internal sealed class JournalProgress(string table, Action<JournalPosition> found)
+{
+    private readonly Lock _lock = new();
+    private (string Journal, long SequenceNr) _committed = ("", 0);
+    private (string Journal, long SequenceNr) _synced = ("", 0);
+    private int _openings;
+    private bool _isFound;
+
+    /// <summary>No crash takes the journal back before this. Zero until the first sync of this run.</summary>
+    public JournalPosition Durable
+    {
+        get
+        {
+            lock (_lock)
+                return PositionOf(_synced.Journal, _synced.SequenceNr);
+        }
+    }
+
+    /// <summary>The log is read anew, and may turn out to have lost its unsynced commits.</summary>
+    public void Opening()
+    {
+        lock (_lock)
+            (_committed, _openings) = (_synced, _openings + 1);
+    }
+
+    /// <param name="sequenceNr">The last event that the journal or the state has.</param>
+    /// <exception cref="EntryTableException">The node must not start with this journal.</exception>
+    public void Recovered(string journal, long sequenceNr)
+    {
+        if (_isFound)
+            return;
+        found(PositionOf(journal, sequenceNr));
+        _isFound = true;
+    }
+
+    /// <param name="isSynced">Whether the commit would survive a loss of power.</param>
+    public void Committed(string journal, long sequenceNr, bool isSynced)
+    {
+        lock (_lock)
+        {
+            _committed = (journal, sequenceNr);
+            if (isSynced)
+                _synced = _committed;
+        }
+    }
+
+    /// <summary>Syncs the journal, and counts the commits so far as durable.</summary>
+    /// <param name="sync">Returns false if the database may have lost commits before it was synced.</param>
+    public void Sync(Func<bool> sync)
+    {
+        ((string, long) Committed, int Openings) before;
+        lock (_lock)
+            before = (_committed, _openings);
+        if (!sync())
+            return;
+        lock (_lock)
+        {
+            if (before.Openings == _openings)
+                _synced = before.Committed;
+        }
+    }
+
+    private JournalPosition PositionOf(string journal, long sequenceNr) =>
+        new(JournalName.NumberOf(journal, table), Math.Max(0, sequenceNr));
+}

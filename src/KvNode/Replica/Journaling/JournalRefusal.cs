@@ -1,0 +1,9 @@
+using Akka.Actor;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>
+/// The <see cref="Journal"/> could not write an entry. The entry may have been committed nonetheless; if so, it reaches
+/// the state before the journal accepts writes again.
+/// </summary>
+internal sealed record JournalRefusal(JournalWrite Write, string Reason) : INoSerializationVerificationNeeded;

@@ -1,0 +1,22 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Replica.Partitions;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>
+/// A write from a <see cref="PartitionReplica"/> to the <see cref="Journal"/>. The journal sends it back once the entry
+/// is committed and applied to the state, or else answers with a <see cref="JournalRefusal"/>.
+/// </summary>
+/// <param name="Entry">Supersedes both the stored entry and any entry being journaled for its key.</param>
+/// <param name="Replica">The replica that sent the write.</param>
+/// <param name="Asker">The actor that waits for the replica's answer.</param>
+/// <param name="IsShown">Whether the entry counts as seen by a read, as in a write-back.</param>
+/// <param name="IsReplacement">Whether reads of the key must wait until the write's outcome is certain.</param>
+internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef Asker, bool IsShown, bool IsReplacement)
+    : INoSerializationVerificationNeeded
+{
+    /// <summary>For a promise, the request that is answered after the commit.</summary>
+    public PrepareReplica? Prepare { get; init; }
+}

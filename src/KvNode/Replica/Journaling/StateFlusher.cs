@@ -1,0 +1,93 @@
+using Akka.Actor;
+using Akka.Event;
+using KvNode.Lifecycle;
+using KvNode.Settings;
+using KvNode.Storage;
+using KvNode.Storage.State;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>
+/// Flushes the state after enough commits or enough time, then has the journal trimmed, so that a start has little to
+/// replay. It blocks on the disk, so it has its own thread.
+/// </summary>
+internal sealed class StateFlusher(
+    NodeContext node, IEntryState state, StorageSettings settings, JournalMetrics metrics, IActorRef journal)
+    : UntypedActor, IWithTimers
+{
+    public const string Name = "flusher";
+
+    private const string Retry = "retry";
+
+    private readonly Backoff _backoff = settings.NewBackoff();
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private readonly List<IActorRef> _askers = [];
+
+    /// <summary>Askers whose flush is done and who now wait for the trim.</summary>
+    private readonly List<IActorRef> _served = [];
+
+    private bool _isTrimming;
+    private bool _isDue;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart() => Timers.StartPeriodicTimer(
+        "interval", FlushDue.Instance, settings.FlushInterval * (1 - settings.FlushHeadStart), settings.FlushInterval);
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case FlushNow:
+                _askers.Add(Sender);
+                _isDue = true;
+                break;
+            case FlushDue when Timers.IsTimerActive(Retry):
+                // The last flush failed; wait for the retry timer.
+                return;
+            case FlushDue:
+                _isDue = true;
+                break;
+            case LogTrimmed:
+                _isTrimming = false;
+                _served.ForEach(asker => asker.Tell(new FlushDone(), Self));
+                _served.Clear();
+                break;
+            default:
+                Unhandled(message);
+                return;
+        }
+
+        if (_isDue && !_isTrimming)
+            Flush();
+    }
+
+    private void Flush()
+    {
+        var began = node.Time.GetTimestamp();
+        try
+        {
+            var sequenceNr = state.Flush();
+            metrics.Flushes.Record(node.Time.GetElapsedTime(began).TotalSeconds);
+            _log.Debug(ReplicaEvents.Flushed, sequenceNr);
+            _backoff.Reset();
+            (_isDue, _isTrimming) = (false, true);
+            _served.AddRange(_askers);
+            _askers.Clear();
+            journal.Tell(new TrimLog(sequenceNr), Self);
+        }
+        catch (TableStoppedException e)
+        {
+            _log.Error(e, ReplicaEvents.StateStopped, e.Message);
+            node.Stop.Fail(e);
+        }
+        catch (EntryTableException e)
+        {
+            // Nothing is lost: the journal still has every entry.
+            var pause = _backoff.Next();
+            _log.Error(ReplicaEvents.FlushFailed, pause.TotalMilliseconds, e.Message);
+            _isDue = false;
+            Timers.StartSingleTimer(Retry, FlushDue.Instance, pause);
+        }
+    }
+}

@@ -1,0 +1,122 @@
+using KvMessages;
+
+namespace KvNode.Replica.Partitions;
+
+/// <summary>
+/// The memory of a partition's replica, by which its <see cref="ReplicaRules"/> go: the entries and promises being
+/// journaled, the versions that reads may have seen here, and the ballots that were promised. A coordinator may restamp
+/// an entry only if enough replicas know that no read has seen it (<c>WriteQuorum</c>).
+/// </summary>
+/// <param name="highest">Any version up to this one may be stored, and may have been read or promised.</param>
+internal sealed class ReplicaState(Version highest)
+{
+    /// <summary>The newest entry or promise of each key that is being journaled.</summary>
+    private readonly Dictionary<Key, Entry> _journaling = [];
+
+    /// <summary>Keys whose entry is being rewritten under a newer version. Reads of them must wait.</summary>
+    private readonly HashSet<Key> _replacing = [];
+
+    private readonly ShownVersions _shown = new(highest);
+    private readonly PromisedBallots _ballots = new(highest);
+
+    /// <summary>An upper bound on the versions that are stored or being journaled.</summary>
+    public Version Highest { get; private set; } = highest;
+
+    /// <summary>Whether requests for the key must wait until its replacement is journaled.</summary>
+    public bool IsBeingReplaced(Key key) => _replacing.Count > 0 && _replacing.Contains(key);
+
+    public bool IsJournaling(Key key) => _journaling.ContainsKey(key);
+
+    /// <summary>The key's highest version or ballot that is being journaled, or <see cref="Version.None"/>.</summary>
+    public Version JournalingOf(Key key) => _journaling.GetValueOrDefault(key)?.Version ?? Version.None;
+
+    /// <summary>Whether the entry is the partition's newest, so the stored one need not be looked up.</summary>
+    public bool IsNewest(Entry incoming) => incoming.Version > Highest;
+
+    /// <param name="incoming">The entry to write.</param>
+    /// <param name="held">The committed entry of its key.</param>
+    public WriteDecision Decide(Entry incoming, Entry? held)
+    {
+        if (!incoming.Supersedes(held))
+            return incoming.Equals(held) || WasHeld(incoming) ? WriteDecision.AlreadyHeld : WriteDecision.Superseded;
+        return _journaling.TryGetValue(incoming.Key, out var newest) && !incoming.Supersedes(newest)
+            ? WriteDecision.Wait
+            : WriteDecision.Journal;
+    }
+
+    /// <summary>Decides whether an entry may replace its own former version, which no read may have seen.</summary>
+    /// <param name="incoming">The entry under its new version.</param>
+    /// <param name="replaced">Its former version.</param>
+    /// <param name="held">The committed entry of its key.</param>
+    public WriteDecision DecideReplace(Entry incoming, Version replaced, Entry? held)
+    {
+        if (incoming.Equals(held) || WasHeld(incoming))
+            return WriteDecision.AlreadyHeld;
+        if (held is not null && held.Version > replaced)
+            return WriteDecision.Superseded;
+        if (_journaling.ContainsKey(incoming.Key))
+            return WriteDecision.Wait;
+        var isUnseen = !_shown.MayHave(replaced) && !MayHavePromisedAbove(incoming.Key, replaced);
+        return isUnseen && incoming.Restamp(replaced).Equals(held) ? WriteDecision.Journal : WriteDecision.Superseded;
+    }
+
+    /// <summary>Records that a read has seen the version.</summary>
+    public void Show(Version version) => _shown.Add(version);
+
+    /// <summary>Records that a read or a ballot has seen the entry.</summary>
+    public void Show(Entry entry) => _shown.Add(entry);
+
+    /// <inheritdoc cref="ShownVersions.VersionsOf"/>
+    public IReadOnlyList<Version> ShownAs(Version tag) => _shown.VersionsOf(tag);
+
+    /// <summary>Whether <see cref="ShownAs"/> may be incomplete.</summary>
+    public bool MayHaveForgotten(Version tag) => _shown.MayHaveForgotten(tag);
+
+    /// <inheritdoc cref="PromisedBallots.MayBeAbove"/>
+    public bool MayHavePromisedAbove(Key key, Version version) => _ballots.MayBeAbove(key, version);
+
+    /// <summary>False if no read has seen this version here and none will, as a newer one is stored.</summary>
+    /// <param name="version">The version of the refused write.</param>
+    /// <param name="held">The stored entry that supersedes it.</param>
+    public bool MayHaveShown(Version version, Entry held) => held.Version == version || _shown.MayHave(version);
+
+    /// <summary>Records that the entry or promise is being journaled.</summary>
+    public void Begin(Entry entry)
+    {
+        _journaling[entry.Key] = entry;
+        if (entry.IsPromise)
+            _ballots.Add(entry.Key, entry.Version);
+        if (entry.Version > Highest)
+            Highest = entry.Version;
+    }
+
+    /// <summary>Like <see cref="Begin"/>, and also blocks reads of the key until the write ends.</summary>
+    public void BeginReplace(Entry entry)
+    {
+        Begin(entry);
+        _replacing.Add(entry.Key);
+    }
+
+    /// <summary>Records that the entry was committed.</summary>
+    public void End(Entry entry)
+    {
+        if (_journaling.TryGetValue(entry.Key, out var newest) && ReferenceEquals(newest, entry))
+            _journaling.Remove(entry.Key);
+        // No write of this key was in flight when the replacement began, so the replacement ends first.
+        _replacing.Remove(entry.Key);
+    }
+
+    /// <summary>Records that the journal has refused the entry, which may reach the state all the same.</summary>
+    public void EndUnsure(Entry entry)
+    {
+        // A read could then confirm its version, and leave no record of its tag.
+        if (entry.IsLifted)
+            _shown.Forget(entry.Version);
+        End(entry);
+    }
+
+    /// <summary>
+    /// Whether the entry was stored and read before a newer one replaced it. That counts as an acknowledgement.
+    /// </summary>
+    private bool WasHeld(Entry entry) => _shown.Has(entry.Version);
+}

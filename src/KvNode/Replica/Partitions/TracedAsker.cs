@@ -1,0 +1,34 @@
+using System.Diagnostics;
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+
+namespace KvNode.Replica.Partitions;
+
+/// <summary>
+/// Wraps the sender of a traced request, and ends the replica's span when the answer is sent. A request that is dropped
+/// as late leaves no span.
+/// </summary>
+internal sealed class TracedAsker : MinimalActorRef
+{
+    private readonly IActorRef _asker;
+    private readonly Activity? _span;
+
+    public TracedAsker(IActorRef asker, ReplicaRequest request)
+    {
+        _asker = asker;
+        _span = Spans.BeginUnder(request.Trace, "kv.replica", ActivityKind.Server);
+        _span?.SetTag("kv.partition", request.Key.Partition);
+    }
+
+    public override ActorPath Path => _asker.Path;
+
+    public override IActorRefProvider Provider => ((IInternalActorRef)_asker).Provider;
+
+    protected override void TellInternal(object message, IActorRef? sender)
+    {
+        _span?.SetTag("kv.answer", message.GetType().Name);
+        _span?.Dispose();
+        _asker.Tell(message, sender);
+    }
+}

@@ -1,0 +1,29 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+
+namespace KvNode.Replica.Partitions;
+
+/// <summary>Requests that wait for a journal write of their key to end, or for its promise to be closed.</summary>
+internal sealed class WaitingRequests
+{
+    private readonly Dictionary<Key, List<(ReplicaRequest Request, IActorRef Asker)>> _byKey = [];
+
+    public void Add(ReplicaRequest request, IActorRef asker)
+    {
+        if (!_byKey.TryGetValue(request.Key, out var waiting))
+            _byKey[request.Key] = waiting = [];
+        waiting.Add((request, asker));
+    }
+
+    /// <summary>Removes and returns the key's requests, in order of arrival.</summary>
+    public IReadOnlyList<(ReplicaRequest Request, IActorRef Asker)> Take(Key key) =>
+        _byKey.Count > 0 && _byKey.Remove(key, out var waiting) ? waiting : [];
+
+    public IEnumerable<(ReplicaRequest Request, IActorRef Asker)> TakeAll()
+    {
+        var all = _byKey.Values.SelectMany(waiting => waiting).ToList();
+        _byKey.Clear();
+        return all;
+    }
+}

@@ -1,0 +1,104 @@
+using System.Collections.Immutable;
+using System.Security.Cryptography;
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Persistence;
+using Akka.Persistence.Sql;
+using Akka.Persistence.Sql.Config;
+using Akka.Persistence.Sql.Journal;
+using Akka.Persistence.Sql.Journal.Dao;
+using Akka.Persistence.Sql.Journal.Types;
+using KvNode.Storage.Journals;
+using KvNode.Storage.Sqlite;
+using LinqToDB;
+
+// Configuration files name this class, so it keeps its namespace.
+namespace KvNode.Storage;
+
+/// <summary>
+/// The journal of Akka.Persistence.Sql, except that its rows reach SQLite through one prepared statement. The plugin
+/// sends each event through a stream, takes a connection and has three statements parsed, which costs a tenth of the
+/// throughput. It still makes the rows, replays and deletes them, and writes to every other database.
+/// </summary>
+internal sealed class SqlJournal : SqlWriteJournal
+{
+    private const int WriterIdLength = 32;
+
+    private readonly IScheduler _clock = Context.System.Scheduler;
+    private readonly EventJournalTableConfig _table;
+    private readonly ByteArrayJournalSerializer _serializer;
+    private readonly IJournalDatabase? _database = JournalSetup.DatabaseOf(Context.System);
+
+    /// <summary>Null if the plugin writes.</summary>
+    private readonly DataOptions? _sqlite;
+
+    /// <summary>Each write continues the one before, so they use <see cref="_insert"/> in turn.</summary>
+    private Task _lastWrite = Task.CompletedTask;
+
+    private JournalInsert? _insert;
+
+    public SqlJournal(Config config)
+        : base(config)
+    {
+        var plugin = new JournalConfig(config.WithFallback(SqlPersistence.DefaultJournalConfiguration));
+        _table = plugin.TableConfig.EventJournalTable;
+        var writer = _table.UseWriterUuidColumn ? RandomNumberGenerator.GetHexString(WriterIdLength) : null;
+        _serializer = new ByteArrayJournalSerializer(
+            plugin, Context.System.Serialization, plugin.PluginConfig.TagSeparator, writer);
+        // In the other modes an event also has rows in a table of tags.
+        if (plugin.PluginConfig.TagMode == TagMode.Csv)
+            _sqlite = (_database as SqliteJournalDatabase)?.Options;
+    }
+
+    /// <summary>A write that has timed out may still commit, and a recovery must not miss it.</summary>
+    public override async Task<long> ReadHighestSequenceNrAsync(
+        string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
+    {
+        _database?.BeginRecovery();
+        // Its writer is told if it fails.
+        await _lastWrite.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return await base.ReadHighestSequenceNrAsync(persistenceId, fromSequenceNr, cancellationToken);
+    }
+
+    protected override Task<IImmutableList<Exception>> WriteMessagesAsync(
+        IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
+    {
+        if (_sqlite is null)
+            return base.WriteMessagesAsync(messages, cancellationToken);
+        var write = _lastWrite.ContinueWith(
+            _ => Write(messages), cancellationToken, TaskContinuationOptions.LazyCancellation, TaskScheduler.Default);
+        _lastWrite = write;
+        return write;
+    }
+
+    protected override void PostStop()
+    {
+        _ = _lastWrite.ContinueWith(
+            _ => Close(), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        base.PostStop();
+    }
+
+    /// <returns>For each write, why it could not be serialized; null if it is committed.</returns>
+    private IImmutableList<Exception> Write(IEnumerable<AtomicWrite> messages)
+    {
+        var serialized = _serializer.Serialize(messages, _clock.Now.UtcTicks);
+        List<JournalRow> rows = [.. serialized.SelectMany(write => write.IsSuccess ? write.Get() : [])];
+        try
+        {
+            (_insert ??= new JournalInsert(_sqlite!, _table)).Run(rows);
+        }
+        catch
+        {
+            Close();
+            throw;
+        }
+
+        return [.. serialized.Select(write => write.Failure.Value)];
+    }
+
+    private void Close()
+    {
+        _insert?.Dispose();
+        _insert = null;
+    }
+}

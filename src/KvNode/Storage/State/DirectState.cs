@@ -1,0 +1,94 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Storage.Cache;
+using KvNode.Storage.Trees;
+
+namespace KvNode.Storage.State;
+
+/// <summary>The state for a table that is fast enough to need no write buffer.</summary>
+/// <param name="flushBytes">A flush is due after this many bytes, because the journal must keep whatever the table
+/// holds only in memory.</param>
+/// <param name="headStart">The share of those bytes by which the first flush comes sooner.</param>
+internal sealed class DirectState(IDirectTable table, long flushBytes, double headStart = 0) : IEntryState
+{
+    private readonly DigestIndex _index = new(table.OpenDigests(), table);
+    private long _applied = (long)(flushBytes * headStart);
+
+    /// <summary>Ends <see cref="Reclaim"/>.</summary>
+    public CancellationToken Stopping { get; init; }
+
+    public EntryCache? Cache { get; init; }
+
+    /// <summary>Whether the calling thread must not wait for the disk. It then finds only what is cached.</summary>
+    public required Func<bool> MustNotBlock { get; init; }
+
+    public IEntryIndex Index => _index;
+
+    public bool CanPurge => table.CanPurge;
+
+    public IEntryTable Table => table;
+
+    public JournalMark Mark => table.Mark;
+
+    public Version Highest => table.Highest;
+
+    public long Unflushed => table.Unflushed;
+
+    public bool IsFlushDue => _applied >= flushBytes;
+
+    /// <summary>Never true: the table limits its own memory.</summary>
+    public bool IsFull => false;
+
+    /// <summary>
+    /// Less than the half at which RocksDB flushes by itself. A flush just after that would add a nearly empty file,
+    /// and RocksDB begins a compaction by the number of files.
+    /// </summary>
+    public static long FlushBytesOf(long memtableSize) => memtableSize * 2 / 5;
+
+    public bool TryFind(Key key, Version above, out Entry? entry)
+    {
+        var seen = 0L;
+        entry = Cache?.Find(key, out seen);
+        if (entry is not null)
+            return true;
+        if (MustNotBlock())
+            return false;
+        entry = table.Find(key);
+        if (entry is not null)
+            Cache?.Keep(entry, seen);
+        return true;
+    }
+
+    public Version CachedVersion(Key key) => Cache?.VersionOf(key) ?? Version.None;
+
+    /// <summary>Only sends the request again, from the thread pool, where its replica may read the table.</summary>
+    public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica) =>
+        ThreadPool.UnsafeQueueUserWorkItem(_ => replica.Tell(request, asker), null);
+
+    public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
+    {
+        table.Apply(entries, sequenceNr);
+        _index.Enqueue(entries);
+        Cache?.PutCommit(entries);
+        foreach (var entry in entries)
+            Interlocked.Add(ref _applied, entry.Value.Length + entry.Key.Utf8.Length);
+    }
+
+    public long Flush()
+    {
+        Volatile.Write(ref _applied, 0);
+        _index.CatchUp();
+        return table.Flush();
+    }
+
+    public void BeginJournal(long end) => table.BeginJournal();
+
+    public void ForgetLost() => table.ForgetLost();
+
+    public void Reclaim()
+    {
+        _index.CatchUp();
+        table.Reclaim(Stopping);
+    }
+}

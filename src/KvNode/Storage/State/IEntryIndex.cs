@@ -1,0 +1,22 @@
+using KvMessages;
+using KvMessages.Repair;
+
+namespace KvNode.Storage.State;
+
+/// <summary>
+/// A state's entries by partition and bucket, with their hash trees. An answer reflects every event that was applied
+/// before the call. Any thread may call; calls may block, and throw <see cref="EntryTableException"/>, also while the
+/// index is still being built.
+/// </summary>
+internal interface IEntryIndex
+{
+    TreeRoot Root(int partition);
+
+    /// <summary>For each bucket, the XOR of its entries' hashes.</summary>
+    ulong[] Leaves(int partition);
+
+    /// <summary>Lists entries in <see cref="EntryStamp.Order"/>; fewer than the limit only at the end.</summary>
+    /// <param name="buckets">Ascending.</param>
+    /// <param name="after">The last key of the previous page; null for the first page.</param>
+    IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit);
+}

@@ -1,0 +1,72 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+
+namespace KvNode.Storage.State;
+
+/// <summary>
+/// Holds the newest committed entry of each key. The journal writes it, and any thread may read it. It is as fast as
+/// memory, whatever the underlying table.
+/// </summary>
+internal interface IEntryState
+{
+    /// <summary>A view for scans that includes every applied entry.</summary>
+    IEntryTable Table { get; }
+
+    IEntryIndex Index { get; }
+
+    /// <inheritdoc cref="IEntryTable.CanPurge"/>
+    bool CanPurge { get; }
+
+    /// <summary>The state's journal, and the last event applied from it.</summary>
+    JournalMark Mark { get; }
+
+    /// <summary>An upper bound on the versions of all entries ever stored.</summary>
+    Version Highest { get; }
+
+    /// <summary>Bytes in memory that <see cref="Flush"/> would write to the disk or the database server.</summary>
+    long Unflushed { get; }
+
+    /// <summary>Whether enough has gathered in memory to warrant a flush.</summary>
+    bool IsFlushDue { get; }
+
+    /// <summary>Whether writes must be refused until the next flush.</summary>
+    bool IsFull { get; }
+
+    /// <summary>Looks up a key.</summary>
+    /// <param name="above">The lookup may skip an entry whose version is not above this one.</param>
+    /// <param name="entry">The newest entry, which may be a tombstone or expired; null if there is none.</param>
+    /// <returns>False if the answer needs a slow read: call <see cref="Load"/>.</returns>
+    /// <exception cref="EntryTableException">The read failed; the key may or may not exist.</exception>
+    bool TryFind(Key key, Version above, out Entry? entry);
+
+    /// <summary>
+    /// The version of the key's value if a cache has it, else <see cref="Version.None"/>. Rarely it is the version of
+    /// another key, so it only serves to be compared with one of this key.
+    /// </summary>
+    Version CachedVersion(Key key);
+
+    /// <summary>
+    /// Sends the request back to the replica when its row can be found, in a <see cref="Buffered.RowRequest"/> if that
+    /// had to be loaded in the background. If the load fails, the asker gets the failure.
+    /// </summary>
+    void Load(ReplicaRequest request, IActorRef asker, IActorRef replica);
+
+    /// <inheritdoc cref="IDirectTable.Apply"/>
+    void Apply(IReadOnlyList<Entry> entries, long sequenceNr);
+
+    /// <inheritdoc cref="IDirectTable.Flush"/>
+    long Flush();
+
+    /// <summary>Keeps new events from being mistaken for applied ones after the journal has lost its tail.</summary>
+    /// <param name="end">The last event that the journal still has.</param>
+    /// <exception cref="EntryTableException">Nothing has changed.</exception>
+    void BeginJournal(long end);
+
+    /// <inheritdoc cref="IEntryTable.ForgetLost"/>
+    void ForgetLost();
+
+    /// <summary>Frees the disk space of purged rows. Blocks; returns early when the node stops.</summary>
+    /// <exception cref="EntryTableException">Some of the space may still be in use.</exception>
+    void Reclaim();
+}

@@ -1,0 +1,107 @@
+using KvMessages.Peer;
+using KvNode.Clock;
+using KvNode.Peers;
+using KvNode.Tests.Requests;
+
+namespace KvNode.Tests.Peers;
+
+/// <summary>Node a between b and c.</summary>
+public sealed class ClockMonitorTests : ActorTest
+{
+    private static readonly TimeSpan SilentAfter = TimeSpan.FromSeconds(1);
+
+    private static readonly PeerHello Hello = new("a:1", 77);
+
+    private readonly ManualTime _time = new();
+    private readonly HybridClock _clock;
+    private readonly ClockMonitor _monitor;
+    private string? _refusal;
+
+    public ClockMonitorTests()
+    {
+        _clock = new HybridClock(
+            _time, new Clock.MemoryCeiling(), 0, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
+        _monitor = new ClockMonitor(
+            _clock, _time, new Stage(this).Peers, SilentAfter, reason => _refusal = reason, Sys.Log);
+    }
+
+    [Fact]
+    public void An_outvoted_clock_and_its_recovery_are_each_logged_once()
+    {
+        EventFilter.Error(contains: "66 s ahead of those of b:1 and c:1").ExpectOne(() =>
+        {
+            Answer("b:1", ahead: -66_000);
+            Assert.Equal(ClockVerdict.Differs, _clock.Comparison.Verdict);
+            Answer("c:1", ahead: -66_000);
+            _monitor.Poll();
+        });
+        Assert.False(_clock.TryNext(out _));
+        Assert.Equal(_clock.Hindrance, _refusal);
+
+        _time.Set(-66_000);
+        EventFilter.Info(contains: "clock recovered; accepting writes").ExpectOne(_monitor.Poll);
+        Assert.True(_clock.TryNext(out _));
+        Assert.Null(_refusal);
+    }
+
+    [Fact]
+    public void A_clock_that_was_not_read_for_long_has_no_vote()
+    {
+        Answer("b:1", ahead: 66_000);
+        _time.Milliseconds += 2 * (long)SilentAfter.TotalMilliseconds;
+        Answer("c:1", ahead: 66_000);
+
+        Assert.Equal(ClockVerdict.Differs, _clock.Comparison.Verdict);
+        Assert.Equal(["c:1"], _clock.Comparison.Nodes);
+    }
+
+    [Fact]
+    public void Without_a_majority_a_clock_difference_is_logged_once_and_writes_continue()
+    {
+        EventFilter.Warning(contains: "of this node and of b:1 are 66 s apart").ExpectOne(() =>
+        {
+            Answer("b:1", ahead: 66_000);
+            _monitor.Poll();
+        });
+
+        Assert.True(_clock.TryNext(out _));
+    }
+
+    [Fact]
+    public void An_answer_of_a_release_that_does_not_compare_clocks_says_nothing_of_them()
+    {
+        Assert.False(_clock.Comparison.IsMade);
+
+        _monitor.Hear(new PeerAlive("b:1", 1));
+
+        Assert.True(_clock.Comparison.IsMade);
+        Assert.Equal(ClockVerdict.Agrees, _clock.Comparison.Verdict);
+        Assert.Equal(new PeerAlive("a:1", 77), _monitor.Answer(new PeerAlive("a:1", 77), new PeerHello("b:1", 1)));
+    }
+
+    [Fact]
+    public void An_answer_that_was_long_under_way_is_no_proof_of_a_wrong_clock()
+    {
+        foreach (var node in new[] { "b:1", "c:1" })
+        {
+            var hello = _monitor.Ask(Hello);
+            var shown = _time.Milliseconds;
+            _time.Milliseconds += 66_000;
+            _monitor.Hear(new PeerAlive(node, 1) { AskedAt = hello.AskedAt, Time = shown });
+        }
+
+        Assert.Equal(ClockVerdict.Agrees, _clock.Comparison.Verdict);
+    }
+
+    [Fact]
+    public void An_answer_to_a_former_run_leaves_the_clock_unchecked()
+    {
+        _monitor.Hear(new PeerAlive("b:1", 1) { AskedAt = _clock.Steady + 1, Time = _time.Milliseconds });
+        _monitor.Poll();
+
+        Assert.False(_clock.Comparison.IsMade);
+    }
+
+    private void Answer(string node, long ahead) => _monitor.Hear(
+        new PeerAlive(node, 1) { AskedAt = _monitor.Ask(Hello).AskedAt, Time = _time.Milliseconds + ahead });
+}

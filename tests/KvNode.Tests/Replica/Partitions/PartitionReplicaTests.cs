@@ -1,0 +1,130 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Replica;
+using KvNode.Replica.Journaling;
+using KvNode.Storage;
+
+namespace KvNode.Tests.Replica.Partitions;
+
+public sealed class PartitionReplicaTests : PartitionTest
+{
+    [Fact]
+    public void An_entry_is_acknowledged_and_then_read()
+    {
+        var replica = Start();
+
+        Assert.Equal(new Journaled(Value(5).Version), Write(replica, Value(5)));
+
+        Assert.Equal(Value(5), Read(replica));
+    }
+
+    [Fact]
+    public void A_key_that_was_never_written_is_read_as_absent() => Assert.Null(Read(Start()));
+
+    [Fact]
+    public void An_older_entry_is_superseded()
+    {
+        var replica = Start();
+        Write(replica, Value(5));
+
+        Assert.Equal(new Superseded(Value(5).Version) { IsOverwritten = true }, Write(replica, Value(4)));
+    }
+
+    [Fact]
+    public void An_entry_that_is_held_already_is_acknowledged_again()
+    {
+        var replica = Start();
+        Write(replica, Value(5));
+
+        Assert.Equal(new Journaled(Value(5).Version), Write(replica, Value(5)));
+    }
+
+    [Fact]
+    public void Entries_in_flight_are_measured_against_each_other_and_each_asker_gets_its_own_answer()
+    {
+        var journal = CreateTestProbe();
+        var replica = Start(journal);
+        var askers = Enumerable.Range(0, 4).Select(_ => CreateTestProbe()).ToArray();
+
+        replica.Tell(new WriteReplica(Value(7)), askers[0].Ref);
+        replica.Tell(new WriteReplica(Value(6)), askers[1].Ref);
+        replica.Tell(new WriteReplica(Value(7)), askers[2].Ref);
+        replica.Tell(new WriteReplica(Value(8)), askers[3].Ref);
+        var writes = new[] { journal.ExpectMsg<JournalWrite>(), journal.ExpectMsg<JournalWrite>() };
+
+        Journal.Tell(writes[0], replica);
+        askers[0].ExpectMsg(new Journaled(Value(7).Version));
+        askers[1].ExpectMsg(new Superseded(Value(7).Version) { IsOverwritten = true });
+        askers[2].ExpectMsg(new Journaled(Value(7).Version));
+
+        Journal.Tell(writes[1], replica);
+        askers[3].ExpectMsg(new Journaled(Value(8).Version));
+        Assert.Equal(Value(8), Read(replica));
+    }
+
+    [Fact]
+    public void A_version_too_far_ahead_is_refused_and_not_stored()
+    {
+        var replica = Start();
+        var ahead = Version.Of(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() + 3_600_000, 0, 0);
+
+        var refusal = Assert.IsType<ReplicaFailed>(Write(replica, Entry.Tombstone(Key, ahead)));
+
+        Assert.Contains("too far ahead", refusal.Reason);
+        Assert.Null(Read(replica));
+    }
+
+    [Fact]
+    public void The_clock_moves_past_what_is_written_to_the_replica()
+    {
+        var seen = Version.Of(TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() + 30_000, 0, 0);
+
+        Write(Start(), Entry.Tombstone(Key, seen));
+
+        Assert.True(Clock.TryNext(out var next));
+        Assert.True(next > seen);
+    }
+
+    [Fact]
+    public void What_cannot_be_looked_up_at_once_is_asked_again_and_then_answered()
+    {
+        var replica = Start();
+        Write(replica, Value(5));
+        State.IsSlow = true;
+
+        replica.Tell(new ReadReplica(Key), TestActor);
+        AwaitCondition(() => State.Loading.Count == 1);
+        var (request, asker, waiting) = State.Loading.Dequeue();
+        waiting.Tell(request, asker);
+
+        Assert.Equal(Value(5), ExpectMsg<Held>().Entry);
+    }
+
+    [Fact]
+    public void A_state_that_cannot_be_read_is_an_error_and_never_an_answer()
+    {
+        var replica = Start();
+        Write(replica, Value(5));
+        State.Fault = new EntryTableException("the row is damaged");
+
+        replica.Tell(new ReadReplica(Key), TestActor);
+        ExpectMsg(new ReplicaFailed("the row is damaged"));
+        replica.Tell(new WriteReplica(Value(4)), TestActor);
+        ExpectMsg(new ReplicaFailed("the row is damaged"));
+
+        State.Fault = null;
+        Assert.Equal(Value(5), Read(replica));
+    }
+
+    [Fact]
+    public void Waiting_requests_fail_when_the_replica_stops()
+    {
+        var replica = Start(CreateTestProbe().Ref);
+        replica.Tell(new WriteReplica(Value(5)), ActorRefs.Nobody);
+        replica.Tell(new WriteReplica(Value(5)), TestActor);
+
+        replica.Tell(PoisonPill.Instance);
+
+        ExpectMsg(new ReplicaFailed("the replica has stopped"));
+    }
+}

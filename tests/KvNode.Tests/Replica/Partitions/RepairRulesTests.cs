@@ -1,0 +1,112 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Replica.Journaling;
+using KvNode.Replica.Partitions;
+using KvNode.Storage;
+using KvNode.Storage.Buffered;
+using KvNode.Storage.Scrub;
+using KvNode.Tests.Storage;
+
+namespace KvNode.Tests.Replica.Partitions;
+
+/// <summary>What a replica does with old entries, repairs and purges.</summary>
+public sealed class RepairRulesTests : PartitionTest
+{
+    private static readonly RepairMark Repaired = new(1, Floor: V(20), Settled: V(10));
+
+    public static TheoryData<ReplicaRequest, int, ReplicaReply, Entry?> Cases => new()
+    {
+        { new WriteReplica(Value(19)) { Ring = 1 }, 0, BelowCutoff, null },
+        { new WriteReplica(Value(20)) { Ring = 1 }, 0, new Journaled(V(20)), Value(20) },
+        { new WriteReplica(Value(5)), 5, new Journaled(V(5)), Value(5) },
+        { new WriteReplica(Value(5)), 6, new Superseded(V(6)) { IsOverwritten = true }, Value(6) },
+        { new WriteReplica(Entry.Tombstone(Key, V(5))), 5, new Journaled(V(5)), Entry.Tombstone(Key, V(5)) },
+        { new ReplaceReplica(Value(5).Restamp(V(19)), V(5)), 5, BelowCutoff, Value(5) },
+        { new WriteReplica(Value(19), IsWriteBack: true), 5, BelowCutoff, Value(5) },
+        { WriteBack(9), 0, new ReplicaFailed("the key was deleted after this value was written"), null },
+        { WriteBack(9) with { Entry = Entry.Tombstone(Key, V(9)) }, 0, new Journaled(V(9)), null },
+        { WriteBack(9), 5, new Journaled(V(9)), Value(9) },
+        { WriteBack(10), 0, new Journaled(V(10)), Value(10) },
+        { new RepairReplica(Value(9), V(10)), 0, new Journaled(V(9)), Value(9) },
+        { new RepairReplica(Value(10), Version.None), 0, new Journaled(V(10)), Value(10) },
+        { new RepairReplica(Value(9), V(9)), 0, OutOfDate, null },
+        { new RepairReplica(Value(5), V(10)), 6, new Superseded(V(6)) { IsOverwritten = true }, Value(6) },
+        { new PurgeReplica(Key, V(5)), 5, new Journaled(V(5)), null },
+        { new PurgeReplica(Key, V(5)), 0, new Journaled(V(5)), null },
+        { new PurgeReplica(Key, V(5)), 4, new Superseded(V(4), MayHaveBeenShown: true), Value(4) },
+        { new PurgeReplica(Key, V(5)), 6, new Superseded(V(6), MayHaveBeenShown: true), Value(6) },
+    };
+
+    private static Superseded BelowCutoff => new(V(20), MayHaveBeenShown: true);
+
+    private static ReplicaFailed OutOfDate =>
+        new($"the repair is out of date: the settled version is {V(10)}, not {V(9)}");
+
+    [Theory]
+    [MemberData(nameof(Cases), DisableDiscoveryEnumeration = true)]
+    public void The_watermark_and_the_held_entry_decide(
+        ReplicaRequest request, int held, ReplicaReply reply, Entry? after)
+    {
+        var replica = Start();
+        if (held > 0)
+            Write(replica, Value(held));
+        Mark = Repaired;
+
+        replica.Tell(request, TestActor);
+
+        ExpectMsg(reply);
+        Assert.Equal(after, Read(replica));
+    }
+
+    [Fact]
+    public void A_purge_keeps_its_place_among_the_writes_of_its_key()
+    {
+        var replica = Start();
+        Write(replica, Value(5));
+
+        replica.Tell(new WriteReplica(Value(6)), TestActor);
+        replica.Tell(new PurgeReplica(Key, V(5)), TestActor);
+        ExpectMsg(new Journaled(V(6)));
+        ExpectMsg<Superseded>();
+        replica.Tell(new PurgeReplica(Key, V(6)), TestActor);
+        replica.Tell(new WriteReplica(Value(3)), TestActor);
+
+        ExpectMsg(new Journaled(V(6)));
+        ExpectMsg(new Journaled(V(3)));
+        Assert.Equal(Value(3), Read(replica));
+    }
+
+    [Fact]
+    public void A_table_that_cannot_purge_says_so()
+    {
+        State.CanPurge = false;
+
+        Start().Tell(new PurgeReplica(Key, V(5)), TestActor);
+
+        ExpectMsg(new ReplicaFailed("memory cannot remove rows"));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_a_repair_overwrites_a_damaged_row_with_an_old_entry(bool isBuffered)
+    {
+        var table = new MemoryTable { Damaged = Key };
+        table.OpenWriter().Mark([new FlushMark(Key.Partition, FlushMark.TakenOver, V(9))]);
+        var direct = new MemoryState { Fault = new EntryDamagedException(Key, "damaged") };
+        var buffered = BufferedStateStartup.Start(Sys, table, new KnownDamage(), Samples.Settings, () => { });
+        var store = TestStore.Of(isBuffered ? buffered : direct, journal: TestActor);
+        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
+
+        replica.Tell(WriteBack(5), TestActor);
+        ExpectMsg<ReplicaFailed>();
+        replica.Tell(new RepairReplica(Value(5), Version.None), TestActor);
+
+        Assert.Equal(Value(5), ExpectMsg<JournalWrite>().Entry);
+    }
+
+    private static Version V(int version) => Version.Of(version, 0, 0);
+
+    private static WriteReplica WriteBack(int version) => new(Value(version), IsWriteBack: true) { Ring = 1 };
+}

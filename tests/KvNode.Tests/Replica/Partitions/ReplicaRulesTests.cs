@@ -1,0 +1,105 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Replica.Partitions;
+
+namespace KvNode.Tests.Replica.Partitions;
+
+/// <summary>The rules as tables, without an actor. Version 0 stands for no entry, or no promise.</summary>
+public sealed class ReplicaRulesTests
+{
+    private static readonly Key Key = Key.Of("k");
+
+    [Theory]
+    [InlineData(5, 0, 0, 0, "journal")]
+    [InlineData(5, 4, 0, 0, "journal")]
+    [InlineData(5, 5, 0, 0, nameof(Journaled))]
+    [InlineData(5, 6, 0, 0, nameof(Superseded))]
+    [InlineData(5, 4, 6, 0, "wait")]
+    [InlineData(6, 4, 6, 0, "journal")]
+    [InlineData(5, 4, 0, 6, nameof(Superseded))]
+    [InlineData(5, 4, 7, 6, nameof(Superseded))]
+    public void A_write_must_pass_the_stored_entry_the_cutoff_and_the_promise(
+        int version, int held, int promise, int cutoff, string expected) =>
+        Assert.Equal(expected, NameOf(Rules().Write(new WriteReplica(Value(version)), Stored(held, promise, cutoff))));
+
+    [Theory]
+    [InlineData(5, 0, false, "exchange")]
+    [InlineData(9, 0, false, nameof(Journaled))]
+    [InlineData(0, 0, false, nameof(Superseded))]
+    [InlineData(4, 0, false, nameof(Superseded))]
+    [InlineData(6, 0, false, nameof(Superseded))]
+    [InlineData(5, 10, false, nameof(Superseded))]
+    [InlineData(5, 0, true, "wait")]
+    public void Version_9_replaces_version_5_only_if_that_is_stored_and_idle(
+        int held, int cutoff, bool isJournaling, string expected) => Assert.Equal(
+        expected, NameOf(Rules(isJournaling).Replace(new ReplaceReplica(Value(9), V(5)), Stored(held, 0, cutoff))));
+
+    [Theory]
+    [InlineData(5, false, "exchange")]
+    [InlineData(0, false, nameof(Journaled))]
+    [InlineData(4, false, nameof(Superseded))]
+    [InlineData(6, false, nameof(Superseded))]
+    [InlineData(5, true, "wait")]
+    [InlineData(0, true, "wait")]
+    public void A_purge_removes_exactly_its_version(int held, bool isJournaling, string expected) =>
+        Assert.Equal(expected, NameOf(Rules(isJournaling).Purge(new PurgeReplica(Key, V(5)), Stored(held, 0, 0))));
+
+    public static TheoryData<ReplicaRequest, bool, bool, ReplicaReply?> Answers => new()
+    {
+        { new ReadReplica(Key) { IsOfVersion = true }, false, true, new Confirmed(V(7)) },
+        { new ReadReplica(Key) { Known = V(5) }, true, true, new Confirmed(V(5)) },
+        { new ReadReplica(Key) { Known = V(5) }, false, true, null },
+        { new PurgeReplica(Key, V(5)), false, false, new ReplicaFailed("memory cannot remove rows") },
+        { new PurgeReplica(Key, V(5)), false, true, null },
+        { new WriteReplica(Value(5)), false, false, null },
+    };
+
+    [Theory]
+    [MemberData(nameof(Answers), DisableDiscoveryEnumeration = true)]
+    public void Some_requests_are_answered_without_the_stored_key(
+        ReplicaRequest request, bool isCached, bool canPurge, ReplicaReply? expected) =>
+        Assert.Equal(expected, Rules(isJournaling: true).AnswerAtOnce(request, isCached, canPurge));
+
+    public static TheoryData<ReplicaRequest, int, string> Lookups => new()
+    {
+        { new WriteReplica(Value(8)), 0, nameof(KeyLookup.None) },
+        { new WriteReplica(Value(7)), 0, nameof(KeyLookup.UnlessOlder) },
+        { new WriteReplica(Value(8)), 9, nameof(KeyLookup.Full) },
+        { new RepairReplica(Value(8), Version.None), 0, nameof(KeyLookup.Undamaged) },
+        { new ReplaceReplica(Value(9), V(5)), 0, nameof(KeyLookup.Full) },
+        { new PurgeReplica(Key, V(8)), 0, nameof(KeyLookup.Full) },
+        { new ReadReplica(Key), 0, nameof(KeyLookup.Full) },
+    };
+
+    [Theory]
+    [MemberData(nameof(Lookups), DisableDiscoveryEnumeration = true)]
+    public void Only_a_write_above_the_watermark_gets_a_cheaper_lookup(
+        ReplicaRequest request, int cutoff, string expected) =>
+        Assert.Equal(expected, $"{Rules(isJournaling: true).LookupFor(request, Stored(0, 0, cutoff).Watermark)}");
+
+    /// <param name="isJournaling">Whether version 7 of the key is being journaled.</param>
+    private static ReplicaRules Rules(bool isJournaling = false)
+    {
+        var state = new ReplicaState(Version.None);
+        if (isJournaling)
+            state.Begin(Value(7));
+        return new ReplicaRules(state, "memory");
+    }
+
+    private static string NameOf(ReplicaStep step) => step switch
+    {
+        { Reply: { } reply } => reply.GetType().Name,
+        { Journals: null } => "wait",
+        { IsReplacement: true } => "exchange",
+        _ => "journal",
+    };
+
+    private static StoredKey Stored(int held, int promise, int cutoff) =>
+        new(held == 0 ? null : Value(held), V(promise), new RepairMark(1, Floor: V(cutoff), Settled: Version.None));
+
+    private static Version V(int version) => version == 0 ? Version.None : Version.Of(version, 0, 0);
+
+    /// <summary>The same content under each version.</summary>
+    private static Entry Value(int version) => Entry.Put(Key, V(version), new byte[] { 5 });
+}

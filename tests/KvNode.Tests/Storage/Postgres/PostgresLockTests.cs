@@ -1,0 +1,154 @@
+using KvNode.Storage;
+using KvNode.Storage.Postgres;
+using LinqToDB;
+using LinqToDB.Data;
+
+namespace KvNode.Tests.Storage.Postgres;
+
+public sealed class PostgresLockTests : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
+
+    private readonly PostgresTableHome _home = new();
+    private readonly PostgresLock _lock;
+    private readonly PostgresEntryTable _table;
+
+    public PostgresLockTests()
+    {
+        // The name tells this node's connections from those of other tests.
+        var settings = _home.Settings("entries");
+        _lock = new PostgresLock(
+            settings with { ConnectionString = $"{settings.ConnectionString};Application Name={settings.Schema}" },
+            Patience);
+        _table = PostgresEntryTable.Open(_lock.Settings with { Lock = _lock });
+        _lock.Claim();
+    }
+
+    private PostgresTableSettings Settings => _home.Settings("entries");
+
+    public void Dispose()
+    {
+        _table.Dispose();
+        _lock.Dispose();
+        _home.Dispose();
+    }
+
+    [Fact]
+    public void A_schema_belongs_to_one_node_at_a_time_and_others_are_free()
+    {
+        IsTaken();
+        Take("other").Dispose();
+
+        _lock.Dispose();
+
+        Take(_table.Id).Dispose();
+    }
+
+    [Fact]
+    public void Each_connection_that_may_write_keeps_other_nodes_out()
+    {
+        using var journal = Journal(isSynced: true);
+        using var connection = Open(journal);
+        _lock.Dispose();
+
+        IsTaken();
+    }
+
+    [Fact]
+    public void A_former_owner_cannot_write_even_after_the_new_one_has_gone()
+    {
+        using var journal = Journal(isSynced: true);
+        Disconnect();
+        using (var next = Take(_table.Id))
+            next.Claim();
+
+        Assert.Throws<TableStoppedException>(() => Open(journal));
+        Assert.Throws<TableStoppedException>(_table.OpenWriter);
+        Assert.Throws<TableStoppedException>(() => ((IEntryTable)_table).OpenDigests().WritePosition(null));
+        Assert.Throws<TableStoppedException>(() => _lock.Renew());
+    }
+
+    /// <summary>Earlier releases take the lock, but store no token.</summary>
+    [Fact]
+    public void A_node_that_has_seen_another_holder_never_writes_again()
+    {
+        Disconnect();
+        using (Take(_table.Id))
+            Assert.Throws<TableStoppedException>(_table.OpenWriter);
+
+        Assert.Throws<TableStoppedException>(_table.OpenWriter);
+    }
+
+    [Fact]
+    public void A_node_that_was_refused_before_its_claim_leaves_the_owner_in_place()
+    {
+        var term = _lock.Renew();
+        Disconnect();
+        Take(_table.Id).Dispose();
+        using var session = new PostgresSession(Settings);
+        // Waits until the server has noticed that.
+        session.Execute($"SELECT pg_advisory_xact_lock(hashtextextended('akka-kv {_table.Id}', 0))");
+
+        Assert.Equal(term + 1, _lock.Renew());
+        _table.OpenWriter().Dispose();
+        IsTaken();
+    }
+
+    [Fact]
+    public void After_a_lost_connection_the_journal_gets_no_new_one_before_it_is_read_again()
+    {
+        using var journal = Journal(isSynced: false);
+        using var first = Open(journal);
+        Disconnect();
+
+        Assert.Contains("must be read again", Assert.Throws<EntryTableException>(() => Open(journal)).Message);
+
+        journal.BeginRecovery();
+        Open(journal).Dispose();
+    }
+
+    [Theory]
+    [InlineData("off", true, "on")]
+    [InlineData("remote_apply", true, "remote_apply")]
+    [InlineData("on", false, "off")]
+    public void The_journal_commits_as_its_durability_says(string standard, bool isSynced, string level)
+    {
+        using var journal = Journal(isSynced, $";Options=-c synchronous_commit={standard}");
+        using var connection = Open(journal);
+
+        Assert.Equal(level, connection.Execute<string>("SHOW synchronous_commit"));
+    }
+
+    private static DataConnection Open(PostgresJournalDatabase journal)
+    {
+        var connection = new DataConnection(journal.Options);
+        connection.OpenDbConnection();
+        return connection;
+    }
+
+    private PostgresJournalDatabase Journal(bool isSynced, string more = "") =>
+        new(ProviderName.PostgreSQL15, _lock.Settings.ConnectionString + more, isSynced, _lock);
+
+    private PostgresLock Take(string id)
+    {
+        var other = new PostgresLock(Settings, Patience);
+        other.Take(id);
+        return other;
+    }
+
+    private void IsTaken()
+    {
+        using var other = new PostgresLock(Settings, TimeSpan.FromMilliseconds(100));
+        var refusal = Assert.Throws<EntryTableException>(() => other.Take(_table.Id));
+        Assert.Contains("another node is using PostgreSQL 127.0.0.1:", refusal.Message);
+    }
+
+    /// <summary>Ends the node's connections, as a restart of the server does.</summary>
+    private void Disconnect()
+    {
+        using var session = new PostgresSession(Settings);
+        var end = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity "
+            + $"WHERE application_name = '{Settings.Schema}'";
+        Assert.True(SpinWait.SpinUntil(() => session.Text(end) == "0", Patience), "the connections have not ended");
+    }
+}

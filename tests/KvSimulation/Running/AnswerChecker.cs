@@ -1,0 +1,69 @@
+using Akka.Actor;
+using Simulator;
+using KvMessages.Client;
+
+namespace KvSimulation.Running;
+
+/// <summary>
+/// Holds the nodes to what every request is promised: an answer by its deadline, be it that there is none to give, and
+/// an end of its place among those in flight. Clients do not see that: they lose patience.
+/// </summary>
+internal sealed class AnswerChecker(SimulationWorld world)
+{
+    /// <summary>Of virtual time, in which a node that has its processor for itself does all that is due.</summary>
+    private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The longest timeout of a request.</summary>
+    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(10) + Margin;
+
+    private readonly List<string> _objections = [];
+
+    /// <summary>One for each request that was not answered in time; none when all is well.</summary>
+    public IReadOnlyList<string> Objections => _objections;
+
+    public void Object(string objection) => _objections.Add(objection);
+
+    /// <param name="reply">Completes with the answer of the machine's node.</param>
+    public void Observe(Machine machine, ClientRequest request, Task reply) =>
+        CheckAfter(LimitOf(request), new Open(machine, machine.Hardware.Process, request, reply, world.Now));
+
+    /// <summary>
+    /// Lets a healthy cluster that nobody asks anything come to rest. One for each node in which a request is still at
+    /// work then.
+    /// </summary>
+    public IReadOnlyList<string> AtRest(IReadOnlyList<Machine> machines)
+    {
+        world.RunUntil(() => machines.All(machine => AtWork(machine) == 0), Quiet);
+        return
+        [
+            .. machines.Where(machine => AtWork(machine) > 0).Select(machine =>
+                $"n{machine.Number}: requests in flight for ever: {AtWork(machine)}"),
+        ];
+    }
+
+    /// <summary>The front's children are the ranges.</summary>
+    private static int AtWork(Machine machine) =>
+        machine.Node is { } node ? node.Coordinators.Count + ((ActorRefWithCell)node.Front).Children.Count() : 0;
+
+    /// <summary>Clocks run up to a twentieth too slowly.</summary>
+    private static TimeSpan LimitOf(ClientRequest request) => request.Timeout * 1.1 + Margin;
+
+    private void CheckAfter(TimeSpan delay, Open open) => world.After(delay, () => Check(open), open.Process);
+
+    /// <summary>A process that is dead answers nobody, one that stops need not; one that was paused has time again.
+    /// </summary>
+    private void Check(Open open)
+    {
+        if (open.Reply.IsCompleted || open.Machine.IsEnding)
+            return;
+        var late = open.Process.GoesOnSince + LimitOf(open.Request) - world.Now;
+        if (late > TimeSpan.Zero)
+            CheckAfter(late, open);
+        else
+            _objections.Add($"n{open.Machine.Number} has not answered within {open.Request.Timeout.TotalMilliseconds}"
+                + $" ms what it was asked at {open.At.TotalMilliseconds:F3} ms: {open.Request}");
+    }
+
+    private sealed record Open(
+        Machine Machine, SimulatedProcess Process, ClientRequest Request, Task Reply, TimeSpan At);
+}

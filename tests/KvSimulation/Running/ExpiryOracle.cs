@@ -1,0 +1,69 @@
+using Simulator;
+using KvHistory;
+using KvNode.Clock;
+using KvSimulation.Clients;
+
+namespace KvSimulation.Running;
+
+/// <summary>
+/// Tells by which times a node may set and judge expiry, as docs/design/clocks.md says. A clock that is far off may
+/// shorten a life only at a node that has heard no peer. It may prolong one at a node that has no majority to go by.
+/// </summary>
+internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
+{
+    /// <summary>The processes that have heard a majority of clocks agree.</summary>
+    private readonly HashSet<SimulatedProcess> _informed = [];
+
+    /// <summary>Begins with a call; the function adds to its answer what clocks have to do with it.</summary>
+    public Func<Answer, Answer> Observe(Call call, Machine machine)
+    {
+        if (ComparisonOf(machine) is { Confirmed: not null, Verdict: not ClockVerdict.Differs })
+            _informed.Add(machine.Hardware.Process);
+        var reads = call.Planned.Kind == OperationKind.Get || call.Condition is not null;
+        var withClocks = reads && call.Planned.IsOfBriefKey ? ObserveGet(machine) : answer => answer;
+        if (call.Planned.TimeToLive is not { } timeToLive)
+            return withClocks;
+        var withExpiry = ObservePut(machine, (long)timeToLive.TotalMilliseconds);
+        return answer => withExpiry(withClocks(answer));
+    }
+
+    /// <summary>
+    /// Begins with a range or a watch, whose node may lose and regain its majority between the replies. The function
+    /// takes the earliest start of a read.
+    /// </summary>
+    public Func<TimeSpan, ClockReadings> ObserveReads(Machine machine)
+    {
+        var isAlone = IsAlone(machine);
+        return start => new ClockReadings(errors.Earliest(start, countsFar: true), errors.Latest(countsFar: isAlone));
+    }
+
+    private Func<Answer, Answer> ObservePut(Machine machine, long timeToLive)
+    {
+        var (start, isAlone, isInformed) = (world.Now, IsAlone(machine), _informed.Contains(machine.Hardware.Process));
+        return answer =>
+        {
+            var earliest = errors.Earliest(start, countsFar: isAlone);
+            // Without an answer the write may be stamped at any later time. One made alone is stamped again.
+            var isOpen = isAlone || answer is { Outcome: not Outcome.Acknowledged, Status: null };
+            var slack = isOpen ? long.MaxValue : errors.Latest(countsFar: !isInformed) - earliest;
+            return answer with { ExpiresAt = earliest + timeToLive, ExpirySlack = slack };
+        };
+    }
+
+    private Func<Answer, Answer> ObserveGet(Machine machine)
+    {
+        var (start, isAlone, wasSure) = (world.Now, IsAlone(machine), IsSure(machine));
+        return answer => answer with
+        {
+            Clocks = new ClockReadings(
+                errors.Earliest(start, countsFar: !wasSure || !IsSure(machine)), errors.Latest(countsFar: isAlone)),
+        };
+    }
+
+    private bool IsSure(Machine machine) =>
+        _informed.Contains(machine.Hardware.Process) && ComparisonOf(machine)?.Confirmed is not null;
+
+    private static bool IsAlone(Machine machine) => ComparisonOf(machine)?.IsMade != true;
+
+    private static ClockComparison? ComparisonOf(Machine machine) => machine.Node?.Replication.Clock.Comparison;
+}
