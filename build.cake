@@ -46,7 +46,7 @@ Task("_clean-results").Does(() => CleanDirectory(results));
 // what it leaves idle.
 Task("_run-tests").IsDependentOn("_compile").IsDependentOn("_clean-results").Does(async () =>
 {
-    var projects = GetFiles("tests/*/*.csproj")
+    var projects = GetFiles("tests/**/*.csproj")
         .Where(project => IsWanted(project) && IsTestProject(project.FullPath))
         .Select(project => project.GetFilenameWithoutExtension().ToString())
         .Order()
@@ -156,7 +156,7 @@ void RunAll(IEnumerable<string> projects, bool givesWay)
     foreach (var name in projects)
     {
         // The assembly, not the project, whose files a packing may be rewriting.
-        var assembly = GetFiles($"tests/{name}/bin/{Configuration}/*/{name}.dll").Single();
+        var assembly = GetFiles($"tests/**/{name}/bin/{Configuration}/*/{name}.dll").Single();
         var (exit, output) = DotNet(givesWay,
         [
             "test", assembly.FullPath, "--blame-hang-timeout", givesWay ? "15m" : "5m", "--blame-hang-dump-type", "none",

@@ -121,7 +121,7 @@ internal static class CommandLine
         string[] own = [Seed.Name, Seeds.Name, Parallel.Name, HistoryFolder.Name];
         var rest = arguments.Where((argument, i) =>
             !own.Contains(argument) && (i == 0 || !own.Contains(arguments[i - 1])) && argument != UntilObjection.Name);
-        return string.Join(' ', ["dotnet run -c Release --project tests/KvSimulation --", .. rest]);
+        return string.Join(' ', ["dotnet run -c Release --project tests/Simulation/KvSimulation --", .. rest]);
     }
 
     /// <summary>What was not asked for is drawn.</summary>

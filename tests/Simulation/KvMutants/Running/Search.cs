@@ -18,7 +18,7 @@ internal sealed class Search
     public async Task<Finding> Find(Mutant mutant, ulong firstSeed, int? seeds = null)
     {
         var clock = Stopwatch.StartNew();
-        using var copy = new ProgramCopy(mutant.Test is null ? "tests/KvSimulation" : Mutant.TestProject);
+        using var copy = new ProgramCopy(mutant.Test is null ? "tests/Simulation/KvSimulation" : Mutant.TestProject);
         if (mutant.Test is not null && await FailureOf(mutant.Test, copy) is { } unsound)
             throw new InvalidOperationException($"a test fails even without the bug {mutant.Name}: {unsound}");
         if (mutant.Edits.Count > 0)
