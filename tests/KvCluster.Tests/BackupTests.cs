@@ -1,6 +1,4 @@
 using KvCluster.Tests.Data;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests;
 

@@ -1,4 +1,3 @@
-using KvCluster.Tests.Processes;
 using KvCluster.Tests.Releases;
 
 namespace KvCluster.Tests;

@@ -1,6 +1,4 @@
 using System.Globalization;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests;
 
@@ -57,7 +55,7 @@ public class CommandLineTests
     [Fact]
     public async Task A_node_with_every_key_of_the_first_release_serves_and_warns_once_at_most()
     {
-        var released = Path.Combine(KvNodeBinary.Root, "tests", "KvNode.Tests", "Settings", "Released");
+        var released = Path.Combine(Repository.Root, "tests", "KvNode.Tests", "Settings", "Released");
         using var cluster = await Cluster.Start(
             1, "--config", Path.Combine(released, "reference.conf"), "--config", Path.Combine(released, "cmd.conf"));
         using var client = new KvClient(cluster[0].Url);

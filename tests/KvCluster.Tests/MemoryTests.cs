@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using KvCluster.Tests.Processes;
 using Xunit.Abstractions;
 
 namespace KvCluster.Tests;

@@ -1,8 +1,7 @@
 using System.Globalization;
 using KvCluster.Tests.Faults;
-using KvCluster.Tests.Processes;
+using KvTesting.Releases;
 using Microsoft.Data.Sqlite;
-using Released;
 using Xunit.Abstractions;
 
 namespace KvCluster.Tests;

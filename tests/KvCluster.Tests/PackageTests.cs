@@ -1,7 +1,5 @@
 using System.Globalization;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
-using Released;
+using KvTesting.Releases;
 
 namespace KvCluster.Tests;
 

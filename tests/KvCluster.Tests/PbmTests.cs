@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests;
 
 /// <summary>Commands that <c>pbm</c> gives to running nodes.</summary>

@@ -1,6 +1,4 @@
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
-using TestPostgres;
+using KvTesting.Postgres;
 
 namespace KvCluster.Tests;
 
@@ -61,7 +59,7 @@ public class PostgresTests
 
     private static string[] ConfiguredFor(PostgresServer server) =>
     [
-        "--config", Path.Combine(KvNodeBinary.Root, "hocon", "postgres.conf"),
+        "--config", Path.Combine(Repository.Root, "hocon", "postgres.conf"),
         "--set", $"kv.storage.postgres.connection-string={server.ConnectionString}",
     ];
 }

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests;
 
 /// <summary>A process has one compaction thread, so only a new one shows which priority that gets.</summary>

@@ -32,7 +32,7 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
         var key = (await store.Client.ListKeysAsync(_systems.Prefix).SingleAsync()).Key;
 
         await store.KillNode();
-        await Wait.ForRenewals(store.Client, key, 3);
+        await Renewals.WaitFor(store.Client, key, 3);
         _relay.Cut();
         await _runs.UntilRunningOn("west");
 
@@ -53,7 +53,7 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
         StartSingleton("first", first);
         StartSingleton("second", second);
         await _runs.UntilRunningOn("first");
-        await Wait.Until(
+        await Eventually.Holds(
             () => Akka.Cluster.Cluster.Get(second).SelfMember.Status == Akka.Cluster.MemberStatus.Up, "second is up");
 
         await CoordinatedShutdown.Get(first).Run(CoordinatedShutdown.ClrExitReason.Instance);
@@ -66,9 +66,9 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
     public async Task An_entity_never_runs_twice_though_its_shard_is_cut_off()
     {
         var east = await StartRegion("east", _relay.Urls);
-        Assert.Equal("east", await east.Ask<string>("where?", Wait.Limit));
+        Assert.Equal("east", await east.Ask<string>("where?", Eventually.Patience));
         var west = await StartRegion("west", store.Urls);
-        var answer = west.Ask<string>("where?", Wait.Limit);
+        var answer = west.Ask<string>("where?", Eventually.Patience);
 
         _relay.Cut();
 
@@ -93,13 +93,13 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
         var first = _systems.StartCluster(store.Urls, more: Resolver);
         var second = _systems.StartCluster(store.Urls, more: "akka.cluster.downing-provider-class = \"\"", seed: first);
         var cluster = Akka.Cluster.Cluster.Get(first);
-        await Wait.Until(
+        await Eventually.Holds(
             () => cluster.State.Members.Count(member => member.Status == Akka.Cluster.MemberStatus.Up) == 2,
             "the second member is up");
 
         await second.Terminate();
 
-        await Wait.Until(() => cluster.State.Members.Count == 1, "the second member is removed");
+        await Eventually.Holds(() => cluster.State.Members.Count == 1, "the second member is removed");
         Assert.True(Systems.LeaseOf(first, cluster.SelfAddress.HostPort(), "shop-akka-sbr").CheckLease());
     }
 

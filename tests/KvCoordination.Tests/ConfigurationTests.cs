@@ -1,7 +1,7 @@
 using System.Reflection;
 using Akka.Configuration;
 using Akka.Coordination;
-using TestSecure;
+using KvTesting.Secure;
 using static KvCoordination.Tests.Support.Systems;
 
 namespace KvCoordination.Tests;
@@ -64,7 +64,7 @@ public sealed class ConfigurationTests(Store store) : IAsyncLifetime
         AkkaKvLease With(string key) => LeaseOf(_systems.Start(
             [new($"https://localhost:{port}")],
             $"api-key = \"{key}\"\ncertificate-authority-file = \"{secure.CaFile}\""));
-        await Wait.Until(() => cluster[0].Process.Output.Contains("Listening on"), "the node listens");
+        await Eventually.Holds(() => cluster[0].Process.Output.Contains("Listening on"), "the node listens");
 
         Assert.True(await With(writer).Acquire());
         var refusal = await Assert.ThrowsAsync<LeaseException>(With(reader).Acquire);

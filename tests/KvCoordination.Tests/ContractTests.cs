@@ -27,7 +27,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
         var token = first.FencingToken;
 
         await store.KillNode();
-        await Wait.ForRenewals(store.Client, first.Key, 3);
+        await Renewals.WaitFor(store.Client, first.Key, 3);
 
         Assert.False(await second.Acquire());
         Assert.Equal((true, token, false), (first.CheckLease(), first.FencingToken, second.CheckLease()));
@@ -108,13 +108,13 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
         var token = lease.FencingToken;
 
         await store.Client.DeleteAsync(lease.Key);
-        await Wait.Until(() => !_losses.IsEmpty, "the callback is called");
+        await Eventually.Holds(() => !_losses.IsEmpty, "the callback is called");
 
         Assert.False(lease.CheckLease());
         Assert.True(await lease.Acquire());
         Assert.True(lease.FencingToken > token);
         await store.Client.DeleteAsync(lease.Key);
-        await Wait.Until(() => !lease.CheckLease(), "the lease is lost again");
+        await Eventually.Holds(() => !lease.CheckLease(), "the lease is lost again");
         Assert.True(await lease.Release());
         Assert.Contains(lease.Key, Assert.IsType<LeaseException>(Assert.Single(_losses)).Message);
         Assert.Empty(replaced);
@@ -132,7 +132,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
 
         await store.Client.DeleteAsync(lease.Key);
 
-        Assert.True(await again.Task.Unwrap().WaitAsync(Wait.Limit));
+        Assert.True(await again.Task.Unwrap().WaitAsync(Eventually.Patience));
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
         }));
 
         await store.Client.DeleteAsync(lease.Key);
-        await Wait.Until(() => isAgain, "the callback has acquired the lease");
+        await Eventually.Holds(() => isAgain, "the callback has acquired the lease");
 
         Assert.True(await lease.Release());
         Assert.Null(await store.Client.GetAsync(lease.Key));
@@ -174,7 +174,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
         Assert.True(release.IsCompletedSuccessfully);
         Assert.Null(await store.Client.GetAsync(released.Key));
         Assert.NotNull(await store.Client.GetAsync(kept.Key));
-        await Wait.Until(() => !_losses.IsEmpty, "the holder is told");
+        await Eventually.Holds(() => !_losses.IsEmpty, "the holder is told");
         Assert.Contains("has terminated", (await Assert.ThrowsAsync<LeaseException>(kept.Acquire)).Message);
     }
 

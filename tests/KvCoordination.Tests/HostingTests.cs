@@ -40,7 +40,7 @@ public sealed class HostingTests(Store store)
         cluster.Join(cluster.SelfAddress);
 
         await runs.UntilRunningOn("host");
-        await ActorRegistry.For(system).Get<ShardRegion>().Ask<string>("where?", Wait.Limit);
+        await ActorRegistry.For(system).Get<ShardRegion>().Ask<string>("where?", Eventually.Patience);
         var path = system.Settings.Config
             .GetString("akka.cluster.split-brain-resolver.lease-majority.lease-implementation");
         var resolver = LeaseProvider.Get(system).GetLease("shop-akka-sbr", path, cluster.SelfAddress.HostPort());

@@ -1,5 +1,4 @@
 using Akka.Coordination;
-using KvCluster.Tests;
 using static KvCoordination.Tests.Support.Systems;
 
 namespace KvCoordination.Tests;
@@ -26,7 +25,7 @@ public sealed class OutageTests(Store store) : IAsyncLifetime
         var lease = LeaseOf(_systems.Start(_relay.Urls));
         _relay.Cut();
         var acquisition = lease.Acquire();
-        await Wait.Until(() => _relay.HasHeldBack, "the request is sent");
+        await Eventually.Holds(() => _relay.HasHeldBack, "the request is sent");
 
         var release = lease.Release();
         _relay.Mend();
@@ -49,7 +48,7 @@ public sealed class OutageTests(Store store) : IAsyncLifetime
         using var http = new HttpClient();
         await Eventually.Holds(
             () => http.GetStringAsync(replicas), report => report.Contains("\"tombstone\""),
-            "the key is written and then deleted", Wait.Limit);
+            "the key is written and then deleted", Eventually.Patience);
         Assert.False(lease.CheckLease());
     }
 
@@ -62,7 +61,7 @@ public sealed class OutageTests(Store store) : IAsyncLifetime
         Assert.True(await lease.Acquire(lost.SetResult));
 
         _relay.Cut();
-        await lost.Task.WaitAsync(Wait.Limit);
+        await lost.Task.WaitAsync(Eventually.Patience);
         _relay.Mend();
 
         Assert.False(lease.CheckLease());

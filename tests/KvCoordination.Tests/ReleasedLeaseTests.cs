@@ -1,5 +1,5 @@
 using Akka.Configuration;
-using Released.Packages;
+using KvTesting.Releases;
 
 namespace KvCoordination.Tests;
 

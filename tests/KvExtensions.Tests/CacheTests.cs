@@ -101,7 +101,7 @@ public sealed class CacheTests : IDisposable
             AbsoluteExpirationRelativeToNow = TimeSpan.MaxValue,
         });
 
-        await Wait.Until(async () => await _node.Client.ListKeysAsync(_prefix).CountAsync() == 2, "three expire");
+        await Eventually.Holds(async () => await _node.Client.ListKeysAsync(_prefix).CountAsync() == 2, "three expire");
         Assert.All([Cache.Get("forever"), Cache.Get("longest")], Assert.NotNull);
     }
 

@@ -23,7 +23,7 @@ public sealed class CacheUnderStressTests(SharedNode node)
             if (Interlocked.Increment(ref started) == Calls)
                 allHaveStarted.SetResult();
             return app.Cache.GetString("k");
-        }))).WaitAsync(Wait.Limit);
+        }))).WaitAsync(Eventually.Patience);
 
         Assert.All(values, value => Assert.Equal("v", value));
         ThreadPool.GetMinThreads(out var minimum, out _);
@@ -46,7 +46,7 @@ public sealed class CacheUnderStressTests(SharedNode node)
             Interlocked.Add(ref attempts, request.RequestUri!.AbsolutePath == "/v0/entity" ? 1 : 0);
             throw new IOException("Connection refused");
         };
-        await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.GetAsync("k").WaitAsync(Wait.Limit));
+        await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.GetAsync("k").WaitAsync(Eventually.Patience));
         attempts = 0;
 
         await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.GetAsync("k"));
@@ -55,6 +55,7 @@ public sealed class CacheUnderStressTests(SharedNode node)
 
         Assert.InRange(attempts, 1, 3);
         app.Wire.Always = null;
-        await Wait.Until(async () => await Record.ExceptionAsync(() => app.Cache.GetAsync("k")) is null, "it is back");
+        await Eventually.Holds(
+            async () => await Record.ExceptionAsync(() => app.Cache.GetAsync("k")) is null, "it is back");
     }
 }

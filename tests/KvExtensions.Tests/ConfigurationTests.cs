@@ -37,7 +37,7 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         Assert.Equal(["Hosts", "Port"], _settings.GetSection("Db").GetChildren().Select(section => section.Key));
 
         await node.Client.DeleteAsync(_prefix + "shop/Db:Port");
-        await Wait.Until(() => _settings["Db:Port"] == "1", "the deleted setting falls back");
+        await Eventually.Holds(() => _settings["Db:Port"] == "1", "the deleted setting falls back");
     }
 
     [Fact]
@@ -51,9 +51,10 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         using var listening = monitor.OnChange(shop => seen.Enqueue(shop.Limit));
 
         await Put("Limit", "many");
-        await Wait.Until(() => _errors.Any(error => error.Contains("A listener failed")), "the failure is reported");
+        await Eventually.Holds(
+            () => _errors.Any(error => error.Contains("A listener failed")), "the failure is reported");
         await Put("Limit", "2");
-        await Wait.Until(() => seen.Contains(2), "the correction arrives");
+        await Eventually.Holds(() => seen.Contains(2), "the correction arrives");
         Assert.Equal([1, 2], seen);
     }
 
@@ -70,11 +71,11 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         await Put("title", "lower");
         await Put("", "nameless");
         await node.Client.PutAsync(_prefix + "Binary", new byte[] { 0xff });
-        await Wait.Until(() => _errors.Count == 3, "three keys are reported");
+        await Eventually.Holds(() => _errors.Count == 3, "three keys are reported");
         Assert.Equal([new("Title", "upper")], _settings.AsEnumerable());
 
         await node.Client.DeleteAsync(_prefix + "Title");
-        await Wait.Until(() => _settings["Title"] == "lower" && reloads > 0, "the other spelling takes over");
+        await Eventually.Holds(() => _settings["Title"] == "lower" && reloads > 0, "the other spelling takes over");
         Assert.Equal(1, reloads);
         Assert.Collection(
             _errors.Order(StringComparer.Ordinal), error => Assert.Contains("no name", error),
@@ -108,7 +109,7 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
 
         await Put("C", "3");
         first.SetResult();
-        await Wait.Until(() => !seen.IsEmpty, "the whole copy arrives");
+        await Eventually.Holds(() => !seen.IsEmpty, "the whole copy arrives");
         Assert.Equal(["123"], seen);
 
         string Event(string name, string value) => "event: put\ndata: "
@@ -141,11 +142,11 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
             return Interceptor.Refuse();
         };
         Add(optional: true);
-        await Wait.Until(() => refusals >= 3, "it tries again");
+        await Eventually.Holds(() => refusals >= 3, "it tries again");
         Assert.Null(_settings["A"]);
 
         _app.Wire.Always = null;
-        await Wait.Until(() => _settings["A"] == "1", "the setting arrives");
+        await Eventually.Holds(() => _settings["A"] == "1", "the setting arrives");
         Assert.Contains("could not be loaded", Assert.Single(_errors));
     }
 
@@ -158,7 +159,7 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         Assert.Equal("1", _settings["A"]);
 
         await Put("A", "2");
-        await Wait.Until(() => _settings["A"] == "2", "it is still watched");
+        await Eventually.Holds(() => _settings["A"] == "2", "it is still watched");
         Assert.Empty(_errors);
     }
 
@@ -171,7 +172,7 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         _app.Wire.Always = null;
         _settings.Dispose();
 
-        await Wait.Until(
+        await Eventually.Holds(
             () => Record.Exception(() => stream!.Version = HttpVersion.Version11) is ObjectDisposedException,
             "the stream is closed");
         Assert.Null(await _app.Get<KvClient>().GetAsync(_prefix + "A"));
@@ -184,7 +185,7 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         await Put("A", "1");
         Add();
         _app.Get<KvClient>().Dispose();
-        await Wait.Until(() => !_errors.IsEmpty, "it is reported");
+        await Eventually.Holds(() => !_errors.IsEmpty, "it is reported");
         Assert.Contains("no longer watched. The KvClient was disposed of", Assert.Single(_errors));
         Assert.Equal("1", _settings["A"]);
     }

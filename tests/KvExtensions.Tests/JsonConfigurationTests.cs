@@ -47,7 +47,7 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
         Assert.Equal((Db, "{Level} {Message}"), (_settings["Db"], _settings["Format"]));
         Assert.Equal(3, _settings.GetSection("Db").Get<Dictionary<string, int>>()!["C"]);
         await node.Client.DeleteAsync(_folder + "shop");
-        await Wait.Until(() => _settings["Db:A"] is null, "the deleted document's settings go");
+        await Eventually.Holds(() => _settings["Db:A"] is null, "the deleted document's settings go");
         Assert.Empty(_errors);
     }
 
@@ -76,13 +76,13 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
 
         await Put("shop", "oops");
         await Put("shop/B", "2");
-        await Wait.Until(() => !_errors.IsEmpty && _settings["B"] == "2", "both changes arrive");
+        await Eventually.Holds(() => !_errors.IsEmpty && _settings["B"] == "2", "both changes arrive");
         Assert.Contains("last good values stay", Assert.Single(_errors));
         ((IConfigurationRoot)_settings).Reload();
         Assert.Equal("1", _settings["A"]);
 
         await Put("shop", """{ "A": 3 }""");
-        await Wait.Until(() => _settings["A"] == "3", "the correction arrives");
+        await Eventually.Holds(() => _settings["A"] == "3", "the correction arrives");
     }
 
     [Theory]
@@ -106,7 +106,7 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
         _settings.AddKv(client, "cache", options => options.OnError = error => _errors.Enqueue(error.Message));
 
         await node.Client.PutAsync("cache/JsonSetting", "1");
-        await Wait.Until(() => _settings["JsonSetting"] == "1", "the setting arrives");
+        await Eventually.Holds(() => _settings["JsonSetting"] == "1", "the setting arrives");
         Assert.Contains(_errors, error => error.Contains("may not read 'cache'"));
         await node.Client.DeleteAsync("cache/JsonSetting");
     }
@@ -121,7 +121,7 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
         foreach (var value in new[] { "1", "2" })
         {
             await Put("shop", $$"""{ "A": {{value}} }""");
-            await Wait.Until(() => _settings["A"] == value, "the change arrives");
+            await Eventually.Holds(() => _settings["A"] == value, "the change arrives");
         }
     }
 

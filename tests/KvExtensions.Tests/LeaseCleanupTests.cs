@@ -70,7 +70,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         var lease = await Acquire(new() { Duration = Hour.Duration, SafetyMargin = TimeSpan.FromSeconds(1) });
         lease.Lost.Register(() => _caller.Token.WaitHandle.WaitOne());
 
-        await lease.DisposeAsync().AsTask().WaitAsync(Wait.Limit);
+        await lease.DisposeAsync().AsTask().WaitAsync(Eventually.Patience);
 
         await UntilFree();
         await _caller.CancelAsync();
@@ -82,7 +82,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         var lease = await Acquire();
         lease.Lost.Register(() => _caller.Token.WaitHandle.WaitOne());
 
-        await lease.DisposeAsync().AsTask().WaitAsync(Wait.Limit);
+        await lease.DisposeAsync().AsTask().WaitAsync(Eventually.Patience);
 
         Assert.NotNull(await node.Client.GetAsync(_key));
         await _caller.CancelAsync();
@@ -95,7 +95,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         var lease = await Acquire();
         lease.Lost.Register(() => lease.ReleaseAsync().GetAwaiter().GetResult());
 
-        await lease.ReleaseAsync().WaitAsync(Wait.Limit);
+        await lease.ReleaseAsync().WaitAsync(Eventually.Patience);
 
         Assert.Null(await node.Client.GetAsync(_key));
     }
@@ -128,7 +128,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
 
         time.Advance(TimeSpan.FromMinutes(59));
         Assert.False(lease.IsHeld);
-        await Wait.Until(() => app.Log.Any(line => line.Contains("is lost")), "the loss is logged");
+        await Eventually.Holds(() => app.Log.Any(line => line.Contains("is lost")), "the loss is logged");
         Assert.NotNull(await node.Client.GetAsync(_key));
 
         time.Advance(TimeSpan.FromMinutes(1));
@@ -161,5 +161,6 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         Assert.True((await node.Client.TryPutAsync(_key, value, KvCondition.Absent)).IsApplied);
     }
 
-    private Task UntilFree() => Wait.Until(async () => await node.Client.GetAsync(_key) is null, "the key is free");
+    private Task UntilFree() =>
+        Eventually.Holds(async () => await node.Client.GetAsync(_key) is null, "the key is free");
 }

@@ -17,13 +17,14 @@ public sealed class OutageTests
     public async Task Sessions_caches_and_settings_go_on_while_a_node_is_killed_and_health_follows_the_ring()
     {
         using var ring = await Cluster.Start(3);
-        using var store = new KvClient(new KvClientOptions { Timeout = Wait.Limit }.WithNodes(ring[0].Url.AbsoluteUri));
+        using var store = new KvClient(
+            new KvClientOptions { Timeout = Eventually.Patience }.WithNodes(ring[0].Url.AbsoluteUri));
         await store.UpdateTextAsync("config/Shop/Title", _ => "before");
         await using var one = await WebShop.Start(ring);
         await using var two = await WebShop.Start(ring);
         WebShop[] shops = [one, two];
         Assert.All(shops, shop => Assert.Equal("before", shop.Title));
-        await Wait.Until(async () => await one.Health() == HealthStatus.Healthy, "the ring is healthy");
+        await Eventually.Holds(async () => await one.Health() == HealthStatus.Healthy, "the ring is healthy");
         await one.Cache.SetAsync("tagged", false, tags: ["prices"]);
 
         await KillUnderLoad(ring[2], shops);
@@ -35,7 +36,7 @@ public sealed class OutageTests
         await two.Cache.GetOrCreateAsync("tagged", _ => new ValueTask<bool>(true), Shared);
         Assert.True(await two.Cache.GetOrCreateAsync("tagged", _ => new ValueTask<bool>(true), Shared));
         await store.UpdateTextAsync("config/Shop/Title", _ => "after");
-        await Wait.Until(() => shops.All(shop => shop.Title == "after"), "both instances reload");
+        await Eventually.Holds(() => shops.All(shop => shop.Title == "after"), "both instances reload");
         Assert.Equal(HealthStatus.Degraded, await one.Health());
 
         await ring[1].Kill();
@@ -67,7 +68,7 @@ public sealed class OutageTests
             await kill.Value;
             throw new IOException("The node died before its answer");
         };
-        await Wait.Until(() => !victim.IsRunning || load.Any(task => task.IsFaulted), "a write meets the victim");
+        await Eventually.Holds(() => !victim.IsRunning || load.Any(task => task.IsFaulted), "a write meets the victim");
         await Rounds(100, load);
         _isOver = true;
         await Task.WhenAll(load);
@@ -76,7 +77,8 @@ public sealed class OutageTests
     private Task Rounds(int count, Task[] load)
     {
         var goal = Volatile.Read(ref _rounds) + count;
-        return Wait.Until(() => _rounds >= goal || load.Any(task => task.IsFaulted), $"{count} more rounds are done");
+        return Eventually.Holds(
+            () => _rounds >= goal || load.Any(task => task.IsFaulted), $"{count} more rounds are done");
     }
 
     private async Task Browse(WebShop[] shops)

@@ -1,8 +1,8 @@
 using System.Text;
+using KvTesting.Releases;
 using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.Caching.Distributed;
-using Released.Packages;
 
 namespace KvExtensions.Tests;
 

@@ -110,7 +110,7 @@ public sealed class SlidingTests : IDisposable
         var release = new TaskCompletionSource();
         _app.Wire.BeforeNextWrite(() => release.Task);
         var reads = Task.WhenAll(Enumerable.Range(0, 8).Select(_ => _app.Cache.GetStringAsync("k")));
-        await Wait.Until(
+        await Eventually.Holds(
             () =>
             {
                 _app.Time.Advance(TimeSpan.FromSeconds(1));

@@ -5,6 +5,7 @@ using KvHttp.Front;
 using KvHttp.Traffic;
 using KvMessages;
 using KvMessages.Client;
+using KvTesting.Telemetry;
 
 namespace KvHttp.Tests;
 

@@ -5,6 +5,7 @@ using KvHttp.Settings;
 using KvHttp.Tests.Access;
 using KvHttp.Traffic;
 using KvMessages.Client;
+using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Tests;

@@ -1,6 +1,6 @@
 using System.Net;
 using KvNode.MultiNode.Support;
-using KvNode.Tests.Remoting;
+using KvTesting.Network;
 
 namespace KvNode.MultiNode;
 

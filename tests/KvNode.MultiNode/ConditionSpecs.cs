@@ -2,8 +2,8 @@ using System.Net;
 using KvNode.MultiNode.Support;
 using KvNode.Ring;
 using KvNode.Settings;
-using KvNode.Tests.Hosting;
-using TestPostgres;
+using KvTesting.Postgres;
+using ReleasedStorage;
 
 namespace KvNode.MultiNode;
 

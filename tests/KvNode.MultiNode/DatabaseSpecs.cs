@@ -1,7 +1,7 @@
 using KvNode.MultiNode.Support;
 using KvNode.Settings;
+using KvTesting.Postgres;
 using Npgsql;
-using TestPostgres;
 
 namespace KvNode.MultiNode;
 

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using KvMessages.Tests;
 using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;

@@ -1,9 +1,9 @@
 using Akka.Actor;
 using Akka.Cluster;
-using KvHttp.Tests;
 using KvNode.Clustering;
 using KvNode.MultiNode.Support;
 using KvNode.Remoting;
+using KvTesting.Telemetry;
 
 namespace KvNode.MultiNode;
 

@@ -1,7 +1,7 @@
-using KvHttp.Tests;
 using KvNode.Membership;
 using KvNode.MultiNode.Support;
 using KvNode.Ring;
+using KvTesting.Telemetry;
 
 namespace KvNode.MultiNode;
 

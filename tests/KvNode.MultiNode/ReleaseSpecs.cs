@@ -1,7 +1,7 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using KvNode.MultiNode.Support;
-using KvNode.Tests.Remoting;
+using KvTesting.Network;
 
 namespace KvNode.MultiNode;
 

@@ -1,7 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
-using KvMessages.Tests;
 using KvNode.Hosting;
 using KvNode.MultiNode.Support;
 using KvNode.Settings;

@@ -16,9 +16,10 @@ using KvNode.Remoting;
 using KvNode.Remoting.Sockets;
 using KvNode.Remoting.Tls;
 using KvNode.Settings;
+using KvTesting.Secure;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
-using TestSecure;
+using Cluster = Akka.Cluster.Cluster;
 
 namespace KvNode.MultiNode;
 
@@ -35,7 +36,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
 
     public SecureRingSpecs()
     {
-        var authority = TestSecureFolder.NewAuthority();
+        var authority = new TestAuthority();
         _folders = [.. All.Select(_ => new TestSecureFolder(authority))];
         _nodes = [.. All.Select(i => new TestNode(Path.Combine(_data.Path, $"{i}"), TimeSpan.Zero, relay: null)
         {
@@ -85,7 +86,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
         await Task.WhenAll(All.Select(i => Start(i, Secure(i))));
         await Task.WhenAll(All.Select(i => ClusterOf(i, members: 3)));
         var cluster = await ClusterOf(0, members: 3);
-        var (old, next) = (_folders[0].Authority, TestSecureFolder.NewAuthority());
+        var (old, next) = (_folders[0].Authority, new TestAuthority());
         using var done = new CancellationTokenSource();
         var loads = All.Select(i => Load(i, done.Token)).ToList();
 

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using KvNode.MultiNode.Support;
 using KvNode.Settings;
-using KvNode.Tests.Remoting;
+using KvTesting.Secure;
 
 namespace KvNode.MultiNode;
 

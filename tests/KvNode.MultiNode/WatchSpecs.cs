@@ -1,7 +1,7 @@
 using System.Net;
 using KvNode.MultiNode.Support;
 using KvNode.Settings;
-using TestPostgres;
+using KvTesting.Postgres;
 
 namespace KvNode.MultiNode;
 

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
+using KvTesting.Secure;
 using Microsoft.Playwright;
-using TestSecure;
 using static Microsoft.Playwright.Assertions;
 
 namespace KvWeb.Tests;

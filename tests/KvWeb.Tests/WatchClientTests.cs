@@ -1,8 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Text;
-using KvCluster.Tests;
-using KvCluster.Tests.Load;
-using KvMessages.Tests;
+using KvTesting.Load;
 using Microsoft.Playwright;
 
 namespace KvWeb.Tests;

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Json;
+using KvTesting.Secure;
 using Pbm.Tests.Support;
-using TestSecure;
 
 namespace Pbm.Tests;
 
@@ -84,7 +84,7 @@ public sealed class AccessTests
         await node.StartAsync();
         Says(0, "hi", await node.RunAsync(node.Folder.AdminKey, "text echo hi"));
 
-        var next = TestSecureFolder.NewAuthority();
+        var next = new TestAuthority();
         node.Folder.Trust(next);
         node.Folder.Use(next.Issue(["localhost"], DateTimeOffset.UtcNow, TimeSpan.FromDays(1)));
         node.Reload();

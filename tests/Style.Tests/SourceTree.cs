@@ -10,8 +10,6 @@ internal static class SourceTree
 
     private static readonly Lazy<List<SourceFile>> Everything = new(Load);
 
-    public static string Root { get; } = FindRoot(AppContext.BaseDirectory);
-
     public static IReadOnlyList<SourceFile> All => Everything.Value;
 
     /// <summary>The C# files under any of these folders.</summary>
@@ -25,24 +23,13 @@ internal static class SourceTree
         All.FirstOrDefault(file => file.Path == path)
         ?? throw new FileNotFoundException($"no {path} in the repository");
 
-    private static List<SourceFile> Load() => [.. Walk(new DirectoryInfo(Root))
+    private static List<SourceFile> Load() => [.. Walk(new DirectoryInfo(Repository.Root))
         .Where(file => TextFiles.Contains(file.Extension))
         .Select(file => new SourceFile(
-            Path.GetRelativePath(Root, file.FullName).Replace('\\', '/'),
+            Path.GetRelativePath(Repository.Root, file.FullName).Replace('\\', '/'),
             System.IO.File.ReadAllText(file.FullName)))
         .OrderBy(file => file.Path, StringComparer.Ordinal)];
 
     private static IEnumerable<FileInfo> Walk(DirectoryInfo folder) => folder.EnumerateFiles()
         .Concat(folder.EnumerateDirectories().Where(sub => !Skipped.Contains(sub.Name)).SelectMany(Walk));
-
-    private static string FindRoot(string from)
-    {
-        for (var folder = new DirectoryInfo(from); folder is not null; folder = folder.Parent)
-        {
-            if (System.IO.File.Exists(Path.Combine(folder.FullName, "Akka.Kv.sln")))
-                return folder.FullName;
-        }
-
-        throw new DirectoryNotFoundException($"no Akka.Kv.sln above {from}");
-    }
 }

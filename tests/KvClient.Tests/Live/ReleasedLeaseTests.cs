@@ -1,4 +1,4 @@
-using Released.Packages;
+using KvTesting.Releases;
 
 namespace Akka.Kv.Client.Tests.Live;
 

@@ -1,5 +1,5 @@
 using Akka.Kv.Client.Tests.Support;
-using TestSecure;
+using KvTesting.Secure;
 
 namespace Akka.Kv.Client.Tests.Live;
 

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 using Xunit.Abstractions;
 
 namespace KvCluster.Tests.Conditions;

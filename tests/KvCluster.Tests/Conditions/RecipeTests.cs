@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Conditions;
 
 /// <summary>
@@ -26,7 +24,7 @@ public sealed class RecipeTests(SharedRing ring)
 
     private static readonly string[][] Blocks =
     [
-        .. File.ReadAllText(Path.Combine(KvNodeBinary.Root, "docs/use/recipes.md")).Split("```")
+        .. File.ReadAllText(Path.Combine(Repository.Root, "docs/use/recipes.md")).Split("```")
             .Where((_, i) => i % 2 == 1)
             .Select(block => block.Split('\n', 2)),
     ];

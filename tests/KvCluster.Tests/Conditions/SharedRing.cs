@@ -1,6 +1,3 @@
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Conditions;
 
 /// <summary>Three nodes for all tests of a collection. A test that stops one starts it again.</summary>

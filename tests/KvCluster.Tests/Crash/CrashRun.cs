@@ -1,6 +1,3 @@
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Crash;
 
 /// <summary>

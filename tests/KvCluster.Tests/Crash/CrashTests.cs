@@ -1,5 +1,3 @@
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 using Xunit.Abstractions;
 
 namespace KvCluster.Tests.Crash;

@@ -1,4 +1,3 @@
-using KvCluster.Tests.Processes;
 using Microsoft.Data.Sqlite;
 using SQLitePCL;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Data;
 
@@ -15,7 +14,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task The_examples_of_the_manual_print_what_it_says()
     {
-        var page = await File.ReadAllTextAsync(Path.Combine(KvNodeBinary.Root, "docs/reference/commands.md"));
+        var page = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/reference/commands.md"));
         var blocks = page.Split("```")
             .Where((_, i) => i % 2 == 1).Select(block => block.Split('\n', 2)).ToLookup(part => part[0], p => p[1]);
 

@@ -1,5 +1,4 @@
-using KvCluster.Tests.Processes;
-using TestSecure;
+using KvTesting.Secure;
 
 namespace KvCluster.Tests.Data;
 

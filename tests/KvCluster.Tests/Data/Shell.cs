@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Data;
 
 /// <summary>Runs scripts in an empty folder, with <c>akka-kv</c> on the path and <c>KV_URL</c> set.</summary>

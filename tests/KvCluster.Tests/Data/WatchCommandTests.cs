@@ -1,5 +1,4 @@
 using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Data;
 

@@ -1,7 +1,5 @@
 using System.Net;
 using KvCluster.Tests.Crash;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Faults;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Faults;
 

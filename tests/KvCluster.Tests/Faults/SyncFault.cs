@@ -48,7 +48,7 @@ internal sealed class SyncFault : IDisposable
         try
         {
             if (!_strace.HasExited)
-                Processes.Signal.Send(_strace.Id, Processes.Signal.Interrupt);
+                Signal.Send(_strace.Id, Signal.Interrupt);
         }
         catch (InvalidOperationException) when (_strace.HasExited)
         {

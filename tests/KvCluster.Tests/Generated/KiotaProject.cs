@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Generated;
 
 /// <summary>A user's project with a client from Kiota, in a folder outside the repository. It needs NuGet.</summary>
@@ -45,7 +43,7 @@ internal sealed class KiotaProject : IDisposable
         Directory.CreateDirectory(PathOf("app"));
         await File.WriteAllTextAsync(PathOf("app/App.csproj"), Project);
         File.Copy(
-            Path.Combine(KvNodeBinary.Root, "tests/KvCluster.Tests/Generated/Program.cs.txt"),
+            Path.Combine(Repository.Root, "tests/KvCluster.Tests/Generated/Program.cs.txt"),
             PathOf("app/Program.cs"));
         await Run(new(
             ["tool", "install", "Microsoft.OpenApi.Kiota", "--version", KiotaVersion, "--tool-path", PathOf("tool")]));

@@ -1,7 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Moves;
 

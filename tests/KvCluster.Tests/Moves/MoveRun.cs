@@ -1,6 +1,3 @@
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Moves;
 
 /// <summary>Three nodes become five and three again; then one is replaced, and one emptied. All under load.</summary>

@@ -1,6 +1,5 @@
 using System.Net.Http.Json;
 using System.Text.Json;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Moves;
 

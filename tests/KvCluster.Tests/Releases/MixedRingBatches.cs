@@ -1,7 +1,5 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Releases;
 
 /// <summary><c>keepExpiry</c> through the only upgraded node of a ring, for a key of which it has no copy.</summary>

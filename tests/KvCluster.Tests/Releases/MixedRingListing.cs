@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 

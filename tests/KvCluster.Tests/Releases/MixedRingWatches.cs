@@ -1,6 +1,3 @@
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Releases;
 
 /// <summary>Watches in a ring of three that still has nodes of a released commit.</summary>

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Releases;
 
 /// <summary>The programs of a released commit, built from git.</summary>
@@ -11,7 +9,7 @@ internal sealed class ReleasedBuild(string commit)
     /// <summary>1.1.0-alpha.0.865.</summary>
     public const string Latest = "7476095";
 
-    private string Folder => Path.Combine(KvNodeBinary.Root, "artifacts", "released", commit);
+    private string Folder => Path.Combine(Repository.Root, "artifacts", "released", commit);
 
     public string Node => Path.Combine(Folder, "KvNode", "KvNode.dll");
 
@@ -23,7 +21,7 @@ internal sealed class ReleasedBuild(string commit)
         if (Directory.Exists(Folder))
             return null;
         using var git =
-            new ChildProcess(["-C", KvNodeBinary.Root, "cat-file", "-e", commit + "^{commit}"], program: "git");
+            new ChildProcess(["-C", Repository.Root, "cat-file", "-e", commit + "^{commit}"], program: "git");
         await git.WaitForExit(TimeSpan.FromMinutes(1));
         return git.ExitCode == 0 ? null : $"needs git and a clone with commit {commit}: {git.Output.Trim()}";
     }
@@ -31,7 +29,7 @@ internal sealed class ReleasedBuild(string commit)
     /// <summary>Does nothing if <c>./build.sh test</c> or an earlier run has built it.</summary>
     public async Task Make()
     {
-        var script = Path.Combine(KvNodeBinary.Root, "tests", "Released", "build.sh");
+        var script = Path.Combine(Repository.Root, "tests", "Released", "build.sh");
         using var build = new ChildProcess([script, commit], program: "bash");
         await build.WaitForExit(TimeSpan.FromMinutes(4));
         if (build.ExitCode != 0)

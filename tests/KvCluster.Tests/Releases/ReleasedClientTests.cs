@@ -1,5 +1,4 @@
 using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 
@@ -57,7 +56,7 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
               <ItemGroup>
                 <FrameworkReference Include="Microsoft.AspNetCore.App" />
                 <Reference Include="{ClientBeside(_released.Node)}" />
-                <Compile Include="{KvNodeBinary.Root}/tests/Released/Client/*.cs" />
+                <Compile Include="{Repository.Root}/tests/Released/Client/*.cs" />
               </ItemGroup>
             </Project>
             """);

@@ -1,7 +1,6 @@
 using System.Text;
 using KvCluster.Tests.Conditions;
 using KvCluster.Tests.Data;
-using KvCluster.Tests.Processes;
 using KvCluster.Tests.Transfer;
 
 namespace KvCluster.Tests.Releases;
@@ -19,7 +18,7 @@ public sealed class ReleasedExportTests(SharedRing ring)
     {
         using var shell = new Shell(ring.Cluster[0].Url);
         using var entries = new Entries(ring.Cluster[0].Url);
-        shell.Variables["FILE"] = Path.Combine(KvNodeBinary.Root, $"tests/Released/7476095/export.{format}");
+        shell.Variables["FILE"] = Path.Combine(Repository.Root, $"tests/Released/7476095/export.{format}");
 
         // The two formats share a ring, so each gets a prefix of its own.
         var said = await shell.Run($"sed s/exported/released-{format}/ \"$FILE\" | akka-kv import; echo exit $?");

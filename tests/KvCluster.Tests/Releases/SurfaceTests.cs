@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Releases;
 
 /// <summary><c>KV_RELEASED=write</c> takes the latest release's lists from its build.</summary>
@@ -40,6 +38,6 @@ public sealed class SurfaceTests
         Assert.NotEmpty(released);
         return released.Union(await File.ReadAllLinesAsync(FileOf(ReleasedBuild.BeforeLevels))).Except(present);
 
-        string FileOf(string commit) => Path.Combine(KvNodeBinary.Root, "tests", "Released", commit, list + ".txt");
+        string FileOf(string commit) => Path.Combine(Repository.Root, "tests", "Released", commit, list + ".txt");
     }
 }

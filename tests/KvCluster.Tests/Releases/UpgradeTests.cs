@@ -1,7 +1,5 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using KvCluster.Tests.Load;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Releases;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Samples;
 
@@ -53,7 +52,7 @@ public sealed class BuiltSamples : IAsyncLifetime
 
     private void CopySamples()
     {
-        var samples = Path.Combine(KvNodeBinary.Root, "samples");
+        var samples = Path.Combine(Repository.Root, "samples");
         foreach (var file in Directory.EnumerateFiles(samples, "*", SearchOption.AllDirectories))
         {
             var relative = Path.GetRelativePath(samples, file);
@@ -66,7 +65,7 @@ public sealed class BuiltSamples : IAsyncLifetime
 
     private void WriteReadmeProgram()
     {
-        var readme = File.ReadAllText(Path.Combine(KvNodeBinary.Root, "README.md"));
+        var readme = File.ReadAllText(Path.Combine(Repository.Root, "README.md"));
         var program = readme.Split("```csharp\n")[1].Split("```")[0];
         Assert.InRange(program.Count('\n'), 1, 10);
         Assert.Contains(ReadmeUrl, program);
@@ -95,7 +94,7 @@ public sealed class BuiltSamples : IAsyncLifetime
     /// </summary>
     private void RestoreWithoutNetwork()
     {
-        var assets = File.ReadAllText(Path.Combine(KvNodeBinary.Root, "src/Akka.Kv.Client/obj/project.assets.json"));
+        var assets = File.ReadAllText(Path.Combine(Repository.Root, "src/Akka.Kv.Client/obj/project.assets.json"));
         var sources = new Dictionary<string, string>
         {
             ["packed"] = LibraryPackage.Folder,

@@ -1,13 +1,12 @@
 using System.IO.Compression;
 using System.Xml.Linq;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Samples;
 
 /// <summary>Opens what <c>./build.sh pack</c> has made of a library.</summary>
 internal static class LibraryPackage
 {
-    public static string Folder => Path.Combine(KvNodeBinary.Root, "artifacts", "packages") is var folder
+    public static string Folder => Path.Combine(Repository.Root, "artifacts", "packages") is var folder
         && Directory.Exists(folder)
             ? folder
             : throw new InvalidOperationException($"{folder} is missing: ./build.sh pack makes it");

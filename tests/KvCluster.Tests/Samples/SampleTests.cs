@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using KvCluster.Tests.Conditions;
 using KvCluster.Tests.Data;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Samples;
 

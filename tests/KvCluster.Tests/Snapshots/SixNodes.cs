@@ -1,5 +1,3 @@
-using KvCluster.Tests.Processes;
-
 namespace KvCluster.Tests.Snapshots;
 
 /// <summary>A ring in which no node has all keys.</summary>

@@ -1,8 +1,7 @@
 using KvCluster.Tests.Conditions;
 using KvCluster.Tests.Data;
-using KvCluster.Tests.Processes;
 using KvCluster.Tests.Transfer;
-using TestSecure;
+using KvTesting.Secure;
 
 namespace KvCluster.Tests.Snapshots;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Snapshots;
 

@@ -1,5 +1,4 @@
 using KvCluster.Tests.Data;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Transfer;
 

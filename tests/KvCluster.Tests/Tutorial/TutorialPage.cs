@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Net.NetworkInformation;
 using System.Text.RegularExpressions;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Tutorial;
 
@@ -13,7 +12,7 @@ internal static class TutorialPage
 
     public static IReadOnlyList<Step> Read()
     {
-        var page = File.ReadAllText(Path.Combine(KvNodeBinary.Root, "docs", "tutorial.md"));
+        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "tutorial.md"));
         var prefixes = PortPrefixes.Zip(FreePrefixes()).ToDictionary();
         page = Regex.Replace(page, $@"\b({string.Join('|', PortPrefixes)})(?=\d\b|\$)", port => prefixes[port.Value]);
 

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KvCluster.Tests.Processes;
 
 namespace KvCluster.Tests.Tutorial;
 

@@ -24,7 +24,7 @@ internal sealed class Runs
         Props.Create(() => new Worker(this, side, token));
 
     public Task UntilRunningOn(string side) =>
-        Wait.Until(() => Steps is [.., { IsStart: true } last] && last.Side == side, $"the actor runs on {side}");
+        Eventually.Holds(() => Steps is [.., { IsStart: true } last] && last.Side == side, $"the actor runs on {side}");
 
     public void AssertNeverTwice()
     {

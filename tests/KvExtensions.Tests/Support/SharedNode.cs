@@ -1,4 +1,4 @@
-using TestSecure;
+using KvTesting.Secure;
 
 namespace KvExtensions.Tests.Support;
 
@@ -29,7 +29,7 @@ public sealed class SharedNode : IAsyncLifetime, ICollectionFixture<SharedNode>
     {
         options.WithNodes($"https://localhost:{_httpsPort}");
         (options.ApiKey, options.CertificateAuthorityFile) = (_secure.AdminKey, _secure.CaFile);
-        options.Timeout = options.AttemptTimeout = Wait.Limit;
+        options.Timeout = options.AttemptTimeout = Eventually.Patience;
     }
 
     public KvClientOptions Options()

@@ -31,7 +31,7 @@ internal sealed class WebShop : IAsyncDisposable
         _app.UseSession().Run(CountVisit);
 
         void Configure(KvClientOptions options) =>
-            options.WithNodes(ring.Nodes.Select(node => node.Url.AbsoluteUri)).Timeout = Wait.Limit;
+            options.WithNodes(ring.Nodes.Select(node => node.Url.AbsoluteUri)).Timeout = Eventually.Patience;
     }
 
     public Interceptor Wire { get; } = new();

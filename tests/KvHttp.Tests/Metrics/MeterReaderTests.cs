@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Text;
 using KvHttp.Metrics;
 using KvMessages.Admin;
+using KvTesting.Telemetry;
 
 namespace KvHttp.Tests.Metrics;
 

@@ -1,6 +1,6 @@
 using Akka.Actor;
-using KvHttp.Tests.Metrics;
 using KvMessages.Client;
+using KvTesting.Telemetry;
 
 namespace KvHttp.Tests.Watches;
 

@@ -23,7 +23,7 @@ internal sealed class Chart(string yaml)
         new(await Helm(["template", "kv"], options));
 
     public static async Task<string> Helm(string[] command, params string[] options) =>
-        await Cli.Wrap("helm").WithWorkingDirectory(KvNodeBinary.Root).WithArguments(
+        await Cli.Wrap("helm").WithWorkingDirectory(Repository.Root).WithArguments(
         [
             .. command, "deploy/helm/akka-kv", "--namespace=store", "--kube-version=1.30.0",
             "--set=image.repository=akka-kv,image.tag=local", .. options,

@@ -10,7 +10,7 @@ internal static class Compose
 {
     public static async Task<JsonObject> Services(string? secureFolder = null)
     {
-        var result = await Cli.Wrap("docker-compose").WithWorkingDirectory(KvNodeBinary.Root)
+        var result = await Cli.Wrap("docker-compose").WithWorkingDirectory(Repository.Root)
             .WithEnvironmentVariables(variables => variables.Set("KV_SECURE_DIR", secureFolder))
             .WithArguments("-f deploy/compose.yaml config --format json").ExecuteBufferedAsync();
         return JsonNode.Parse(result.StandardOutput)!["services"]!.AsObject();

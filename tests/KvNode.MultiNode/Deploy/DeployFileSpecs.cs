@@ -140,7 +140,7 @@ public sealed class DeployFileSpecs
         string[] units = ["akka-kv.service", "akka-kv-snapshot.service", "akka-kv-snapshot.timer"];
         foreach (var unit in units)
         {
-            var text = await File.ReadAllTextAsync(Path.Combine(KvNodeBinary.Root, "deploy", unit));
+            var text = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy", unit));
             // The program has to exist.
             await File.WriteAllTextAsync(
                 Path.Combine(folder.Path, unit), text.Replace("=/opt/akka-kv/akka-kv ", "=/bin/true "));

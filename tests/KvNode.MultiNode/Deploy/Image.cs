@@ -8,7 +8,7 @@ namespace KvNode.MultiNode.Deploy;
 internal static class Image
 {
     private static readonly string Text =
-        File.ReadAllText(Path.Combine(KvNodeBinary.Root, "deploy/Dockerfile")).Replace("\\\n", "");
+        File.ReadAllText(Path.Combine(Repository.Root, "deploy/Dockerfile")).Replace("\\\n", "");
 
     public static string User => All("USER").Single();
 

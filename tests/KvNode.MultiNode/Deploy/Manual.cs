@@ -8,7 +8,7 @@ internal static class Manual
     /// <summary>The first shell block after a heading.</summary>
     public static string Commands(string page, string heading)
     {
-        var text = File.ReadAllText(Path.Combine(KvNodeBinary.Root, "docs", page));
+        var text = File.ReadAllText(Path.Combine(Repository.Root, "docs", page));
         var block = Regex.Match(text, $"# {heading}\n.*?```sh\n(.*?)```", RegexOptions.Singleline);
         Assert.True(block.Success, $"{page} has no commands under '{heading}'");
         return block.Groups[1].Value;

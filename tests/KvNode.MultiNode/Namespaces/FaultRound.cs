@@ -1,4 +1,4 @@
-using static KvCluster.Tests.Load.Clock;
+using static KvTesting.Load.Clock;
 
 namespace KvNode.MultiNode.Namespaces;
 

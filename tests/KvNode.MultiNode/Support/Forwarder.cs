@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using KvNode.Tests.Remoting;
+using KvTesting.Network;
 
 namespace KvNode.MultiNode.Support;
 

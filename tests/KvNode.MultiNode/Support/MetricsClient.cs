@@ -1,4 +1,4 @@
-using KvHttp.Tests.Metrics;
+using KvTesting.Telemetry;
 
 namespace KvNode.MultiNode.Support;
 

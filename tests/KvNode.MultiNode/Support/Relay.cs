@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using KvNode.Tests.Remoting;
+using KvTesting.Network;
 
 namespace KvNode.MultiNode.Support;
 

@@ -1,7 +1,7 @@
 using KvNode.Commands;
 using KvNode.Hosting;
 using KvNode.Settings;
-using TestSecure;
+using KvTesting.Secure;
 
 namespace KvNode.Tests.Access;
 

@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using KvNode.Access;
 using KvNode.Settings;
+using KvTesting.Secure;
 using Microsoft.Extensions.Time.Testing;
-using TestSecure;
 
 namespace KvNode.Tests.Access;
 
@@ -21,7 +21,7 @@ public sealed class CertificateTests : IDisposable
     {
         using var rootKey = NewKey();
         var authority = X509BasicConstraintsExtension.CreateForCertificateAuthority();
-        _folder.Write("ca.pem", _folder.Authority.Pem.Certificate + Sign("root", rootKey, rootKey, 900, authority));
+        _folder.Write("ca.pem", _folder.Authority.Certificate + Sign("root", rootKey, rootKey, 900, authority));
         _intermediate = Sign("issuer", _issuerKey, rootKey, 60, authority);
         Use(_key);
     }
@@ -90,7 +90,7 @@ public sealed class CertificateTests : IDisposable
             ("node.pem", _ => "", "node.pem: no certificate found"),
             ("node.pem", good => good.Replace(_intermediate, ""), "append its intermediates"),
             ("node.pem", good => _intermediate + good, "before any intermediates"),
-            ("ca.pem", _ => _folder.Authority.Pem.Certificate, "does not chain to a trusted authority"),
+            ("ca.pem", _ => _folder.Authority.Certificate, "does not chain to a trusted authority"),
             ("ca.pem", _ => _intermediate, "put their self-signed root into ca.pem"),
             ("ca.pem", good => good + good[..100], "ca.pem: a PEM block is incomplete"),
             ("ca.pem", good => good.PadRight(2 << 20), "kv.access.max-file-size"),

@@ -1,8 +1,7 @@
 using KvMessages.Access;
 using KvNode.Access;
-using KvNode.Commands.Secure;
+using KvTesting.Secure;
 using Microsoft.Extensions.Time.Testing;
-using TestSecure;
 
 namespace KvNode.Tests.Access;
 
@@ -115,7 +114,7 @@ public sealed class ReloadTests : IDisposable
 
         Assert.Equal(next.Certificate, InUse);
 
-        void Mount(string version, PemPair pair)
+        void Mount(string version, (string Certificate, string Key) pair)
         {
             Directory.CreateDirectory($"{mount}/{version}");
             File.Copy(_folder.CaFile, $"{mount}/{version}/ca.crt");
@@ -126,7 +125,7 @@ public sealed class ReloadTests : IDisposable
         }
     }
 
-    private PemPair Issue(int inDays = 0) =>
+    private (string Certificate, string Key) Issue(int inDays = 0) =>
         _folder.Authority.Issue(["localhost"], _time.GetUtcNow().AddDays(inDays), TimeSpan.FromDays(30));
 
     private void Poll(int times = 2)

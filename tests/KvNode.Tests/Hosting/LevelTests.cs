@@ -1,21 +1,22 @@
 using System.Net;
 using Akka.Actor;
-using KvCluster.Tests.Processes;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Membership;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage.Postgres;
+using KvTesting.Postgres;
+using KvTesting.Processes;
 using Microsoft.Extensions.Logging.Abstractions;
-using TestPostgres;
+using ReleasedStorage;
 
 namespace KvNode.Tests.Hosting;
 
 /// <summary>Whole nodes, with and without tags in their tables, and the level of conditions.</summary>
 public sealed class LevelTests : IDisposable
 {
-    private static readonly string WithoutTags = $"kv.storage.provider=\"{typeof(OwnStorage).FullName}, KvNode.Tests\"";
+    private static readonly string WithoutTags = $"kv.storage.provider=\"{typeof(OwnStorage).AssemblyQualifiedName}\"";
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<string, int> _ports = [];

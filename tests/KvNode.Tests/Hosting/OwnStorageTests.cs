@@ -1,8 +1,9 @@
 using System.Net;
-using KvNode.Settings;
 using KvNode.Migration;
+using KvNode.Settings;
+using KvTesting.Releases;
 using Microsoft.Extensions.Logging.Abstractions;
-using Released;
+using ReleasedStorage;
 
 namespace KvNode.Tests.Hosting;
 
@@ -80,7 +81,7 @@ public sealed class OwnStorageTests : IDisposable
     {
         string[] assignments =
         [
-            $"kv.storage.provider=\"{typeof(OwnStorage).FullName}, KvNode.Tests\"", $"kv.node.data={_data}",
+            $"kv.storage.provider=\"{typeof(OwnStorage).AssemblyQualifiedName}\"", $"kv.node.data={_data}",
             "kv.node.remote-port=0", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
         ];
         return NodeHost.StartAsync(

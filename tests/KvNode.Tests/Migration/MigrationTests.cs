@@ -2,9 +2,9 @@ using System.Net;
 using System.Net.Sockets;
 using KvNode.Settings;
 using KvNode.Storage.Sqlite;
-using KvNode.Tests.Remoting;
+using KvTesting.Network;
+using KvTesting.Releases;
 using Microsoft.Extensions.Logging.Abstractions;
-using Released;
 
 namespace KvNode.Tests.Migration;
 

@@ -1,9 +1,9 @@
+using KvNode.Migration;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Sqlite;
-using KvNode.Migration;
 using KvNode.Tests.Storage;
-using Released;
-using TestPostgres;
+using KvTesting.Postgres;
+using KvTesting.Releases;
 
 namespace KvNode.Tests.Migration;
 

@@ -1,4 +1,3 @@
-using KvMessages.Tests;
 using KvNode.Hosting;
 using KvNode.Settings;
 using KvNode.Tests.Settings;

@@ -1,7 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
 using KvMessages;
-using KvMessages.Tests;
 using KvNode.Access;
 using KvNode.Commands.Secure;
 using Microsoft.Extensions.Time.Testing;

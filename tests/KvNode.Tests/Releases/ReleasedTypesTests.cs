@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using KvMessages.Tests;
 
 namespace KvNode.Tests.Releases;
 

@@ -3,7 +3,7 @@ using Akka.Remote.Transport;
 using Google.Protobuf;
 using KvNode.Access;
 using KvNode.Remoting.Tls;
-using static KvNode.Tests.Remoting.TestCertificate;
+using static KvTesting.Secure.TestCertificate;
 
 namespace KvNode.Tests.Remoting;
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using KvNode.Remoting;
+using KvTesting.Network;
 
 namespace KvNode.Tests.Remoting;
 

@@ -5,7 +5,7 @@ using Akka.Event;
 using KvNode.Remoting;
 using KvNode.Remoting.Tls;
 using KvNode.Settings;
-using static KvNode.Tests.Remoting.TestCertificate;
+using static KvTesting.Secure.TestCertificate;
 
 namespace KvNode.Tests.Remoting;
 

@@ -7,6 +7,7 @@ using Google.Protobuf;
 using KvNode.Remoting;
 using KvNode.Remoting.Sockets;
 using KvNode.Settings;
+using KvTesting.Network;
 
 namespace KvNode.Tests.Remoting;
 

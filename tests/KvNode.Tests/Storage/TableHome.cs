@@ -1,7 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
-using TestPostgres;
+using KvTesting.Postgres;
 
 namespace KvNode.Tests.Storage;
 

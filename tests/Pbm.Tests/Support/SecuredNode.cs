@@ -3,10 +3,10 @@ using KvNode;
 using KvNode.Access;
 using KvNode.Admin.Commands;
 using KvNode.Settings;
+using KvTesting.Secure;
 using Microsoft.Extensions.Diagnostics.Metrics.Testing;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
-using TestSecure;
 
 namespace Pbm.Tests.Support;
 

@@ -2,8 +2,8 @@ using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Scrub;
+using KvTesting.Postgres;
 using Npgsql;
-using TestPostgres;
 using static KvNode.Tests.Storage.Samples;
 
 namespace KvNode.Tests.Storage.Postgres;

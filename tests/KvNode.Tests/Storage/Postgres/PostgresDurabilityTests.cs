@@ -1,6 +1,6 @@
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
-using TestPostgres;
+using KvTesting.Postgres;
 
 namespace KvNode.Tests.Storage.Postgres;
 

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using KvNode.Storage.Postgres;
+using KvTesting.Postgres;
 using LinqToDB;
 using LinqToDB.Data;
 using LinqToDB.Interceptors;
-using TestPostgres;
 
 namespace KvNode.Tests.Storage.Postgres;
 

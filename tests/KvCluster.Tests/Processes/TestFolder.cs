@@ -1,9 +1,0 @@
-namespace KvCluster.Tests.Processes;
-
-/// <summary>A folder of its own for one test, deleted afterwards.</summary>
-internal sealed class TestFolder : IDisposable
-{
-    public string Path { get; } = Directory.CreateTempSubdirectory("kv-cluster-").FullName;
-
-    public void Dispose() => Directory.Delete(Path, recursive: true);
-}
