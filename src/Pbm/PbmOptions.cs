@@ -53,7 +53,7 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
         VersionOption,
         new Argument<string>("host[:port]")
         {
-            Description = "the node's command port [default: 127.0.0.1:9110]. "
+            Description = $"the node's command port [default: 127.0.0.1:{DefaultPort}]. "
                 + "A name without a dot needs a port, to tell it from a command",
             Arity = ArgumentArity.ZeroOrOne,
             // Only the words before the host are parsed, so a token here is an unknown option.

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using KvNode.Access;
 using KvTesting.Secure;
 using Pbm.Tests.Support;
 
@@ -39,7 +40,7 @@ public sealed class AccessTests
     {
         await using var node = new SecuredNode();
         var monitor = node.Folder.AddKey("m", "monitor = true");
-        await node.StartAsync(new() { Enforce = false });
+        await node.StartAsync(AccessSettings.Default with { Enforce = false });
 
         foreach (var key in new[] { null, monitor, node.Folder.AdminKey })
             Says(0, "hi", await node.RunAsync(key, "text echo hi"));
@@ -51,7 +52,7 @@ public sealed class AccessTests
     public async Task Plain_HTTP_can_be_allowed_and_still_needs_a_key()
     {
         await using var node = new SecuredNode();
-        await node.StartAsync(new() { Plain = true });
+        await node.StartAsync(AccessSettings.Default with { Plain = true });
 
         Says(0, "hi", await SecuredNode.PbmAsync(node.Folder.AdminKey, $"{node.Address} text echo hi"));
         Says(4, "is required", await SecuredNode.PbmAsync(null, $"{node.Address} text echo hi"));

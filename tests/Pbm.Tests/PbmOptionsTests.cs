@@ -1,9 +1,18 @@
 using System.Net.Security;
+using KvNode.Settings;
 
 namespace Pbm.Tests;
 
 public sealed class PbmOptionsTests
 {
+    [Fact]
+    public void Without_a_host_it_calls_where_a_node_listens_by_default()
+    {
+        var node = NodeSettings.Read(ConfigLayers.Reference).Pbm;
+        var options = PbmOptions.Read([], _ => null, TextWriter.Null, TextWriter.Null, out _)!;
+        Assert.Equal($"{node.Host}:{node.Port}", options.Address);
+    }
+
     [Theory]
     [InlineData("", "127.0.0.1:9110", "")]
     [InlineData("cluster show", "127.0.0.1:9110", "cluster show")]

@@ -10,26 +10,28 @@ internal sealed record AccessSettings
     private const string KeysFileKey = "kv.access.keys-file";
 
     /// <summary>The full path of the secure folder; null = access control is off.</summary>
-    public string? Folder { get; init; }
+    public required string? Folder { get; init; }
 
     public bool IsOn => Folder is not null;
 
     /// <summary>The full path of access.conf; null = it is in the folder.</summary>
-    public string? KeysFile { get; init; }
+    public required string? KeysFile { get; init; }
 
     /// <summary>The plain HTTP port serves every route, not only the health probes.</summary>
-    public bool Plain { get; init; }
+    public required bool Plain { get; init; }
 
     /// <summary>False = requests without a sufficient API key are counted, but served.</summary>
-    public bool Enforce { get; init; } = true;
+    public required bool Enforce { get; init; }
 
-    public bool PeerTls { get; init; } = true;
+    public required bool PeerTls { get; init; }
 
-    public TimeSpan ReloadInterval { get; init; } = TimeSpan.FromMilliseconds(500);
+    public required TimeSpan ReloadInterval { get; init; }
 
-    public TimeSpan ExpiryWarning { get; init; } = TimeSpan.FromDays(14);
+    public required TimeSpan ExpiryWarning { get; init; }
 
-    public int MaxFileSize { get; init; } = 1 << 20;
+    public required int MaxFileSize { get; init; }
+
+    public static AccessSettings Default { get; } = Read(SettingsReader.Defaults);
 
     public static AccessSettings Read(SettingsReader reader)
     {

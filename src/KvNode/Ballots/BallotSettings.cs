@@ -5,11 +5,13 @@ namespace KvNode.Ballots;
 /// <summary>The keys of <c>kv.conditions</c>, which hocon/reference.conf explains.</summary>
 internal sealed record BallotSettings
 {
-    public TimeSpan CloseAfter { get; init; } = TimeSpan.FromMilliseconds(250);
+    public required TimeSpan CloseAfter { get; init; }
 
-    public TimeSpan Patience { get; init; } = TimeSpan.FromMilliseconds(50);
+    public required TimeSpan Patience { get; init; }
 
-    public TimeSpan MaxPause { get; init; } = TimeSpan.FromMilliseconds(32);
+    public required TimeSpan MaxPause { get; init; }
+
+    public static BallotSettings Default { get; } = Read(SettingsReader.Defaults);
 
     public static BallotSettings Read(SettingsReader reader) => new()
     {

@@ -11,7 +11,8 @@ internal sealed record LocalAccess(string NodeFolder, string KeysFolder, string?
 {
     private static readonly TimeSpan RenewBefore = TimeSpan.FromDays(30);
 
-    public string Authorities => new SecureFolder(NodeFolder, new()).ReadCertificates().Authorities.Path;
+    public string Authorities =>
+        new SecureFolder(NodeFolder, AccessSettings.Default).ReadCertificates().Authorities.Path;
 
     /// <summary>Makes the folder, or reuses it and issues a certificate if the host needs one.</summary>
     public static async Task<LocalAccess> PrepareAsync(string root, string host, DateTimeOffset now)

@@ -24,6 +24,24 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     /// <summary>Short, since the front only has to stop the coordinators.</summary>
     private static readonly TimeSpan FrontTimeout = TimeSpan.FromSeconds(2);
 
+    /// <summary>The listener's settings as configured, before memory and the open file limit lower them.</summary>
+    public static HttpSettings Configured(NodeSettings settings) => settings.Http.ToHttpSettings() with
+    {
+        DefaultTimeout = settings.Replication.Deadline,
+        RangePageTimeout = settings.Range.PageTimeout,
+        RangeIdleTimeout = settings.Range.IdleTimeout,
+        MaxListingLimit = settings.Range.Listing.MaxLimit,
+        ListingPageSize = settings.Range.Listing.PageSize,
+        ReportTimeout = settings.Admin.ReportTimeout,
+        IdleStopTimeout = settings.IdleStopTimeout,
+        DefaultWatchWait = settings.Watch.DefaultWait,
+        MaxWatchWait = settings.Watch.MaxWait,
+        WatchTimeout = settings.Watch.Timeout,
+        WatchHeartbeat = settings.Watch.Heartbeat,
+        DiscardRate = settings.Memory.DiscardRate,
+        SlowTransfer = settings.Memory.SlowTransfer,
+    };
+
     public IActorRef StartFront(Coordinators coordinators)
     {
         var limits = new HttpFrontSettings(settings.Http.MaxInFlight, settings.Range.MaxOpen, settings.Http.RetryAfter)
@@ -122,27 +140,14 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
 
     private HttpSettings ServerSettings()
     {
-        var http = WithinMemory(settings.Http.ToHttpSettings(), settings.Memory);
+        var http = WithinMemory(Configured(settings), settings.Memory);
         return WithinDescriptors(http, DescriptorBudget.OfProcess) with
         {
             NodesInRing = () => replication.Ring.Members.Length,
             RingIdentity = () => replication.Ring.State?.Identity ?? 0,
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
-            DefaultTimeout = settings.Replication.Deadline,
             Secure = Secure(),
-            RangePageTimeout = settings.Range.PageTimeout,
-            RangeIdleTimeout = settings.Range.IdleTimeout,
-            MaxListingLimit = settings.Range.Listing.MaxLimit,
-            ListingPageSize = settings.Range.Listing.PageSize,
-            ReportTimeout = settings.Admin.ReportTimeout,
-            IdleStopTimeout = settings.IdleStopTimeout,
-            DefaultWatchWait = settings.Watch.DefaultWait,
-            MaxWatchWait = settings.Watch.MaxWait,
-            WatchTimeout = settings.Watch.Timeout,
-            WatchHeartbeat = settings.Watch.Heartbeat,
-            DiscardRate = settings.Memory.DiscardRate,
-            SlowTransfer = settings.Memory.SlowTransfer,
             OwnNames = [settings.Host, http.Host, Environment.MachineName],
         };
     }

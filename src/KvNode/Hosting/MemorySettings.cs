@@ -23,7 +23,7 @@ internal sealed record MemorySettings(long InFlight, TimeSpan SlowTransfer, long
 
     private static readonly string[] Caches = ["memtable-size", "page-cache", "entry-cache", "version-cache"];
 
-    public static MemorySettings Default { get; } = new(AmpleInFlight, TimeSpan.FromSeconds(3), 32 << 20);
+    public static MemorySettings Default { get; } = WithBudget(AmpleInFlight, SettingsReader.Defaults);
 
     /// <summary>Remoting, the journal and the state each copy a value several times on its way.</summary>
     public int MaxValueSize => (int)Math.Min(InFlight / 32, int.MaxValue);
@@ -42,14 +42,13 @@ internal sealed record MemorySettings(long InFlight, TimeSpan SlowTransfer, long
         var inFlight = reader.Text(InFlightKey).Equals("auto", StringComparison.OrdinalIgnoreCase)
             ? Derive(reader, http, connectionSize, heapLimit)
             : reader.LargeSize(InFlightKey, MinInFlight, 1L << 50);
-        return new(
-            inFlight,
-            reader.Duration("kv.memory.slow-transfer", TimeSpan.FromMilliseconds(1), TimeSpan.FromHours(1)),
-            reader.LargeSize("kv.memory.discard-rate", 1, long.MaxValue))
-        {
-            ConnectionSize = connectionSize,
-        };
+        return WithBudget(inFlight, reader) with { ConnectionSize = connectionSize };
     }
+
+    private static MemorySettings WithBudget(long inFlight, SettingsReader reader) => new(
+        inFlight,
+        reader.Duration("kv.memory.slow-transfer", TimeSpan.FromMilliseconds(1), TimeSpan.FromHours(1)),
+        reader.LargeSize("kv.memory.discard-rate", 1, long.MaxValue));
 
     /// <summary>Clients' requests, peers' requests and connections get a third of the spare memory each.</summary>
     private static long Derive(SettingsReader reader, ListenerSettings http, int connectionSize, long heapLimit)

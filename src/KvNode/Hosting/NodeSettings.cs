@@ -77,13 +77,13 @@ public sealed record NodeSettings
 
     internal BindSettings Bind { get; init; } = new();
 
-    internal AccessSettings Access { get; init; } = new();
+    internal AccessSettings Access { get; init; } = AccessSettings.Default;
 
     internal MemorySettings Memory { get; init; } = MemorySettings.Default;
 
-    internal BallotSettings Ballots { get; init; } = new();
+    internal BallotSettings Ballots { get; init; } = BallotSettings.Default;
 
-    internal WatchSettings Watch { get; init; } = new();
+    internal WatchSettings Watch { get; init; } = WatchSettings.Default;
 
     /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
     internal int FormerFrame => Config.HasPath(FrameSize.Key)

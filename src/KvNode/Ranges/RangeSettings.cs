@@ -22,7 +22,7 @@ public sealed record RangeSettings(
 {
     private static readonly TimeSpan AMillisecond = TimeSpan.FromMilliseconds(1);
 
-    internal ListingSettings Listing { get; init; } = new();
+    internal ListingSettings Listing { get; init; } = ListingSettings.Default;
 
     internal static RangeSettings Read(SettingsReader reader) => new(
         reader.Number("kv.range.max-open", 1, int.MaxValue),

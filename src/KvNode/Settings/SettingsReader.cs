@@ -9,6 +9,9 @@ internal sealed class SettingsReader(Config config)
 {
     private readonly List<string> _faults = [];
 
+    /// <summary>Reads reference.conf alone.</summary>
+    public static SettingsReader Defaults => new(ConfigLayers.Reference);
+
     /// <summary>For settings that depend on more than one key.</summary>
     public Config Config => config;
 

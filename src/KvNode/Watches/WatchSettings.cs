@@ -7,27 +7,29 @@ internal sealed record WatchSettings
 {
     private static readonly TimeSpan AMillisecond = TimeSpan.FromMilliseconds(1);
 
-    public int MaxOpen { get; init; } = 1024;
+    public required int MaxOpen { get; init; }
 
-    public TimeSpan DefaultWait { get; init; } = TimeSpan.FromSeconds(30);
+    public required TimeSpan DefaultWait { get; init; }
 
-    public TimeSpan MaxWait { get; init; } = TimeSpan.FromMinutes(5);
+    public required TimeSpan MaxWait { get; init; }
 
-    public TimeSpan Timeout { get; init; } = TimeSpan.FromSeconds(5);
+    public required TimeSpan Timeout { get; init; }
 
-    public TimeSpan Heartbeat { get; init; } = TimeSpan.FromSeconds(5);
+    public required TimeSpan Heartbeat { get; init; }
 
-    public TimeSpan Interval { get; init; } = TimeSpan.FromMilliseconds(50);
+    public required TimeSpan Interval { get; init; }
 
-    public TimeSpan Linger { get; init; } = TimeSpan.FromSeconds(60);
+    public required TimeSpan Linger { get; init; }
 
-    public int LogSize { get; init; } = 16 << 20;
+    public required int LogSize { get; init; }
 
-    public int MaxWaitingKeys { get; init; } = 10_000;
+    public required int MaxWaitingKeys { get; init; }
 
-    public int MaxListings { get; init; } = 2;
+    public required int MaxListings { get; init; }
 
-    public int MaxReads { get; init; } = 64;
+    public required int MaxReads { get; init; }
+
+    public static WatchSettings Default { get; } = Read(SettingsReader.Defaults);
 
     public static WatchSettings Read(SettingsReader reader) => new()
     {

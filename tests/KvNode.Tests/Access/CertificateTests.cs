@@ -146,6 +146,7 @@ public sealed class CertificateTests : IDisposable
     }
 
     private NodeCredentials Load(string host = "kv-0.kv.test", int day = 1, bool peerTls = true) => NodeAccess.Load(
-        new() { Folder = _folder.Path, PeerTls = peerTls }, host, new FakeTimeProvider(Start.AddDays(day)))!
+        AccessSettings.Default with { Folder = _folder.Path, PeerTls = peerTls },
+        host, new FakeTimeProvider(Start.AddDays(day)))!
         .Credentials;
 }

@@ -12,7 +12,8 @@ public sealed class ReloadTests : IDisposable
     private readonly EventLog _log = new();
     private NodeAccess _access;
 
-    public ReloadTests() => _access = NodeAccess.Load(new() { Folder = _folder.Path }, "localhost", _time)!;
+    public ReloadTests() =>
+        _access = NodeAccess.Load(AccessSettings.Default with { Folder = _folder.Path }, "localhost", _time)!;
 
     private string InUse => _access.Certificate.TargetCertificate.ExportCertificatePem() + "\n";
 
@@ -107,7 +108,8 @@ public sealed class ReloadTests : IDisposable
         Mount("..1", Issue());
         foreach (var name in new[] { "ca.crt", "tls.crt", "tls.key" })
             File.CreateSymbolicLink($"{mount}/{name}", $"..data/{name}");
-        _access = NodeAccess.Load(new() { Folder = mount, KeysFile = _folder.FileOf("access.conf") }, "[::1]", _time)!;
+        _access = NodeAccess.Load(
+            AccessSettings.Default with { Folder = mount, KeysFile = _folder.FileOf("access.conf") }, "[::1]", _time)!;
 
         Mount("..2", next);
         Poll();

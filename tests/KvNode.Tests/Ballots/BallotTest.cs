@@ -19,7 +19,11 @@ public abstract class BallotTest : ActorTest
         Stage = new Stage(this);
         Stage.Peers.Follow(HashRing.Of(BallotSamples.Conditional));
         Gossiper = CreateTestProbe();
-        var settings = new BallotSettings { CloseAfter = TimeSpan.FromMilliseconds(20), Patience = Stage.Deadline };
+        var settings = BallotSettings.Default with
+        {
+            CloseAfter = TimeSpan.FromMilliseconds(20),
+            Patience = Stage.Deadline,
+        };
         var metrics = new BallotMetrics(TestNode.In(Sys).Meter, Promises);
         Node = new Balloting(Stage.Shared, settings, metrics, State, Promises, Gossiper.Ref);
     }

@@ -52,5 +52,5 @@ public sealed class ReleasedSecureFolderTests : IDisposable
     private string KeyOf(string name) => File.ReadAllText($"{_folder}/{name}.key").Trim();
 
     private NodeAccess Load(string host) =>
-        NodeAccess.Load(new AccessSettings { Folder = $"{_folder}/secure/{host}" }, host, _time)!;
+        NodeAccess.Load(AccessSettings.Default with { Folder = $"{_folder}/secure/{host}" }, host, _time)!;
 }

@@ -73,7 +73,9 @@ public abstract class TlsTransportTest : ActorTest
     private SocketTransport Transport(IPeerTrust? trust)
     {
         _transports.Add(new(
-            Sys, ConfigurationFactory.ParseString("hostname = 127.0.0.1, connection-timeout = 60s, reader-threads = 1"),
+            Sys,
+            ConfigurationFactory.ParseString("hostname = 127.0.0.1, connection-timeout = 60s, reader-threads = 1")
+                .WithFallback(ConfigLayers.Reference.GetConfig("akka.remote.dot-netty.tcp")),
             _ => [IPAddress.Loopback], trust is null ? null : new PeerTls(trust)));
         return _transports[^1];
     }

@@ -34,7 +34,8 @@ public sealed class WatchHubTests : ActorTest
 
         _node = TestNode.In(Sys);
         _hub = WatchStartup.Start(
-            _node, stage.Shared, new(new() { MaxOpen = 1 }, ModelHost.Defaults.Range, stage.Shared.Settings));
+            _node, stage.Shared,
+            new(WatchSettings.Default with { MaxOpen = 1 }, ModelHost.Defaults.Range, stage.Shared.Settings));
     }
 
     [Fact]

@@ -38,7 +38,8 @@ internal sealed class SecuredNode : IAsyncDisposable
 
     public async Task StartAsync(AccessSettings? settings = null)
     {
-        _access = NodeAccess.Load((settings ?? new()) with { Folder = Folder.Path }, "localhost", TimeProvider.System)!;
+        settings ??= AccessSettings.Default;
+        _access = NodeAccess.Load(settings with { Folder = Folder.Path }, "localhost", TimeProvider.System)!;
         var counter = CommandAccess.CreateCounter(_meter);
         _refusals = new(counter);
         _running = await CommandServer.StartAsync(

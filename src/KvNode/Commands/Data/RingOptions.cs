@@ -7,9 +7,11 @@ namespace KvNode.Commands.Data;
 /// <summary>The options by which a command finds its ring.</summary>
 internal static class RingOptions
 {
+    public const string DefaultUrl = "http://localhost:8080";
+
     public static Option<string[]> Url { get; } = new("--url")
     {
-        Description = "one or more nodes, separated by commas [default: $KV_URL, or http://localhost:8080]",
+        Description = $"one or more nodes, separated by commas [default: $KV_URL, or {DefaultUrl}]",
         HelpName = "URL,...",
     };
 
@@ -27,8 +29,7 @@ internal static class RingOptions
             ApiKey = Variable("KV_API_KEY"),
             CertificateAuthorityFile = parsed.GetValue(Ca) ?? Variable("KV_CA"),
         };
-        return options.WithNodes(
-            parsed.GetValue(Url) is [_, ..] given ? given : [Variable("KV_URL") ?? "http://localhost:8080"]);
+        return options.WithNodes(parsed.GetValue(Url) is [_, ..] given ? given : [Variable("KV_URL") ?? DefaultUrl]);
     }
 
     private static string? Variable(string name) =>

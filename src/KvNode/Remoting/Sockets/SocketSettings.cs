@@ -25,7 +25,7 @@ internal sealed class SocketSettings(Config config)
     /// <summary>The most connections that get a <see cref="ReaderThread"/>.</summary>
     public int ReaderThreads { get; } = config.GetInt("reader-threads", 0);
 
-    public int MaxPendingHandshakes { get; } = config.GetInt("max-pending-handshakes", 32) is > 0 and var max
+    public int MaxPendingHandshakes { get; } = config.GetInt("max-pending-handshakes") is > 0 and var max
         ? max
         : throw new ConfigurationException("akka.remote.dot-netty.tcp.max-pending-handshakes must be at least 1");
 

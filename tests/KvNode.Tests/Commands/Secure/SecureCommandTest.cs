@@ -18,7 +18,7 @@ public abstract class SecureCommandTest : IDisposable
 
     /// <summary>Loads a host's folder with all the checks of a starting node.</summary>
     private protected NodeAccess Load(string host) =>
-        NodeAccess.Load(new AccessSettings { Folder = At(host) }, host, TimeProvider.System)!;
+        NodeAccess.Load(AccessSettings.Default with { Folder = At(host) }, host, TimeProvider.System)!;
 
     /// <param name="words">Split at spaces, unlike <paramref name="more"/>.</param>
     protected async Task<(string Output, string Notes)> Run(string words, params string[] more)
