@@ -1,11 +1,11 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using KvNode.Access;
+using KvNode.Commands.Bulk.Export;
+using KvNode.Commands.Bulk.Import;
 using KvNode.Commands.Data;
 using KvNode.Commands.Secure;
 using KvNode.Commands.Snapshots;
-using KvNode.Commands.Transfer.Export;
-using KvNode.Commands.Transfer.Import;
 using KvNode.Settings;
 
 namespace KvNode.Commands;

@@ -1,7 +1,7 @@
 using System.Text;
+using KvCluster.Tests.Bulk;
 using KvCluster.Tests.Conditions;
 using KvCluster.Tests.Data;
-using KvCluster.Tests.Transfer;
 
 namespace KvCluster.Tests.Snapshots;
 

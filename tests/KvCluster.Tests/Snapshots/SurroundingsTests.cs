@@ -1,6 +1,6 @@
+using KvCluster.Tests.Bulk;
 using KvCluster.Tests.Conditions;
 using KvCluster.Tests.Data;
-using KvCluster.Tests.Transfer;
 using KvTesting.Secure;
 
 namespace KvCluster.Tests.Snapshots;

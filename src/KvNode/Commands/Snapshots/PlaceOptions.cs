@@ -1,9 +1,9 @@
 using System.CommandLine;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
 using KvNode.Commands.Snapshots.Layout;
 using KvNode.Commands.Snapshots.Places;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Snapshots;
 
@@ -62,6 +62,6 @@ internal static class PlaceOptions
         var region = parsed.GetValue(Region)
             ?? (Environment.GetEnvironmentVariable("AWS_REGION") is { Length: > 0 } usual ? usual : null);
         var address = S3Address.Parse(place, parsed.GetValue(Endpoint), region);
-        return new(address, new(address, TransferCommand.TimeoutIn(parsed), TimeProvider.System));
+        return new(address, new(address, BulkCommand.TimeoutIn(parsed), TimeProvider.System));
     }
 }

@@ -1,8 +1,8 @@
 using System.CommandLine;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Import;
 using KvNode.Commands.Data;
 using KvNode.Commands.Snapshots.Places;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Import;
 
 namespace KvNode.Commands.Snapshots;
 
@@ -27,14 +27,14 @@ internal static class RestoreCommand
         HelpName = "FILE",
     };
 
-    public static Command Create() => TransferCommand.Running(
+    public static Command Create() => BulkCommand.Running(
         PlaceOptions.AddTo(new("restore", "Verifies a snapshot, and writes its entries into a running ring")
         {
             PlaceOptions.Id, Prefix, NoOverwrite, Overwrite, Resume, ImportCommand.AssumeStopped, State,
         }),
         RunAsync);
 
-    private static async Task RunAsync(TransferCommand command)
+    private static async Task RunAsync(BulkCommand command)
     {
         var (parsed, progress) = (command.Parsed, command.Progress);
         var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");

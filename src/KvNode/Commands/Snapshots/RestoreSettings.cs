@@ -1,4 +1,4 @@
-using KvNode.Commands.Transfer;
+using KvNode.Commands.Bulk;
 
 namespace KvNode.Commands.Snapshots;
 
@@ -7,7 +7,7 @@ internal sealed record RestoreSettings(
     string Prefix = "", ExistingKeys Existing = ExistingKeys.Refuse, bool Resume = false, bool AssumeStopped = false)
 {
     /// <summary>How long to try without an answer.</summary>
-    public TimeSpan Patience { get; init; } = TransferCommand.DefaultTimeout;
+    public TimeSpan Patience { get; init; } = BulkCommand.DefaultTimeout;
 }
 
 /// <summary>How a restore treats a ring that has keys under its prefix.</summary>

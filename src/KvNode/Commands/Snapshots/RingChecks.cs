@@ -1,8 +1,8 @@
 using System.Net;
 using Akka.Kv.Client;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Snapshots;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Security.Cryptography;
+using KvNode.Commands.Bulk;
 using KvNode.Commands.Data;
 using KvNode.Commands.Snapshots.Layout;
-using KvNode.Commands.Transfer;
 
 namespace KvNode.Commands.Snapshots;
 
@@ -23,11 +23,11 @@ internal static class SaveCommand
         "afterwards, prune those older than this, such as 30d; with --keep, whatever either keeps stays",
         longest: TimeSpan.FromDays(36_500));
 
-    public static Command Create() => TransferCommand.Running(
+    public static Command Create() => BulkCommand.Running(
         PlaceOptions.AddTo(new("save", "Writes a snapshot, verifies it and prints its id") { Prefix, Keep, KeepFor }),
         RunAsync);
 
-    private static async Task RunAsync(TransferCommand command)
+    private static async Task RunAsync(BulkCommand command)
     {
         var (parsed, time) = (command.Parsed, TimeProvider.System);
         var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");

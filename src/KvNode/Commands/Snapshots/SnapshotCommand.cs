@@ -1,6 +1,6 @@
 using System.CommandLine;
+using KvNode.Commands.Bulk;
 using KvNode.Commands.Data;
-using KvNode.Commands.Transfer;
 
 namespace KvNode.Commands.Snapshots;
 
@@ -14,9 +14,9 @@ internal static class SnapshotCommand
     public static Command Create() => new(Name, "Saves a whole ring to a folder or S3, and restores it into any ring")
     {
         SaveCommand.Create(),
-        TransferCommand.RunningWithoutRing(
+        BulkCommand.RunningWithoutRing(
             PlaceOptions.AddTo(new("list", "Lists the snapshots, oldest first") { Json }), List),
-        TransferCommand.RunningWithoutRing(
+        BulkCommand.RunningWithoutRing(
             PlaceOptions.AddTo(new("verify", "Checks every checksum, line and count") { PlaceOptions.Id }), Verify),
         RestoreCommand.Create(),
     };

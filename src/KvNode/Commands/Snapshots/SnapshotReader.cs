@@ -1,8 +1,8 @@
 using System.IO.Compression;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Snapshots.Layout;
 using KvNode.Commands.Snapshots.Places;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Snapshots;
 

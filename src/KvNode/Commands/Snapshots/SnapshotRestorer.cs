@@ -1,8 +1,8 @@
 using Akka.Kv.Client;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Formats;
+using KvNode.Commands.Bulk.Import;
 using KvNode.Commands.Data;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Formats;
-using KvNode.Commands.Transfer.Import;
 
 namespace KvNode.Commands.Snapshots;
 

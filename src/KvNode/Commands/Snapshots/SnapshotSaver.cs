@@ -1,8 +1,8 @@
 using Akka.Kv.Client;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Export;
 using KvNode.Commands.Snapshots.Layout;
 using KvNode.Commands.Snapshots.Places;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Export;
 
 namespace KvNode.Commands.Snapshots;
 

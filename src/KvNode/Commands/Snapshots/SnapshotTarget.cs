@@ -1,9 +1,9 @@
 using System.IO.Compression;
 using System.Text.Json;
+using KvNode.Commands.Bulk.Export;
+using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Snapshots.Layout;
 using KvNode.Commands.Snapshots.Places;
-using KvNode.Commands.Transfer.Export;
-using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Snapshots;
 

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using KvNode.Admin.Commands;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
 using KvNode.Commands.Snapshots.Layout;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Snapshots;
 

@@ -1,8 +1,8 @@
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Bulk.Import;
 using KvNode.Commands.Snapshots;
 using KvNode.Commands.Snapshots.Places;
-using KvNode.Commands.Transfer;
-using KvNode.Commands.Transfer.Import;
-using KvNode.Tests.Commands.Transfer;
+using KvNode.Tests.Commands.Bulk;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Commands.Snapshots;

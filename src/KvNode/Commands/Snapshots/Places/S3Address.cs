@@ -1,5 +1,5 @@
+using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
-using KvNode.Commands.Transfer.Formats;
 
 namespace KvNode.Commands.Snapshots.Places;
 

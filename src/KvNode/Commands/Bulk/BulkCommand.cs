@@ -1,0 +1,131 @@
+using System.CommandLine;
+using System.Runtime.InteropServices;
+using Akka.Kv.Client;
+using KvNode.Commands.Bulk.Formats;
+using KvNode.Commands.Data;
+
+namespace KvNode.Commands.Bulk;
+
+/// <summary>What all transfers share: the client, the progress bar, and how an early end is told.</summary>
+internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe probe, Progress progress)
+{
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
+
+    private static readonly Option<TimeSpan?> TimeoutOption = Duration.Option(
+        "--timeout", "how long to try without an answer, such as 1m [default: 15s]", longest: TimeSpan.FromDays(1));
+
+    public ParseResult Parsed { get; } = parsed;
+
+    public TimeSpan Timeout => TimeoutIn(Parsed);
+
+    public KvClient Client { get; } = client;
+
+    public RingProbe Probe { get; } = probe;
+
+    public Progress Progress { get; } = progress;
+
+    /// <summary>Says what an early end has left behind, and how to go on; null if there is nothing to say.</summary>
+    public Func<string?> Aftermath { get; set; } = () => null;
+
+    public static Option<FileFormat?> FormatOption(string description, params FileFormat[] formats)
+    {
+        var names = formats.Select(format => format.ToString().ToLowerInvariant()).ToArray();
+        return new("--format")
+        {
+            Description = description,
+            HelpName = string.Join('|', names),
+            CustomParser = given =>
+            {
+                var index = Array.IndexOf(names, given.Tokens[^1].Value.ToLowerInvariant());
+                if (index >= 0)
+                    return formats[index];
+                given.AddError($"--format must be one of {string.Join(", ", names)}.");
+                return null;
+            },
+        };
+    }
+
+    /// <summary>Adds the ring's options, and the action.</summary>
+    public static Command Running(Command command, Func<BulkCommand, Task> run)
+    {
+        command.Add(RingOptions.Url);
+        command.Add(RingOptions.Ca);
+        command.Add(TimeoutOption);
+        command.SetAction(parsed => RunAsync(parsed, run));
+        return command;
+    }
+
+    /// <summary>Adds the action of a command that needs no ring.</summary>
+    public static Command RunningWithoutRing(Command command, Action<ParseResult, Progress> run)
+    {
+        command.Add(TimeoutOption);
+        command.SetAction(parsed => ReportAsync(parsed, aftermath: () => null, progress =>
+        {
+            run(parsed, progress);
+            return Task.CompletedTask;
+        }));
+        return command;
+    }
+
+    /// <returns>Null for a standard stream.</returns>
+    public string? PathOf(Argument<string?> file) => Parsed.GetValue(file) switch
+    {
+        null or "-" => null,
+        "" => throw CommandFailure.Usage("The file name is empty."),
+        var path when Directory.Exists(path) => throw CommandFailure.Usage($"{path} is a folder. Name a file."),
+        var path => path,
+    };
+
+    public static TimeSpan TimeoutIn(ParseResult parsed) => parsed.GetValue(TimeoutOption) ?? DefaultTimeout;
+
+    private static KvClientOptions OptionsIn(ParseResult parsed)
+    {
+        var options = RingOptions.Read(parsed);
+        options.Timeout = TimeoutIn(parsed);
+        // A node that hangs must leave time for the others.
+        options.AttemptTimeout = options.Timeout / 3;
+        options.FollowNewRing = false;
+        return options;
+    }
+
+    private static Task<int> RunAsync(ParseResult parsed, Func<BulkCommand, Task> run)
+    {
+        BulkCommand? transfer = null;
+        return ReportAsync(parsed, () => transfer?.Aftermath(), async progress =>
+        {
+            var options = CommandFailure.FromOptions(() => OptionsIn(parsed));
+            using var client = CommandFailure.FromOptions(() => new KvClient(options));
+            using var probe = RingProbe.For(options);
+            await run(transfer = new(parsed, client, probe, progress));
+        });
+    }
+
+    /// <summary>Turns an early end into a message and an exit code.</summary>
+    private static async Task<int> ReportAsync(ParseResult parsed, Func<string?> aftermath, Func<Progress, Task> run)
+    {
+        using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
+        // The signal still ends the process: what is on disk is ready for that at any moment.
+        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => End("Interrupted."));
+        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => End("Terminated."));
+        try
+        {
+            Operands.Check(parsed, allowsDash: true);
+            await run(progress);
+            return ExitCode.CleanStop;
+        }
+        catch (Exception e) when (e is CommandFailure or KvException or InvalidDataException or IOException
+            or UnauthorizedAccessException)
+        {
+            var (code, advice) = CommandFailure.Judge(e);
+            End(e.Message + advice);
+            return code;
+        }
+
+        void End(string cause)
+        {
+            progress.Note($"{CommandLine.Name}: {cause}");
+            if (aftermath() is { } left)
+                progress.Note(left);
+        }
+    }
+}

@@ -1,0 +1,10 @@
+namespace KvNode.Commands.Bulk.Formats;
+
+/// <summary>The formats that import reads. Export writes the first two.</summary>
+internal enum FileFormat
+{
+    Jsonl,
+    Csv,
+    Etcd,
+    Consul,
+}

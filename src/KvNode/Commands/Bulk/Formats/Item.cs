@@ -1,0 +1,42 @@
+namespace KvNode.Commands.Bulk.Formats;
+
+/// <summary>One record of an input: an entry, or the reason why it is none.</summary>
+internal sealed record Item(Place Place, string Key, byte[] Value, DateTimeOffset? ExpiresAt = null)
+{
+    private const int MaxKeySize = KvMessages.Key.MaxBytes;
+
+    /// <summary>Why the record cannot be imported; null if it can.</summary>
+    public string? Problem { get; private init; }
+
+    /// <summary>What the source keeps with this entry and the store cannot, as a sentence's end.</summary>
+    public string? Loss { get; init; }
+
+    public static Item Bad(Place place, string problem) => new(place, "", []) { Problem = problem };
+
+    /// <summary>Runs a parser, whose <see cref="FormatException"/> makes the record a bad one.</summary>
+    public static Item Parse(Place place, Func<Item> parse)
+    {
+        try
+        {
+            var item = parse();
+            return Cells.Utf8.GetByteCount(item.Key) switch
+            {
+                0 => Bad(place, "The key is empty."),
+                > MaxKeySize and var size => Bad(place, $"The key has {size} bytes; the limit is {MaxKeySize}."),
+                _ => item,
+            };
+        }
+        catch (FormatException e)
+        {
+            return Bad(place, e.Message);
+        }
+    }
+}
+
+/// <summary>Where a record begins.</summary>
+/// <param name="Line">From 1, as an editor counts.</param>
+/// <param name="Entry">From 1, in formats that put many entries on one line; otherwise 0.</param>
+internal readonly record struct Place(long Line, long Entry = 0)
+{
+    public override string ToString() => Entry == 0 ? $"Line {Line}" : $"Line {Line}, entry {Entry}";
+}
