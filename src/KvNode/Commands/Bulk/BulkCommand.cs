@@ -6,13 +6,16 @@ using KvNode.Commands.Data;
 
 namespace KvNode.Commands.Bulk;
 
-/// <summary>What all transfers share: the client, the progress bar, and how an early end is told.</summary>
+/// <summary>
+/// What import, export and the snapshot commands add to a <see cref="CommandRunner"/>: a progress bar, and a note on
+/// what an early end has left behind.
+/// </summary>
 internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe probe, Progress progress)
 {
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
 
-    private static readonly Option<TimeSpan?> TimeoutOption = Duration.Option(
-        "--timeout", "how long to try without an answer, such as 1m [default: 15s]", longest: TimeSpan.FromDays(1));
+    private static readonly CommandRunner Runner =
+        new(DefaultTimeout, "how long to try without an answer, such as 1m") { AllowsDash = true };
 
     public ParseResult Parsed { get; } = parsed;
 
@@ -48,9 +51,7 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
     /// <summary>Adds the ring's options, and the action.</summary>
     public static Command Running(Command command, Func<BulkCommand, Task> run)
     {
-        command.Add(RingOptions.Url);
-        command.Add(RingOptions.Ca);
-        command.Add(TimeoutOption);
+        Runner.AddRingOptions(command);
         command.SetAction(parsed => RunAsync(parsed, run));
         return command;
     }
@@ -58,8 +59,8 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
     /// <summary>Adds the action of a command that needs no ring.</summary>
     public static Command RunningWithoutRing(Command command, Action<ParseResult, Progress> run)
     {
-        command.Add(TimeoutOption);
-        command.SetAction(parsed => ReportAsync(parsed, aftermath: () => null, progress =>
+        command.Add(Runner.Timeout);
+        command.SetAction(parsed => WithProgressAsync(parsed, aftermath: () => null, progress =>
         {
             run(parsed, progress);
             return Task.CompletedTask;
@@ -76,50 +77,31 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
         var path => path,
     };
 
-    public static TimeSpan TimeoutIn(ParseResult parsed) => parsed.GetValue(TimeoutOption) ?? DefaultTimeout;
-
-    private static KvClientOptions OptionsIn(ParseResult parsed)
-    {
-        var options = RingOptions.Read(parsed);
-        options.Timeout = TimeoutIn(parsed);
-        // A node that hangs must leave time for the others.
-        options.AttemptTimeout = options.Timeout / 3;
-        options.FollowNewRing = false;
-        return options;
-    }
+    public static TimeSpan TimeoutIn(ParseResult parsed) => Runner.TimeoutIn(parsed);
 
     private static Task<int> RunAsync(ParseResult parsed, Func<BulkCommand, Task> run)
     {
-        BulkCommand? transfer = null;
-        return ReportAsync(parsed, () => transfer?.Aftermath(), async progress =>
+        BulkCommand? command = null;
+        return WithProgressAsync(parsed, () => command?.Aftermath(), async progress =>
         {
-            var options = CommandFailure.FromOptions(() => OptionsIn(parsed));
-            using var client = CommandFailure.FromOptions(() => new KvClient(options));
+            var options = Runner.ClientOptionsIn(parsed);
+            // A node that hangs must leave time for the others.
+            options.AttemptTimeout = options.Timeout / 3;
+            options.FollowNewRing = false;
+            using var client = CommandRunner.Connect(options);
             using var probe = RingProbe.For(options);
-            await run(transfer = new(parsed, client, probe, progress));
+            await run(command = new(parsed, client, probe, progress));
         });
     }
 
-    /// <summary>Turns an early end into a message and an exit code.</summary>
-    private static async Task<int> ReportAsync(ParseResult parsed, Func<string?> aftermath, Func<Progress, Task> run)
+    private static async Task<int> WithProgressAsync(
+        ParseResult parsed, Func<string?> aftermath, Func<Progress, Task> run)
     {
         using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
         // The signal still ends the process: what is on disk is ready for that at any moment.
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => End("Interrupted."));
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => End("Terminated."));
-        try
-        {
-            Operands.Check(parsed, allowsDash: true);
-            await run(progress);
-            return ExitCode.CleanStop;
-        }
-        catch (Exception e) when (e is CommandFailure or KvException or InvalidDataException or IOException
-            or UnauthorizedAccessException)
-        {
-            var (code, advice) = CommandFailure.Judge(e);
-            End(e.Message + advice);
-            return code;
-        }
+        return await Runner.RunAsync(parsed, End, () => run(progress));
 
         void End(string cause)
         {

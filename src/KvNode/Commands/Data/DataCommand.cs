@@ -5,13 +5,13 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Commands.Data;
 
-/// <summary>What get, put, delete, list and watch share: options, the client, and how a failure ends them.</summary>
+/// <summary>What get, put, delete, list and watch add to a <see cref="CommandRunner"/>.</summary>
 internal static class DataCommand
 {
-    private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
-
-    private static readonly Option<TimeSpan?> Timeout = Duration.Option(
-        "--timeout", "how long to try, such as 500ms or 1m [default: 10s]", longest: TimeSpan.FromDays(1));
+    private static readonly CommandRunner Runner = new(TimeSpan.FromSeconds(10), "how long to try, such as 500ms or 1m")
+    {
+        AdviceIfUnknown = " Read the key before you repeat the command.",
+    };
 
     public static Option<bool> Json { get; } = Flag("--json", "print JSON, one object per line, with versions");
 
@@ -23,24 +23,17 @@ internal static class DataCommand
     public static Command Running(
         this Command command, Func<ParseResult, KvClient, Task> run, ILoggerFactory? log = null)
     {
-        foreach (var option in (Option[])[Json, RingOptions.Url, RingOptions.Ca, Timeout])
-            command.Add(option);
-        command.SetAction(async parsed =>
+        command.Add(Json);
+        Runner.AddRingOptions(command);
+        command.SetAction(parsed => Runner.RunAsync(parsed, Report, async () =>
         {
-            try
-            {
-                Operands.Check(parsed);
-                using var client = CommandFailure.FromOptions(() => Connect(parsed, log));
-                await run(parsed, client);
-                return ExitCode.CleanStop;
-            }
-            catch (Exception e) when (e is CommandFailure or KvException or IOException)
-            {
-                var (code, advice) = CommandFailure.Judge(e, " Read the key before you repeat the command.");
-                Report(e.Message + advice);
-                return code;
-            }
-        });
+            var options = Runner.ClientOptionsIn(parsed);
+            options.LoggerFactory = log;
+            // A node that hangs must leave time for another.
+            options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
+            using var client = CommandRunner.Connect(options);
+            await run(parsed, client);
+        }));
         return command;
     }
 
@@ -49,15 +42,5 @@ internal static class DataCommand
     {
         using var errors = Console.OpenStandardError();
         errors.Write(Encoding.UTF8.GetBytes($"{CommandLine.Name}: {Escaping.Message(message)}\n"));
-    }
-
-    private static KvClient Connect(ParseResult parsed, ILoggerFactory? log)
-    {
-        var options = RingOptions.Read(parsed);
-        options.LoggerFactory = log;
-        options.Timeout = parsed.GetValue(Timeout) ?? DefaultTimeout;
-        // A node that hangs must leave time for another.
-        options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
-        return new(options);
     }
 }

@@ -1,7 +1,5 @@
-using System.Buffers;
+using System.Globalization;
 using System.Text;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using System.Text.Unicode;
 using Akka.Kv.Client;
 
@@ -11,9 +9,6 @@ namespace KvNode.Commands.Data;
 internal sealed record Row(
     string? Key, KvVersion? Version = null, DateTimeOffset? ExpiresAt = null, byte[]? Value = null)
 {
-    private static readonly JsonWriterOptions Readable =
-        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
     public string? Event { get; init; }
 
     public static Row Of(KvEntry entry) => new(entry.Key, entry.Version, entry.ExpiresAt, entry.Value);
@@ -31,25 +26,14 @@ internal sealed record Row(
 
     private string ToJson()
     {
-        var buffer = new ArrayBufferWriter<byte>();
-        using (var json = new Utf8JsonWriter(buffer, Readable))
-        {
-            json.WriteStartObject();
-            if (Event is not null)
-                json.WriteString("event", Event);
-            if (Key is not null)
-                json.WriteString("key", Key);
-            if (Value is not null && Utf8.IsValid(Value))
-                json.WriteString("value", Value);
-            else if (Value is not null)
-                json.WriteBase64String("valueBase64", Value);
-            if (Version is { } version)
-                json.WriteString("version", version.ToString());
-            if (ExpiresAt is { } expiresAt)
-                json.WriteString("expiresAt", expiresAt.UtcDateTime);
-            json.WriteEndObject();
-        }
-
-        return Escaping.Json(Encoding.UTF8.GetString(buffer.WrittenSpan));
+        using var line = new MemoryStream();
+        using var json = new JsonRowWriter(line, AsText, AsTime);
+        json.Write(this);
+        return Escaping.Json(Encoding.UTF8.GetString(line.GetBuffer(), 0, (int)line.Length));
     }
+
+    private static string? AsText(byte[] value) => Utf8.IsValid(value) ? Encoding.UTF8.GetString(value) : null;
+
+    private static string AsTime(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", CultureInfo.InvariantCulture);
 }

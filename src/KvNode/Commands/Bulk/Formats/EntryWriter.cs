@@ -1,8 +1,7 @@
 using System.Globalization;
-using System.Text.Encodings.Web;
-using System.Text.Json;
 using Akka.Kv.Client;
 using CsvHelper;
+using KvNode.Commands.Data;
 
 namespace KvNode.Commands.Bulk.Formats;
 
@@ -24,24 +23,13 @@ internal abstract class EntryWriter : IDisposable
 
     private sealed class JsonLines : EntryWriter
     {
-        private readonly Utf8JsonWriter _json;
+        private readonly JsonRowWriter _json;
 
-        // The relaxed encoder is unsafe only inside HTML. It keeps letters of all scripts readable.
-        public JsonLines() => _json = new(Lines, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+        public JsonLines() => _json = new(Lines, Cells.AsText, Cells.Time);
 
         public override void Write(KvEntry entry)
         {
-            _json.WriteStartObject();
-            _json.WriteString("key", entry.Key);
-            if (Cells.AsText(entry.Value) is { } text)
-                _json.WriteString("value", text);
-            else
-                _json.WriteBase64String("valueBase64", entry.Value);
-            if (entry.ExpiresAt is { } time)
-                _json.WriteString("expiresAt", Cells.Time(time));
-            _json.WriteEndObject();
-            _json.Flush();
-            _json.Reset();
+            _json.Write(new Row(entry.Key, Version: null, entry.ExpiresAt, entry.Value));
             Lines.WriteByte((byte)'\n');
         }
 
