@@ -1,5 +1,6 @@
 using Akka.Kv.Client.Leases;
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client;
 

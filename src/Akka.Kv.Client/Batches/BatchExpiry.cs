@@ -1,5 +1,6 @@
 using System.Globalization;
-using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Batches;
 

@@ -1,7 +1,8 @@
 using System.Buffers;
 using System.Net;
 using System.Text.Json;
-using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Batches;
 

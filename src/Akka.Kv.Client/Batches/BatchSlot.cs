@@ -1,4 +1,4 @@
-using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client.Batches;
 

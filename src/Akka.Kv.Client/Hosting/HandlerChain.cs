@@ -1,4 +1,5 @@
-using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Http;
+using Akka.Kv.Client.Transport.SendOnce;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http;
 

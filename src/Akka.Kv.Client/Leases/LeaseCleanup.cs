@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client.Leases;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client;
 

@@ -1,4 +1,5 @@
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client;
 

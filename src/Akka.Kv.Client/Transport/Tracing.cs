@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Transport;
 

@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.ServerSentEvents;
 using System.Text.Json;
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Watches;
 

@@ -1,4 +1,7 @@
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Watches;
 

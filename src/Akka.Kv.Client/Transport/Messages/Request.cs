@@ -1,6 +1,8 @@
 using System.Net;
+using Akka.Kv.Client.Transport.Nodes;
+using Akka.Kv.Client.Transport.SendOnce;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Messages;
 
 /// <summary>What to send, to whichever node.</summary>
 /// <param name="Target">The path and query.</param>

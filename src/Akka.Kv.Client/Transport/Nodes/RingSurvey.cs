@@ -1,4 +1,6 @@
-namespace Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Messages;
+
+namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>
 /// Asks all URLs for their ring before a client's first request. If it simply kept to the first that answers, two

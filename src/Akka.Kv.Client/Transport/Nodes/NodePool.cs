@@ -1,8 +1,11 @@
 using System.Net;
 using System.Security.Cryptography;
+using Akka.Kv.Client.Transport.Calls;
+using Akka.Kv.Client.Transport.Http;
+using Akka.Kv.Client.Transport.Messages;
 using Microsoft.Extensions.Logging;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>
 /// The nodes of a client. One that has failed is avoided until a probe finds it ready, so that no write is risked on a

@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>
 /// Keeps a client on one ring, by the name that nodes give in <c>Kv-Ring</c>. Requests carry that name, and nodes of

@@ -1,6 +1,8 @@
 using System.Net;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>Decides whether a response is the answer of the client's ring to the one request that was sent.</summary>
 internal static class AnswerCheck

@@ -1,4 +1,6 @@
-namespace Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Http;
+
+namespace Akka.Kv.Client.Transport.SendOnce;
 
 /// <summary>Stands below all handlers of the application, and lets each write through once.</summary>
 internal sealed class WriteGuard : DelegatingHandler

@@ -1,6 +1,7 @@
 using System.Net;
+using Akka.Kv.Client.Transport.Nodes;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Messages;
 
 /// <summary>Why one attempt, or one operation of a batch, did not succeed.</summary>
 /// <param name="Text">A sentence that names the node.</param>

@@ -1,4 +1,4 @@
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>A node's address, its queues, and whether calls avoid it.</summary>
 internal sealed class Node(Uri url, int maxRequests)

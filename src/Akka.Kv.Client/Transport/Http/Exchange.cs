@@ -1,4 +1,7 @@
-namespace Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Nodes;
+using Akka.Kv.Client.Transport.SendOnce;
+
+namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>
 /// One attempt, as the layers below the application's handlers see it. It flows with the execution context, since a

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Messages;
 
 internal sealed record Problem(string Type, int? Status = null, string? Detail = null, string? Outcome = null)
 {

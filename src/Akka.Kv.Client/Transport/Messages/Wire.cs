@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Messages;
 
 /// <summary>The JSON documents that nodes send.</summary>
 [JsonSourceGenerationOptions(

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.SendOnce;
 
 /// <summary>
 /// The body of a write, which can be sent only once. So no handler below the client can repeat the write: not a

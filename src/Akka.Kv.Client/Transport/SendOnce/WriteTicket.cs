@@ -1,4 +1,4 @@
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.SendOnce;
 
 /// <summary>
 /// The permission to send a write once, and what has become of it. <see cref="SingleUseContent"/> enforces it under any

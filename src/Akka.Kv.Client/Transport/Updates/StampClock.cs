@@ -1,9 +1,13 @@
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Updates;
 
 /// <summary>
 /// Predicts the ring time from which a node counts the ttl of a conditional write. That is for nodes that do not know
 /// <c>keepExpiry</c>. Times are Unix milliseconds.
 /// </summary>
+/// <remarks>
+/// A batch's expiry needs another estimate, and cannot share this one. It must never be late, so it uses a lower bound
+/// of one node's clock, from <c>Kv-Time</c>. This one includes the latency, and needs no such header.
+/// </remarks>
 internal sealed class StampClock
 {
     private const int VersionTimeShift = 20;

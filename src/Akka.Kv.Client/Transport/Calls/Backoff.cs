@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Calls;
 
 /// <summary>Pauses between retries. They double up to a limit, and vary so that clients spread out.</summary>
 internal static class Backoff

@@ -1,4 +1,4 @@
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Updates;
 
 /// <summary>
 /// Lets a client's conflicting updates of one key take turns. Racing, n of them need about n² requests, and most would

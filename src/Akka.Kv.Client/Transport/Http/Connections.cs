@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>Sets up the handler that connects to nodes.</summary>
 internal static class Connections

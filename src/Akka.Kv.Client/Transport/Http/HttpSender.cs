@@ -2,8 +2,11 @@ using System.Globalization;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
 using System.Text.Json;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
+using Akka.Kv.Client.Transport.SendOnce;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>Sends one request to one node, once, and says what became of it.</summary>
 internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingPin pin, Clock clock)

@@ -1,7 +1,8 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
+using Akka.Kv.Client.Transport.Http;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.SendOnce;
 
 /// <summary>
 /// Does the job of <see cref="WriteGuard"/> in a caller's <see cref="HttpClient"/>, to which no handler can be added.

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
+using Akka.Kv.Client.Transport.Nodes;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>
 /// A client's connections. What has silenced one, such as a firewall that forgot it, has usually silenced the idle ones

@@ -1,4 +1,4 @@
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>One of the <see cref="OpenConnections"/>. It knows which exchange has used it last.</summary>
 internal sealed class ConnectionStream : Stream

@@ -1,4 +1,7 @@
-namespace Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
+
+namespace Akka.Kv.Client.Transport.Calls;
 
 /// <summary>The attempts of one call: which node is next, and when.</summary>
 /// <param name="first">The index of the node that wins a tie. It turns from call to call.</param>

@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
 
-namespace Akka.Kv.Client.Transport;
+namespace Akka.Kv.Client.Transport.Calls;
 
 /// <summary>The attempts of one call: each waits until a node is due, and then for a free place at that node.</summary>
 internal sealed class Call(Ring ring, Deadline deadline, CancellationToken cancellationToken)
