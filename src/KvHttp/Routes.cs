@@ -71,8 +71,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
     {
         application.UseRoles(secure, httpsPort);
         application.UseEndpoints(_ => { });
-        return new GrantCheck(
-            secure, application.Services.GetRequiredService<AccessRefusals>(), application.Lifetime.ApplicationStopped);
+        return new GrantCheck(secure, application.Services.GetRequiredService<AccessRefusals>());
     }
 
     private Task RefuseAsync(HttpContext context) => _runner.RunAsync(context, path: null, static context =>

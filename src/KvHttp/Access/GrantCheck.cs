@@ -17,16 +17,10 @@ internal sealed class GrantCheck
     private const string OutsidePrefix = "the requested keys must all lie within one prefix of the API key";
     private const int MaxNamedPrefixes = 8;
 
-    private readonly (SecureSettings Settings, AccessRefusals Refusals)? _secured;
-    private readonly Lock _lock = new();
-    private readonly HashSet<ReadPermit> _permits = [];
+    private readonly (SecureSettings Settings, AccessRefusals Refusals, RevocationChecks Revocations)? _secured;
 
-    public GrantCheck(SecureSettings settings, AccessRefusals refusals, CancellationToken stopped)
-    {
-        _secured = (settings, refusals);
-        settings.Access.Changed += ReviewPermits;
-        stopped.Register(() => settings.Access.Changed -= ReviewPermits);
-    }
+    public GrantCheck(SecureSettings settings, AccessRefusals refusals) =>
+        _secured = (settings, refusals, new RevocationChecks(settings.Access));
 
     private GrantCheck()
     {
@@ -46,17 +40,10 @@ internal sealed class GrantCheck
     /// <returns>Null if access is not enforced.</returns>
     public ReadPermit? Follow(HttpContext context, Func<ApiKey, bool> mayRead)
     {
-        if (_secured is not ({ Enforce: true, Access: var access }, _))
+        if (_secured is not ({ Enforce: true, Access: var access }, _, var revocations))
             return null;
         var header = ApiKeyHandler.HeaderOf(context);
-        var permit = new ReadPermit(CheckAgain, Release);
-        lock (_lock)
-        {
-            _permits.Add(permit);
-            permit.Review();
-        }
-
-        return permit;
+        return new ReadPermit(CheckAgain, revocations);
 
         ProblemDocument? CheckAgain() => access.Keys.FindBearer(header) is not { } caller ? Problems.Unauthorized
             : mayRead(caller) ? null : Forbidden(OutsidePrefix, caller);
@@ -64,7 +51,7 @@ internal sealed class GrantCheck
 
     private ProblemDocument? Check<T>(HttpContext context, T wanted, Func<ApiKey, T, bool> isGranted, string reason)
     {
-        if (_secured is not var (settings, refusals))
+        if (_secured is not var (settings, refusals, _))
             return null;
         var caller = CallerIn(settings.Access.Keys, context);
         if (caller is not null && isGranted(caller, wanted))
@@ -88,19 +75,4 @@ internal sealed class GrantCheck
         context.User is Caller caller && caller.Table == table
             ? caller.Key
             : table.FindBearer(ApiKeyHandler.HeaderOf(context));
-
-    private void ReviewPermits()
-    {
-        lock (_lock)
-        {
-            foreach (var permit in _permits)
-                permit.Review();
-        }
-    }
-
-    private void Release(ReadPermit permit)
-    {
-        lock (_lock)
-            _permits.Remove(permit);
-    }
 }

@@ -1,5 +1,3 @@
-using System.Net.Security;
-using System.Security.Authentication;
 using KvHttp.Settings;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Connections;
@@ -21,13 +19,7 @@ internal sealed class Tls(HttpSettings settings, IServerAccess access)
         endPoint.UseHttps(new TlsHandshakeCallbackOptions
         {
             HandshakeTimeout = settings.HeadersTimeout,
-            OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions
-            {
-                ServerCertificateContext = access.Certificate,
-                EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
-                // Without ALPN, clients use HTTP/1.x. With it, one that offers only http/1.0 would be turned away.
-                ApplicationProtocols = [],
-            }),
+            OnConnection = _ => ValueTask.FromResult(ServerTls.OptionsOf(access)),
         });
         endPoint.Use(AfterHandshake);
     }

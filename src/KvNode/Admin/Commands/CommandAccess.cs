@@ -8,6 +8,10 @@ using Microsoft.Extensions.Logging;
 namespace KvNode.Admin.Commands;
 
 /// <summary>Checks the API keys of a secured node's commands. Help and completion take any valid key.</summary>
+/// <remarks>
+/// As on the HTTP port, <see cref="ApiKeyTable"/> and <see cref="ApiKey"/> decide. ASP.NET's policies do not fit here,
+/// since the required role follows from the command in the body, not from a route.
+/// </remarks>
 internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, ILogger log)
 {
     private static readonly Denial NeedsTls = new(
@@ -19,6 +23,8 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
 
     private static readonly Denial UnknownKey =
         NoKey with { Message = "the API key is unknown or revoked: check KV_API_KEY and this node's access.conf" };
+
+    private readonly RevocationChecks _revocations = new(access);
 
     public IServerAccess Server => access;
 
@@ -47,7 +53,7 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
 
     /// <summary>Cancels <paramref name="revoked"/> if the key loses the role before the result is disposed.</summary>
     public IDisposable Watch(string? authorization, Requirement? needs, CancellationTokenSource revoked) =>
-        new Subscription(access, () =>
+        _revocations.Register(() =>
         {
             if (access.Settings.Enforce && Judge(authorization, needs) is not null)
                 _ = revoked.CancelAsync();
@@ -88,22 +94,6 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
     {
         refusals.Add(1, new KeyValuePair<string, object?>("reason", denial.Reason));
         return denial;
-    }
-
-    private sealed class Subscription : IDisposable
-    {
-        private readonly IServerAccess _access;
-        private readonly Action _check;
-
-        public Subscription(IServerAccess access, Action check)
-        {
-            (_access, _check) = (access, check);
-            access.Changed += check;
-            // The keys may have changed since the command was authorized.
-            check();
-        }
-
-        public void Dispose() => _access.Changed -= _check;
     }
 }
 

@@ -1,5 +1,3 @@
-using System.Net.Security;
-using System.Security.Authentication;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
@@ -34,11 +32,7 @@ internal static class CommandTls
         listener.Use(tls => async connection => await (await IsTlsAsync(connection) ? tls : http!)(connection));
         listener.UseHttps(new TlsHandshakeCallbackOptions
         {
-            OnConnection = _ => ValueTask.FromResult(new SslServerAuthenticationOptions
-            {
-                ServerCertificateContext = access.Certificate,
-                EnabledSslProtocols = SslProtocols.Tls12 | SslProtocols.Tls13,
-            }),
+            OnConnection = _ => ValueTask.FromResult(ServerTls.OptionsOf(access)),
         });
         listener.Use(next => http = next);
     }

@@ -5,7 +5,8 @@ namespace KvNode.Admin.Commands;
 
 /// <summary>
 /// Closes a connection for which <see cref="Clients"/> has no room before it accepts the next one, so that a burst
-/// cannot use up the file descriptors.
+/// cannot use up the file descriptors. The HTTP port lets such a connection wait instead, because it can evict an idle
+/// one. Here nothing is evicted, and a command may run for hours.
 /// </summary>
 internal sealed class CommandTransport(IConnectionListenerFactory sockets, Clients clients) : IConnectionListenerFactory
 {
