@@ -1,6 +1,10 @@
 namespace Pbm;
 
 /// <summary>Reads lines from a terminal, with editing, history and completion.</summary>
+/// <remarks>
+/// PrettyPrompt (6.0) cannot replace it. It throws on a terminal that reports no size, reads the plain lines of
+/// <c>~/.pbm_history</c> as Base64, and departs from a shell's keys: Ctrl+A selects all, and Ctrl+D does not quit.
+/// </remarks>
 /// <param name="complete">Returns the completions of a line's last word.</param>
 internal sealed class Terminal(string prompt, Func<string, Task<string[]>> complete, History history)
 {
