@@ -1,6 +1,7 @@
 using System.Runtime.Serialization;
 using KvMessages.Replica;
 using KvMessages.Wire;
+using KvNode.History;
 using KvNode.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;

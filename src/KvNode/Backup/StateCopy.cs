@@ -1,5 +1,6 @@
 using KvMessages;
 using KvNode.Files;
+using KvNode.History;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;

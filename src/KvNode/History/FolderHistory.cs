@@ -50,26 +50,6 @@ internal sealed record FolderHistory
     /// <summary>The history of a folder that a backup has just filled.</summary>
     public static FolderHistory Restored(Lineage backup) => new() { Origin = backup };
 
-    /// <summary>Why the data that a start has found is not what the folder left behind; null if it is.</summary>
-    /// <param name="table">The id of the entry table.</param>
-    /// <param name="found">The end of the journal.</param>
-    /// <param name="copy">The database's copy of the history; null without a database.</param>
-    public string? WhyLost(string table, JournalPosition found, FolderHistory? copy)
-    {
-        if (Runs.IsEmpty)
-            return null;
-        if (table != Table)
-            return $"its entries were deleted or replaced: expected table {Table}, found {table}";
-        if (copy is not null && (copy.Serial > Serial || !copy.Runs.All(run => Includes(run.Began, default))))
-            return "its data folder is an older copy, or another folder has used its database since";
-        if (copy is not null && copy.Serial < Serial - 1)
-            return "its database is an older copy";
-        return found.IsBefore(Runs[^1].Reached)
-            ? $"its journal (journal.db, or the database) is an older copy, or was truncated: it ends with {found}, "
-                + $"but had reached {Runs[^1].Reached}"
-            : null;
-    }
-
     /// <summary>Ends the last run where the journal was found to end, and adds a run.</summary>
     /// <param name="now">Milliseconds since the Unix epoch.</param>
     /// <param name="isIntact">Whether the data still has what the last run had made durable.</param>

@@ -43,7 +43,7 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
     private async Task PollAsync(IActorRef asker)
     {
         if (history.IsDoubted)
-            await DeclareLossAsync();
+            await TryDeclareLossAsync();
         if (!history.IsDoubted)
             node.Status.Set(Name, null);
         try
@@ -64,11 +64,11 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
             asker.Tell(Akka.Done.Instance, Self);
     }
 
-    private async Task DeclareLossAsync()
+    private async Task TryDeclareLossAsync()
     {
         try
         {
-            await gossiper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
+            await StartGuard.DeclareLossAsync(gossiper);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidOperationException)
         {

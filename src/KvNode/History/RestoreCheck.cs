@@ -1,5 +1,5 @@
+using KvMessages;
 using KvNode.Membership;
-using KvNode.Repair;
 using KvNode.Ring;
 using KvNode.Storage;
 
@@ -15,11 +15,6 @@ namespace KvNode.History;
 internal sealed class RestoreCheck(
     Lineage? lineage, long checkedFor, IEntryTable table, RingGrace grace, TimeProvider time)
 {
-    private const string Steps =
-        "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty data folder, "
-        + "with kv.ring.nodes naming all members, and without --join. To keep the ring's current data, give this node "
-        + "an empty data folder (and database schema) instead. See docs/operate/backup.md";
-
     private volatile Lineage? _lineage = lineage;
     private long _checkedFor = checkedFor;
 
@@ -38,18 +33,11 @@ internal sealed class RestoreCheck(
         // A node that has not started yet may still tell of this node's earlier folder.
         if (!isFilled && ring.Present.Any(node => node is { First: 0, IsDead: false, Status: not RingStatus.Joining }))
             return;
-        if (origin.WhyBroken(ring) is { } reason)
-        {
-            if (isFilled && ForeignData.FindOld(table, grace.Shortest, time.GetUtcNow()) is { } old)
-            {
-                throw new IOException(
-                    $"this node's data cannot be restored into this ring: {reason}. The ring would treat values that "
-                    + $"it lacks as deleted, and drop them, if they are {ForeignData.Describe(old)}. {Steps}");
-            }
-
+        var oldValue = new Lazy<Entry?>(() => OldValues.Find(table, grace.Shortest, time.GetUtcNow()));
+        StartGuard.Require(new RestoreFacts(origin, ring, isFilled, oldValue));
+        // The data belongs to this ring from now on.
+        if (origin.WhyBroken(ring) is not null)
             _lineage = null;
-        }
-
         Volatile.Write(ref _checkedFor, self.Incarnation);
     }
 }

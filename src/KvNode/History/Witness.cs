@@ -88,10 +88,10 @@ internal sealed class Witness(
 
     private void Check(string node, FolderProgress seen)
     {
-        if (History.Includes(seen.Run, PositionOf(seen)))
+        if (StartGuard.FindLoss(new WitnessFacts(History, node, seen.Run, PositionOf(seen))) is not { } loss)
             return;
         Volatile.Write(ref _doubted, seen.Incarnation);
-        accused($"its data is an older copy: {node} has seen it reach {PositionOf(seen)} in run {seen.Run}");
+        accused(loss.Reason);
     }
 
     private void Remember(string node, FolderProgress progress)

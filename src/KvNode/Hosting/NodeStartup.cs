@@ -13,75 +13,118 @@ using KvNode.Peers;
 using KvNode.Ranges;
 using KvNode.Remoting;
 using KvNode.Repair;
-using KvNode.Repair.Moves;
 using KvNode.Repair.Watermarks;
 using KvNode.Replica;
 using KvNode.Requests;
-using KvNode.Restore;
-using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
-using KvNode.Storage.State;
 using KvNode.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
 
 /// <summary>
-/// Starts the parts of a node in order. Each part registers its shutdown steps with <see cref="NodeStop"/>.
+/// Starts the parts of a node in four phases: identity, data, peers and clients. The <see cref="StartChecks"/> decide
+/// on the way whether it may trust its data. Each part registers its shutdown steps with <see cref="NodeStop"/>.
 /// </summary>
-internal static class NodeStartup
+internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INodeStorage storage, AdminStartup admin)
 {
     public static async Task<NodeHost> StartAsync(
         ActorSystem system, NodeSettings settings, INodeStorage storage, ILoggerFactory loggers, TimeProvider time)
     {
         var (node, traffic) = ContextOf(system, settings, loggers, time);
         AccessStartup.Start(node);
-        var admin = new AdminStartup(node, settings.Admin);
+        var startup = new NodeStartup(node, settings, storage, new AdminStartup(node, settings.Admin));
 
-        // The ring, the clock and the peers.
-        var grace = new RingGrace(settings.Repair.Grace);
-        var past = new HistoryStartup(node, storage, grace);
-        var (ring, opened) = await LoadRingAsync(node, settings, storage, past, grace);
-        var (clock, peers, gossiper) = FollowRing(node, settings, storage, ring, grace);
+        var identity = await startup.LoadIdentityAsync();
+        var data = await startup.OpenDataAsync(identity);
+        var services = await startup.MeetPeersAsync(identity, data);
+        return await startup.ServeClientsAsync(identity, data, services, traffic);
+    }
 
-        // The local data.
-        var store = opened ?? await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, ring.State);
+    /// <summary>Loads or joins the ring, and starts the clock, the peer table and the gossiper.</summary>
+    private async Task<Identity> LoadIdentityAsync()
+    {
+        var (grace, copies) = (new RingGrace(settings.Repair.Grace), settings.Replication.ConfiguredCopies);
+        var folder = new CheckedFolder(node, storage, new DataOpener(node, settings.Storage, storage), grace, copies);
+        var ring = await folder.EnterRingAsync(settings.RingKeeping, settings.Ring);
+
+        var clock = ClockStartup.Start(
+            node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
+            ring.Ring.Members.Union([ring.Self]).Count());
+        var peers = new PeerStartup(
+            node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
+        var requests = new RequestDefaults(copies, settings.Replication.AskAgainAfter);
+        var gossiper = ring.Start(
+            node, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
+        return new Identity(folder, ring, clock, peers, gossiper);
+    }
+
+    /// <summary>Recovers the entries, declares any loss, and starts the partitions.</summary>
+    private async Task<LocalData> OpenDataAsync(Identity identity)
+    {
+        var (folder, ring, clock, peers, gossiper) = identity;
+        var recovered = await folder.OpenDataAsync(ring);
+        var store = recovered.Store;
         var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         var handoff = new HintStartup(node, settings.Hints, peers.Table, clock);
-        var shared = ReplicationOf(node, settings, peers.Table, clock, handoff.Buffer, store.State);
-        past.NoticeDump(ring);
-        await ring.OpenAsync(gossiper, Describe(store.State, grace, time));
+        var shared = new Replication(peers.Table, clock, settings.Replication, node.Time)
+        {
+            Hints = handoff.Buffer,
+            CachedVersion = store.State.CachedVersion,
+        };
+
+        var announced = await AnnouncedData.AnnounceAsync(recovered, ring, gossiper);
         var context = new RepairContext(node, settings.Repair, shared, store.State, marks, ring.Restore);
         var repair = new RepairStartup(context, store.Promises);
-        await repair.AdmitDamageAsync(store, gossiper);
-        var history = await past.StartAsync(context, gossiper, settings.Peers.HistoryInterval);
+        var history = await announced.StartHistoryAsync(context, settings.Peers.HistoryInterval);
+
         var replicas = ReplicaStartup.Start(
             node, settings.Storage, store, marks.Of, clock, shared.Provisional, settings.FlushTimeout);
-        var ranges = RangeStartup.Start(node, settings.Range, store);
+        return new LocalData(store, history, replicas, handoff, repair);
+    }
 
-        // Work with the other nodes. They ask for entries, hints and reports as soon as they are greeted.
+    /// <summary>Serves the other nodes, greets them, and fetches the writes that this node has missed.</summary>
+    private async Task<Services> MeetPeersAsync(Identity identity, LocalData data)
+    {
+        var (peers, gossiper) = (identity.Peers, identity.Gossiper);
+        var (store, history, replicas, handoff, repair) = data;
+        var (shared, marks) = (repair.Context.Shared, repair.Context.Marks);
+
+        // Peers ask for entries, hints and reports as soon as they are greeted.
+        var ranges = RangeStartup.Start(node, settings.Range, store);
         peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
         handoff.Start(shared, storage.OpenHints());
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
-        var reporter = admin.StartReporter(context, store, handoff.Counters);
+        var reporter = admin.StartReporter(repair.Context, store, handoff.Counters);
+
         await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
         await history.PollAsync();
         await handoff.CatchUpAsync();
         await repair.StartAsync(gossiper, settings.Hints.CatchUpTimeout);
         var cluster = ClusterStartup.Start(
             node, settings.Membership, AkkaLayer.For(settings), peers.Table, repair.SchedulerOf);
+        return new Services(ballots, ranges.Source, reporter, cluster);
+    }
 
-        // Clients and operators.
+    /// <summary>Starts metrics, HTTP and the commands of <c>pbm</c>, and reports that the node has started.</summary>
+    private async Task<NodeHost> ServeClientsAsync(
+        Identity identity, LocalData data, Services services, TrafficRecorder traffic)
+    {
+        var (store, context) = (data.Store, data.Repair.Context);
         TelemetryStartup.Start(
-            node, settings.Telemetry, context, store, handoff.Counters, settings.Storage.MemtableSize);
-        var (http, coordinators) = (new HttpStartup(node, settings, shared), new Coordinators(ballots, ranges.Source));
+            node, settings.Telemetry, context, store, data.Handoff.Counters, settings.Storage.MemtableSize);
+
+        var http = new HttpStartup(node, settings, context.Shared);
+        var coordinators = new Coordinators(services.Ballots, services.Ranges);
         var front = http.StartFront(coordinators);
-        var listener = await http.ListenAsync(front, reporter, traffic);
+        var listener = await http.ListenAsync(front, services.Reporter, traffic);
+
         var backup = new LiveBackup(node, settings, store.Table);
-        await admin.StartCommandsAsync(settings.Pbm, repair, gossiper, store.Journal, cluster, backup.Take);
+        await admin.StartCommandsAsync(
+            settings.Pbm, data.Repair, identity.Gossiper, store.Journal, services.Cluster, backup.Take);
         http.Announce(listener);
-        return new NodeHost(node, front, coordinators, listener, shared);
+        return new NodeHost(node, front, coordinators, listener, context.Shared);
     }
 
     private static (NodeContext Node, TrafficRecorder Traffic) ContextOf(
@@ -97,52 +140,14 @@ internal static class NodeStartup
         return (node, traffic);
     }
 
-    private static Replication ReplicationOf(
-        NodeContext node, NodeSettings settings, PeerTable peers, HybridClock clock, IHintSink? hints,
-        IEntryState state) =>
-        new(peers, clock, settings.Replication, node.Time) { Hints = hints, CachedVersion = state.CachedVersion };
+    private sealed record Identity(
+        CheckedFolder Folder, RingStartup Ring, HybridClock Clock, PeerStartup Peers, IActorRef Gossiper);
 
-    private static OwnData Describe(IEntryState state, RingGrace grace, TimeProvider time) => new(
-        () => state.Highest > Version.None,
-        () => ForeignData.Check(state.Table, grace.Shortest, time.GetUtcNow()),
-        state.Table.KeepsTags);
+    /// <param name="Replicas">Finds the actor of a partition.</param>
+    private sealed record LocalData(
+        LocalReplica Store, RunningHistory History, Func<int, IActorRef> Replicas, HintStartup Handoff,
+        RepairStartup Repair);
 
-    /// <returns>The ring, and the local data if a join had to check it.</returns>
-    private static async Task<(RingStartup Ring, LocalReplica? Data)> LoadRingAsync(
-        NodeContext node, NodeSettings settings, INodeStorage storage, HistoryStartup past, RingGrace grace)
-    {
-        var restore = new RingRestore(
-            storage.OpenRestore(), NodeAddress.Canonical(node.Remoting.Address), settings.Replication.ConfiguredCopies,
-            enlisted: () => node.System.EventStream.Publish(new Mover.Poll()));
-        var store = restore.Before(storage.OpenRing());
-        past.CheckFolder(RingStartup.Read(store));
-        LocalReplica? data = null;
-        await RingJoin.RunAsync(node, settings.RingKeeping, store, grace, restore, CheckAsync, OpenAsync);
-        var ring = RingStartup.Load(store, restore, settings.Ring, node.Remoting.Address, node.Time, node.System.Log);
-        storage.Remember(node.Remoting.Address);
-        if (ring.State.Find(ring.Self.Address) is { Status: RingStatus.Joining })
-            past.CheckJoin((await OpenAsync(ring.State)).State, ring.State);
-        return (ring, data);
-
-        async Task<LocalReplica> OpenAsync(RingState state) =>
-            data ??= await NodeStorage.RecoverAsync(node, settings.Storage, storage, past, state);
-
-        async Task CheckAsync(RingState other) =>
-            ForeignData.Check((await OpenAsync(other)).State.Table, grace.Shortest, node.Time.GetUtcNow());
-    }
-
-    /// <summary>Starts the clock, the table of the peers, and the gossiper that keeps its ring current.</summary>
-    private static (HybridClock Clock, PeerStartup Peers, IActorRef Gossiper) FollowRing(
-        NodeContext node, NodeSettings settings, INodeStorage storage, RingStartup ring, RingGrace grace)
-    {
-        var clock = ClockStartup.Start(
-            node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
-            ring.Ring.Members.Union([ring.Self]).Count());
-        var peers = new PeerStartup(
-            node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
-        var requests = new RequestDefaults(settings.Replication.ConfiguredCopies, settings.Replication.AskAgainAfter);
-        var gossiper = ring.Start(
-            node, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
-        return (clock, peers, gossiper);
-    }
+    /// <summary>What answers clients and operators.</summary>
+    private sealed record Services(Balloting Ballots, RangeSource Ranges, IActorRef Reporter, IActorRef? Cluster);
 }

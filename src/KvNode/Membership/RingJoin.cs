@@ -2,7 +2,6 @@ using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
-using KvNode.Restore;
 using KvNode.Ring;
 using KvNode.Settings;
 
@@ -11,35 +10,17 @@ namespace KvNode.Membership;
 /// <summary>Gives a starting node the ring of the members that <c>kv.ring.join</c> leads to.</summary>
 internal static class RingJoin
 {
-    /// <summary>Saves their ring with this node in it, unless the data folder has that ring already.</summary>
-    /// <param name="checkData">Gets their ring if the folder has another one, and may throw to keep that.</param>
-    /// <param name="openData">Gets their ring if the folder has none and the ring needs tags, and throws if the table
-    /// keeps none.</param>
-    /// <exception cref="IOException">The node cannot join; the message says why.</exception>
-    public static async Task RunAsync(
-        NodeContext node, RingSettings settings, IRingStore store, RingGrace grace, RingRestore restore,
-        Func<RingState, Task> checkData, Func<RingState, Task> openData)
+    /// <param name="stored">The ring in the data folder, if it has one.</param>
+    /// <returns>Their ring and the message that brought it; null if the node has no other ring to join.</returns>
+    /// <exception cref="IOException">Nobody answers, or their ring is of a later release.</exception>
+    public static async Task<(RingState Ring, RingNews News)?> FindAsync(
+        NodeContext node, RingSettings settings, RingState? stored, RingGrace grace)
     {
-        var (address, stored) = (node.Remoting.Address, RingStartup.Read(store));
         if (await FetchAsync(node, settings, stored) is not { } news)
-            return;
+            return null;
         grace.Hear(news);
         var ring = RingIn(news);
-        if (stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored)))
-            return;
-        if (stored is not null)
-        {
-            CheckFolder(stored, ring, address);
-            await checkData(ring);
-        }
-
-        var entered = Enter(ring, address, node.Time, hasData: stored is not null);
-        if (stored is null && entered.Allows(RingLevel.Conditions))
-            await openData(entered);
-        restore.Hear(news, entered);
-        store.Save(entered.ToString());
-        var change = $"this node is joining {string.Join(", ", ring.Members)}";
-        node.System.Log.Info(MembershipEvents.RingChanged, change);
+        return stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored)) ? null : (ring, news);
     }
 
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
@@ -62,37 +43,16 @@ internal static class RingJoin
         return ring.With(hasData ? self.Renew(self.Incarnation + 1) : self);
     }
 
+    public static void Report(NodeContext node, RingState joined)
+    {
+        var change = $"this node is joining {string.Join(", ", joined.Members)}";
+        node.System.Log.Info(MembershipEvents.RingChanged, change);
+    }
+
     /// <summary>Whether a member of the stored ring answers as a ring of one. It rejoins when it is called.</summary>
     private static bool IsEmptied(RingState answered, RingState stored) =>
         answered.Nodes is [var provisional] && stored.Nodes.Length > 1
         && RingLineage.KnownMember(stored, provisional.Address) is not null;
-
-    /// <summary>A command line that always has <c>--join</c> must not mix in a folder mounted by mistake.</summary>
-    private static void CheckFolder(RingState stored, RingState ring, string address)
-    {
-        if (stored.Nodes.Length > 1 && ring.Find(address) is null)
-        {
-            throw new IOException(
-                "kv.ring.join: this node's data folder belongs to another ring. To join with its data, "
-                + $"first run 'pbm kv join {address}' on a member of the new ring");
-        }
-
-        var isNamesake = stored.Nodes.Length > 1 && stored.Id == ring.Id;
-        if (RingLineage.IsSuperseded(stored, ring, address)
-            || (isNamesake && RingLineage.KnownMember(ring, address) is not null))
-        {
-            throw new IOException(
-                $"kv.ring.join: this node's data folder belongs to another ring, and {address} has been a member of "
-                + "the new ring with another folder. Start the node with that folder, or with an empty one");
-        }
-
-        if (stored.Allows(RingLevel.Conditions) && !ring.Allows(RingLevel.Identified))
-        {
-            throw new IOException(
-                "kv.ring.join: this node's data includes conditional writes, which an earlier release cannot read. "
-                + "Upgrade all nodes of the new ring first");
-        }
-    }
 
     /// <returns>Null when the node is to start without their ring.</returns>
     private static async Task<RingNews?> FetchAsync(NodeContext node, RingSettings settings, RingState? stored)

@@ -33,24 +33,24 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     /// <param name="store">Where the ring is kept.</param>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
     /// <param name="address">This node's address.</param>
+    /// <param name="check">Gets the ring and whether it is new; throws if it lacks this node.</param>
     /// <exception cref="IOException">The node is not in the ring, or the ring cannot be read or saved.</exception>
     /// <exception cref="InvalidDataException">What is stored is damaged.</exception>
     public static RingStartup Load(
         IRingStore store, RingRestore restore, IReadOnlyList<string> configured, string address, TimeProvider time,
-        ILoggingAdapter log)
+        ILoggingAdapter log, Action<RingState, bool> check)
     {
         var first = RingState.Of(configured.Count > 0 ? configured : [address]);
-        if (Read(store) is not { } stored)
-            return Begin(store, restore, first, address, time.GetUtcNow().ToUnixTimeMilliseconds());
-        if (IsAlone(stored, first))
-            return Begin(store, restore, first.With(stored.Header), address, stored.Nodes[0].Incarnation);
+        var stored = Read(store);
+        if (stored is null || IsAlone(stored, first))
+        {
+            check(first, true);
+            return stored is null
+                ? Begin(store, restore, first, address, time.GetUtcNow().ToUnixTimeMilliseconds())
+                : Begin(store, restore, first.With(stored.Header), address, stored.Nodes[0].Incarnation);
+        }
 
-        if (stored.Find(address) is null && stored.Nodes.Any(node => node.Address == address))
-            throw new IOException($"{address} has left the ring. To rejoin, start with an empty folder and --join");
-        if (stored.Find(address) is null)
-            throw new IOException(
-                $"{address} is not in the ring {Names(stored)}, which the data folder belongs to. A node cannot "
-                + "change its address: use the former address, or start with an empty data folder");
+        check(stored, false);
         if (!stored.HasChanged && !AddressesOf(stored).ToHashSet().SetEquals(AddressesOf(first)))
         {
             var named = configured.Count > 0 ? Names(first) : "no node";
@@ -103,8 +103,7 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     private static RingStartup Begin(
         IRingStore store, RingRestore restore, RingState first, string address, long incarnation)
     {
-        var node = first.Find(address) ?? throw new IOException($"{address} is not in the ring {Names(first)}");
-        var state = first.With(node.Renew(incarnation));
+        var state = first.With(first.Find(address)!.Renew(incarnation));
         store.Save(state.ToString());
         return new RingStartup(store, restore, state, address);
     }

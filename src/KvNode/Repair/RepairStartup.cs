@@ -1,5 +1,4 @@
 using Akka.Actor;
-using KvNode.Membership;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Repair.Rounds;
@@ -29,19 +28,6 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
     public IActorRef Surveys { get; } = repair.Node.System.ActorOf(Props.Create<Surveyor>(repair), Surveyor.Name);
 
     public Props SchedulerOf(int partition) => Props.Create<RepairScheduler>(partition, Context, Rounds);
-
-    /// <summary>
-    /// Treats a state that has lost rows to damage like a lost data folder, if other nodes hold copies. Call it before
-    /// the node serves.
-    /// </summary>
-    /// <exception cref="IOException">The ring or the state cannot be written.</exception>
-    public async Task AdmitDamageAsync(LocalReplica store, IActorRef gossiper)
-    {
-        if (store.Damage.Lost == 0 || Context.Shared.Settings.ReplicasIn(Context.Ring) == 1)
-            return;
-        await gossiper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
-        store.ForgetLost();
-    }
 
     /// <summary>Starts the background work. Call it after greeting the peers.</summary>
     /// <param name="patience">How long to wait for a refill, so that a small store is whole when it serves.</param>

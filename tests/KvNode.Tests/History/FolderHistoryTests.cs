@@ -40,33 +40,6 @@ public sealed class FolderHistoryTests
         Assert.Equal(default, TwoRuns.Begin(300, At(3), isIntact: false).Runs[^1].Reached);
     }
 
-    [Theory]
-    [InlineData("t", 1, 20, null)]
-    [InlineData("t", 1, 25, null)]
-    [InlineData("t", 2, 0, null)]
-    [InlineData("t", 1, 19, "ends with event 19, but had reached event 20")]
-    [InlineData("u", 1, 25, "deleted or replaced")]
-    public void The_journal_must_have_come_as_far_as_the_history_says(
-        string table, long journal, long last, string? reason) =>
-        AssertReason(reason, TwoRuns.WhyLost(table, new JournalPosition(journal, last), copy: null));
-
-    [Theory]
-    [InlineData(7, 200, null)]
-    [InlineData(6, 100, null)]
-    [InlineData(5, 200, "its database is an older copy")]
-    [InlineData(8, 200, "its data folder is an older copy")]
-    [InlineData(7, 300, "another folder has used its database")]
-    public void The_copy_in_a_database_may_be_one_save_behind_and_nothing_else(long serial, long run, string? reason)
-    {
-        var copy = TwoRuns with { Serial = serial, Runs = [new NodeRun(run, default)] };
-
-        AssertReason(reason, TwoRuns.WhyLost("t", At(20), copy));
-    }
-
-    [Fact]
-    public void Without_a_history_nothing_is_known_to_be_lost() =>
-        Assert.Null(FolderHistory.Restored(new Lineage(1, 2)).WhyLost("t", default, TwoRuns));
-
     [Fact]
     public void The_text_holds_everything_and_what_a_later_release_adds_is_skipped()
     {
@@ -87,12 +60,4 @@ public sealed class FolderHistoryTests
     }
 
     private static JournalPosition At(long last) => new(1, last);
-
-    private static void AssertReason(string? expected, string? reason)
-    {
-        if (expected is null)
-            Assert.Null(reason);
-        else
-            Assert.Contains(expected, reason);
-    }
 }

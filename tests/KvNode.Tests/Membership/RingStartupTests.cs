@@ -1,3 +1,4 @@
+using KvNode.History;
 using KvNode.Membership;
 using KvNode.Ring;
 using KvNode.Tests.Restore;
@@ -72,5 +73,7 @@ public sealed class RingStartupTests : ActorTest
     }
 
     private RingStartup Load(string[] configured, string address) =>
-        RingStartup.Load(_store, Restores.None, configured, address, _time, Sys.Log);
+        RingStartup.Load(
+            _store, Restores.None, configured, address, _time, Sys.Log,
+            check: (ring, isNew) => StartGuard.Require(new RingFacts(address, ring, isNew)));
 }

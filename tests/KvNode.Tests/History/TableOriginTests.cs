@@ -1,6 +1,8 @@
+using KvNode.History;
 using KvNode.Storage;
+using KvNode.Tests.Storage;
 
-namespace KvNode.Tests.Storage;
+namespace KvNode.Tests.History;
 
 public sealed class TableOriginTests : IDisposable
 {

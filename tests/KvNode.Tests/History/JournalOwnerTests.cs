@@ -1,6 +1,6 @@
 using KvNode.Tests.Storage.Damage;
 
-namespace KvNode.Tests.Storage;
+namespace KvNode.Tests.History;
 
 /// <summary>A journal and a state that do not belong together, or of which one is missing or older.</summary>
 public sealed class JournalOwnerTests : IDisposable

@@ -1,18 +1,15 @@
+using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
 
-namespace KvNode.Storage;
+namespace KvNode.History;
 
 /// <summary>
-/// Checks that <c>journal.db</c> and the state next to it belong together. Each holds data that the other lacks, so
-/// with a mismatched pair the node would silently serve only part of its data.
+/// Finds out whose events <c>journal.db</c> holds, so that the <see cref="StartChecks"/> can tell whether it belongs to
+/// the state next to it.
 /// </summary>
 internal static class JournalOwner
 {
-    private const string Cure =
-        "Put back the original files, restore a backup of the whole data folder, or delete the folder and refill it "
-        + "from the replicas";
-
     /// <summary>The connection's page cache, in bytes.</summary>
     private const long Cache = 1 << 20;
 
@@ -31,8 +28,7 @@ internal static class JournalOwner
     public static void Check(string path, IDirectTable state, bool isNew)
     {
         var checkpoint = state.Mark;
-        if (isNew && checkpoint.SequenceNr > 0)
-            throw new EntryTableException($"{path} is missing, but {state.Place} has events from it. {Cure}");
+        StartGuard.Require(new JournalFileFacts(path, isNew, new TableName(state.Id, state.Place), checkpoint));
         using var file = new SqliteFile(path, Cache);
         var names = Names(file);
         CheckNames(path, names, state);
@@ -44,15 +40,8 @@ internal static class JournalOwner
     /// <exception cref="EntryTableException">One of them is neither the state's journal nor an earlier one.</exception>
     public static void CheckNames(string path, IEnumerable<string> names, IDirectTable state)
     {
-        var current = JournalName.NumberOf(state.Mark.Journal, state.Id);
         foreach (var name in names)
-        {
-            var number = JournalName.NumberOf(name, state.Id);
-            if (number == 0)
-                throw new EntryTableException($"{path} is not the journal of {state.Place}. {Cure}");
-            if (number > current)
-                throw new EntryTableException($"{state.Place} is an older copy: {path} has later events. {Cure}");
-        }
+            StartGuard.Require(new JournalNameFacts(path, name, new TableName(state.Id, state.Place), state.Mark));
     }
 
     /// <inheritdoc cref="Names(string)"/>

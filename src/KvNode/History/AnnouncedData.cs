@@ -1,0 +1,97 @@
+using Akka.Actor;
+using Akka.Event;
+using KvMessages.Replica;
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Peers;
+using KvNode.Repair;
+using KvNode.Restore;
+using KvNode.Ring;
+using KvNode.Storage;
+
+namespace KvNode.History;
+
+/// <summary>
+/// The last stage of a start: the gossiper knows that the data is open, and losses can be declared. Read
+/// <see cref="FolderHistory"/> next, then <see cref="Witness"/> and <see cref="RestoreCheck"/>.
+/// </summary>
+internal sealed class AnnouncedData
+{
+    private readonly NodeContext _node;
+    private readonly RecoveredData _data;
+    private readonly IActorRef _gossiper;
+
+    private AnnouncedData(RecoveredData data, IActorRef gossiper) =>
+        (_node, _data, _gossiper) = (data.Folder.Node, data, gossiper);
+
+    /// <exception cref="IOException">The data is a restored dump, and that cannot be recorded.</exception>
+    public static async Task<AnnouncedData> AnnounceAsync(RecoveredData data, RingStartup ring, IActorRef gossiper)
+    {
+        // A database with a past, under a new folder and in a new ring, is a restored backup.
+        if (data.Found is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
+            && ring.State.Identity == 0)
+            ring.Restore.Begin(new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null));
+        var state = data.Store.State;
+        await ring.OpenAsync(
+            gossiper, new OwnData(() => state.Highest > Version.None, data.CheckForOtherRing, state.Table.KeepsTags));
+        return new AnnouncedData(data, gossiper);
+    }
+
+    /// <summary>Declares a loss that the data shows, and only then records the new run, which would hide it.</summary>
+    /// <param name="interval">Between two saves of the history.</param>
+    /// <exception cref="IOException">A loss cannot be saved, or the ring would purge restored values.</exception>
+    public async Task<RunningHistory> StartHistoryAsync(RepairContext repair, TimeSpan interval)
+    {
+        await CheckDamageAsync(repair);
+        await CheckReplicaAsync(repair);
+
+        var begun = _data.BeginRun(_node.Time.GetUtcNow().ToUnixTimeMilliseconds());
+        var witness = new Witness(begun, _data.Journal, () => repair.Ring.State!, repair.Self.Ordinal, Accuse);
+        var live = new LiveHistory(repair, _data.Folder.Stores, witness, _data.NewRestoreCheck());
+        live.CheckRestore();
+        var props = Props.Create(() => new HistoryRecorder(_node, live, _gossiper, interval));
+        var recorder = _node.System.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);
+        var running = new RunningHistory(witness, live.Refusal, recorder);
+        await running.PollAsync();
+        return running;
+    }
+
+    private static int CopiesIn(RepairContext repair) => repair.Shared.Settings.ReplicasIn(repair.Ring);
+
+    /// <summary>The damage was logged when the state was opened.</summary>
+    private async Task CheckDamageAsync(RepairContext repair)
+    {
+        if (StartGuard.FindLoss(new DamageFacts(_data.Store.Damage.Lost, CopiesIn(repair))) is null)
+            return;
+        await StartGuard.DeclareLossAsync(_gossiper);
+        _data.Store.ForgetLost();
+    }
+
+    private async Task CheckReplicaAsync(RepairContext repair)
+    {
+        var (history, self) = (_data.Folder.History, repair.Ring.State!.Find(_data.Folder.Address));
+        var facts = new ReplicaFacts(history, self, _data.Loss, LiveHistory.CutoffOf(repair), CopiesIn(repair));
+        if (StartGuard.FindLoss(facts) is not { } loss)
+            return;
+        _node.System.Log.Error(HistoryEvents.RolledBack, loss.Reason);
+        await StartGuard.DeclareLossAsync(_gossiper);
+    }
+
+    private void Accuse(string reason)
+    {
+        _node.System.Log.Error(HistoryEvents.RolledBack, reason);
+        _node.Status.Set(HistoryRecorder.Name, new Refusal($"this node has lost data: {reason}"));
+        _node.System.ActorSelection($"/user/{HistoryRecorder.Name}")
+            .Tell(new HistoryRecorder.Poll(), ActorRefs.NoSender);
+    }
+}
+
+/// <summary>What the other parts of a node need of its history.</summary>
+/// <param name="Refusal">See <see cref="RingGuard.Refusal"/>.</param>
+/// <param name="Recorder">The <see cref="HistoryRecorder"/>.</param>
+internal sealed record RunningHistory(
+    IWitness Witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Recorder)
+{
+    /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
+    public Task PollAsync() => Recorder.Ask(new HistoryRecorder.Poll(IsAsked: true), Timeout.InfiniteTimeSpan);
+}

@@ -1,0 +1,98 @@
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Repair.Moves;
+using KvNode.Restore;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Storage;
+
+namespace KvNode.History;
+
+/// <summary>
+/// A data folder that is no other member's: the first stage of a start. <see cref="RecoveredData"/> and
+/// <see cref="AnnouncedData"/> follow, and then the <see cref="RunningHistory"/> that a node needs to serve. Each stage
+/// is made from the one before, and only by passing its <see cref="StartChecks"/>.
+/// </summary>
+internal sealed class CheckedFolder
+{
+    private readonly INodeStorage _storage;
+    private readonly IDataOpener _opener;
+    private readonly RingRestore _restore;
+    private readonly IRingStore _ringStore;
+
+    /// <summary>Null until the data is open.</summary>
+    private RecoveredData? _data;
+
+    /// <param name="copies"><c>kv.replication.default-from</c>, as in <see cref="RingCopies"/>.</param>
+    /// <exception cref="IOException">The folder is another member's, or cannot be read.</exception>
+    /// <exception cref="InvalidDataException">One of its files is damaged.</exception>
+    public CheckedFolder(NodeContext node, INodeStorage storage, IDataOpener opener, RingGrace grace, int copies)
+    {
+        (Node, _storage, _opener, Grace) = (node, storage, opener, grace);
+        Address = NodeAddress.Canonical(node.Remoting.Address);
+        Stores = new HistoryStores(storage.OpenHistory(), storage.OpenTableHistory());
+        History = Stores.Load();
+        var owner = storage.Owner ?? (History.Runs.IsEmpty ? null : History.Address);
+        _restore = new RingRestore(
+            storage.OpenRestore(), Address, copies, enlisted: () => node.System.EventStream.Publish(new Mover.Poll()));
+        _ringStore = _restore.Before(storage.OpenRing());
+        StartGuard.Require(new FolderFacts(Address, owner, RingStartup.Read(_ringStore)));
+    }
+
+    public NodeContext Node { get; }
+
+    /// <summary>This node's address, in canonical form.</summary>
+    public string Address { get; }
+
+    public RingGrace Grace { get; }
+
+    public HistoryStores Stores { get; }
+
+    /// <summary>As the last run left it.</summary>
+    public FolderHistory History { get; }
+
+    /// <summary>Takes the ring of <c>kv.ring.join</c>, else the stored one, else the configured one.</summary>
+    /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
+    /// <exception cref="IOException">The node is refused, or the ring cannot be fetched or saved.</exception>
+    public async Task<RingStartup> EnterRingAsync(RingSettings settings, IReadOnlyList<string> configured)
+    {
+        await JoinAsync(settings);
+        var address = Node.Remoting.Address;
+        var ring = RingStartup.Load(
+            _ringStore, _restore, configured, address, Node.Time, Node.System.Log,
+            check: (state, isNew) => StartGuard.Require(new RingFacts(address, state, isNew)));
+        _storage.Remember(address);
+        // The other members must not hear of a join that will be refused.
+        if (ring.State.Find(Address) is { Status: RingStatus.Joining } self)
+            (await OpenDataAsync(ring)).NewRestoreCheck().Run(ring.State, self, needsRefill: false);
+        return ring;
+    }
+
+    /// <summary>Opens the node's data, unless a join has had to do so already.</summary>
+    /// <exception cref="IOException">The data is refused or unusable.</exception>
+    public Task<RecoveredData> OpenDataAsync(RingStartup ring) => OpenOnceAsync(ring.State);
+
+    /// <summary>Saves the other ring last, so that a node that is refused keeps its own.</summary>
+    private async Task JoinAsync(RingSettings settings)
+    {
+        var (address, stored) = (Node.Remoting.Address, RingStartup.Read(_ringStore));
+        if (await RingJoin.FindAsync(Node, settings, stored, Grace) is not var (other, news))
+            return;
+        if (stored is not null)
+        {
+            StartGuard.Require(new JoinFacts(address, stored, other));
+            (await OpenOnceAsync(other)).CheckForOtherRing();
+        }
+
+        var entered = RingJoin.Enter(other, address, Node.Time, hasData: stored is not null);
+        // Only an open table can tell whether it keeps the tags that such a ring needs.
+        if (entered.Allows(RingLevel.Conditions))
+            await OpenOnceAsync(entered);
+        _restore.Hear(news, entered);
+        _ringStore.Save(entered.ToString());
+        RingJoin.Report(Node, other);
+    }
+
+    private async Task<RecoveredData> OpenOnceAsync(RingState ring) =>
+        _data ??= await RecoveredData.OpenAsync(this, _opener, ring);
+}

@@ -1,0 +1,93 @@
+using System.Diagnostics;
+using KvNode.Replica;
+using KvNode.Replica.Journaling;
+using KvNode.Ring;
+using KvNode.Storage;
+
+namespace KvNode.History;
+
+/// <summary>
+/// The second stage of a start: the entries are open, and have been compared with the folder's history. Read
+/// <see cref="AnnouncedData"/> next.
+/// </summary>
+internal sealed class RecoveredData
+{
+    private RecoveredData(
+        CheckedFolder folder, LocalReplica store, JournalProgress journal, RecoveryFacts found, Verdict.Refill? loss) =>
+        (Folder, Store, Journal, Found, Loss) = (folder, store, journal, found, loss);
+
+    public CheckedFolder Folder { get; }
+
+    public LocalReplica Store { get; }
+
+    public JournalProgress Journal { get; }
+
+    public RecoveryFacts Found { get; }
+
+    /// <summary>Null if the data has all that the last run had made durable.</summary>
+    public Verdict.Refill? Loss { get; }
+
+    /// <exception cref="IOException">The data is refused or unusable.</exception>
+    public static async Task<RecoveredData> OpenAsync(CheckedFolder folder, IDataOpener opener, RingState ring)
+    {
+        // Opening the table writes to the database, and would fence off its rightful owner.
+        if (folder.Stores.LoadCopy() is { } database)
+            StartGuard.Require(new DatabaseFacts(folder.Address, ring, database));
+        var table = await opener.OpenTableAsync(ring);
+        var (id, copy) = Examine(table, ring, folder.Stores);
+
+        var hasPeers = ring.Members.Any(member => member.Address != folder.Address);
+        RecoveryFacts? found = null;
+        Verdict.Refill? loss = null;
+        // The journal asks before its first write. Otherwise each refused start would lengthen it, until one passed.
+        var journal = new JournalProgress(id, end =>
+        {
+            found = new RecoveryFacts(folder.History, copy, id, end, hasPeers);
+            loss = StartGuard.FindLoss(found);
+        });
+        var store = await opener.ReplayAsync(table, ring, journal);
+        return found is null
+            ? throw new UnreachableException("the journal was replayed, but has not reported its end")
+            : new RecoveredData(folder, store, journal, found, loss);
+    }
+
+    /// <exception cref="IOException">Another ring would purge a value, or the table cannot be read.</exception>
+    public void CheckForOtherRing() => StartGuard.Require(
+        new ForeignDataFacts(OldValues.Find(Store.State.Table, Folder.Grace.Shortest, Folder.Node.Time.GetUtcNow())));
+
+    public RestoreCheck NewRestoreCheck()
+    {
+        var (past, state) = (Found.Past, Store.State);
+        // Data without a history is as old as its newest entry.
+        var lineage = Folder.Stores.KeepsHistory && state.Highest > Version.None
+            ? past.Origin ?? past.Lineage ?? new Lineage(0, state.Highest.Milliseconds)
+            : null;
+        var checkedFor = past.Origin is null ? past.Incarnation : 0;
+        return new RestoreCheck(lineage, checkedFor, state.Table, Folder.Grace, Folder.Node.Time);
+    }
+
+    /// <summary>The history with this run. A new folder continues that of its database.</summary>
+    /// <param name="now">Milliseconds since the Unix epoch.</param>
+    public FolderHistory BeginRun(long now)
+    {
+        var history = Folder.History;
+        var runs = history.Runs.IsEmpty ? Found.Past.Runs : history.Runs;
+        return (history with { Address = Folder.Address, Table = Found.Table, Runs = runs })
+            .Begin(now, Found.End, isIntact: Loss is null && !history.Runs.IsEmpty);
+    }
+
+    /// <returns>The table's id, and its copy of the history now that no other node can change that.</returns>
+    private static (string Id, FolderHistory? Copy) Examine(IEntryTable table, RingState ring, HistoryStores stores)
+    {
+        try
+        {
+            StartGuard.Require(new TableFacts(ring, table.KeepsTags));
+            return (table.Id, stores.LoadCopy());
+        }
+        catch
+        {
+            table.Dispose();
+            throw;
+        }
+    }
+}

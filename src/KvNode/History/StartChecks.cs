@@ -1,0 +1,175 @@
+using KvMessages;
+using KvNode.Membership;
+using KvNode.Ring;
+using KvNode.Storage.Journals;
+using Check = System.Func<KvNode.History.StartFacts, KvNode.History.Verdict?>;
+
+namespace KvNode.History;
+
+/// <summary>
+/// Decides whether a node serves its data, is refilled, or refuses to start. Quorums assume that a member still has
+/// every write that it has acknowledged, so the data must be its own, of this ring, and no older than it left it.
+/// </summary>
+/// <remarks>
+/// A start learns its <see cref="StartFacts"/> step by step, and has them judged before it acts on them. Read
+/// <see cref="CheckedFolder"/> next. Two related questions stay open for as long as the node runs, and are not decided
+/// here: whether the storage is readable (<see cref="Replica.RecoveryCheck"/>), and whether enough other nodes share
+/// this node's ring (<see cref="RingAgreement"/>).
+/// </remarks>
+internal static class StartChecks
+{
+    private const string OrRefill = "or give the node an empty data folder and let the replicas refill it";
+
+    private const string PutBack =
+        "Put back the original files, restore a backup of the whole data folder, or delete the folder and refill it "
+        + "from the replicas";
+
+    /// <summary>In the order of a start. Only a join departs from it, by opening the data (4 to 6) early.</summary>
+    private static readonly Check[] Checks =
+    [
+        // 1. Is the folder this node's?
+        RefuseIf<FolderFacts>(
+            f => f.Owner is not null && NodeAddress.Canonical(f.Owner) != f.Address
+                && f.Stored is { Nodes.Length: > 1 } && f.Stored.Find(f.Address) is not null,
+            f => $"the data folder belongs to the member {f.Owner}, but this node is {f.Address}. Start this node "
+                + "with its own folder, or with an empty one and --join"),
+
+        // 2. May it go along into another ring? A permanent --join must not mix in a folder mounted by mistake.
+        RefuseIf<JoinFacts>(
+            f => f.Stored.Nodes.Length > 1 && f.Other.Find(f.Address) is null,
+            f => "kv.ring.join: this node's data folder belongs to another ring. To join with its data, "
+                + $"first run 'pbm kv join {f.Address}' on a member of the new ring"),
+        RefuseIf<JoinFacts>(
+            f => RingLineage.IsSuperseded(f.Stored, f.Other, f.Address)
+                || (f.HaveSameFounders && RingLineage.KnownMember(f.Other, f.Address) is not null),
+            f => $"kv.ring.join: this node's data folder belongs to another ring, and {f.Address} has been a member of "
+                + "the new ring with another folder. Start the node with that folder, or with an empty one"),
+        RefuseIf<JoinFacts>(
+            f => f.Stored.Allows(RingLevel.Conditions) && !f.Other.Allows(RingLevel.Identified),
+            _ => "kv.ring.join: this node's data includes conditional writes, which an earlier release cannot read. "
+                + "Upgrade all nodes of the new ring first"),
+        RefuseIf<ForeignDataFacts>(
+            f => f.OldValue is not null,
+            f => "kv.ring.join: this node's data folder belongs to another ring, and has values that are "
+                + $"{AgeOf(f.OldValue!)}. The new ring would treat them as deleted and drop them. Start the node in "
+                + "its own ring, copy the values with a client, and then join with an empty folder"),
+
+        // 3. Is the node in its ring?
+        RefuseIf<RingFacts>(
+            f => !f.IsPresent && f.IsNew,
+            f => $"{f.Address} is not in the ring {MembersOf(f.Ring)}"),
+        RefuseIf<RingFacts>(
+            f => !f.IsPresent && f.Ring.Nodes.Any(node => node.Address == f.Address),
+            f => $"{f.Address} has left the ring. To rejoin, start with an empty folder and --join"),
+        RefuseIf<RingFacts>(
+            f => !f.IsPresent,
+            f => $"{f.Address} is not in the ring {MembersOf(f.Ring)}, which the data folder belongs to. A node cannot "
+                + "change its address: use the former address, or start with an empty data folder"),
+
+        // 4. Does the configuration lead to this node's entries?
+        RefuseIf<DatabaseFacts>(
+            f => !f.Copy.Runs.IsEmpty && f.Copy.Address != f.Address && f.Ring.Find(f.Copy.Address) is not null,
+            f => $"the database schema belongs to the member {f.Copy.Address}, but this node is {f.Address}: give each "
+                + "node a schema of its own (kv.storage.postgres.schema)"),
+        RefuseIf<ProviderFacts>(
+            f => f is { Configured: null, Recorded: not null },
+            f => $"the data folder {f.Folder} belongs to a node that stores its entries in {f.Recorded!.Place}: set "
+                + $"kv.storage.provider = postgres, {OrRefill}"),
+        RefuseIf<ProviderFacts>(
+            f => f is { Configured: not null, SqliteFile: not null },
+            f => $"the data folder {f.Folder} belongs to a node that stores its entries in files ({f.SqliteFile}): set "
+                + $"kv.storage.provider = sqlite, {OrRefill}"),
+        RefuseIf<ProviderFacts>(
+            f => f is { Configured: not null, Recorded: not null } && f.Recorded.Id != f.Configured.Id,
+            f => $"the data folder {f.Folder} belongs to table {f.Recorded!.Id} of {f.Recorded.Place}, but "
+                + $"{f.Configured!.Place} holds table {f.Configured.Id}: restore the original table, {OrRefill}"),
+
+        // 5. Does the table fit the journal and the ring? Table and journal each hold data that the other lacks.
+        RefuseIf<JournalFileFacts>(
+            f => f.IsNew && f.Checkpoint.SequenceNr > 0,
+            f => $"{f.Path} is missing, but {f.State.Place} has events from it. {PutBack}"),
+        RefuseIf<JournalNameFacts>(
+            f => JournalName.NumberOf(f.Name, f.State.Id) == 0,
+            f => $"{f.Path} is not the journal of {f.State.Place}. {PutBack}"),
+        RefuseIf<JournalNameFacts>(
+            f => JournalName.NumberOf(f.Name, f.State.Id) > JournalName.NumberOf(f.Checkpoint.Journal, f.State.Id),
+            f => $"{f.State.Place} is an older copy: {f.Path} has later events. {PutBack}"),
+        RefuseIf<TableFacts>(
+            f => f.Ring.Allows(RingLevel.Conditions) && !f.KeepsTags,
+            _ => RingGate.LacksTags),
+
+        // 6. Is the data what the last run left behind?
+        LostIf(
+            f => f.Table != f.History.Table,
+            f => $"its entries were deleted or replaced: expected table {f.History.Table}, found {f.Table}"),
+        LostIf(
+            f => f.Copy is { } copy
+                && (copy.Serial > f.History.Serial || !copy.Runs.All(run => f.History.Includes(run.Began, default))),
+            _ => "its data folder is an older copy, or another folder has used its database since"),
+        LostIf(
+            f => f.Copy is { } copy && copy.Serial < f.History.Serial - 1,
+            _ => "its database is an older copy"),
+        LostIf(
+            f => f.End.IsBefore(f.History.Runs[^1].Reached),
+            f => "its journal (journal.db, or the database) is an older copy, or was truncated: it ends with "
+                + $"{f.End}, but had reached {f.History.Runs[^1].Reached}"),
+
+        // 7. Must the ring hear of a loss? One that step 6 has found waits until here, where the ring can be changed.
+        RefillIf<DamageFacts>(
+            f => f.LostRanges != 0 && f.Copies != 1,
+            f => $"its state has lost {f.LostRanges} ranges of keys to damage"),
+        RefillIf<ReplicaFacts>(
+            f => f.CountsAsIntact && f.Loss is not null,
+            f => f.Loss!.Reason),
+        // A replica without its watermarks would let deleted values back in. A refill brings those of the others.
+        RefillIf<ReplicaFacts>(
+            f => f.CountsAsIntact && f.Cutoff < f.History.Cutoff && f.Copies > 1,
+            _ => "its file 'repairs' was deleted, or is an older copy"),
+
+        // 8. Would a refill purge restored values? A joining node asks this before the ring hears of it.
+        RefuseIf<RestoreFacts>(
+            f => f.IsToBeFilled && f.Origin.WhyBroken(f.Ring) is not null && f.OldValue.Value is not null,
+            f => $"this node's data cannot be restored into this ring: {f.Origin.WhyBroken(f.Ring)}. The ring would "
+                + $"treat values that it lacks as deleted, and drop them, if they are {AgeOf(f.OldValue.Value!)}. "
+                + "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty "
+                + "data folder, with kv.ring.nodes naming all members, and without --join. To keep the ring's current "
+                + "data, give this node an empty data folder (and database schema) instead. "
+                + "See docs/operate/backup.md"),
+
+        // 9. Has a peer seen later data of this node? Peers may answer long after the start.
+        RefillIf<WitnessFacts>(
+            f => !f.History.Includes(f.Run, f.Seen),
+            f => $"its data is an older copy: {f.Peer} has seen it reach {f.Seen} in run {f.Run}"),
+    ];
+
+    /// <summary>The verdict of the first check that objects to these facts.</summary>
+    public static Verdict Judge(StartFacts facts) =>
+        Checks.Select(check => check(facts)).FirstOrDefault(verdict => verdict is not null) ?? new Verdict.Serve();
+
+    private static Check RefuseIf<T>(Func<T, bool> applies, Func<T, string> message)
+        where T : StartFacts =>
+        facts => facts is T known && applies(known) ? new Verdict.Refuse(message(known)) : null;
+
+    private static Check RefillIf<T>(Func<T, bool> applies, Func<T, string> reason)
+        where T : StartFacts =>
+        facts => facts is T known && applies(known) ? new Verdict.Refill(reason(known)) : null;
+
+    /// <summary>Refills a node with peers, and refuses one without. A folder that has never run passes.</summary>
+    private static Check LostIf(Func<RecoveryFacts, bool> applies, Func<RecoveryFacts, string> reason) => facts =>
+    {
+        if (facts is not RecoveryFacts { History.Runs.IsEmpty: false } found || !applies(found))
+            return null;
+        return found.HasPeers
+            ? new Verdict.Refill(reason(found))
+            : new Verdict.Refuse(
+                $"this node has lost data, and has no peer to refill it: {reason(found)}. Put back the original data, "
+                + "or restore a backup. To continue with the data as it is, delete the file 'history' in the data "
+                + "folder");
+    };
+
+    private static string MembersOf(RingState ring) => string.Join(", ", ring.Members.Select(member => member.Address));
+
+    private static string AgeOf(Entry old) =>
+        $"about as old as kv.tombstones.gc-grace or older, such as '{old.Key}', written "
+        + $"{DateTimeOffset.FromUnixTimeMilliseconds(old.Version.Milliseconds):u}";
+}

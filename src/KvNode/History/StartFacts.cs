@@ -1,0 +1,87 @@
+using KvMessages;
+using KvNode.Replica.Journaling;
+using KvNode.Ring;
+using KvNode.Storage;
+
+namespace KvNode.History;
+
+/// <summary>What one step of a start finds out, for the <see cref="StartChecks"/> and in their order.</summary>
+internal abstract record StartFacts;
+
+/// <param name="Address">This node's address, here and below.</param>
+/// <param name="Owner">The node that last ran with the folder, if that is known.</param>
+/// <param name="Stored">The ring in the folder, if it has one.</param>
+internal sealed record FolderFacts(string Address, string? Owner, RingState? Stored) : StartFacts;
+
+/// <summary><c>kv.ring.join</c> leads to another ring than the stored one.</summary>
+internal sealed record JoinFacts(string Address, RingState Stored, RingState Other) : StartFacts
+{
+    public bool HaveSameFounders => Stored.Nodes.Length > 1 && Stored.Id == Other.Id;
+}
+
+/// <summary>The node is about to take its entries into another ring.</summary>
+/// <param name="OldValue">See <see cref="OldValues.Find"/>.</param>
+internal sealed record ForeignDataFacts(Entry? OldValue) : StartFacts;
+
+/// <param name="IsNew">Whether the ring comes from the configuration, and has yet to be saved.</param>
+internal sealed record RingFacts(string Address, RingState Ring, bool IsNew) : StartFacts
+{
+    public bool IsPresent => Ring.Find(Address) is not null;
+}
+
+/// <param name="Copy">The database's copy of the history.</param>
+internal sealed record DatabaseFacts(string Address, RingState Ring, FolderHistory Copy) : StartFacts;
+
+/// <param name="Configured">The table in PostgreSQL; null if the node is to keep its entries in files.</param>
+/// <param name="Recorded">The table in PostgreSQL that the folder was used with, if any.</param>
+/// <param name="SqliteFile">The name of one in the folder, if the configuration expects none.</param>
+internal sealed record ProviderFacts(string Folder, TableName? Configured, TableName? Recorded, string? SqliteFile)
+    : StartFacts;
+
+/// <param name="IsNew">Whether this start had to create the journal's file.</param>
+/// <param name="Checkpoint">The state's position in its journal.</param>
+internal sealed record JournalFileFacts(string Path, bool IsNew, TableName State, JournalMark Checkpoint) : StartFacts;
+
+/// <param name="Name">A journal that has events in the file.</param>
+internal sealed record JournalNameFacts(string Path, string Name, TableName State, JournalMark Checkpoint) : StartFacts;
+
+/// <param name="KeepsTags">See <see cref="IEntryTable.KeepsTags"/>.</param>
+internal sealed record TableFacts(RingState Ring, bool KeepsTags) : StartFacts;
+
+/// <summary>The journal has been replayed, and nothing has been added to it yet.</summary>
+/// <param name="Copy">The database's copy of the history; null without a database.</param>
+/// <param name="Table">The id of the entry table.</param>
+/// <param name="End">The end of the journal.</param>
+internal sealed record RecoveryFacts(
+    FolderHistory History, FolderHistory? Copy, string Table, JournalPosition End, bool HasPeers) : StartFacts
+{
+    /// <summary>The history that describes the entries. The folder's does not if they were replaced.</summary>
+    public FolderHistory Past =>
+        Copy ?? (History.Runs.IsEmpty || History.Table == Table ? History : FolderHistory.None);
+}
+
+/// <param name="LostRanges">See <see cref="IEntryTable.LostRanges"/>.</param>
+/// <param name="Copies">How many nodes hold each key, here and below.</param>
+internal sealed record DamageFacts(int LostRanges, int Copies) : StartFacts;
+
+/// <param name="Self">This node's record in the current ring; null if it has left.</param>
+/// <param name="Loss">The verdict on the <see cref="RecoveryFacts"/>, if they show a loss.</param>
+/// <param name="Cutoff">The highest cutoff among the GC watermarks that the start has found.</param>
+internal sealed record ReplicaFacts(
+    FolderHistory History, RingNode? Self, Verdict.Refill? Loss, Version Cutoff, int Copies) : StartFacts
+{
+    /// <summary>Whether the ring still relies on the last run's data. Another incarnation is a loss already.</summary>
+    public bool CountsAsIntact => Self is { IsDead: false } && Self.Incarnation == History.Incarnation;
+}
+
+/// <param name="Origin">The lineage of the data that the node has started with.</param>
+/// <param name="IsToBeFilled">Whether the node is joining, or waits for a refill.</param>
+/// <param name="OldValue">See <see cref="OldValues.Find"/>. Lazy, because finding one may read every entry.</param>
+internal sealed record RestoreFacts(Lineage Origin, RingState Ring, bool IsToBeFilled, Lazy<Entry?> OldValue)
+    : StartFacts;
+
+/// <param name="Seen">How far the peer has seen this node's journal come in that run.</param>
+internal sealed record WitnessFacts(FolderHistory History, string Peer, long Run, JournalPosition Seen) : StartFacts;
+
+/// <summary>A table's <see cref="IEntryTable.Id"/> and <see cref="IEntryTable.Place"/>.</summary>
+internal sealed record TableName(string Id, string Place);

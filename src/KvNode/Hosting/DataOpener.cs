@@ -1,0 +1,61 @@
+using Akka.Persistence;
+using KvNode.History;
+using KvNode.Lifecycle;
+using KvNode.Migration;
+using KvNode.Remoting;
+using KvNode.Replica;
+using KvNode.Replica.Journaling;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Storage;
+using KvNode.Storage.Postgres;
+using KvNode.Storage.Rocks;
+using KvNode.Storage.Space;
+using KvNode.Storage.State;
+
+namespace KvNode.Hosting;
+
+/// <summary>Opens the entries in the node's storage, and starts the actors that monitor that storage.</summary>
+internal sealed class DataOpener(NodeContext node, StorageSettings settings, INodeStorage storage) : IDataOpener
+{
+    public async Task<IEntryTable> OpenTableAsync(RingState ring)
+    {
+        if (storage is not FolderStorage files)
+            return await MigrationStartup.OpenTableAsync(node, settings, storage, folder: null, hasFormerFiles: false);
+
+        files.Log = node.System.Log;
+        if (files.Folder.IsFormer)
+        {
+            var peers = HashRing.Of(ring).Nodes.Select(member => member.Address).Except([node.Remoting.Address]);
+            await RemotingStartup.RefuseFormerPeersAsync(node.System, peers, node.Time);
+        }
+        else if (files.SchemaLock is null)
+        {
+            // Start the journal plugin now, so that its database opens in parallel with the state.
+            Persistence.Instance.Apply(node.System).JournalFor(null);
+        }
+
+        var table = await MigrationStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
+        if (files.SchemaLock is { } schema)
+            node.System.ActorOf(PostgresMonitor.Props(node, schema), PostgresMonitor.Name);
+        return table;
+    }
+
+    public async Task<LocalReplica> ReplayAsync(IEntryTable table, RingState ring, JournalProgress progress)
+    {
+        // A node that is about to join gets the next ordinal.
+        var ordinal = ring.Find(node.Remoting.Address)?.Ordinal ?? ring.Nodes.Length;
+        var store = await ReplicaStartup.RecoverAsync(
+            node, settings with { FlushHeadStart = FlushTurns.HeadStartOf(ordinal) }, table, storage.SyncJournal,
+            progress);
+        // Other storage keeps its entries on disks that the node cannot see.
+        if (storage is FolderStorage files && table is RocksTable rocks)
+        {
+            var disk = new DataDisk(files.Folder.Files);
+            store.Space.Monitor = node.System.ActorOf(
+                SpaceMonitor.Props(node.Status, store.Space, disk, rocks, settings.MinFreeSpace), SpaceMonitor.Name);
+        }
+
+        return store;
+    }
+}
