@@ -2,7 +2,7 @@ using System.Runtime.Serialization;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.History;
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;
 

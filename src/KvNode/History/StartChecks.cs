@@ -1,5 +1,6 @@
 using KvMessages;
 using KvNode.Membership;
+using KvNode.Replica.Journaling;
 using KvNode.Ring;
 using KvNode.Storage.Journals;
 using Check = System.Func<KvNode.History.StartFacts, KvNode.History.Verdict?>;
@@ -13,7 +14,7 @@ namespace KvNode.History;
 /// <remarks>
 /// A start learns its <see cref="StartFacts"/> step by step, and has them judged before it acts on them. Read
 /// <see cref="CheckedFolder"/> next. Two related questions stay open for as long as the node runs, and are not decided
-/// here: whether the storage is readable (<see cref="Replica.RecoveryCheck"/>), and whether enough other nodes share
+/// here: whether the storage is readable (<see cref="RecoveryCheck"/>), and whether enough other nodes share
 /// this node's ring (<see cref="RingAgreement"/>).
 /// </remarks>
 internal static class StartChecks

@@ -1,7 +1,7 @@
-using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Storage;
 
-namespace KvNode.Tests.Replica;
+namespace KvNode.Tests.Replica.Journaling;
 
 /// <summary>A journal and a state that do not belong together are refused: half of the data would be gone.</summary>
 public sealed class RecoveryCheckTests

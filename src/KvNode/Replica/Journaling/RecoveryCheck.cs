@@ -1,6 +1,6 @@
 using KvNode.Storage;
 
-namespace KvNode.Replica;
+namespace KvNode.Replica.Journaling;
 
 /// <summary>
 /// Checks that a journal has no gaps and matches the state. Each holds data that the other lacks, so if either were
