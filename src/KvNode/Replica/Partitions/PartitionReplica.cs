@@ -121,7 +121,7 @@ internal sealed class PartitionReplica : UntypedActor
             PurgeReplica purge => _rules.Purge(purge, stored),
             PrepareReplica prepare => _rules.Prepare(prepare, stored),
             AnswerPrepare promised => _rules.Promise(promised.Prepare, stored),
-            RestampReplica => _rules.Restamp(request.Key, Timed(held)),
+            RestampReplica => _rules.Restamp(request.Key, Timed(held), stored),
             _ => new ReplicaFailed($"unsupported request {request.GetType().Name}"),
         };
     }

@@ -71,17 +71,17 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
         if (stored.Entry is null)
             return new Journaled(purge.Version);
         return stored.Version == purge.Version
-            ? Exchange(Entry.Purge(purge.Key, purge.Version))
+            ? Exchange(Entry.Purge(purge.Key, purge.Version), stored)
             : new Superseded(stored.Version, MayHaveBeenShown: true);
     }
 
     /// <summary>Waits for writes of the key that are in flight, since they may need restamping too.</summary>
     /// <param name="timed">The stored entry under the time of its write; null = it has that already.</param>
-    public ReplicaStep Restamp(Key key, Entry? timed)
+    public ReplicaStep Restamp(Key key, Entry? timed, StoredKey stored)
     {
         if (state.IsJournaling(key))
             return ReplicaStep.Wait;
-        return timed is null ? new Journaled(Version.None) : Journal(timed, isShown: true);
+        return timed is null ? new Journaled(Version.None) : Journal(timed, stored, isShown: true);
     }
 
     /// <summary>Once the promise is committed, <see cref="Promise"/> gives the answer.</summary>
@@ -92,7 +92,7 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
             return Outbid(limit);
         if (prepare.Attempt != Version.None && prepare.Attempt < stored.Watermark.Cutoff)
             return new ReplicaFailed("the key may have been purged since the write was first sent");
-        return Journal(Entry.Promise(prepare.Key, prepare.Ballot), isShown: false);
+        return Journal(Entry.Promise(prepare.Key, prepare.Ballot), stored, isShown: false);
     }
 
     /// <summary>
@@ -134,12 +134,12 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
                 return reply;
             // DecideReplace has already ruled out a promise above the replaced version.
             case WriteDecision.Journal when replace is not null:
-                return Exchange(entry);
+                return Exchange(entry, stored);
             case WriteDecision.Journal when entry.Version < stored.Promise:
             case WriteDecision.Wait:
                 return ReplicaStep.Wait;
             case WriteDecision.Journal:
-                return Journal(entry, isShown: isWriteBack);
+                return Journal(entry, stored, isShown: isWriteBack);
             case WriteDecision.AlreadyHeld when !mustHold || entry.Equals(stored.Entry):
                 if (isWriteBack)
                     state.Show(entry);
@@ -169,16 +169,35 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
         return new Superseded(held.Version, mayHaveBeenShown) { IsPromised = isPromised };
     }
 
-    private ReplicaStep Journal(Entry entry, bool isShown)
+    private ReplicaStep Journal(Entry entry, StoredKey stored, bool isShown)
     {
+        AssertRises(entry, stored);
         state.Begin(entry);
         return new ReplicaStep { Journals = entry, IsShown = isShown };
     }
 
-    private ReplicaStep Exchange(Entry entry)
+    private ReplicaStep Exchange(Entry entry, StoredKey stored)
     {
+        AssertRises(entry, stored);
         state.BeginReplace(entry);
         return new ReplicaStep { Journals = entry, IsReplacement = true };
+    }
+
+    /// <summary>
+    /// A key's journaled versions must rise, or an acknowledged write would be undone. An expiry and a purge keep the
+    /// version, but still supersede the entry. The journal could not check this: a purged or damaged row may be
+    /// followed by any version, and a trim repeats old promises.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">A bug. Nothing is journaled, and the replica restarts.</exception>
+    private void AssertRises(Entry entry, StoredKey stored)
+    {
+        var journaling = state.JournalingOf(entry.Key);
+        if (!entry.Supersedes(stored.Entry) || entry.Version < journaling)
+        {
+            throw new InvalidOperationException(
+                $"refusing to journal version {entry.Version} of '{entry.Key}', because versions must rise: "
+                + $"{stored.Version} is stored, and {journaling} is being journaled. This is a bug; please report it");
+        }
     }
 }
 

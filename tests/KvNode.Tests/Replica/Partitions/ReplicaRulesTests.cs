@@ -78,6 +78,25 @@ public sealed class ReplicaRulesTests
         ReplicaRequest request, int cutoff, string expected) =>
         Assert.Equal(expected, $"{Rules(isJournaling: true).LookupFor(request, Stored(0, 0, cutoff).Watermark)}");
 
+    [Fact]
+    public void A_version_that_does_not_rise_is_a_bug_and_leaves_the_key_usable()
+    {
+        var (rules, stored) = (Rules(), Stored(5, 0, 0));
+
+        Assert.Throws<InvalidOperationException>(() => rules.Replace(new ReplaceReplica(Value(4), V(5)), stored));
+        Assert.Throws<InvalidOperationException>(() => rules.Restamp(Key, Value(5), stored));
+        Assert.Equal("journal", NameOf(rules.Restamp(Key, Value(6), stored)));
+    }
+
+    [Fact]
+    public void An_expiry_keeps_the_version_of_a_value_that_is_stored_or_being_journaled()
+    {
+        var expiry = new WriteReplica(Value(7).Expire());
+
+        Assert.Equal("journal", NameOf(Rules().Write(expiry, Stored(7, 0, 0))));
+        Assert.Equal("journal", NameOf(Rules(isJournaling: true).Write(expiry, Stored(5, 0, 0))));
+    }
+
     /// <param name="isJournaling">Whether version 7 of the key is being journaled.</param>
     private static ReplicaRules Rules(bool isJournaling = false)
     {
