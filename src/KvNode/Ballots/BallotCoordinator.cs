@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
+using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Requests;
 using KvNode.Ring;

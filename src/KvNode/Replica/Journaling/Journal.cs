@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Event;
-using KvMessages;
 using KvMessages.Replica;
 using KvNode.Lifecycle;
 using KvNode.Settings;
@@ -12,7 +11,7 @@ namespace KvNode.Replica.Journaling;
 /// <summary>
 /// Commits the entries of all partitions, applies them to the state, and only then answers the replicas. If the
 /// <see cref="JournalLog"/> fails, writes are refused until it is reopened. The state then holds everything in the log,
-/// including writes that were reported as refused.
+/// including writes that were reported as refused. <see cref="JournalRules"/> has the stages.
 /// </summary>
 /// <param name="recovered">Completes when writes are accepted; fails if the first recovery fails.</param>
 internal sealed class Journal(
@@ -28,29 +27,11 @@ internal sealed class Journal(
         new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes));
     private readonly JournalAdmission _admission = new(state, settings.MemtableSize);
     private readonly ChangeRecorder _changes = new(node, settings);
-
-    /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
-    private readonly List<JournalRefusal> _unsure = [];
-
+    private readonly JournalRules _rules = new(settings.FlushAfterEvents, settings.FlushHeadStart);
+    private readonly Alarm _groupDelay = new(node.Time, Context.Self);
     private IActorRef _flusher = ActorRefs.Nobody;
     private IActorRef _events = ActorRefs.Nobody;
-
-    /// <summary>Why writes are refused; null while they are accepted.</summary>
-    private string? _fault = "the journal is being opened";
-
-    /// <summary>True from a failure of the log until its next successful write.</summary>
-    private bool _hasFailed;
-
-    /// <summary>True while a flush may be under way whose event number is that of a replaced log.</summary>
-    private bool _isTrimStale;
-
     private long _committingSince;
-    private long _unflushed = (long)(settings.FlushAfterEvents * settings.FlushHeadStart);
-
-    /// <summary>Ends the group delay. The actor system's own timers are too coarse for that.</summary>
-    private ITimer? _groupDue;
-
-    private bool _isGathering;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -59,16 +40,14 @@ internal sealed class Journal(
         var self = Self;
         var flusher = Props.Create(() => new StateFlusher(node, state, settings, _metrics, self));
         _flusher = Context.ActorOf(flusher.WithDispatcher(StorageDispatchers.Blocking), StateFlusher.Name);
-        _groupDue = node.Time.CreateTimer(
-            _ => self.Tell(GroupDue.Instance), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         OpenLog();
     }
 
     /// <summary>Refuses pending writes, so that their senders do not wait in vain.</summary>
     protected override void PostStop()
     {
-        _groupDue?.Dispose();
-        Refuse("the journal has stopped");
+        _groupDelay.Clear();
+        Refuse(_rules.Abandon(_groups.GiveUp(), "the journal has stopped"));
     }
 
     /// <summary>Treats a child's exception as <see cref="LogFailed"/>, and stops the child.</summary>
@@ -92,24 +71,19 @@ internal sealed class Journal(
                 _events.Tell(message, Self);
                 _flusher.Forward(message);
                 break;
-            case TrimLog trim when _fault is null && !_isTrimStale:
+            case TrimLog trim:
                 Trim(trim.SequenceNr);
                 break;
-            case TrimLog:
-                _isTrimStale = false;
-                Sender.Tell(LogTrimmed.Instance, Self);
-                break;
-            case GroupDue:
-                CommitNow();
+            case Alarm.Ringing ringing:
+                _groupDelay.Take(ringing)?.Invoke();
                 break;
             case OpenAgain:
                 OpenLog();
                 break;
-            case JournalMessage news when Sender.Equals(_events):
-                OnNews(news);
-                break;
-            case JournalMessage:
-                // A late message from an abandoned log.
+            case JournalMessage news:
+                // An abandoned log may still have messages on the way.
+                if (Sender.Equals(_events))
+                    OnNews(news);
                 break;
             default:
                 Unhandled(message);
@@ -127,15 +101,18 @@ internal sealed class Journal(
                 OnCommitted(committed.SequenceNr);
                 break;
             case LogRecovered log:
-                OnRecovered(log.Entries);
+                recovered.TrySetResult();
+                _changes.Resume();
+                Refuse(_rules.OnRecovered());
+                FlushIfDue(log.Entries);
                 break;
-            case LogWritten when _hasFailed:
-                _hasFailed = false;
-                _log.Info(ReplicaEvents.JournalBack);
+            case LogWritten:
+                if (_rules.OnWritten())
+                    _log.Info(ReplicaEvents.JournalBack);
                 break;
             case LogReplaced:
+                _rules.OnReplaced();
                 // Only the state's memory may have the events that the log has lost.
-                _isTrimStale = true;
                 _flusher.Tell(FlushDue.Instance, Self);
                 OpenLog();
                 break;
@@ -154,7 +131,7 @@ internal sealed class Journal(
 
     private void Take(JournalWrite write)
     {
-        if ((_fault ?? _groups.Refusal ?? _admission.Refusal(write.Entry)) is { } reason)
+        if ((_rules.Refusal ?? _groups.Refusal ?? _admission.Refusal(write.Entry, _rules.HasEverFailed)) is { } reason)
         {
             write.Replica.Tell(new JournalRefusal(write, reason), Self);
             return;
@@ -164,15 +141,16 @@ internal sealed class Journal(
         Commit();
     }
 
-    /// <summary>
-    /// Only the journal has the open promises, so the trim stops before them. They are journaled again, and the next
-    /// trim takes their old events.
-    /// </summary>
-    private void Trim(long upTo)
+    private void Trim(long flushed)
     {
-        var kept = promises.All.Where(promise => promise.SequenceNr <= upTo).ToList();
-        _events.Forward(new TrimLog(kept.Count == 0 ? upTo : kept.Min(promise => promise.SequenceNr) - 1));
-        foreach (var entry in kept.Select(promise => Entry.Promise(promise.Key, promise.Ballot)))
+        if (_rules.OnFlushed(flushed, promises.All) is not { } plan)
+        {
+            Sender.Tell(LogTrimmed.Instance, Self);
+            return;
+        }
+
+        _events.Forward(new TrimLog(plan.UpTo));
+        foreach (var entry in plan.Promises)
             Take(new JournalWrite(entry, ActorRefs.Nobody, ActorRefs.Nobody, IsShown: false, IsReplacement: false));
     }
 
@@ -180,13 +158,13 @@ internal sealed class Journal(
     {
         if (!_groups.MayGrow || settings.GroupDelay == TimeSpan.Zero)
             CommitNow();
-        else if (!_isGathering)
-            _isGathering = _groupDue!.Change(settings.GroupDelay, Timeout.InfiniteTimeSpan);
+        else if (!_groupDelay.IsSet)
+            _groupDelay.Set(settings.GroupDelay, CommitNow);
     }
 
     private void CommitNow()
     {
-        _isGathering = false;
+        _groupDelay.Clear();
         if (_groups.Next() is not { } group)
             return;
         _committingSince = node.Time.GetTimestamp();
@@ -206,7 +184,7 @@ internal sealed class Journal(
         catch (EntryTableException e)
         {
             // The group is in the log, which replays it into the state when it is reopened.
-            Refuse(writes, e.Message);
+            Refuse(_rules.Abandon(writes, e.Message));
             OnFailed(e);
             return;
         }
@@ -220,25 +198,10 @@ internal sealed class Journal(
         FlushIfDue(writes.Count);
     }
 
-    private void FlushIfDue(long committed)
+    private void FlushIfDue(long applied)
     {
-        _unflushed += committed;
-        if (_unflushed < settings.FlushAfterEvents && !state.IsFlushDue)
-            return;
-        _unflushed = 0;
-        _flusher.Tell(FlushDue.Instance, Self);
-    }
-
-    /// <param name="replayed">The number of entries that the next start would have to replay again.</param>
-    private void OnRecovered(long replayed)
-    {
-        recovered.TrySetResult();
-        _fault = null;
-        _changes.Resume();
-        // By now each of these replacements is either in the state or lost for good.
-        _unsure.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
-        _unsure.Clear();
-        FlushIfDue(replayed);
+        if (_rules.OnApplied(applied, state.IsFlushDue))
+            _flusher.Tell(FlushDue.Instance, Self);
     }
 
     private void OnFailed(Exception cause)
@@ -248,50 +211,27 @@ internal sealed class Journal(
         _events = ActorRefs.Nobody;
         // An interrupted trim is repeated after the next flush.
         _flusher.Tell(LogTrimmed.Instance, Self);
-        _fault = $"the journal has failed: {cause.Message}";
-        Refuse(_fault);
-        // A node that cannot read its journal does not start.
-        if (recovered.TrySetException(new IOException(WhyUnreadable(cause), cause)))
-            return;
-        if (cause is TableStoppedException)
+        _rules.OnFailed(cause.Message, !recovered.Task.IsCompleted, cause is TableStoppedException);
+        Refuse(_rules.Abandon(_groups.GiveUp(), _rules.Refusal!));
+        switch (_rules.Stage)
         {
-            _log.Error(cause, ReplicaEvents.StateStopped, cause.Message);
-            node.Stop.Fail(cause);
-            return;
-        }
-
-        _hasFailed = _admission.HasReplayed = true;
-        var pause = _backoff.Next();
-        _log.Error(ReplicaEvents.JournalFailed, pause.TotalMilliseconds, cause.Message);
-        Timers.StartSingleTimer("open", OpenAgain.Instance, pause);
-    }
-
-    private static string WhyUnreadable(Exception cause) => cause is EntryTableException
-        ? cause.Message
-        : $"the journal (journal.db, or the database) cannot be read: {cause.Message}. If it is damaged, restore a "
-        + "backup of the whole data folder, or delete the folder and refill it from the replicas";
-
-    private void Refuse(string reason) => Refuse(_groups.GiveUp(), reason);
-
-    private void Refuse(List<JournalWrite> writes, string reason)
-    {
-        foreach (var write in writes)
-        {
-            var refusal = new JournalRefusal(write, reason);
-            if (write.IsReplacement)
-                _unsure.Add(refusal);
-            else
-                write.Replica.Tell(refusal, Self);
+            case JournalStage.Unreadable:
+                recovered.TrySetException(JournalLog.Unreadable(cause));
+                break;
+            case JournalStage.Stopped:
+                _log.Error(cause, ReplicaEvents.StateStopped, cause.Message);
+                node.Stop.Fail(cause);
+                break;
+            case JournalStage.Reopening:
+                var pause = _backoff.Next();
+                _log.Error(ReplicaEvents.JournalFailed, pause.TotalMilliseconds, cause.Message);
+                Timers.StartSingleTimer(nameof(OpenAgain), new OpenAgain(), pause);
+                break;
         }
     }
 
-    private sealed record GroupDue : INoSerializationVerificationNeeded
-    {
-        public static GroupDue Instance { get; } = new();
-    }
+    private void Refuse(List<JournalRefusal> refusals) =>
+        refusals.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
 
-    private sealed record OpenAgain : INoSerializationVerificationNeeded
-    {
-        public static OpenAgain Instance { get; } = new();
-    }
+    private sealed record OpenAgain : INoSerializationVerificationNeeded;
 }

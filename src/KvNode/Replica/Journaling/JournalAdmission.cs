@@ -8,19 +8,15 @@ namespace KvNode.Replica.Journaling;
 /// <param name="maxUnflushed">The bytes at which the state is full.</param>
 internal sealed class JournalAdmission(IEntryState state, long maxUnflushed)
 {
-    /// <summary>Whether a log has been reopened in this run, and may have replayed refused writes.</summary>
-    public bool HasReplayed { get; set; }
-
+    /// <param name="hasReplayed">Whether a reopened log may have replayed refused writes in this run.</param>
     /// <returns>Null if the entry may be journaled.</returns>
-    public string? Refusal(Entry entry) => state.IsFull
+    public string? Refusal(Entry entry, bool hasReplayed) => state.IsFull
         ? $"the state is full: {maxUnflushed} bytes are waiting to be flushed to {state.Table.Place}"
-        : PurgeIsStale(entry);
+        : entry.IsPurge && hasReplayed ? PurgeIsStale(entry) : null;
 
     /// <summary>A replay may have applied a refused write just after the replica decided to purge its key.</summary>
     private string? PurgeIsStale(Entry entry)
     {
-        if (!entry.IsPurge || !HasReplayed)
-            return null;
         try
         {
             return state.TryFind(entry.Key, entry.Version, out var held) && held?.Version > entry.Version

@@ -80,6 +80,14 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     /// <summary>Loads no snapshot, because the state serves as one.</summary>
     public override Recovery Recovery => new(SnapshotSelectionCriteria.None);
 
+    /// <summary>Tells the operator why the first recovery has failed, and what to do.</summary>
+    public static IOException Unreadable(Exception cause) => new(
+        cause is EntryTableException
+            ? cause.Message
+            : $"the journal (journal.db, or the database) cannot be read: {cause.Message}. If it is damaged, restore a "
+            + "backup of the whole data folder, or delete the folder and refill it from the replicas",
+        cause);
+
     protected override void OnRecover(object message)
     {
         switch (message)

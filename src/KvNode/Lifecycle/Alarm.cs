@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace KvNode.Ballots;
+namespace KvNode.Lifecycle;
 
 /// <summary>
 /// An actor's one pending action, due after a pause of a few milliseconds. The actor system's own timers are too coarse

@@ -1,0 +1,131 @@
+using KvMessages;
+
+namespace KvNode.Replica.Journaling;
+
+/// <summary>
+/// Decides for the <see cref="Journal"/> when writes are accepted, what follows a failure of its log, and when and how
+/// far the log is trimmed. <see cref="WriteGroups"/> decides what is committed together.
+/// </summary>
+/// <param name="flushAfter">The number of committed entries at which the state is flushed.</param>
+/// <param name="headStart">The share of that number, 0 to 1, by which the first flush comes early.</param>
+internal sealed class JournalRules(long flushAfter, double headStart)
+{
+    /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
+    private List<JournalRefusal> _unsure = [];
+
+    /// <summary>True while a flush may be under way whose event number is that of a replaced log.</summary>
+    private bool _isTrimStale;
+
+    private long _unflushed = (long)(flushAfter * headStart);
+    private string? _failure;
+
+    public JournalStage Stage { get; private set; } = JournalStage.Opening;
+
+    /// <summary>Why writes are refused; null while they are accepted.</summary>
+    public string? Refusal => Stage switch
+    {
+        JournalStage.Open or JournalStage.Reopened => null,
+        JournalStage.Opening => "the journal is being opened",
+        _ => _failure,
+    };
+
+    /// <summary>Whether a log has failed in this run, so that its successor may have replayed refused writes.</summary>
+    public bool HasEverFailed => _failure is not null;
+
+    /// <summary>The log has replayed its events into the state.</summary>
+    /// <returns>The refusals that were held back: each of their entries is now in the state or lost for good.</returns>
+    public List<JournalRefusal> OnRecovered()
+    {
+        Stage = HasEverFailed ? JournalStage.Reopened : JournalStage.Open;
+        var settled = _unsure;
+        _unsure = [];
+        return settled;
+    }
+
+    /// <summary>The log has written its first event.</summary>
+    /// <returns>Whether that ends an outage.</returns>
+    public bool OnWritten()
+    {
+        if (Stage != JournalStage.Reopened)
+            return false;
+        Stage = JournalStage.Open;
+        return true;
+    }
+
+    /// <summary>A new log has taken the place of a truncated one, and numbers its events from the start.</summary>
+    public void OnReplaced() => _isTrimStale = true;
+
+    /// <param name="isNodeStarting">Whether the node still waits for the first recovery.</param>
+    /// <param name="isStateStopped">Whether the state refuses all writes until the node restarts.</param>
+    public void OnFailed(string cause, bool isNodeStarting, bool isStateStopped)
+    {
+        _failure = $"the journal has failed: {cause}";
+        Stage = isNodeStarting ? JournalStage.Unreadable
+            : isStateStopped ? JournalStage.Stopped
+            : JournalStage.Reopening;
+    }
+
+    /// <summary>Gives up on accepted writes, which may have reached the log.</summary>
+    /// <returns>The refusals to send now. Those of replacements wait for <see cref="OnRecovered"/>.</returns>
+    public List<JournalRefusal> Abandon(List<JournalWrite> writes, string reason)
+    {
+        var refusals = writes.ConvertAll(write => new JournalRefusal(write, reason));
+        _unsure.AddRange(refusals.Where(refusal => refusal.Write.IsReplacement));
+        return refusals.FindAll(refusal => !refusal.Write.IsReplacement);
+    }
+
+    /// <summary>Counts committed or replayed entries, which the next start would have to replay.</summary>
+    /// <param name="stateWantsFlush">Whether the state has gathered enough bytes, whatever their number.</param>
+    /// <returns>Whether to flush the state now.</returns>
+    public bool OnApplied(long entries, bool stateWantsFlush)
+    {
+        _unflushed += entries;
+        if (_unflushed < flushAfter && !stateWantsFlush)
+            return false;
+        _unflushed = 0;
+        return true;
+    }
+
+    /// <summary>
+    /// The state holds the events up to this one durably. Only the log has the open promises, so the trim stops before
+    /// them. They are journaled again, and the next trim takes their old events.
+    /// </summary>
+    /// <returns>Null if the trim is left to the next flush.</returns>
+    public TrimPlan? OnFlushed(long sequenceNr, IEnumerable<OpenPromise> promises)
+    {
+        if (Refusal is not null || _isTrimStale)
+        {
+            _isTrimStale = false;
+            return null;
+        }
+
+        var kept = promises.Where(promise => promise.SequenceNr <= sequenceNr).ToList();
+        return new TrimPlan(
+            kept.Count == 0 ? sequenceNr : kept.Min(promise => promise.SequenceNr) - 1,
+            kept.ConvertAll(promise => Entry.Promise(promise.Key, promise.Ballot)));
+    }
+}
+
+internal enum JournalStage
+{
+    /// <summary>The first log is replaying its events.</summary>
+    Opening,
+
+    Open,
+
+    /// <summary>The log has failed. After a pause, a new one replays its events.</summary>
+    Reopening,
+
+    /// <summary>Writes are accepted again, but none has succeeded yet: a full disk can still be read.</summary>
+    Reopened,
+
+    /// <summary>The first recovery has failed, so the node does not start.</summary>
+    Unreadable,
+
+    /// <summary>The state has failed for good, so the node stops.</summary>
+    Stopped,
+}
+
+/// <param name="UpTo">The last event to delete.</param>
+/// <param name="Promises">To be journaled again.</param>
+internal sealed record TrimPlan(long UpTo, IReadOnlyList<Entry> Promises);
