@@ -58,6 +58,13 @@ internal sealed class RingGossip(
             sender.Tell(Digest(ring), gossiper);
     }
 
+    /// <summary>Sends this node's ring in return for a peer's, unless that was an answer itself.</summary>
+    public void Answer(RingNews news, RingState ring, IActorRef sender)
+    {
+        if (!news.IsAnswer)
+            sender.Tell(News(ring) with { IsAnswer = true }, gossiper);
+    }
+
     /// <summary>Answers a starting node that has the same ring, so that it can raise the level at once.</summary>
     public void Greet(RingDigest digest, RingState ring, IActorRef sender)
     {

@@ -12,38 +12,24 @@ namespace KvNode.Membership;
 /// <summary>
 /// Maintains this node's ring state by gossip: compares it with one peer at a steady pace, announces changes at once,
 /// and merges what it hears. A new state is saved before the node uses or shares it. The ring never depends on which
-/// nodes are reachable.
+/// nodes are reachable. <see cref="GossipRules"/> decides what is merged and saved.
 /// </summary>
 internal sealed class RingGossiper(
     NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
-    RingGrace grace, RequestDefaults requests, Backoff backoff) : UntypedActor
+    RingGrace grace, RequestDefaults requests, Backoff backoff) : UntypedActor, IWithTimers
 {
     public const string Name = "ring";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly string _address = start.Self.Address;
+    private readonly GossipRules _rules = new(start.Self.Address, start.State, start.Gate);
     private readonly OwnPlace _place = new(node, start, Context.GetLogger());
-    private readonly RingGate _gate = start.Gate;
     private readonly RingGossip _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 
-    /// <summary>The saved state, which this node uses and gossips.</summary>
-    private RingState _ring = start.State;
-
-    /// <summary>The saved state plus the changes that could not be saved yet.</summary>
-    private RingState _known = start.State;
-
-    /// <summary>The incarnation of this node's data folder; peers may still know of earlier folders.</summary>
-    private long _incarnation = start.State.Find(start.Self.Address)!.Incarnation;
-
-    /// <summary>The news of another ring that this node is about to enter.</summary>
-    private RingNews? _offer;
-
     private OwnData? _data;
-    private bool _waitsForDisk;
-    private ICancelable? _tick;
-    private ICancelable? _again;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>The run is drawn at random, and the start's time fills the other half.</summary>
     private ulong NewIdentity =>
@@ -53,10 +39,8 @@ internal sealed class RingGossiper(
     {
         Context.System.EventStream.Subscribe(Self, typeof(MetOtherRing));
         Judge();
-        _gossip.TellAll(_gossip.Digest(_ring));
-        var interval = settings.GossipInterval;
-        _tick = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
-            interval, interval, Self, Tick.Instance, Self);
+        _gossip.TellAll(_gossip.Digest(_rules.Saved));
+        Timers.StartPeriodicTimer(nameof(Tick), new Tick(), settings.GossipInterval);
     }
 
     protected override void OnReceive(object message)
@@ -67,9 +51,9 @@ internal sealed class RingGossiper(
             grace.Hear(heard);
         switch (message)
         {
-            case RingDigest digest when digest.Ring != _ring.Version:
-                _gate.Record(digest, digest.Ring);
-                _gossip.Answer(digest, _ring, Sender);
+            case RingDigest digest when digest.Ring != _rules.Saved.Version:
+                start.Gate.Record(digest, digest.Ring);
+                _gossip.Answer(digest, _rules.Saved, Sender);
                 break;
             case RingDigest same:
                 Hear(same);
@@ -90,13 +74,13 @@ internal sealed class RingGossiper(
                 break;
             case MetOtherRing met:
                 if (met.Address.HasGlobalScope)
-                    _gossip.TellAtOnce($"{met.Address.Host}:{met.Address.Port}", _ring);
+                    _gossip.TellAtOnce($"{met.Address.Host}:{met.Address.Port}", _rules.Saved);
                 break;
             case Tick:
                 OnTick();
                 break;
             case SaveAgain:
-                _waitsForDisk = false;
+                _rules.OnBackoffOver();
                 Save();
                 break;
             default:
@@ -105,29 +89,23 @@ internal sealed class RingGossiper(
         }
     }
 
-    protected override void PostStop()
-    {
-        _tick?.Cancel();
-        _again?.Cancel();
-    }
-
     private void Open(OwnData data)
     {
         (_data, _gossip.DefaultFrom) = (data, requests.Copies);
-        _gate.Open(data.KeepsTags);
+        start.Gate.Open(data.KeepsTags);
         Save();
-        _gossip.TellAll(_gossip.Digest(_ring));
+        _gossip.TellAll(_gossip.Digest(_rules.Saved));
     }
 
     private void OnTick()
     {
-        if (_offer is not null)
+        if (_rules.Offer is { } offer)
         {
-            Hear(_offer with { IsAnswer = true });
+            Hear(offer with { IsAnswer = true });
             return;
         }
 
-        _gossip.TellNext(1, _gossip.Digest(_ring));
+        _gossip.TellNext(1, _gossip.Digest(_rules.Saved));
         Judge();
     }
 
@@ -136,89 +114,60 @@ internal sealed class RingGossiper(
         RecordSameRing(same, same.Ring);
         Save();
         Judge();
-        _gossip.Greet(same, _ring, Sender);
+        _gossip.Greet(same, _rules.Saved, Sender);
     }
 
     private void Hear(RingNews news)
     {
-        RingState other;
-        try
-        {
-            other = RingText.Read(news.State);
-        }
-        catch (FormatException e)
-        {
-            _log.Warning(MembershipEvents.RingUnreadable, news.Node, e.Message);
+        if (_warnings.ReadOrReport(news) is not { } other)
             return;
+        switch (_rules.Hear(news, other))
+        {
+            case NewsVerdict.Merged or NewsVerdict.SenderDead:
+                RecordSameRing(news, other.Version);
+                Save();
+                if (!other.Includes(_rules.Saved))
+                    _gossip.Answer(news, _rules.Saved, Sender);
+                break;
+            case NewsVerdict.Foreign:
+                HearForeign(news, other);
+                break;
+            case NewsVerdict.LevelUnsupported:
+                _place.RefuseLevel(news.Node, _data, isMember: true);
+                break;
+            case NewsVerdict.SenderOutdated:
+                _warnings.ReportOutdated(news);
+                break;
         }
-
-        if (_known.WhyForeign(other) is { } reason)
-            HearForeign(news, other, reason);
-        else if (other.Level > _gate.Supported)
-            _place.RefuseLevel(news.Node, _data, isMember: true);
-        else if (news.Level < (int)_known.Level)
-            _warnings.ReportOutdated(news);
-        else
-            Merge(news, other);
-    }
-
-    private void Merge(RingNews news, RingState other)
-    {
-        if (!RingLineage.IsDead(_known, news.Node, other))
-            _known = WithOwnIncarnation(_known.Merge(other));
-        RecordSameRing(news, other.Version);
-        Save();
-        if (!news.IsAnswer && !other.Includes(_ring))
-            Sender.Tell(_gossip.News(_ring) with { IsAnswer = true }, Self);
     }
 
     private void RecordSameRing(RingMessage message, ulong version)
     {
         agreement.RecordSameRing(message.Node);
-        _gate.Record(message, version);
-        start.Restore.Hear(message, _known);
-        _warnings.CheckCopiesOf(message, _known);
+        start.Gate.Record(message, version);
+        start.Restore.Hear(message, _rules.Known);
+        _warnings.CheckCopiesOf(message, _rules.Known);
     }
 
-    private void HearForeign(RingNews news, RingState other, string reason)
+    private void HearForeign(RingNews news, RingState other)
     {
-        if (_offer is null || _offer.Node == news.Node)
-            _offer = _place.TryEnter(_known, other, news.Node, _data) ? news : null;
-        if (_offer is not null)
+        _rules.Consider(news, () => _place.TryEnter(_rules.Known, other, news.Node, _data));
+        if (_rules.Offer is not null)
             return;
         var isNews = agreement.RecordOtherRing(news.Node, other);
         Judge();
-        if (isNews && _known.Find(news.Node) is { Status: RingStatus.Joining })
-            _log.Info(MembershipEvents.JoinerHasRing, news.Node);
-        // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
-        else if (isNews && _warnings.WhyApart is null)
-            _log.Warning(MembershipEvents.RingIsOther, news.Node, reason);
+        if (isNews)
+            _warnings.ReportForeign(news.Node, _rules.Known, other);
         // Answer, or a node whose ring lacks this one would never hear of the difference.
-        if (!news.IsAnswer)
-            Sender.Tell(_gossip.News(_ring) with { IsAnswer = true }, Self);
-    }
-
-    /// <summary>Keeps this node's incarnation above that of any lost data folder that the peers remember.</summary>
-    private RingState WithOwnIncarnation(RingState ring)
-    {
-        if (ring.Find(_address) is not { } self || self.Incarnation == _incarnation)
-            return ring;
-        if (self.Incarnation > _incarnation)
-            _incarnation = self.Incarnation + 1;
-        return ring.With(self.Renew(_incarnation));
+        _gossip.Answer(news, _rules.Saved, Sender);
     }
 
     private void Change(RingChange change)
     {
         try
         {
-            var self = _known.Find(_address) is { IsDead: false } own
-                ? own
-                : throw new InvalidOperationException($"{_address} has left the ring");
-            var changed = change.ApplyTo(_known, self, node.Time.GetUtcNow().ToUnixTimeMilliseconds());
+            var changed = _rules.Propose(change, node.Time.GetUtcNow().ToUnixTimeMilliseconds());
             start.Store.Save(changed.ToString());
-            _incarnation = changed.Find(_address)?.Incarnation ?? _incarnation;
-            _known = changed;
             Publish(changed);
             Sender.Tell(new RingChanged(changed.Version), Self);
         }
@@ -231,45 +180,42 @@ internal sealed class RingGossiper(
     /// <returns>Null when the ring that this node uses allows the level.</returns>
     private LevelRefused? Raise(RingLevel level)
     {
-        if (_gate.WhyNot(_known, level) is { } refusal)
+        if (_rules.Raise(level) is { } refusal)
             return refusal;
-        _known = _known.AtLeast(level);
         Save();
-        return _ring.Allows(level)
-            ? null
-            : new LevelRefused(LevelRefusal.Unsettled, $"{_address} cannot save the ring. Check its disk and its log");
+        return _rules.WhyUnusable(level);
     }
 
     /// <summary>Saves what is known, together with the changes that all nodes have consented to.</summary>
     private void Save()
     {
-        _known = _gate.Apply(_known, _gossip.DefaultFrom, NewIdentity);
-        if (_waitsForDisk || _known.Version == _ring.Version)
+        _rules.AddAgreed(_gossip.DefaultFrom, NewIdentity);
+        if (_rules.Stage != SaveStage.Due)
             return;
         try
         {
-            start.Store.Save(_known.ToString());
+            start.Store.Save(_rules.Known.ToString());
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             var pause = backoff.Next();
             _log.Error(MembershipEvents.RingNotSaved, pause.TotalMilliseconds, e.Message);
-            _waitsForDisk = true;
-            _again = Context.System.Scheduler.ScheduleTellOnceCancelable(pause, Self, SaveAgain.Instance, Self);
+            _rules.OnSaveFailed();
+            Timers.StartSingleTimer(nameof(SaveAgain), new SaveAgain(), pause);
             return;
         }
 
         backoff.Reset();
-        Publish(_known);
+        Publish(_rules.Known);
     }
 
     private void Publish(RingState ring)
     {
-        foreach (var difference in RingDifference.Between(_ring, ring))
+        foreach (var difference in RingDifference.Between(_rules.Saved, ring))
             _log.Info(MembershipEvents.RingChanged, difference);
-        _ring = ring;
+        _rules.OnSaved(ring);
         // Until its restart the node would look up its losses under the wrong ordinal, and answer as if it had none.
-        if (ring.Find(_address) is not { } own || own.Ordinal == start.Self.Ordinal)
+        if (ring.Find(start.Self.Address) is not { } own || own.Ordinal == start.Self.Ordinal)
             peers.Follow(HashRing.Of(ring, peers.Ring));
         Judge();
         _gossip.TellNext(settings.FanOut, _gossip.News(ring));
@@ -279,18 +225,12 @@ internal sealed class RingGossiper(
     /// <summary>Updates whether the node may serve.</summary>
     private void Judge()
     {
-        _place.Follow(_ring);
-        _warnings.ReportApart(agreement.WhyApart(_ring));
-        _warnings.CheckOwnCopies(_ring);
+        _place.Follow(_rules.Saved);
+        _warnings.ReportApart(agreement.WhyApart(_rules.Saved));
+        _warnings.CheckOwnCopies(_rules.Saved);
     }
 
-    private sealed class Tick : INoSerializationVerificationNeeded
-    {
-        public static readonly Tick Instance = new();
-    }
+    private sealed record Tick : INoSerializationVerificationNeeded;
 
-    private sealed class SaveAgain : INoSerializationVerificationNeeded
-    {
-        public static readonly SaveAgain Instance = new();
-    }
+    private sealed record SaveAgain : INoSerializationVerificationNeeded;
 }

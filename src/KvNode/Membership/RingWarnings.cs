@@ -34,6 +34,30 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             log.Info(MembershipEvents.RingShared);
     }
 
+    /// <summary>Reports a peer that has just turned out to have another ring.</summary>
+    public void ReportForeign(string peer, RingState own, RingState other)
+    {
+        if (own.Find(peer) is { Status: RingStatus.Joining })
+            log.Info(MembershipEvents.JoinerHasRing, peer);
+        // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
+        else if (WhyApart is null)
+            log.Warning(MembershipEvents.RingIsOther, peer, own.WhyForeign(other));
+    }
+
+    /// <summary>The ring in a peer's news; null, with a warning, if it is unreadable.</summary>
+    public RingState? ReadOrReport(RingNews news)
+    {
+        try
+        {
+            return RingText.Read(news.State);
+        }
+        catch (FormatException e)
+        {
+            log.Warning(MembershipEvents.RingUnreadable, news.Node, e.Message);
+            return null;
+        }
+    }
+
     public void CheckOwnCopies(RingState ring)
     {
         var held = ring.Header.Copies is { Wanted: var wanted } && wanted != defaultFrom

@@ -20,6 +20,7 @@ public sealed class CoreTests
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "StartChecks", "StartFacts", "Verdict",
+        "JournalRules", "WriteGroups", "GossipRules",
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",

@@ -1,0 +1,127 @@
+using KvMessages.Peer;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// Decides for the <see cref="RingGossiper"/> which rings are merged, and when the result is saved. The node uses and
+/// shares only what is <see cref="Saved"/>, so a crash takes back nothing that a peer has heard.
+/// </summary>
+/// <param name="address">This node's, which the initial ring must have.</param>
+internal sealed class GossipRules(string address, RingState initial, RingGate gate)
+{
+    /// <summary>The incarnation of this node's data folder; peers may still know of earlier folders.</summary>
+    private long _incarnation = initial.Find(address)!.Incarnation;
+
+    private bool _isBackingOff;
+
+    public RingState Saved { get; private set; } = initial;
+
+    /// <summary>The saved ring plus the changes that could not be saved yet.</summary>
+    public RingState Known { get; private set; } = initial;
+
+    public SaveStage Stage => _isBackingOff ? SaveStage.BackingOff
+        : Known.Version == Saved.Version ? SaveStage.Saved
+        : SaveStage.Due;
+
+    /// <summary>The news of another ring that this node is about to enter; null while it stays in its own.</summary>
+    public RingNews? Offer { get; private set; }
+
+    /// <summary>Merges a peer's ring into <see cref="Known"/>, unless the verdict says why not.</summary>
+    /// <param name="other">The ring in the news.</param>
+    public NewsVerdict Hear(RingNews news, RingState other)
+    {
+        if (Known.WhyForeign(other) is not null)
+            return NewsVerdict.Foreign;
+        if (other.Level > gate.Supported)
+            return NewsVerdict.LevelUnsupported;
+        if (news.Level < (int)Known.Level)
+            return NewsVerdict.SenderOutdated;
+        if (RingLineage.IsDead(Known, news.Node, other))
+            return NewsVerdict.SenderDead;
+        Known = WithOwnIncarnation(Known.Merge(other));
+        return NewsVerdict.Merged;
+    }
+
+    /// <summary>Weighs a foreign ring. While one peer's offer stands, no other peer's is considered.</summary>
+    /// <param name="tryEnter">Says whether the node gives up its ring for this one.</param>
+    public void Consider(RingNews foreign, Func<bool> tryEnter)
+    {
+        if (Offer is null || Offer.Node == foreign.Node)
+            Offer = tryEnter() ? foreign : null;
+    }
+
+    /// <summary>Adds the changes that all nodes have consented to.</summary>
+    /// <inheritdoc cref="RingGate.Apply"/>
+    public void AddAgreed(int defaultFrom, ulong identity) => Known = gate.Apply(Known, defaultFrom, identity);
+
+    /// <returns>Null if the level is now known. It still has to be saved: see <see cref="WhyUnusable"/>.</returns>
+    public LevelRefused? Raise(RingLevel level)
+    {
+        var refusal = gate.WhyNot(Known, level);
+        if (refusal is null)
+            Known = Known.AtLeast(level);
+        return refusal;
+    }
+
+    /// <summary>Why a raised level must not be used yet; null when it may.</summary>
+    public LevelRefused? WhyUnusable(RingLevel level) => Saved.Allows(level)
+        ? null
+        : new LevelRefused(LevelRefusal.Unsettled, $"{address} cannot save the ring. Check its disk and its log");
+
+    /// <summary>The ring after a change. Unlike news, it is forgotten unless it can be saved at once.</summary>
+    /// <inheritdoc cref="RingChange.ApplyTo"/>
+    public RingState Propose(RingChange change, long now) => Known.Find(address) is { IsDead: false } self
+        ? change.ApplyTo(Known, self, now)
+        : throw new InvalidOperationException($"{address} has left the ring");
+
+    /// <param name="ring">Either <see cref="Known"/>, or the result of <see cref="Propose"/>.</param>
+    public void OnSaved(RingState ring)
+    {
+        _incarnation = ring.Find(address)?.Incarnation ?? _incarnation;
+        Saved = Known = ring;
+    }
+
+    public void OnSaveFailed() => _isBackingOff = true;
+
+    public void OnBackoffOver() => _isBackingOff = false;
+
+    /// <summary>Keeps this node's incarnation above that of any lost data folder that the peers remember.</summary>
+    private RingState WithOwnIncarnation(RingState ring)
+    {
+        if (ring.Find(address) is not { } self || self.Incarnation == _incarnation)
+            return ring;
+        if (self.Incarnation > _incarnation)
+            _incarnation = self.Incarnation + 1;
+        return ring.With(self.Renew(_incarnation));
+    }
+}
+
+internal enum SaveStage
+{
+    /// <summary>All that the node knows is on disk.</summary>
+    Saved,
+
+    /// <summary>The node knows more, and must save it now.</summary>
+    Due,
+
+    /// <summary>A save has failed. News is still merged, but the disk gets a pause.</summary>
+    BackingOff,
+}
+
+internal enum NewsVerdict
+{
+    Merged,
+
+    /// <summary>The sender belongs to another ring.</summary>
+    Foreign,
+
+    /// <summary>The ring has risen to a level that this node lacks.</summary>
+    LevelUnsupported,
+
+    /// <summary>The sender lacks the ring's level.</summary>
+    SenderOutdated,
+
+    /// <summary>The sender was declared dead. It is still answered, so that it finds out.</summary>
+    SenderDead,
+}

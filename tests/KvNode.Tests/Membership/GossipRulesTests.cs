@@ -1,0 +1,137 @@
+using KvMessages.Peer;
+using KvNode.Membership;
+using KvNode.Ring;
+
+namespace KvNode.Tests.Membership;
+
+public sealed class GossipRulesTests
+{
+    private const string Self = "a:1";
+    private const string Peer = "b:1";
+
+    private static readonly RingState Pair = Founded(Self, Peer);
+    private static readonly RingState Grown = new TakeIn("c:1").ApplyTo(Pair);
+
+    public static TheoryData<RingState, RingState, int, string> News => new()
+    {
+        { Pair, Grown, 1, "Merged" },
+        { Pair, Founded(Peer, "c:1"), 1, "Foreign" },
+        { Pair, Founded(Peer, "c:1").AtLeast(RingLevel.Conditions), 2, "Foreign" },
+        { Pair, Grown.AtLeast(RingLevel.Conditions), 2, "LevelUnsupported" },
+        { Pair, Grown.AtInitialLevel(), 0, "SenderOutdated" },
+        { WithDead(Peer), Grown, 1, "SenderDead" },
+    };
+
+    [Theory]
+    [MemberData(nameof(News))]
+    public void Only_the_same_ring_from_a_live_peer_at_a_shared_level_is_merged(
+        RingState own, RingState other, int senderLevel, string verdict)
+    {
+        var rules = RulesOf(own);
+
+        Assert.Equal(verdict, $"{rules.Hear(NewsOf(other) with { Level = senderLevel }, other)}");
+        Assert.Equal((verdict == "Merged" ? other : own).Version, rules.Known.Version);
+        Assert.Same(own, rules.Saved);
+    }
+
+    [Theory]
+    [InlineData("same", "Saved", false)]
+    [InlineData("news", "Due", false)]
+    [InlineData("news saved", "Saved", true)]
+    [InlineData("news failed", "BackingOff", false)]
+    [InlineData("news failed news", "BackingOff", false)]
+    [InlineData("news failed waited", "Due", false)]
+    [InlineData("news failed waited saved", "Saved", true)]
+    public void News_is_used_only_once_it_is_saved(string events, string stage, bool isUsed)
+    {
+        var rules = RulesOf(Pair);
+        var steps = new Dictionary<string, Action>
+        {
+            ["same"] = () => rules.Hear(NewsOf(Pair), Pair),
+            ["news"] = () => rules.Hear(NewsOf(Grown), Grown),
+            ["saved"] = () => rules.OnSaved(rules.Known),
+            ["failed"] = rules.OnSaveFailed,
+            ["waited"] = rules.OnBackoffOver,
+        };
+
+        foreach (var name in events.Split(' '))
+            steps[name]();
+
+        Assert.Equal((stage, isUsed), ($"{rules.Stage}", rules.Saved.Includes(Grown)));
+    }
+
+    [Theory]
+    [InlineData(5, 10)]
+    [InlineData(10, 10)]
+    [InlineData(20, 21)]
+    public void The_own_incarnation_stays_above_those_of_lost_folders(long remembered, long expected)
+    {
+        var rules = RulesOf(Pair);
+        var other = Pair.With(Pair.Find(Self)!.Renew(remembered));
+
+        rules.Hear(NewsOf(other), other);
+
+        Assert.Equal(expected, rules.Known.Find(Self)!.Incarnation);
+    }
+
+    [Theory]
+    [InlineData(false, 10)]
+    [InlineData(true, 50)]
+    public void A_change_counts_only_if_it_is_saved(bool isSaved, long incarnation)
+    {
+        var rules = RulesOf(Pair);
+
+        var renewed = rules.Propose(new Renew(), now: 50);
+        if (isSaved)
+            rules.OnSaved(renewed);
+        rules.Hear(NewsOf(Pair), Pair);
+
+        Assert.Equal(incarnation, rules.Known.Find(Self)!.Incarnation);
+    }
+
+    [Fact]
+    public void A_dead_node_changes_nothing() =>
+        Assert.Throws<InvalidOperationException>(() => RulesOf(WithDead(Self)).Propose(new TakeIn("c:1"), now: 50));
+
+    [Theory]
+    [InlineData(Peer, true, Peer)]
+    [InlineData(Peer, false, null)]
+    [InlineData("c:1", true, Peer)]
+    [InlineData("c:1", false, Peer)]
+    public void Only_its_sender_can_end_an_offer(string next, bool wouldEnter, string? offeredBy)
+    {
+        var rules = RulesOf(Pair);
+        rules.Consider(new RingNews(Peer, ""), () => true);
+
+        rules.Consider(new RingNews(next, ""), () => wouldEnter);
+
+        Assert.Equal(offeredBy, rules.Offer?.Node);
+    }
+
+    [Fact]
+    public void A_level_is_usable_once_all_nodes_support_it_and_it_is_saved()
+    {
+        var gate = new RingGate(Self);
+        var rules = new GossipRules(Self, Pair, gate);
+        gate.Open(keepsTags: true);
+        Assert.NotNull(rules.Raise(RingLevel.Conditions));
+        Assert.Equal(SaveStage.Saved, rules.Stage);
+
+        gate.Record(NewsOf(Pair), Pair.Version);
+        Assert.Null(rules.Raise(RingLevel.Conditions));
+        Assert.NotNull(rules.WhyUnusable(RingLevel.Conditions));
+
+        rules.OnSaved(rules.Known);
+        Assert.Null(rules.WhyUnusable(RingLevel.Conditions));
+    }
+
+    private static GossipRules RulesOf(RingState ring) => new(Self, ring, new RingGate(Self));
+
+    private static RingState Founded(params string[] members) => RingState.Of(members)
+        .WithEach(node => node.Renew(10)).With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(2)));
+
+    private static RingState WithDead(string address) => Pair.With(Pair.Find(address)! with { IsDead = true });
+
+    private static RingNews NewsOf(RingState ring) =>
+        new(Peer, ring.ToString()) { Level = (int)RingLevel.Conditions, DefaultFrom = 2 };
+}
