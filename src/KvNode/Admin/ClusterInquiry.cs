@@ -12,11 +12,13 @@ namespace KvNode.Admin;
 /// Asks all nodes of the ring for their reports in parallel. Sends its parent one <see cref="ClusterReport"/> when all
 /// have answered, or at the deadline.
 /// </summary>
-internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication shared) : UntypedActor
+internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication shared)
+    : UntypedActor, IWithTimers
 {
     private readonly ClusterAnswers _answers = new(shared.Ring, shared.Peers.Self.Member);
     private readonly long _began = shared.Time.GetTimestamp();
-    private ICancelable? _deadline;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
@@ -28,8 +30,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
                 remoting.Resolve(member.Address, Reporter.Name).Tell(DescribeNode.Instance, Self);
         }
 
-        _deadline = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            settings.ReportTimeout, Self, Deadline.Passed, Self);
+        Timers.StartSingleTimer(nameof(Deadline), Deadline.Passed, settings.ReportTimeout);
     }
 
     protected override void OnReceive(object message)
@@ -56,8 +57,6 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
         Context.Parent.Tell(hasChanged ? cluster with { Moving = true } : cluster, Self);
         Context.Stop(Self);
     }
-
-    protected override void PostStop() => _deadline?.Cancel();
 
     /// <summary>The local node's skew is 0 by definition.</summary>
     private double SkewOf(NodeReport report) => report.Address == shared.Peers.Self.Member.Address

@@ -10,19 +10,20 @@ namespace KvNode.Admin;
 /// Asks every node on a key's preference list for its entry, and sends the asker one
 /// <see cref="KvMessages.Admin.KeyReport"/>. Unlike a read, it does not repair stale replicas.
 /// </summary>
-internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings settings, Replication shared) : UntypedActor
+internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings settings, Replication shared)
+    : UntypedActor, IWithTimers
 {
     private readonly KeyAnswers _answers = new(key, shared.Ring, shared.Settings.ReplicasIn(shared.Ring));
-    private ICancelable? _deadline;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
         var timeout = settings.ReportTimeout;
-        var scheduler = Context.System.Scheduler;
         var request = new ReadReplica(key)
         {
             Ring = _answers.Ring.Version,
-            Deadline = scheduler.MonotonicClock + timeout,
+            Deadline = Context.System.Scheduler.MonotonicClock + timeout,
         };
         for (var replica = 0; replica < _answers.Nodes.Count; replica++)
         {
@@ -34,7 +35,7 @@ internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings setting
             }));
         }
 
-        _deadline = scheduler.ScheduleTellOnceCancelable(timeout, Self, Deadline.Passed, Self);
+        Timers.StartSingleTimer(nameof(Deadline), Deadline.Passed, timeout);
     }
 
     protected override void OnReceive(object message)
@@ -57,6 +58,4 @@ internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings setting
         asker.Tell(_answers.Report(shared.Clock.Expiry.Now), Context.Parent);
         Context.Stop(Self);
     }
-
-    protected override void PostStop() => _deadline?.Cancel();
 }

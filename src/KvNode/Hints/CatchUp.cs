@@ -14,7 +14,7 @@ namespace KvNode.Hints;
 /// </summary>
 /// <param name="done">Done when the node need not wait any longer.</param>
 internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeout, TaskCompletionSource done)
-    : UntypedActor
+    : UntypedActor, IWithTimers
 {
     public const string Name = "catch-up";
 
@@ -25,15 +25,14 @@ internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeou
     private readonly List<Peer> _waitingFor = [.. peers.Others];
     private readonly HintsPlease _please = new(node.Remoting.Address);
     private readonly long _beganAt = node.Time.GetTimestamp();
-    private ICancelable? _tick;
-    private ICancelable? _timeout;
     private int _delivered;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
-        var scheduler = Context.System.Scheduler;
-        _tick = scheduler.ScheduleTellRepeatedlyCancelable(AskEvery, AskEvery, Self, AskAgain.Instance, Self);
-        _timeout = scheduler.ScheduleTellOnceCancelable(timeout, Self, Deadline.Passed, Self);
+        Timers.StartPeriodicTimer(nameof(AskAgain), AskAgain.Instance, AskEvery);
+        Timers.StartSingleTimer(nameof(Deadline), Deadline.Passed, timeout);
         Ask();
     }
 
@@ -60,12 +59,7 @@ internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeou
         }
     }
 
-    protected override void PostStop()
-    {
-        _tick?.Cancel();
-        _timeout?.Cancel();
-        done.TrySetResult();
-    }
+    protected override void PostStop() => done.TrySetResult();
 
     private void Ask()
     {

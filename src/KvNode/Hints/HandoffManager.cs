@@ -14,7 +14,7 @@ namespace KvNode.Hints;
 /// </summary>
 /// <param name="store">Makes the <see cref="HintStore"/>. Null = this node keeps no hints.</param>
 internal sealed class HandoffManager(Replication shared, HintSettings settings, HintCounters counters, Props? store)
-    : UntypedActor
+    : UntypedActor, IWithTimers
 {
     public const string Name = "hints";
 
@@ -25,11 +25,10 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
     private readonly IActorRef _self = Context.Self;
     private IActorRef _store = ActorRefs.Nobody;
 
-    /// <summary>Null while there is nothing to deliver.</summary>
-    private ICancelable? _tick;
-
     /// <summary>The actor that waits for the final deliveries; null until the node stops.</summary>
     private IActorRef? _lastAsker;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
@@ -70,16 +69,15 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
         }
     }
 
-    protected override void PostStop()
-    {
-        counters.BacklogBegan -= Wake;
-        _tick?.Cancel();
-    }
+    protected override void PostStop() => counters.BacklogBegan -= Wake;
 
     private void Wake() => _self.Tell(new Backlog(), ActorRefs.NoSender);
 
-    private void KeepPolling() => _tick ??=
-        Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(PollEvery, PollEvery, Self, Poll.Instance, Self);
+    private void KeepPolling()
+    {
+        if (!Timers.IsTimerActive(nameof(Poll)))
+            Timers.StartPeriodicTimer(nameof(Poll), Poll.Instance, PollEvery);
+    }
 
     private void PollAll()
     {
@@ -87,8 +85,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
         handoffs.ForEach(Check);
         if (counters.Pending.Count > 0 || handoffs.Exists(handoff => handoff.Asker is not null))
             return;
-        _tick?.Cancel();
-        _tick = null;
+        Timers.Cancel(nameof(Poll));
     }
 
     /// <summary>One state for each node of the ring, including this one: local writes can fail too.</summary>

@@ -14,7 +14,7 @@ namespace KvNode.Hints;
 /// <param name="store">The <see cref="HintStore"/>.</param>
 /// <param name="isUrgent">Starts at the highest rate, because a node is waiting for the delivery.</param>
 internal sealed class HintDelivery(Replication shared, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
-    : UntypedActor
+    : UntypedActor, IWithTimers
 {
     private readonly RequestParent _asks = new(Context);
     private readonly List<Hint> _failed = [];
@@ -25,7 +25,8 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
     private long _beganAt;
     private int _delivered;
     private string? _fault;
-    private ICancelable? _timer;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>A batch that takes longer is given up, and the delivery with it.</summary>
     private TimeSpan Patience => shared.Settings.Deadline;
@@ -48,10 +49,10 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
             case ReplicaAnswer answer when answer.Round == _batch:
                 Count(answer);
                 break;
-            case BatchTimedOut timedOut when timedOut.Batch == _batch && _unanswered.Count > 0:
+            case BatchTimedOut:
                 GiveUp();
                 break;
-            case BatchTimedOut or ReplicaAnswer:
+            case ReplicaAnswer:
                 break;
             case NextBatch:
                 AskForPage();
@@ -65,11 +66,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         }
     }
 
-    protected override void PostStop()
-    {
-        _asks.Stop();
-        _timer?.Cancel();
-    }
+    protected override void PostStop() => _asks.Stop();
 
     private static HintPaceLimits LimitsOf(HintSettings hints) => new(hints.MinRate, hints.MaxRate, hints.SlowBatch);
 
@@ -92,8 +89,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
             return;
         }
 
-        _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            Patience, Self, new BatchTimedOut(_batch), Self);
+        Timers.StartSingleTimer(nameof(BatchTimedOut), new BatchTimedOut(), Patience);
         var deadline = Context.System.Scheduler.MonotonicClock + Patience;
         var ring = shared.Ring;
         for (var i = 0; i < page.Hints.Count; i++)
@@ -120,7 +116,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
 
     private void EndBatch()
     {
-        _timer?.Cancel();
+        Timers.Cancel(nameof(BatchTimedOut));
         var count = _page.Hints.Count;
         var took = shared.Time.GetElapsedTime(_beganAt);
         _pace = _pace.After(count, took, _failed.Count > 0);
@@ -136,7 +132,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         Settle();
         var pause = _pace.Until(count) - took;
         if (pause > TimeSpan.Zero)
-            _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(pause, Self, NextBatch.Instance, Self);
+            Timers.StartSingleTimer(nameof(NextBatch), NextBatch.Instance, pause);
         else
             AskForPage();
     }
@@ -161,7 +157,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
         Context.Stop(Self);
     }
 
-    private sealed record BatchTimedOut(int Batch) : INoSerializationVerificationNeeded;
+    private sealed record BatchTimedOut : INoSerializationVerificationNeeded;
 
     private sealed record NextBatch : INoSerializationVerificationNeeded
     {

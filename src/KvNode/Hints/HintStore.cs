@@ -11,7 +11,7 @@ namespace KvNode.Hints;
 /// </summary>
 internal sealed class HintStore(
     HintBuffer buffer, IHintFolder folder, HintLogLimits limits, HintRetention retention, TimeSpan syncInterval)
-    : UntypedActor
+    : UntypedActor, IWithTimers
 {
     public const string Name = "store";
 
@@ -20,11 +20,11 @@ internal sealed class HintStore(
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<string, HintQueue> _queues = new(StringComparer.Ordinal);
-    private ICancelable? _tick;
-    private ICancelable? _write;
 
     /// <summary>The disk has failed, and nothing was written since.</summary>
     private bool _isFailing;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(
         HintBuffer buffer, IHintFolder folder, HintLogLimits limits, HintRetention retention, TimeSpan syncInterval) =>
@@ -40,8 +40,7 @@ internal sealed class HintStore(
                 QueueFor(peer);
         });
         buffer.Attach(Self);
-        _tick = Context.System.Scheduler.ScheduleTellRepeatedlyCancelable(
-            syncInterval, syncInterval, Self, Tick.Instance, Self);
+        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, syncInterval);
     }
 
     protected override void OnReceive(object message)
@@ -49,8 +48,7 @@ internal sealed class HintStore(
         switch (message)
         {
             case HintsWaiting:
-                _write = Context.System.Scheduler.ScheduleTellOnceCancelable(
-                    WriteDelay, Self, WriteDue.Instance, Self);
+                Timers.StartSingleTimer(nameof(WriteDue), WriteDue.Instance, WriteDelay);
                 break;
             case WriteDue:
                 Write();
@@ -80,8 +78,6 @@ internal sealed class HintStore(
 
     protected override void PostStop()
     {
-        _tick?.Cancel();
-        _write?.Cancel();
         Write();
         Sync();
         foreach (var queue in _queues.Values)

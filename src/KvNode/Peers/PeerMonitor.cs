@@ -19,7 +19,7 @@ namespace KvNode.Peers;
 /// <param name="settled">Done when the <see cref="Greeting"/> is over.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
-    HybridClock clock, IWitness witness, TimeSpan slowAfter, TaskCompletionSource settled) : UntypedActor
+    HybridClock clock, IWitness witness, TimeSpan slowAfter, TaskCompletionSource settled) : UntypedActor, IWithTimers
 {
     public const string Name = "peers";
 
@@ -43,8 +43,7 @@ internal sealed class PeerMonitor(
     private readonly Greeting _greeting =
         new(node, [.. peers.Others], settings.HelloTimeout, Context.GetLogger(), settled);
 
-    private ICancelable? _tick;
-    private ICancelable? _helloTimeout;
+    public ITimerScheduler Timers { get; set; } = null!;
 
     private TimeSpan Now => node.Time.GetElapsedTime(0);
 
@@ -58,11 +57,8 @@ internal sealed class PeerMonitor(
             Probe(peer);
         }
 
-        var scheduler = Context.System.Scheduler;
-        var interval = settings.ProbeInterval;
-        _tick = scheduler.ScheduleTellRepeatedlyCancelable(interval, interval, Self, Tick.Instance, Self);
-        _helloTimeout =
-            scheduler.ScheduleTellOnceCancelable(settings.HelloTimeout, Self, HelloTimeout.Instance, Self);
+        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, settings.ProbeInterval);
+        Timers.StartSingleTimer(nameof(HelloTimeout), HelloTimeout.Instance, settings.HelloTimeout);
     }
 
     protected override void OnReceive(object message)
@@ -114,8 +110,6 @@ internal sealed class PeerMonitor(
 
     protected override void PostStop()
     {
-        _tick?.Cancel();
-        _helloTimeout?.Cancel();
         // The peers learn of the last commits, and so can tell a copy that lacks them.
         foreach (var peer in peers.Others.Where(peer => peer.State != HealthState.Open))
             Probe(peer);

@@ -45,6 +45,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             return;
         try
         {
+            // Not a keyed timer: many requests wait at once, and each is answered even after a restart of this actor.
             if (open.Count > 0)
                 scheduler.ScheduleTellOnce(PromiseInterval, Self, new Awaiting(request, open), Sender);
             else

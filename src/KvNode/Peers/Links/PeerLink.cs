@@ -20,7 +20,7 @@ namespace KvNode.Peers.Links;
 /// <param name="replicas">Receives the peer's requests.</param>
 internal sealed class PeerLink(
     IRemoting remoting, string peer, long maxOnTheWay, Func<int> maxFrame, IActorRef replicas, MemoryBudget memory)
-    : UntypedActor
+    : UntypedActor, IWithTimers
 {
     /// <summary>
     /// A parcel is sent at this many bytes. A longer message travels alone, and does not hold up short ones.
@@ -47,7 +47,8 @@ internal sealed class PeerLink(
 
     private TimeSpan _polledAt;
     private bool _isDue;
-    private ICancelable? _expiry;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     private int MaxParcel => maxFrame() - Overhead;
 
@@ -71,7 +72,8 @@ internal sealed class PeerLink(
                     Answer(answer.Number, answer.Reply);
                 break;
             case ExpiryDue:
-                _expiry = _received.ReleaseExpired(_clock.MonotonicClock) ? ScheduleExpiry() : null;
+                if (_received.ReleaseExpired(_clock.MonotonicClock))
+                    ScheduleExpiry();
                 break;
             case Parcel parcel:
                 Unpack(parcel);
@@ -90,7 +92,6 @@ internal sealed class PeerLink(
     /// <summary>Fails the open requests. Also runs before a restart, which would forget their askers.</summary>
     protected override void PostStop()
     {
-        _expiry?.Cancel();
         _received.ReleaseExpired(TimeSpan.MaxValue);
         foreach (var ask in _open.Values)
             ask.Asker.Tell(new ReplicaFailed("the link to this peer stopped"), ActorRefs.NoSender);
@@ -221,16 +222,15 @@ internal sealed class PeerLink(
 
     private void Serve(uint number, ReplicaRequest request)
     {
-        if (LinkMemory.ChargeOf(request) > 0)
-            _expiry ??= ScheduleExpiry();
+        if (LinkMemory.ChargeOf(request) > 0 && !Timers.IsTimerActive(nameof(ExpiryDue)))
+            ScheduleExpiry();
         if (_received.TryHold(_otherRun, number, request))
             replicas.Tell(request, new LinkedAsker(Self, _other, number, _otherRun, memory));
         else
             Answer(number, LinkMemory.Refused);
     }
 
-    private ICancelable ScheduleExpiry() =>
-        _clock.ScheduleTellOnceCancelable(PollInterval, Self, new ExpiryDue(), Self);
+    private void ScheduleExpiry() => Timers.StartSingleTimer(nameof(ExpiryDue), new ExpiryDue(), PollInterval);
 
     /// <summary>Forgets expired requests, which replicas drop without an answer.</summary>
     private void ForgetLate()

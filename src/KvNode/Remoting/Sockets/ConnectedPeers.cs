@@ -2,7 +2,10 @@ using Akka.Actor;
 
 namespace KvNode.Remoting.Sockets;
 
-/// <summary>The peers at the other end of an actor system's open connections, named as in their handshakes.</summary>
+/// <summary>
+/// The peers at the other end of an actor system's open connections, named as in their handshakes. It lets the node ask
+/// about connections without reaching the transport, whose <see cref="ConnectionSet"/> owns them.
+/// </summary>
 internal sealed class ConnectedPeers : IExtension
 {
     private readonly List<(string Peer, bool IsInbound, Task Ended)> _connections = [];

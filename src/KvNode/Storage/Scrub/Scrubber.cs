@@ -12,7 +12,7 @@ namespace KvNode.Storage.Scrub;
 /// <param name="table">The underlying table, not the <see cref="GuardedTable"/>.</param>
 /// <param name="damage">Receives the findings.</param>
 internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time)
-    : UntypedActor
+    : UntypedActor, IWithTimers
 {
     public const string Name = "scrubber";
 
@@ -31,10 +31,11 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
     private IEntryReader? _reader;
     private ScrubRun _run = new(Page, damage.OnDamagedRow);
     private IReadOnlyList<DamagedRange> _before = [];
-    private ICancelable? _next;
     private long _beganAt;
     private long _restingSince;
     private int _reported;
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time) =>
         Akka.Actor.Props.Create(() => new Scrubber(table, damage, settings, time))
@@ -42,11 +43,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
 
     protected override void PreStart() => Begin();
 
-    protected override void PostStop()
-    {
-        _next?.Cancel();
-        Close();
-    }
+    protected override void PostStop() => Close();
 
     protected override void OnReceive(object message)
     {
@@ -146,7 +143,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
     private void Schedule(TimeSpan delay, object message)
     {
         _restingSince = time.GetTimestamp();
-        _next = Context.System.Scheduler.ScheduleTellOnceCancelable(delay, Self, message, Self);
+        Timers.StartSingleTimer("next", message, delay);
     }
 
     private sealed record Step : INoSerializationVerificationNeeded
