@@ -5,11 +5,11 @@ using Akka.Cluster.Tools.Singleton;
 namespace KvCoordination.Tests;
 
 /// <summary>Akka.Cluster under the lease. Two clusters of one name would each run the actor without it.</summary>
-[Collection(nameof(Store))]
-public sealed class ClusterTests(Store store) : IAsyncLifetime
+[Collection(nameof(SharedRing))]
+public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
 {
     private readonly Systems _systems = new();
-    private readonly Relay _relay = new(store.Urls);
+    private readonly Relay _relay = new(ring.Urls);
     private readonly Runs _runs = new();
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -24,15 +24,15 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
     [Fact]
     public async Task A_singleton_never_runs_twice_though_a_node_is_killed_and_its_holder_is_cut_off()
     {
-        await store.RunAllNodes();
+        await ring.Cluster.StartStopped();
         StartSingleton("east", _systems.StartCluster(_relay.Urls, Systems.Brief));
         await _runs.UntilRunningOn("east");
-        var west = _systems.StartCluster(store.Urls, Systems.Brief);
+        var west = _systems.StartCluster(ring.Urls, Systems.Brief);
         StartSingleton("west", west);
-        var key = (await store.Client.ListKeysAsync(_systems.Prefix).SingleAsync()).Key;
+        var key = (await ring.Client.ListKeysAsync(_systems.Prefix).SingleAsync()).Key;
 
-        await store.KillNode();
-        await Renewals.WaitFor(store.Client, key, 3);
+        await ring.KillNode();
+        await Renewals.WaitFor(ring.Client, key, 3);
         _relay.Cut();
         await _runs.UntilRunningOn("west");
 
@@ -48,8 +48,8 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
     public async Task Within_one_cluster_the_singleton_is_handed_over_without_waiting_for_a_retry()
     {
         const string NoRetry = "akka.cluster.singleton.lease-retry-interval = 1h";
-        var first = _systems.StartCluster(store.Urls, more: NoRetry);
-        var second = _systems.StartCluster(store.Urls, more: NoRetry, seed: first);
+        var first = _systems.StartCluster(ring.Urls, more: NoRetry);
+        var second = _systems.StartCluster(ring.Urls, more: NoRetry, seed: first);
         StartSingleton("first", first);
         StartSingleton("second", second);
         await _runs.UntilRunningOn("first");
@@ -67,7 +67,7 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
     {
         var east = await StartRegion("east", _relay.Urls);
         Assert.Equal("east", await east.Ask<string>("where?", Eventually.Patience));
-        var west = await StartRegion("west", store.Urls);
+        var west = await StartRegion("west", ring.Urls);
         var answer = west.Ask<string>("where?", Eventually.Patience);
 
         _relay.Cut();
@@ -90,8 +90,8 @@ public sealed class ClusterTests(Store store) : IAsyncLifetime
               lease-majority.acquire-lease-delay-for-minority = 0s
             }
             """;
-        var first = _systems.StartCluster(store.Urls, more: Resolver);
-        var second = _systems.StartCluster(store.Urls, more: "akka.cluster.downing-provider-class = \"\"", seed: first);
+        var first = _systems.StartCluster(ring.Urls, more: Resolver);
+        var second = _systems.StartCluster(ring.Urls, more: "akka.cluster.downing-provider-class = \"\"", seed: first);
         var cluster = Akka.Cluster.Cluster.Get(first);
         await Eventually.Holds(
             () => cluster.State.Members.Count(member => member.Status == Akka.Cluster.MemberStatus.Up) == 2,

@@ -6,8 +6,8 @@ using static KvCoordination.Tests.Support.Systems;
 
 namespace KvCoordination.Tests;
 
-[Collection(nameof(Store))]
-public sealed class ConfigurationTests(Store store) : IAsyncLifetime
+[Collection(nameof(SharedRing))]
+public sealed class ConfigurationTests(SharedRing ring) : IAsyncLifetime
 {
     private static readonly Config Quiet = ConfigurationFactory.ParseString("akka.loglevel = OFF")
         .WithFallback(AkkaKvLease.DefaultConfig);
@@ -25,7 +25,7 @@ public sealed class ConfigurationTests(Store store) : IAsyncLifetime
             akka.loglevel = OFF
             mine {
               lease-class = "Akka.Kv.Coordination.AkkaKvLease, Akka.Kv.Coordination"
-              nodes = "{{string.Join(", ", store.Urls)}}"
+              nodes = "{{string.Join(", ", ring.Urls)}}"
             }
             akka.coordination.lease.lease-operation-timeout = 30s
             """);
@@ -33,7 +33,7 @@ public sealed class ConfigurationTests(Store store) : IAsyncLifetime
         var lease = LeaseProvider.Get(system).GetLease("defaults", "mine", "owner");
 
         Assert.True(await lease.Acquire());
-        var expiry = (await store.Client.GetAsync("akka/leases/defaults"))!.ExpiresAt!.Value;
+        var expiry = (await ring.Client.GetAsync("akka/leases/defaults"))!.ExpiresAt!.Value;
         Assert.InRange((expiry - DateTimeOffset.UtcNow).TotalSeconds, 60, 121);
     }
 
@@ -46,7 +46,7 @@ public sealed class ConfigurationTests(Store store) : IAsyncLifetime
     [InlineData("api-key = \"two words\"", "The API key must be")]
     [InlineData("certificate-authority-file = \"missing.pem\"", "'missing.pem'")]
     public void A_wrong_setting_is_named_when_the_lease_is_created(string setting, string message) =>
-        Assert.Contains(message, Refusal(() => LeaseOf(_systems.Start(store.Urls, setting))));
+        Assert.Contains(message, Refusal(() => LeaseOf(_systems.Start(ring.Urls, setting))));
 
     [Fact]
     public void The_reference_configuration_alone_asks_for_nodes() =>

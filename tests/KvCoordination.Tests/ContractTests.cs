@@ -7,8 +7,8 @@ using static KvCoordination.Tests.Support.Systems;
 namespace KvCoordination.Tests;
 
 /// <summary>What Akka asks of every lease.</summary>
-[Collection(nameof(Store))]
-public sealed class ContractTests(Store store) : IAsyncLifetime
+[Collection(nameof(SharedRing))]
+public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
 {
     private readonly Systems _systems = new();
     private readonly ConcurrentQueue<Exception> _losses = new();
@@ -20,14 +20,14 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
     [Fact]
     public async Task One_owner_holds_it_while_a_node_is_killed_and_the_next_gets_a_higher_token()
     {
-        await store.RunAllNodes();
+        await ring.Cluster.StartStopped();
         var (first, second) = (NewLease("first"), NewLease("second"));
         Assert.Equal((false, null), (first.CheckLease(), first.FencingToken));
         Assert.True(await first.Acquire(_losses.Enqueue));
         var token = first.FencingToken;
 
-        await store.KillNode();
-        await Renewals.WaitFor(store.Client, first.Key, 3);
+        await ring.KillNode();
+        await Renewals.WaitFor(ring.Client, first.Key, 3);
 
         Assert.False(await second.Acquire());
         Assert.Equal((true, token, false), (first.CheckLease(), first.FencingToken, second.CheckLease()));
@@ -44,7 +44,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
     {
         Assert.True(await NewLease("shop@host:1").Acquire());
 
-        var entry = await store.Client.GetAsync(_systems.Prefix + "printer");
+        var entry = await ring.Client.GetAsync(_systems.Prefix + "printer");
         Assert.StartsWith("shop@host:1 ", Encoding.UTF8.GetString(entry!.Value));
     }
 
@@ -67,7 +67,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
         Assert.True(await lease.Acquire());
         Assert.Equal(token, lease.FencingToken);
         Assert.True(await lease.Release());
-        Assert.Null(await store.Client.GetAsync(lease.Key));
+        Assert.Null(await ring.Client.GetAsync(lease.Key));
     }
 
     [Fact]
@@ -94,7 +94,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
 
         await Task.WhenAll(Enumerable.Range(0, 20).Select(i => i % 2 == 0 ? lease.Acquire() : lease.Release()));
         Assert.False(lease.CheckLease());
-        Assert.Null(await store.Client.GetAsync(lease.Key));
+        Assert.Null(await ring.Client.GetAsync(lease.Key));
         Assert.Empty(_losses);
     }
 
@@ -107,13 +107,13 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
         Assert.True(await lease.Acquire());
         var token = lease.FencingToken;
 
-        await store.Client.DeleteAsync(lease.Key);
+        await ring.Client.DeleteAsync(lease.Key);
         await Eventually.Holds(() => !_losses.IsEmpty, "the callback is called");
 
         Assert.False(lease.CheckLease());
         Assert.True(await lease.Acquire());
         Assert.True(lease.FencingToken > token);
-        await store.Client.DeleteAsync(lease.Key);
+        await ring.Client.DeleteAsync(lease.Key);
         await Eventually.Holds(() => !lease.CheckLease(), "the lease is lost again");
         Assert.True(await lease.Release());
         Assert.Contains(lease.Key, Assert.IsType<LeaseException>(Assert.Single(_losses)).Message);
@@ -130,7 +130,7 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
             throw new InvalidOperationException("The callback has a bug.");
         }));
 
-        await store.Client.DeleteAsync(lease.Key);
+        await ring.Client.DeleteAsync(lease.Key);
 
         Assert.True(await again.Task.Unwrap().WaitAsync(Eventually.Patience));
     }
@@ -145,18 +145,18 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
             end.Wait();
         }));
 
-        await store.Client.DeleteAsync(lease.Key);
+        await ring.Client.DeleteAsync(lease.Key);
         await Eventually.Holds(() => isAgain, "the callback has acquired the lease");
 
         Assert.True(await lease.Release());
-        Assert.Null(await store.Client.GetAsync(lease.Key));
+        Assert.Null(await ring.Client.GetAsync(lease.Key));
         end.Set();
     }
 
     [Fact]
     public async Task Termination_finishes_the_releases_and_leaves_what_is_held_to_expire()
     {
-        using var relay = new Relay(store.Urls);
+        using var relay = new Relay(ring.Urls);
         var system = _systems.Start(relay.Urls);
         var (released, kept) = (LeaseOf(system, name: "released"), LeaseOf(system, name: "kept"));
         Assert.True(await released.Acquire());
@@ -172,11 +172,11 @@ public sealed class ContractTests(Store store) : IAsyncLifetime
         await system.Terminate();
 
         Assert.True(release.IsCompletedSuccessfully);
-        Assert.Null(await store.Client.GetAsync(released.Key));
-        Assert.NotNull(await store.Client.GetAsync(kept.Key));
+        Assert.Null(await ring.Client.GetAsync(released.Key));
+        Assert.NotNull(await ring.Client.GetAsync(kept.Key));
         await Eventually.Holds(() => !_losses.IsEmpty, "the holder is told");
         Assert.Contains("has terminated", (await Assert.ThrowsAsync<LeaseException>(kept.Acquire)).Message);
     }
 
-    private AkkaKvLease NewLease(string owner = "owner") => LeaseOf(_systems.Start(store.Urls), owner);
+    private AkkaKvLease NewLease(string owner = "owner") => LeaseOf(_systems.Start(ring.Urls), owner);
 }

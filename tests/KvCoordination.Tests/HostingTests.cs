@@ -11,8 +11,8 @@ using Microsoft.Extensions.Hosting;
 
 namespace KvCoordination.Tests;
 
-[Collection(nameof(Store))]
-public sealed class HostingTests(Store store)
+[Collection(nameof(SharedRing))]
+public sealed class HostingTests(SharedRing ring)
 {
     private const string Quick = """
         akka { loglevel = OFF, stdout-loglevel = OFF }
@@ -23,7 +23,7 @@ public sealed class HostingTests(Store store)
     [Fact]
     public async Task One_option_serves_a_singleton_a_shard_region_and_the_split_brain_resolver()
     {
-        var lease = new AkkaKvLeaseOption { Nodes = [.. store.Urls.Select(url => $"{url}")], Prefix = "${a} \"b\"/" };
+        var lease = new AkkaKvLeaseOption { Nodes = [.. ring.Urls.Select(url => $"{url}")], Prefix = "${a} \"b\"/" };
         var (runs, extractor) = (new Runs(), HashCodeMessageExtractor.Create(1, _ => "cart-1"));
         var cart = new Runs().Of("cart", _ => null);
         using var host = new HostBuilder().ConfigureServices(services => services.AddAkka("shop", akka => akka
@@ -48,7 +48,7 @@ public sealed class HostingTests(Store store)
 
         string[] names = ["shop-akka-sbr", "shop-shard-cart-0", "shop-singleton-akka://shop/user/billing"];
         foreach (var name in names)
-            Assert.NotNull(await store.Client.GetAsync(lease.Prefix + name));
+            Assert.NotNull(await ring.Client.GetAsync(lease.Prefix + name));
         await host.StopAsync();
     }
 

@@ -4,11 +4,11 @@ using static KvCoordination.Tests.Support.Systems;
 namespace KvCoordination.Tests;
 
 /// <summary>A lease whose store does not answer.</summary>
-[Collection(nameof(Store))]
-public sealed class OutageTests(Store store) : IAsyncLifetime
+[Collection(nameof(SharedRing))]
+public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
 {
     private readonly Systems _systems = new();
-    private readonly Relay _relay = new(store.Urls);
+    private readonly Relay _relay = new(ring.Urls);
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -31,7 +31,7 @@ public sealed class OutageTests(Store store) : IAsyncLifetime
         _relay.Mend();
 
         Assert.Equal((false, true, false), (await acquisition, await release, lease.CheckLease()));
-        Assert.Null(await store.Client.GetAsync(lease.Key));
+        Assert.Null(await ring.Client.GetAsync(lease.Key));
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class OutageTests(Store store) : IAsyncLifetime
         _relay.Mend();
 
         Assert.Contains("lease-operation-timeout of 00:00:02", timeout.Message);
-        var replicas = new Uri(store.Urls[^1], $"/v0/replicas?id={lease.Key}");
+        var replicas = new Uri(ring.Urls[^1], $"/v0/replicas?id={lease.Key}");
         using var http = new HttpClient();
         await Eventually.Holds(
             () => http.GetStringAsync(replicas), report => report.Contains("\"tombstone\""),
@@ -66,6 +66,6 @@ public sealed class OutageTests(Store store) : IAsyncLifetime
 
         Assert.False(lease.CheckLease());
         Assert.True(await lease.Release());
-        Assert.False(await LeaseOf(_systems.Start(store.Urls)).Acquire());
+        Assert.False(await LeaseOf(_systems.Start(ring.Urls)).Acquire());
     }
 }

@@ -3,24 +3,24 @@ using KvTesting.Releases;
 
 namespace KvCoordination.Tests;
 
-[Collection(nameof(Store))]
-public sealed class ReleasedLeaseTests(Store store)
+[Collection(nameof(SharedRing))]
+public sealed class ReleasedLeaseTests(SharedRing ring)
 {
     [Fact]
     public async Task A_lease_of_the_released_package_excludes_today_s_until_it_is_gone()
     {
         await using var systems = new Systems();
-        await ReleasedEntries.Store(store.Client, "akka/leases/");
+        await ReleasedEntries.Store(ring.Client, "akka/leases/");
         var config = ConfigurationFactory.ParseString(
             $$"""
             akka { loglevel = OFF, stdout-loglevel = OFF }
-            akka.coordination.lease.kv { nodes = "{{store.Urls[1]}}", lease-operation-timeout = 30s }
+            akka.coordination.lease.kv { nodes = "{{ring.Urls[1]}}", lease-operation-timeout = 30s }
             """);
         var lease = Systems.LeaseOf(systems.Start(config.WithFallback(AkkaKvLease.DefaultConfig)), owner: "shop");
 
         Assert.False(await lease.Acquire());
 
-        await store.Client.DeleteAsync("akka/leases/printer");
+        await ring.Client.DeleteAsync("akka/leases/printer");
         Assert.True(await lease.Acquire());
     }
 

@@ -4,15 +4,15 @@ using Microsoft.Extensions.Options;
 
 namespace KvExtensions.Tests;
 
-[Collection(nameof(SharedNode))]
+[Collection(nameof(SharedRing))]
 public sealed class CacheTests : IDisposable
 {
-    private readonly string _prefix = SharedNode.NewPrefix();
-    private readonly SharedNode _node;
+    private readonly string _prefix = SharedRing.NewPrefix();
+    private readonly SharedRing _ring;
     private readonly Application _app;
 
-    public CacheTests(SharedNode node) =>
-        (_node, _app) = (node, new(node.Configure, services => services.AddKvDistributedCache(_prefix)));
+    public CacheTests(SharedRing ring) =>
+        (_ring, _app) = (ring, new(ring.Configure, services => services.AddKvDistributedCache(_prefix)));
 
     private IDistributedCache Cache => _app.Cache;
 
@@ -48,7 +48,7 @@ public sealed class CacheTests : IDisposable
     {
         var room = 1024 - _prefix.Length;
         await Cache.SetStringAsync(new('x', 5000), "long");
-        var hashed = (await _node.Client.ListKeysAsync(_prefix).SingleAsync()).Key[_prefix.Length..];
+        var hashed = (await _ring.Client.ListKeysAsync(_prefix).SingleAsync()).Key[_prefix.Length..];
         string[] keys =
         [
             hashed, "", "a", "A", "a\0\n &+%/../", "\ud800", "\ud801", "\ufffd", new('x', room), new('x', room + 1),
@@ -60,13 +60,13 @@ public sealed class CacheTests : IDisposable
         foreach (var (index, key) in keys.Index())
             Assert.Equal($"{index}", await Cache.GetStringAsync(key));
         Assert.Equal("long", await Cache.GetStringAsync(new('x', 5000)));
-        Assert.NotNull(await _node.Client.GetAsync(_prefix + new string('x', room)));
+        Assert.NotNull(await _ring.Client.GetAsync(_prefix + new string('x', room)));
     }
 
     [Fact]
     public async Task A_value_that_the_cache_did_not_write_is_a_logged_miss_and_can_be_replaced()
     {
-        await _node.Client.PutAsync(_prefix + "k", new string('x', 100));
+        await _ring.Client.PutAsync(_prefix + "k", new string('x', 100));
         Assert.Null(await Cache.GetAsync("k"));
         Assert.Contains(_app.Log, line => line.Contains("is not a cache entry"));
         await Cache.SetStringAsync("k", "v");
@@ -101,7 +101,7 @@ public sealed class CacheTests : IDisposable
             AbsoluteExpirationRelativeToNow = TimeSpan.MaxValue,
         });
 
-        await Eventually.Holds(async () => await _node.Client.ListKeysAsync(_prefix).CountAsync() == 2, "three expire");
+        await Eventually.Holds(async () => await _ring.Client.ListKeysAsync(_prefix).CountAsync() == 2, "three expire");
         Assert.All([Cache.Get("forever"), Cache.Get("longest")], Assert.NotNull);
     }
 
@@ -114,7 +114,7 @@ public sealed class CacheTests : IDisposable
         var large = await Assert.ThrowsAsync<KvRefusedException>(() => Cache.SetAsync("k", new byte[1 << 20]));
         Assert.Equal("value-too-large", large.ProblemType);
 
-        using var wrong = new Application(_node.Configure, all => all.AddKvDistributedCache(new string('p', 960)));
+        using var wrong = new Application(_ring.Configure, all => all.AddKvDistributedCache(new string('p', 960)));
         Assert.Contains("959 bytes", Assert.Throws<OptionsValidationException>(() => wrong.Cache).Message);
         using var bare = new ServiceCollection().AddKvDistributedCache().BuildServiceProvider();
         Assert.Contains(

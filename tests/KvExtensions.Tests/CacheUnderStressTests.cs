@@ -2,14 +2,14 @@ using Microsoft.Extensions.Caching.Distributed;
 
 namespace KvExtensions.Tests;
 
-[Collection(nameof(SharedNode))]
-public sealed class CacheUnderStressTests(SharedNode node)
+[Collection(nameof(SharedRing))]
+public sealed class CacheUnderStressTests(SharedRing ring)
 {
     [Fact]
     public async Task A_burst_of_synchronous_calls_does_not_starve_the_thread_pool()
     {
         const int Calls = 500;
-        using var app = new Application(node.Configure, all => all.AddKvDistributedCache(SharedNode.NewPrefix()));
+        using var app = new Application(ring.Configure, all => all.AddKvDistributedCache(SharedRing.NewPrefix()));
         await app.Cache.SetStringAsync("k", "v");
         var (started, allHaveStarted) = (0, new TaskCompletionSource());
         app.Wire.Always = async (_, send) =>
@@ -31,15 +31,15 @@ public sealed class CacheUnderStressTests(SharedNode node)
     }
 
     [Fact]
-    public async Task While_the_ring_is_down_a_call_makes_one_attempt_and_the_cache_returns_with_the_ring()
+    public async Task While_the_ring_is_down_a_call_tries_each_node_once_and_the_cache_returns_with_the_ring()
     {
         using var app = new Application(
             options =>
             {
-                node.Configure(options);
+                ring.Configure(options);
                 (options.Timeout, options.AttemptTimeout) = (TimeSpan.FromHours(1), TimeSpan.FromSeconds(5));
             },
-            all => all.AddKvDistributedCache(SharedNode.NewPrefix()));
+            all => all.AddKvDistributedCache(SharedRing.NewPrefix()));
         var attempts = 0;
         app.Wire.Always = (request, _) =>
         {
@@ -53,7 +53,7 @@ public sealed class CacheUnderStressTests(SharedNode node)
         await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.SetStringAsync("k", "v"));
         await Assert.ThrowsAsync<KvUnavailableException>(() => app.Cache.RemoveAsync("k"));
 
-        Assert.InRange(attempts, 1, 3);
+        Assert.InRange(attempts, 1, 3 * ring.Urls.Count);
         app.Wire.Always = null;
         await Eventually.Holds(
             async () => await Record.ExceptionAsync(() => app.Cache.GetAsync("k")) is null, "it is back");

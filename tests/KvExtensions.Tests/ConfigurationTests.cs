@@ -8,13 +8,13 @@ using Microsoft.Extensions.Primitives;
 
 namespace KvExtensions.Tests;
 
-[Collection(nameof(SharedNode))]
-public sealed class ConfigurationTests(SharedNode node) : IDisposable
+[Collection(nameof(SharedRing))]
+public sealed class ConfigurationTests(SharedRing ring) : IDisposable
 {
-    private readonly string _prefix = SharedNode.NewPrefix();
+    private readonly string _prefix = SharedRing.NewPrefix();
     private readonly ConcurrentQueue<string> _errors = new();
     private readonly ConfigurationManager _settings = new();
-    private readonly Application _app = new(node.Configure, _ => { });
+    private readonly Application _app = new(ring.Configure, _ => { });
 
     public void Dispose()
     {
@@ -29,14 +29,14 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         await Put("shop/Db:Port", "5432");
         await Put("shop/Db/", "");
         await Put("shopping/Title", "another application's");
-        _settings.AddInMemoryCollection([new("Db:Port", "1")]).AddKv(node.Options(), _prefix + "shop");
+        _settings.AddInMemoryCollection([new("Db:Port", "1")]).AddKv(ring.Options(), _prefix + "shop");
 
         Assert.Equal("alpha", _settings["db:hosts:0"]);
         Assert.Equal("5432", _settings["Db:Port"]);
         Assert.Equal(["Db"], _settings.GetChildren().Select(section => section.Key));
         Assert.Equal(["Hosts", "Port"], _settings.GetSection("Db").GetChildren().Select(section => section.Key));
 
-        await node.Client.DeleteAsync(_prefix + "shop/Db:Port");
+        await ring.Client.DeleteAsync(_prefix + "shop/Db:Port");
         await Eventually.Holds(() => _settings["Db:Port"] == "1", "the deleted setting falls back");
     }
 
@@ -70,11 +70,11 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         await Put("Title", "upper");
         await Put("title", "lower");
         await Put("", "nameless");
-        await node.Client.PutAsync(_prefix + "Binary", new byte[] { 0xff });
+        await ring.Client.PutAsync(_prefix + "Binary", new byte[] { 0xff });
         await Eventually.Holds(() => _errors.Count == 3, "three keys are reported");
         Assert.Equal([new("Title", "upper")], _settings.AsEnumerable());
 
-        await node.Client.DeleteAsync(_prefix + "Title");
+        await ring.Client.DeleteAsync(_prefix + "Title");
         await Eventually.Holds(() => _settings["Title"] == "lower" && reloads > 0, "the other spelling takes over");
         Assert.Equal(1, reloads);
         Assert.Collection(
@@ -119,8 +119,8 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
     [Fact]
     public void A_required_source_that_cannot_be_loaded_stops_the_start()
     {
-        var refused = node.Options();
-        refused.ApiKey = node.CacheOnlyKey;
+        var refused = ring.Options();
+        refused.ApiKey = ring.CacheOnlyKey;
         var error = Assert.Throws<KvConfigurationException>(new ConfigurationBuilder().AddKv(refused).Build);
         Assert.Contains("'config/'", error.Message);
         Assert.IsType<KvRefusedException>(error.InnerException);
@@ -190,7 +190,7 @@ public sealed class ConfigurationTests(SharedNode node) : IDisposable
         Assert.Equal("1", _settings["A"]);
     }
 
-    private Task Put(string name, string value) => node.Client.PutAsync(_prefix + name, value);
+    private Task Put(string name, string value) => ring.Client.PutAsync(_prefix + name, value);
 
     private void Add(bool optional = false) => _settings.AddKv(_app.Get<KvClient>(), _prefix, options =>
     {

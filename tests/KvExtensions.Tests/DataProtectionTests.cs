@@ -7,16 +7,16 @@ using Microsoft.Extensions.Options;
 
 namespace KvExtensions.Tests;
 
-[Collection(nameof(SharedNode))]
+[Collection(nameof(SharedRing))]
 public sealed class DataProtectionTests : IDisposable
 {
-    private readonly string _prefix = SharedNode.NewPrefix();
-    private readonly SharedNode _node;
+    private readonly string _prefix = SharedRing.NewPrefix();
+    private readonly SharedRing _ring;
     private readonly Application _app;
 
-    public DataProtectionTests(SharedNode node)
+    public DataProtectionTests(SharedRing ring)
     {
-        _node = node;
+        _ring = ring;
         _app = Start(_prefix);
     }
 
@@ -67,7 +67,7 @@ public sealed class DataProtectionTests : IDisposable
     [Fact]
     public async Task A_damaged_element_is_named_and_not_skipped()
     {
-        await _node.Client.PutAsync(_prefix + "revocation", "<revocation");
+        await _ring.Client.PutAsync(_prefix + "revocation", "<revocation");
         Assert.Contains(_prefix + "revocation", Assert.Throws<InvalidDataException>(Repository.GetAllElements).Message);
     }
 
@@ -97,5 +97,5 @@ public sealed class DataProtectionTests : IDisposable
         app.Get<IDataProtectionProvider>().CreateProtector("test");
 
     private Application Start(string prefix) =>
-        new(_node.Configure, services => services.AddDataProtection().PersistKeysToKv(prefix));
+        new(_ring.Configure, services => services.AddDataProtection().PersistKeysToKv(prefix));
 }

@@ -3,8 +3,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace KvExtensions.Tests;
 
 /// <summary>The states that need no dead node; <see cref="OutageTests"/> has the others.</summary>
-[Collection(nameof(SharedNode))]
-public sealed class HealthTests(SharedNode node)
+[Collection(nameof(SharedRing))]
+public sealed class HealthTests(SharedRing ring)
 {
     [Fact]
     public async Task An_unknown_api_key_is_unhealthy()
@@ -17,13 +17,13 @@ public sealed class HealthTests(SharedNode node)
     [Fact]
     public async Task A_narrow_api_key_is_healthy_only_with_a_probe_key_that_it_may_read()
     {
-        var result = await Check(node.CacheOnlyKey, checks => checks.AddKv());
+        var result = await Check(ring.CacheOnlyKey, checks => checks.AddKv());
         Assert.Equal(HealthStatus.Unhealthy, result.Status);
         Assert.Contains("probeKey", result.Description);
 
-        result = await Check(node.CacheOnlyKey, checks => checks.AddKv(probeKey: "cache/health"));
+        result = await Check(ring.CacheOnlyKey, checks => checks.AddKv(probeKey: "cache/health"));
         Assert.Equal(HealthStatus.Healthy, result.Status);
-        Assert.Equal("ready", Assert.Single(result.Data).Value);
+        Assert.Equal(ring.Urls.Select(_ => "ready"), result.Data.Values.Cast<string>());
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class HealthTests(SharedNode node)
         using var app = new Application(
             options =>
             {
-                node.Configure(options);
+                ring.Configure(options);
                 options.ApiKey = apiKey;
             },
             services => add(services.AddHealthChecks()));

@@ -6,10 +6,10 @@ using Microsoft.Extensions.Primitives;
 
 namespace KvExtensions.Tests;
 
-[Collection(nameof(SharedNode))]
-public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
+[Collection(nameof(SharedRing))]
+public sealed class JsonConfigurationTests(SharedRing ring) : IDisposable
 {
-    private readonly string _folder = SharedNode.NewPrefix();
+    private readonly string _folder = SharedRing.NewPrefix();
     private readonly ConcurrentQueue<string> _errors = new();
     private readonly ConfigurationManager _settings = new();
 
@@ -24,7 +24,7 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
         var bytes = Encoding.GetEncoding(charset).GetBytes("\ufeff// The shop\r\n" + """
             { "Db": { "Hosts": ["ä", "b",], /* none */ "User": null }, "a/b": 1.50, "On": true, "No": [], "E": {} }
             """);
-        await node.Client.PutAsync(_folder + name, bytes);
+        await ring.Client.PutAsync(_folder + name, bytes);
         Add(name);
 
         var file = new ConfigurationBuilder().AddJsonStream(new MemoryStream(bytes)).Build();
@@ -46,7 +46,7 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
         Assert.Equal("123", _settings["Db:A"] + _settings["Db:B"] + _settings["Db:C"]);
         Assert.Equal((Db, "{Level} {Message}"), (_settings["Db"], _settings["Format"]));
         Assert.Equal(3, _settings.GetSection("Db").Get<Dictionary<string, int>>()!["C"]);
-        await node.Client.DeleteAsync(_folder + "shop");
+        await ring.Client.DeleteAsync(_folder + "shop");
         await Eventually.Holds(() => _settings["Db:A"] is null, "the deleted document's settings go");
         Assert.Empty(_errors);
     }
@@ -61,7 +61,7 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
     {
         await Put("a.json", text);
         var error = Assert.Throws<KvConfigurationException>(
-            new ConfigurationBuilder().AddKv(node.Client, _folder + "a.json").Build);
+            new ConfigurationBuilder().AddKv(ring.Client, _folder + "a.json").Build);
         Add("a.json", optional: true);
 
         Assert.Matches("a.json' .* no valid JSON", error.Message);
@@ -93,7 +93,7 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
     [InlineData("shop", "shop/Db", """{ "A": """, "no valid JSON")]
     public async Task What_is_not_loaded_as_it_was_meant_is_reported(string path, string name, string text, string says)
     {
-        await node.Client.PutAsync(_folder + name, Encoding.Latin1.GetBytes(text));
+        await ring.Client.PutAsync(_folder + name, Encoding.Latin1.GetBytes(text));
         Add(path);
         Assert.Contains(says, Assert.Single(_errors));
     }
@@ -101,20 +101,20 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
     [Fact]
     public async Task An_API_key_for_the_folder_alone_still_loads_it()
     {
-        var client = node.Options();
-        client.ApiKey = node.CacheOnlyKey;
+        var client = ring.Options();
+        client.ApiKey = ring.CacheOnlyKey;
         _settings.AddKv(client, "cache", options => options.OnError = error => _errors.Enqueue(error.Message));
 
-        await node.Client.PutAsync("cache/JsonSetting", "1");
+        await ring.Client.PutAsync("cache/JsonSetting", "1");
         await Eventually.Holds(() => _settings["JsonSetting"] == "1", "the setting arrives");
         Assert.Contains(_errors, error => error.Contains("may not read 'cache'"));
-        await node.Client.DeleteAsync("cache/JsonSetting");
+        await ring.Client.DeleteAsync("cache/JsonSetting");
     }
 
     [Fact]
     public async Task The_watch_outlasts_a_listener_and_an_error_handler_that_throw()
     {
-        _settings.AddKv(node.Client, _folder + "shop", options => options.OnError = error => throw error);
+        _settings.AddKv(ring.Client, _folder + "shop", options => options.OnError = error => throw error);
         using var listening = ChangeToken.OnChange(
             ((IConfiguration)_settings).GetReloadToken, () => throw new InvalidOperationException("A bug."));
 
@@ -128,14 +128,14 @@ public sealed class JsonConfigurationTests(SharedNode node) : IDisposable
     [Fact]
     public void A_null_argument_is_named()
     {
-        Assert.Throws<ArgumentNullException>("builder", () => ((IConfigurationBuilder)null!).AddKv(node.Client));
+        Assert.Throws<ArgumentNullException>("builder", () => ((IConfigurationBuilder)null!).AddKv(ring.Client));
         Assert.Throws<ArgumentNullException>("client", () => _settings.AddKv((KvClient)null!));
-        Assert.Throws<ArgumentNullException>("prefix", () => _settings.AddKv(node.Client, null!));
-        Assert.Throws<ArgumentNullException>("configure", () => _settings.AddKv(node.Client, "a", null!));
+        Assert.Throws<ArgumentNullException>("prefix", () => _settings.AddKv(ring.Client, null!));
+        Assert.Throws<ArgumentNullException>("configure", () => _settings.AddKv(ring.Client, "a", null!));
     }
 
-    private Task Put(string name, string value) => node.Client.PutAsync(_folder + name, value);
+    private Task Put(string name, string value) => ring.Client.PutAsync(_folder + name, value);
 
-    private void Add(string name, bool optional = false) => _settings.AddKv(node.Client, _folder + name, options =>
+    private void Add(string name, bool optional = false) => _settings.AddKv(ring.Client, _folder + name, options =>
         (options.Optional, options.OnError) = (optional, error => _errors.Enqueue(error.Message)));
 }

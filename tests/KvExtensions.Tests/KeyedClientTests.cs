@@ -4,14 +4,14 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace KvExtensions.Tests;
 
-[Collection(nameof(SharedNode))]
-public sealed class KeyedClientTests(SharedNode node)
+[Collection(nameof(SharedRing))]
+public sealed class KeyedClientTests(SharedRing ring)
 {
     [Fact]
     public async Task Cache_keys_and_health_check_can_use_a_keyed_client()
     {
-        var (services, prefix) = (new ServiceCollection(), SharedNode.NewPrefix());
-        services.AddKeyedKvClient("second", node.Configure);
+        var (services, prefix) = (new ServiceCollection(), SharedRing.NewPrefix());
+        services.AddKeyedKvClient("second", ring.Configure);
         services.AddKvDistributedCache(options => (options.ClientKey, options.Prefix) = ("second", prefix));
         services.AddDataProtection().PersistKeysToKeyedKv("second", $"{prefix}keys");
         services.AddHealthChecks().AddKeyedKv("second");
@@ -21,7 +21,7 @@ public sealed class KeyedClientTests(SharedNode node)
         provider.GetDataProtector("test").Protect("secret");
         var health = await provider.GetRequiredService<HealthCheckService>().CheckHealthAsync();
 
-        Assert.Equal(2, await node.Client.ListKeysAsync(prefix).CountAsync());
+        Assert.Equal(2, await ring.Client.ListKeysAsync(prefix).CountAsync());
         Assert.Equal(HealthStatus.Healthy, health.Entries["akka-kv:second"].Status);
     }
 }

@@ -3,13 +3,13 @@ using Microsoft.Extensions.Time.Testing;
 namespace KvExtensions.Tests;
 
 /// <summary>The client's leases within an application. They last an hour, so no key here goes by expiring.</summary>
-[Collection(nameof(SharedNode))]
-public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
+[Collection(nameof(SharedRing))]
+public sealed class LeaseCleanupTests(SharedRing ring) : IDisposable
 {
     private static readonly KvLeaseOptions Hour = new() { Duration = TimeSpan.FromHours(1) };
 
-    private readonly string _key = SharedNode.NewPrefix() + "lock";
-    private readonly Application _app = new(node.Configure, _ => { });
+    private readonly string _key = SharedRing.NewPrefix() + "lock";
+    private readonly Application _app = new(ring.Configure, _ => { });
     private readonly CancellationTokenSource _caller = new();
 
     public void Dispose() => _app.Dispose();
@@ -59,7 +59,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         _ = lease.ReleaseAsync(new(canceled: true));
         await Parallel.ForAsync(0, 8, (_, _) => lease.DisposeAsync());
 
-        Assert.Null(await node.Client.GetAsync(_key));
+        Assert.Null(await ring.Client.GetAsync(_key));
         Assert.Equal(2, _app.Wire.Writes);
         Assert.Single(_app.Log, line => line.Contains("callback"));
     }
@@ -84,7 +84,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
 
         await lease.DisposeAsync().AsTask().WaitAsync(Eventually.Patience);
 
-        Assert.NotNull(await node.Client.GetAsync(_key));
+        Assert.NotNull(await ring.Client.GetAsync(_key));
         await _caller.CancelAsync();
         await UntilFree();
     }
@@ -97,7 +97,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
 
         await lease.ReleaseAsync().WaitAsync(Eventually.Patience);
 
-        Assert.Null(await node.Client.GetAsync(_key));
+        Assert.Null(await ring.Client.GetAsync(_key));
     }
 
     [Theory]
@@ -105,7 +105,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
     [InlineData(true)]
     public async Task A_lease_that_outlives_its_client_keeps_its_key_until_it_is_disposed_of(bool inContainer)
     {
-        using var own = new KvClient(node.Options());
+        using var own = new KvClient(ring.Options());
         var lease = await (inContainer ? Acquire() : own.AcquireLeaseAsync(_key, Hour));
         lease.Lost.Register(() => throw new InvalidOperationException("A bug."));
 
@@ -113,9 +113,9 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         _app.Dispose();
 
         Assert.True(lease.Lost.IsCancellationRequested);
-        Assert.NotNull(await node.Client.GetAsync(_key));
+        Assert.NotNull(await ring.Client.GetAsync(_key));
         await lease.DisposeAsync();
-        Assert.Null(await node.Client.GetAsync(_key));
+        Assert.Null(await ring.Client.GetAsync(_key));
     }
 
     [Fact]
@@ -129,7 +129,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         time.Advance(TimeSpan.FromMinutes(59));
         Assert.False(lease.IsHeld);
         await Eventually.Holds(() => app.Log.Any(line => line.Contains("is lost")), "the loss is logged");
-        Assert.NotNull(await node.Client.GetAsync(_key));
+        Assert.NotNull(await ring.Client.GetAsync(_key));
 
         time.Advance(TimeSpan.FromMinutes(1));
         await UntilFree();
@@ -150,7 +150,7 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
         await UntilFree();
     }
 
-    private Application With(Action<KvClientOptions> change) => new(node.Configure + change, _ => { });
+    private Application With(Action<KvClientOptions> change) => new(ring.Configure + change, _ => { });
 
     private Task<KvLease> Acquire(KvLeaseOptions? options = null) =>
         _app.Get<KvClient>().AcquireLeaseAsync(_key, options ?? Hour, _caller.Token);
@@ -158,9 +158,9 @@ public sealed class LeaseCleanupTests(SharedNode node) : IDisposable
     private async Task Deliver(HttpRequestMessage write)
     {
         var value = await write.Content!.ReadAsByteArrayAsync();
-        Assert.True((await node.Client.TryPutAsync(_key, value, KvCondition.Absent)).IsApplied);
+        Assert.True((await ring.Client.TryPutAsync(_key, value, KvCondition.Absent)).IsApplied);
     }
 
     private Task UntilFree() =>
-        Eventually.Holds(async () => await node.Client.GetAsync(_key) is null, "the key is free");
+        Eventually.Holds(async () => await ring.Client.GetAsync(_key) is null, "the key is free");
 }

@@ -7,10 +7,10 @@ using Microsoft.Extensions.Caching.Distributed;
 namespace KvExtensions.Tests;
 
 /// <summary>The cache's entries were set at the time at which an application's clock starts here.</summary>
-[Collection(nameof(SharedNode))]
-public sealed class ReleasedEntryTests(SharedNode node) : IDisposable
+[Collection(nameof(SharedRing))]
+public sealed class ReleasedEntryTests(SharedRing ring) : IDisposable
 {
-    private readonly Application _app = new(node.Configure, services =>
+    private readonly Application _app = new(ring.Configure, services =>
         services.AddKvDistributedCache().AddDataProtection().SetApplicationName("shop").PersistKeysToKv());
 
     public void Dispose() => _app.Dispose();
@@ -18,7 +18,7 @@ public sealed class ReleasedEntryTests(SharedNode node) : IDisposable
     [Fact]
     public async Task Cache_entries_are_found_under_their_keys_and_a_placeholder_is_a_miss()
     {
-        await ReleasedEntries.Store(node.Client, "cache/");
+        await ReleasedEntries.Store(ring.Client, "cache/");
 
         Assert.Equal("plain", await _app.Cache.GetStringAsync("plain"));
         Assert.Equal("marked", await _app.Cache.GetStringAsync("#marked"));
@@ -29,7 +29,7 @@ public sealed class ReleasedEntryTests(SharedNode node) : IDisposable
     [Fact]
     public async Task Cache_entries_keep_their_expirations()
     {
-        await ReleasedEntries.Store(node.Client, "cache/");
+        await ReleasedEntries.Store(ring.Client, "cache/");
 
         _app.Time.Advance(TimeSpan.FromMinutes(59));
         Assert.Equal("absolute", await _app.Cache.GetStringAsync("absolute"));
@@ -37,7 +37,7 @@ public sealed class ReleasedEntryTests(SharedNode node) : IDisposable
         Assert.Null(await _app.Cache.GetAsync("absolute"));
 
         await _app.Cache.RefreshAsync("sliding");
-        var renewed = await node.Client.GetAsync("cache/sliding");
+        var renewed = await ring.Client.GetAsync("cache/sliding");
         Assert.InRange((renewed!.ExpiresAt!.Value - DateTimeOffset.UtcNow).TotalMinutes, 100, 111);
         Assert.Equal("sliding", await _app.Cache.GetStringAsync("sliding"));
     }
@@ -46,7 +46,7 @@ public sealed class ReleasedEntryTests(SharedNode node) : IDisposable
     [Fact]
     public async Task Data_Protection_keeps_its_key_and_its_revocation()
     {
-        await ReleasedEntries.Store(node.Client, "data-protection/");
+        await ReleasedEntries.Store(ring.Client, "data-protection/");
 
         var cookie = Encoding.ASCII.GetString(ReleasedEntries.All["protected/cookie"]);
         Assert.Equal("a basket", _app.Get<IDataProtectionProvider>().CreateProtector("cookie").Unprotect(cookie));

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Caching.Distributed;
 namespace KvExtensions.Tests;
 
 /// <summary>Only the application's clock moves here, so the store never drops an entry.</summary>
-[Collection(nameof(SharedNode))]
+[Collection(nameof(SharedRing))]
 public sealed class SlidingTests : IDisposable
 {
     private const int WritesToCreate = 2;
@@ -16,11 +16,11 @@ public sealed class SlidingTests : IDisposable
     private readonly Application _app;
     private readonly Application _other;
 
-    public SlidingTests(SharedNode node)
+    public SlidingTests(SharedRing ring)
     {
-        var prefix = SharedNode.NewPrefix();
-        _app = new(node.Configure, services => services.AddKvDistributedCache(prefix));
-        _other = new(node.Configure, services => services.AddKvDistributedCache(prefix));
+        var prefix = SharedRing.NewPrefix();
+        _app = new(ring.Configure, services => services.AddKvDistributedCache(prefix));
+        _other = new(ring.Configure, services => services.AddKvDistributedCache(prefix));
     }
 
     public void Dispose()

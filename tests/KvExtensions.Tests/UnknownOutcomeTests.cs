@@ -4,17 +4,17 @@ using Microsoft.Extensions.Caching.Distributed;
 namespace KvExtensions.Tests;
 
 /// <summary>What Set and Remove do without an answer. A null value stands for no entry.</summary>
-[Collection(nameof(SharedNode))]
+[Collection(nameof(SharedRing))]
 public sealed class UnknownOutcomeTests : IDisposable
 {
     private readonly Application _app;
     private readonly Application _other;
 
-    public UnknownOutcomeTests(SharedNode node)
+    public UnknownOutcomeTests(SharedRing ring)
     {
-        var prefix = SharedNode.NewPrefix();
-        _app = new(node.Configure, services => services.AddKvDistributedCache(prefix));
-        _other = new(node.Configure, services => services.AddKvDistributedCache(prefix));
+        var prefix = SharedRing.NewPrefix();
+        _app = new(ring.Configure, services => services.AddKvDistributedCache(prefix));
+        _other = new(ring.Configure, services => services.AddKvDistributedCache(prefix));
     }
 
     public static TheoryData<string?, string?> Changes { get; } =

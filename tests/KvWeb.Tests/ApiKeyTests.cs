@@ -118,18 +118,17 @@ public sealed class ApiKeyTests(WebCluster cluster, ApiKeyTests.SecuredNode node
         await _browser.Content.FillAsync("typed");
     }
 
-    public sealed class SecuredNode : IAsyncLifetime
+    public sealed class SecuredNode : RingFixture
     {
-        private Cluster? _ring;
-
         public SecuredNode()
+            : base(new() { Nodes = 1, IsSecure = true, Settings = ["kv.replication.deadline=10s"] })
         {
             MonitorKey = Folder.AddKey("dashboard", "monitor = true");
             ReadKey = Folder.AddKey("reader", "read = [\"config/\"]");
             WriteKey = Folder.AddKey("shop", "write = [\"shop/\"]");
         }
 
-        public Uri Url { get; } = new($"https://127.0.0.1:{FreePorts.Next()}");
+        public Uri Url => Urls[0];
 
         public string MonitorKey { get; }
 
@@ -137,16 +136,6 @@ public sealed class ApiKeyTests(WebCluster cluster, ApiKeyTests.SecuredNode node
 
         public string WriteKey { get; }
 
-        internal TestSecureFolder Folder { get; } = new();
-
-        public async Task InitializeAsync() => _ring = await Cluster.Start(
-            1, "--secure", Folder.Path, "--https-port", $"{Url.Port}", "--set", "kv.replication.deadline=10s");
-
-        public Task DisposeAsync()
-        {
-            _ring?.Dispose();
-            Folder.Dispose();
-            return Task.CompletedTask;
-        }
+        internal TestSecureFolder Folder => Cluster.Secure!;
     }
 }

@@ -23,9 +23,7 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
         Nodes = Cluster.Of(3);
         // In a variable, the origin outlasts restarts. It is not spelled as a browser would send it.
         Nodes[0].Variables["KV_ALLOWED_ORIGINS"] = $"HTTP://Allowed.test:{Nodes[0].HttpPort}/";
-        foreach (var node in Nodes.Nodes)
-            Nodes.Launch(node, patient);
-        await Task.WhenAll(Nodes.Nodes.Select(node => node.WaitUntilReady()));
+        await Nodes.StartStopped(patient);
         _playwright = await Playwright.CreateAsync();
         Browser = await _playwright.Chromium.LaunchAsync(new()
         {

@@ -1,7 +1,7 @@
 namespace Akka.Kv.Client.Tests.Live;
 
-[Collection(nameof(LiveRing))]
-public sealed class BatchTests(LiveRing ring)
+[Collection(nameof(SharedRing))]
+public sealed class BatchTests(SharedRing ring)
 {
     private readonly KvClient _kv = ring.Client;
 

@@ -2,8 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace Akka.Kv.Client.Tests.Live;
 
-[Collection(nameof(LiveRing))]
-public sealed partial class EntryTests(LiveRing ring)
+[Collection(nameof(SharedRing))]
+public sealed partial class EntryTests(SharedRing ring)
 {
     private readonly KvClient _kv = ring.Client;
 

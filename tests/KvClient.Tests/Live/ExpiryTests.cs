@@ -1,7 +1,7 @@
 namespace Akka.Kv.Client.Tests.Live;
 
-[Collection(nameof(LiveRing))]
-public sealed class ExpiryTests(LiveRing ring)
+[Collection(nameof(SharedRing))]
+public sealed class ExpiryTests(SharedRing ring)
 {
     private static readonly TimeSpan Day = TimeSpan.FromDays(1);
 

@@ -4,8 +4,8 @@ using Xunit.Abstractions;
 
 namespace Akka.Kv.Client.Tests.Live;
 
-[Collection(nameof(LiveRing))]
-public sealed class FaultTests(LiveRing ring, ITestOutputHelper output)
+[Collection(nameof(SharedRing))]
+public sealed class FaultTests(SharedRing ring, ITestOutputHelper output)
 {
     [Fact]
     public async Task The_history_is_linearizable_while_answers_are_lost_and_nodes_hang_and_die()
@@ -33,7 +33,7 @@ public sealed class FaultTests(LiveRing ring, ITestOutputHelper output)
             await stop.CancelAsync();
             await callers;
             if (!ring.Cluster[1].IsRunning)
-                await ring.Restart(ring.Cluster[1]);
+                await ring.Cluster.Restart(ring.Cluster[1]);
         }
 
         output.WriteLine(string.Join(", ", recorder.History.CountBy(operation => operation.Outcome)));
@@ -43,7 +43,7 @@ public sealed class FaultTests(LiveRing ring, ITestOutputHelper output)
         Task Progress()
         {
             var goal = Acknowledged() + 300;
-            return Clients.Until(() => callers.IsFaulted || Acknowledged() >= goal, "300 more operations");
+            return Eventually.Holds(() => callers.IsFaulted || Acknowledged() >= goal, "300 more operations");
         }
 
         int Acknowledged() => recorder.History.Count(operation => operation.IsAcknowledged);
@@ -84,7 +84,7 @@ public sealed class FaultTests(LiveRing ring, ITestOutputHelper output)
         }
         finally
         {
-            await ring.Restart(doomed);
+            await ring.Cluster.Restart(doomed);
         }
     }
 
@@ -123,7 +123,7 @@ public sealed class FaultTests(LiveRing ring, ITestOutputHelper output)
             if (number % 25 != 0)
                 return response;
             response.Dispose();
-            await Clients.Until(
+            await Eventually.Holds(
                 () => Volatile.Read(ref _answers) > number + 15 || cancellationToken.IsCancellationRequested, "others");
             throw new HttpRequestException("The answer was lost");
         }

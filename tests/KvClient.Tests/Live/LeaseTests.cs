@@ -2,8 +2,8 @@ using Akka.Kv.Client.Tests.Support;
 
 namespace Akka.Kv.Client.Tests.Live;
 
-[Collection(nameof(LiveRing))]
-public sealed class LeaseTests(LiveRing ring)
+[Collection(nameof(SharedRing))]
+public sealed class LeaseTests(SharedRing ring)
 {
     internal static readonly KvLeaseOptions Lasting =
         new() { Duration = TimeSpan.FromMinutes(5), RenewInterval = TimeSpan.FromMilliseconds(50) };

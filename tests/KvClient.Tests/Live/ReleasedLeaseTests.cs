@@ -2,8 +2,8 @@ using KvTesting.Releases;
 
 namespace Akka.Kv.Client.Tests.Live;
 
-[Collection(nameof(LiveRing))]
-public sealed class ReleasedLeaseTests(LiveRing ring)
+[Collection(nameof(SharedRing))]
+public sealed class ReleasedLeaseTests(SharedRing ring)
 {
     private const string Key = "leases/printer";
 

@@ -42,7 +42,7 @@ public sealed class CrowdTests
         using var cancellation = new CancellationTokenSource();
         Task sent = kv.PutAsync("k", "sent"), queued = kv.PutAsync("k", "queued");
         var cancelled = kv.PutAsync("k", "cancelled", cancellationToken: cancellation.Token);
-        await Clients.Until(() => node.Requests.Count == 1, "the first request");
+        await Eventually.Holds(() => node.Requests.Count == 1, "the first request");
 
         await cancellation.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
@@ -60,7 +60,8 @@ public sealed class CrowdTests
         using ScriptedNode hung = new(Reply.Silence), healthy = new(Reply.NotFound);
         using var kv = ClientOf(places: 1, hung, healthy);
         var calls = Enumerable.Range(0, 20).Select(i => kv.GetAsync($"k{i}")).ToList();
-        await Clients.Until(() => calls.Count(call => call.IsCompleted) == 10 && hung.Requests.Count == 1, "one half");
+        await Eventually.Holds(
+            () => calls.Count(call => call.IsCompleted) == 10 && hung.Requests.Count == 1, "one half");
 
         _time.Advance(Clients.Patience / 2);
 
@@ -78,7 +79,7 @@ public sealed class CrowdTests
             await Task.WhenAll(Enumerable.Range(0, 100).Select(_ => kv.PutAsync("k", "v")));
         dead = int.MaxValue;
         var lost = kv.PutAsync("k", "lost");
-        await Clients.Until(() => node.Requests[^1].Body == "lost", "the request");
+        await Eventually.Holds(() => node.Requests[^1].Body == "lost", "the request");
 
         _time.Advance(Clients.Patience / 2);
         await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => lost);

@@ -57,7 +57,7 @@ public sealed class FailoverTests
         options.TimeProvider = time;
         using var kv = new KvClient(options);
         Task call = writes ? kv.PutAsync("k", "v") : kv.GetAsync("k");
-        await Clients.Until(() => node.Requests.Count == 1, "the request");
+        await Eventually.Holds(() => node.Requests.Count == 1, "the request");
 
         time.Advance(options.Timeout);
 
@@ -72,13 +72,13 @@ public sealed class FailoverTests
         using var kv = Clients.Of(node);
         using var cancellation = new CancellationTokenSource();
         var call = kv.GetAsync("k", cancellation.Token);
-        await Clients.Until(() => node.Requests.Count == 1, "the request");
+        await Eventually.Holds(() => node.Requests.Count == 1, "the request");
 
         await cancellation.CancelAsync();
 
         var error = await Assert.ThrowsAnyAsync<OperationCanceledException>(() => call);
         Assert.Equal(cancellation.Token, error.CancellationToken);
-        await Clients.Until(() => node.Connections == 2, "a probe");
+        await Eventually.Holds(() => node.Connections == 2, "a probe");
     }
 
     [Fact]

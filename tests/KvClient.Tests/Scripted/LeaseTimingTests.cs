@@ -44,7 +44,7 @@ public sealed class LeaseTimingTests
         var lease = await kv.AcquireLeaseAsync(
             "k", new() { Duration = TimeSpan.FromMinutes(5), RenewInterval = TimeSpan.FromMilliseconds(5) });
 
-        await Clients.Until(() => node.Requests.Count > 3, "three renewals");
+        await Eventually.Holds(() => node.Requests.Count > 3, "three renewals");
 
         Assert.Equal((true, 1UL), (lease.IsHeld, lease.FencingToken));
         Assert.All(

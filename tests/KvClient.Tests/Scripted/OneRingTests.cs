@@ -66,7 +66,7 @@ public sealed class OneRingTests
         node.Ring = "bb";
         _ = watch.Next();
 
-        await Clients.Until(
+        await Eventually.Holds(
             () => node.Requests.Skip(1).Any(request => !request.Headers.ContainsKey("Last-Event-ID")), "a new start");
     }
 

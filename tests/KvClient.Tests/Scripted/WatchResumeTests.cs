@@ -90,7 +90,7 @@ public sealed class WatchResumeTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => next);
     }
 
-    private static Task AdvanceUntil(FakeTimeProvider time, Func<bool> condition) => Clients.Until(
+    private static Task AdvanceUntil(FakeTimeProvider time, Func<bool> condition) => Eventually.Holds(
         () =>
         {
             time.Advance(TimeSpan.FromSeconds(1));

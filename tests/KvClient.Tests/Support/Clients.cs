@@ -3,7 +3,7 @@ namespace Akka.Kv.Client.Tests.Support;
 internal static class Clients
 {
     /// <summary>For what must happen. A passing test does not wait for it.</summary>
-    public static TimeSpan Patience { get; } = TimeSpan.FromSeconds(60);
+    public static TimeSpan Patience => Eventually.Patience;
 
     public static KvClient Of(params ScriptedNode[] nodes) => new(OptionsFor(nodes));
 
@@ -25,7 +25,4 @@ internal static class Clients
         token.Register(cancelled.SetResult);
         return cancelled.Task.WaitAsync(Patience, CancellationToken.None);
     }
-
-    public static Task Until(Func<bool> condition, string what) =>
-        Eventually.Holds(() => Task.FromResult(condition()), holds => holds, what, Patience);
 }

@@ -12,7 +12,7 @@ public sealed class CounterTests(SharedRing ring, ITestOutputHelper output)
     [Fact]
     public async Task Sixteen_clients_lose_and_double_no_increment_while_nodes_are_killed_and_paused()
     {
-        var (cluster, clock) = (ring.Cluster, Stopwatch.StartNew());
+        var (replicas, clock) = (await ring.Cluster.ReplicasOf(CounterLoad.Key), Stopwatch.StartNew());
         var length = TimeSpan.FromSeconds(Variable.Number("KV_COUNTER_SECONDS", 0));
         await using var load = new CounterLoad(ring.Clients, clients: 16);
         await load.WaitForProgress(Step);
@@ -20,8 +20,8 @@ public sealed class CounterTests(SharedRing ring, ITestOutputHelper output)
         var rounds = 0;
         for (; rounds == 0 || clock.Elapsed < length; rounds++)
         {
-            await Pause(cluster[rounds % 3], load);
-            await Kill(cluster[(rounds + 1) % 3], load);
+            await Pause(replicas[rounds % replicas.Count], load);
+            await Kill(replicas[(rounds + 1) % replicas.Count], load);
         }
 
         var count = await load.StopAndCheck();

@@ -1,36 +1,18 @@
 namespace KvCluster.Tests.Conditions;
 
-/// <summary>Three nodes for all tests of a collection. A test that stops one starts it again.</summary>
+/// <summary>The usual ring, for all tests of a collection. A test that stops a node starts it again.</summary>
 [CollectionDefinition(nameof(SharedRing))]
-public sealed class SharedRing : ICollectionFixture<SharedRing>, IAsyncLifetime
+public sealed class SharedRing : RingFixture, ICollectionFixture<SharedRing>
 {
-    internal Cluster Cluster { get; private set; } = null!;
+    public SharedRing() => Clients = [.. Urls.Select(url => new KvClient(url))];
 
-    internal IReadOnlyList<KvClient> Clients { get; private set; } = [];
+    /// <summary>One for each node. They neither retry nor fail over.</summary>
+    public IReadOnlyList<KvClient> Clients { get; }
 
-    public async Task InitializeAsync()
-    {
-        Cluster = await Cluster.Start(3);
-        Clients = [.. Cluster.Nodes.Select(node => new KvClient(node.Url))];
-        await WaitUntilServing();
-    }
-
-    /// <summary>Cold nodes on a busy machine may miss the deadline of their first requests.</summary>
-    public async Task WaitUntilServing()
-    {
-        foreach (var client in Clients)
-        {
-            await Eventually.Holds(
-                () => client.DeleteIf("If-None-Match: *", "nothing"), answer => answer.IsSuccess,
-                "a conditional write", TimeSpan.FromSeconds(30));
-        }
-    }
-
-    public Task DisposeAsync()
+    public override Task DisposeAsync()
     {
         foreach (var client in Clients)
             client.Dispose();
-        Cluster?.Dispose();
-        return Task.CompletedTask;
+        return base.DisposeAsync();
     }
 }

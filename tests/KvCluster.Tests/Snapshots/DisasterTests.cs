@@ -5,7 +5,7 @@ using KvCluster.Tests.Data;
 
 namespace KvCluster.Tests.Snapshots;
 
-/// <summary>Six nodes under writes are saved while the one being read is killed, and restored into three.</summary>
+/// <summary>Six nodes under writes are saved while the one being read is killed, and restored into five.</summary>
 [Collection(nameof(SharedRing))]
 public sealed class DisasterTests(SixNodes source, SharedRing target) : IClassFixture<SixNodes>, IDisposable
 {
@@ -35,7 +35,7 @@ public sealed class DisasterTests(SixNodes source, SharedRing target) : IClassFi
     public async Task Every_acknowledged_write_comes_back_from_S3()
     {
         using var s3 = new Seaweed();
-        await Task.WhenAll(s3.CreateBucket(_shell, "backups"), source.StartStopped());
+        await Task.WhenAll(s3.CreateBucket(_shell, "backups"), source.Cluster.StartStopped());
         var place = $"'s3://backups/a b+ü' {s3.Options}";
 
         await SaveAndRestore("from-s3/", place);
@@ -51,7 +51,7 @@ public sealed class DisasterTests(SixNodes source, SharedRing target) : IClassFi
 
     private async Task SaveAndRestore(string prefix, string place)
     {
-        await source.StartStopped();
+        await source.Cluster.StartStopped();
         Assert.StartsWith("Imported 2,500", await _shell.Run(
             $$"""seq {{Rows}} | sed 's|.*|{"key":"{{prefix}}&","value":"&"}|' | akka-kv import --timeout 1m"""));
         using var stop = new CancellationTokenSource();

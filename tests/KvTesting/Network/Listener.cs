@@ -6,14 +6,16 @@ namespace KvTesting.Network;
 /// <summary>Takes the connections to a port of this machine, until it is disposed.</summary>
 public sealed class Listener : IDisposable
 {
-    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly TcpListener _listener;
     private readonly CancellationTokenSource _ended = new();
     private readonly Func<TcpClient, CancellationToken, Task> _meet;
 
     /// <param name="meet">What to do with a connection, which is closed afterwards, until the test is over.</param>
-    public Listener(Func<TcpClient, CancellationToken, Task> meet)
+    /// <param name="port">0 = any free one.</param>
+    public Listener(Func<TcpClient, CancellationToken, Task> meet, int port = 0)
     {
         _meet = meet;
+        _listener = new(IPAddress.Loopback, port);
         _listener.Start();
         Port = ((IPEndPoint)_listener.LocalEndpoint).Port;
         _ = AcceptAsync();

@@ -1,31 +1,107 @@
+using System.Text.Json.Nodes;
+using KvTesting.Disks;
+using KvTesting.Network;
+using KvTesting.Secure;
+
 namespace KvTesting.Processes;
 
-/// <summary>Nodes as processes on this machine, with their data in a folder of their own.</summary>
+/// <summary>A ring of nodes as processes on this machine, with their data in a folder of their own.</summary>
 public sealed class Cluster : IDisposable
 {
     private readonly TestFolder _folder = new();
+    private readonly RingOptions _options;
+    private readonly Dictionary<Node, SlowRelay>? _relays;
+    private readonly SlowSyncs? _syncs;
 
-    private Cluster(int size) =>
-        Nodes =
-            [.. Enumerable.Range(1, size).Select(i => new Node($"node{i}", Path.Combine(_folder.Path, $"node{i}")))];
+    /// <summary>No node runs yet.</summary>
+    public Cluster(RingOptions options)
+    {
+        _options = options;
+        _syncs = options.CanSlowDisks ? new SlowSyncs(_folder.Path) : null;
+        Secure = options.IsSecure ? new TestSecureFolder() : null;
+        Nodes = [.. Enumerable.Range(1, options.Nodes).Select(NewNode)];
+        if (options.CanSlowLinks)
+            _relays = Nodes.ToDictionary(node => node, node => new SlowRelay(node.RemotePort, FreePorts.Next()));
+    }
 
     public IReadOnlyList<Node> Nodes { get; }
 
-    public string Peers => string.Join(',', Nodes.Select(node => $"127.0.0.1:{node.RemotePort}"));
+    /// <summary>Null unless <see cref="RingOptions.IsSecure"/>.</summary>
+    public TestSecureFolder? Secure { get; }
+
+    public string Peers => string.Join(',', Nodes.Select(node => node.Address));
+
+    /// <summary>What all the nodes said, for the message of a failing test.</summary>
+    public string Output => string.Join('\n', Nodes.Select(node => $"--- {node.Name}\n{node.Process.Output}"));
 
     public Node this[int index] => Nodes[index];
 
-    /// <summary>A cluster of which no node runs yet.</summary>
-    public static Cluster Of(int size) => new(size);
+    /// <summary>A ring with the nodes' default settings, of which no node runs yet.</summary>
+    public static Cluster Of(int size) => new(new RingOptions { Nodes = size, Copies = null });
 
-    public static async Task<Cluster> Start(int size, params string[] more)
+    /// <param name="more">Arguments for this launch only.</param>
+    public static Task<Cluster> Start(int size, params string[] more) => Start(Of(size), more);
+
+    public static Task<Cluster> Start(RingOptions options) => Start(new Cluster(options), []);
+
+    /// <summary>Launches the nodes that do not run, and waits until all are ready.</summary>
+    public Task StartStopped(params string[] more)
     {
-        var cluster = new Cluster(size);
+        foreach (var node in Nodes.Where(node => !node.IsRunning))
+            Launch(node, more);
+        return Task.WhenAll(Nodes.Select(node => node.WaitUntilReady()));
+    }
+
+    public void Launch(Node node, params string[] more) => node.Launch(Peers, [.. ArgumentsOf(node), .. more]);
+
+    public async Task<TimeSpan> Restart(Node node)
+    {
+        Launch(node);
+        return await node.WaitUntilReady();
+    }
+
+    /// <summary>From now on, a round trip between any two nodes takes this much longer. Zero ends that.</summary>
+    public void SlowLinks(TimeSpan roundTrip)
+    {
+        foreach (var relay in _relays?.Values ?? throw Lacks(nameof(RingOptions.CanSlowLinks)))
+            relay.Delay = roundTrip / 2;
+    }
+
+    /// <summary>From now on, every fsync of every node takes this much longer. Zero ends that.</summary>
+    public void SlowDisks(TimeSpan sync) => (_syncs ?? throw Lacks(nameof(RingOptions.CanSlowDisks))).Delay(sync);
+
+    /// <summary>Where a node serves data.</summary>
+    public Uri UrlOf(Node node) => Secure is null ? node.Url : new($"https://127.0.0.1:{node.HttpsPort}");
+
+    /// <summary>A client with every permission.</summary>
+    public HttpClient NewHttpClient() => Secure?.Client(Secure.AdminKey) ?? new HttpClient();
+
+    /// <summary>The nodes that a key belongs on. A fault of any other node leaves its quorum alone.</summary>
+    public async Task<IReadOnlyList<Node>> ReplicasOf(string key)
+    {
+        using var http = NewHttpClient();
+        var url = new Uri(UrlOf(Nodes.First(node => node.IsRunning)), $"/v0/replicas?id={Uri.EscapeDataString(key)}");
+        var replicas = JsonNode.Parse(await http.GetStringAsync(url))!["replicas"]!.AsArray();
+        return [.. replicas.Select(replica => Nodes.Single(node => node.Address == (string?)replica!["node"]))];
+    }
+
+    public void Dispose()
+    {
+        foreach (var node in Nodes)
+        {
+            node.Dispose();
+            _relays?[node].Dispose();
+        }
+
+        Secure?.Dispose();
+        _folder.Dispose();
+    }
+
+    private static async Task<Cluster> Start(Cluster cluster, string[] more)
+    {
         try
         {
-            foreach (var node in cluster.Nodes)
-                cluster.Launch(node, more);
-            await Task.WhenAll(cluster.Nodes.Select(node => node.WaitUntilReady()));
+            await cluster.StartStopped(more);
             return cluster;
         }
         catch
@@ -35,21 +111,26 @@ public sealed class Cluster : IDisposable
         }
     }
 
-    public void Launch(Node node, params string[] more) => node.Launch(Peers, more);
+    private static InvalidOperationException Lacks(string option) => new($"the ring was made without {option}");
 
-    public async Task<TimeSpan> Restart(Node node)
+    private Node NewNode(int number)
     {
-        Launch(node);
-        return await node.WaitUntilReady();
+        var node = new Node($"node{number}", Path.Combine(_folder.Path, $"node{number}"));
+        _syncs?.AddTo(node.Variables);
+        return node;
     }
 
-    /// <summary>What all the nodes said, for the message of a failing test.</summary>
-    public string Output => string.Join('\n', Nodes.Select(node => $"--- {node.Name}\n{node.Process.Output}"));
-
-    public void Dispose()
+    private List<string> ArgumentsOf(Node node)
     {
-        foreach (var node in Nodes)
-            node.Dispose();
-        _folder.Dispose();
+        var arguments = new List<string>();
+        if (_options.Copies is { } copies)
+            arguments.AddRange("--set", $"kv.replication.default-from={copies}");
+        foreach (var setting in _options.Settings)
+            arguments.AddRange("--set", setting);
+        if (Secure is not null)
+            arguments.AddRange("--secure", Secure.Path, "--https-port", $"{node.HttpsPort}");
+        if (_relays is not null)
+            arguments.AddRange("--bind-port", $"{_relays[node].Target}");
+        return arguments;
     }
 }

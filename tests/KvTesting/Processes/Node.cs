@@ -18,6 +18,9 @@ public sealed class Node(string name, string dataFolder) : IDisposable
 
     public int HttpPort { get; } = FreePorts.Next();
 
+    /// <summary>Used only in a secured ring.</summary>
+    public int HttpsPort { get; } = FreePorts.Next();
+
     public int RemotePort { get; } = FreePorts.Next();
 
     public int PbmPort { get; } = FreePorts.Next();
@@ -31,6 +34,9 @@ public sealed class Node(string name, string dataFolder) : IDisposable
     public Dictionary<string, string> Variables { get; } = [];
 
     public Uri Url => new($"http://127.0.0.1:{HttpPort}");
+
+    /// <summary>Its name in the ring.</summary>
+    public string Address => $"127.0.0.1:{RemotePort}";
 
     public bool IsRunning => _process is { HasExited: false };
 

@@ -1,4 +1,0 @@
-namespace KvCoordination.Tests.Support;
-
-[CollectionDefinition(nameof(Store))]
-public sealed class StoreCollection : ICollectionFixture<Store>;

@@ -1,0 +1,27 @@
+using KvTesting.Secure;
+
+namespace KvTesting.Processes;
+
+/// <summary>
+/// What a <see cref="Cluster"/> is made of. The usual ring has five nodes and three copies: with fewer nodes than that,
+/// a coordinator is nearly always a replica too, which hides faults.
+/// </summary>
+public sealed record RingOptions
+{
+    public int Nodes { get; init; } = 5;
+
+    /// <summary>Null leaves the node's default, a copy on every node.</summary>
+    public int? Copies { get; init; } = 3;
+
+    /// <summary>Each as <c>key=value</c>, for every launch of every node.</summary>
+    public IReadOnlyList<string> Settings { get; init; } = [];
+
+    /// <summary>Whether the nodes share a <see cref="TestSecureFolder"/>, and serve data only over HTTPS.</summary>
+    public bool IsSecure { get; init; }
+
+    /// <summary>Whether the nodes talk through relays, for <see cref="Cluster.SlowLinks"/>.</summary>
+    public bool CanSlowLinks { get; init; }
+
+    /// <summary>Whether the nodes load a library for <see cref="Cluster.SlowDisks"/>. It needs a C compiler.</summary>
+    public bool CanSlowDisks { get; init; }
+}
