@@ -81,7 +81,7 @@ public sealed class KeysTests : IAsyncLifetime
             Assert.Equal(200, (await Get("values=0")).Status);
         }
 
-        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned");
+        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned", Eventually.Soon);
     }
 
     private Task<RawResponse> Get(string query) => _listener.SendAsync("GET", "/v0/keys?" + query);

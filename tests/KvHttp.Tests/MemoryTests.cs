@@ -91,6 +91,6 @@ public class MemoryTests
     {
         await Eventually.Holds(() => _budget.Used > 0, "the transfer is charged");
         using var other = _budget.Lease();
-        await Eventually.Holds(() => other.TryGrowTo(4 * Size), "the transfer gives way");
+        await Eventually.Holds(() => other.TryGrowTo(4 * Size), "the transfer gives way", Eventually.Soon);
     }
 }

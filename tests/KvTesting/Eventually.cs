@@ -8,6 +8,9 @@ public static class Eventually
     /// <summary>How long to wait for what must happen, where the test does not care how soon.</summary>
     public static TimeSpan Patience { get; } = TimeSpan.FromSeconds(60);
 
+    /// <summary>The limit for what one of the product's longer timeouts would bring about anyway.</summary>
+    public static TimeSpan Soon { get; } = TimeSpan.FromSeconds(10);
+
     public static Task Holds(Func<bool> condition, string what, TimeSpan? limit = null) =>
         Holds(() => Task.FromResult(condition()), holds => holds, what, limit ?? Patience, everyMs: 5);
 

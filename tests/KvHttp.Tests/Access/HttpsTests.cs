@@ -110,7 +110,7 @@ public sealed class HttpsTests
 
         client.Reset();
 
-        await Eventually.Holds(() => range.Ended.Task.IsCompleted, "the range has ended");
+        await Eventually.Holds(() => range.Ended.Task.IsCompleted, "the range has ended", Eventually.Soon);
     }
 
     [Fact]

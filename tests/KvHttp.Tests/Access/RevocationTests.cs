@@ -35,7 +35,7 @@ public sealed class RevocationTests : IAsyncLifetime
         Revoke(status);
 
         Assert.Equal(status, (await _client.ReadAsync()).Status);
-        await Eventually.Holds(() => !_listener.Front.Cancelled.IsEmpty, "the watch is cancelled");
+        await Eventually.Holds(() => !_listener.Front.Cancelled.IsEmpty, "the watch is cancelled", Eventually.Soon);
     }
 
     [Theory]
@@ -61,7 +61,7 @@ public sealed class RevocationTests : IAsyncLifetime
 
         Revoke(status);
 
-        await Eventually.Holds(() => range.Ended.Task.IsCompleted, "the range has ended");
+        await Eventually.Holds(() => range.Ended.Task.IsCompleted, "the range has ended", Eventually.Soon);
         await Assert.ThrowsAnyAsync<IOException>(_client.ReadChunksAsync);
     }
 

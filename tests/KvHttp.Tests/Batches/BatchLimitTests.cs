@@ -106,7 +106,7 @@ public sealed class BatchLimitTests
         client.Reset();
         release();
 
-        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned");
+        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned", Eventually.Soon);
         Assert.Equal("200, 200, 200", (await listener.PostAsync(Batch.Gets(3))).Outcomes());
     }
 
@@ -166,7 +166,7 @@ public sealed class BatchLimitTests
         Assert.False(other.TryGrowTo(8 * Mebibyte));
         _time.Advance(TimeSpan.FromMinutes(1));
 
-        await Eventually.Holds(() => _budget.Used == 0, "the reader is cut off");
+        await Eventually.Holds(() => _budget.Used == 0, "the reader is cut off", Eventually.Soon);
     }
 
     private static string Head(string length) => Batch.Request(null, "", $"{Batch.Json}\r\n{length}");

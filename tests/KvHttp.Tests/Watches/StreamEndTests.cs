@@ -48,7 +48,7 @@ public sealed class StreamEndTests
         using var other = budget.Lease();
 
         Assert.False(other.TryGrowTo(2 << 20));
-        await Eventually.Holds(() => other.TryGrowTo(2 << 20), "the reader has given way");
+        await Eventually.Holds(() => other.TryGrowTo(2 << 20), "the reader has given way", Eventually.Soon);
     }
 
     [Fact]
@@ -78,5 +78,6 @@ public sealed class StreamEndTests
     }
 
     private static Task IsFreedAsync(Listener listener) => Eventually.Holds(
-        () => !listener.Front.Cancelled.IsEmpty && listener.Node.Memory.Used == 0, "the watch and its memory are free");
+        () => !listener.Front.Cancelled.IsEmpty && listener.Node.Memory.Used == 0, "the watch and its memory are free",
+        Eventually.Soon);
 }
