@@ -1,17 +1,12 @@
-using System.Collections.Concurrent;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 
 namespace KvBench;
 
 /// <summary>Runs our nodes, or etcd, as processes with their data in a temporary folder.</summary>
 internal sealed class Cluster : IDisposable
 {
-    private static readonly ConcurrentDictionary<int, bool> GivenPorts = new();
-
     private readonly string _root;
-    private readonly string _folder = Directory.CreateTempSubdirectory("kv-bench-").FullName;
+    private readonly TestFolder _folder = new();
     private readonly List<Server> _nodes = [];
     private readonly List<Server> _others = [];
     private readonly List<int> _httpsPorts = [];
@@ -38,19 +33,19 @@ internal sealed class Cluster : IDisposable
     /// <param name="environment">Extra environment variables for each node.</param>
     public async Task StartNodes(int count, params (string Name, string Value)[] environment)
     {
-        var remotePorts = Enumerable.Range(0, count).Select(_ => FreePort()).ToArray();
+        var remotePorts = Enumerable.Range(0, count).Select(_ => FreePorts.Next()).ToArray();
         for (var i = 0; i < count; i++)
         {
-            var http = FreePort();
-            var arguments = NodeArguments(_root, http, remotePorts, i, Path.Combine(_folder, $"node{i + 1}"));
+            var http = FreePorts.Next();
+            var arguments = NodeArguments(_root, http, remotePorts, i, Path.Combine(_folder.Path, $"node{i + 1}"));
             arguments[0] = Build ?? arguments[0];
             if (Credentials is not null)
             {
-                _httpsPorts.Add(FreePort());
+                _httpsPorts.Add(FreePorts.Next());
                 arguments = [.. arguments, "--secure", Credentials.Folder, "--https-port", Text(_httpsPorts[i])];
             }
 
-            _nodes.Add(Server.Start($"node {i + 1}", http, LogOf($"node{i + 1}"), arguments, environment));
+            _nodes.Add(new Server("dotnet", $"node {i + 1}", http, arguments, environment));
         }
 
         foreach (var node in _nodes)
@@ -62,25 +57,12 @@ internal sealed class Cluster : IDisposable
     {
         var ring = new EtcdRing(count);
         var names = Enumerable.Range(0, count).Select(EtcdRing.NameOf);
-        var servers = names.Select((name, member) => Server.Launch(
-            "etcd", name, ring.PortOf(member), LogOf(name), ring.ArgumentsOf(member, TemporaryFile(name)))).ToList();
+        var servers = names.Select((name, member) => new Server(
+            "etcd", name, ring.PortOf(member), ring.ArgumentsOf(member, TemporaryFile(name)))).ToList();
         _others.AddRange(servers);
         foreach (var server in servers)
             await server.WaitUntilAnswering("/health");
         return servers;
-    }
-
-    /// <summary>Never the same port twice: the kernel offers one again until its process has bound it.</summary>
-    public static int FreePort()
-    {
-        while (true)
-        {
-            using var listener = new TcpListener(IPAddress.Loopback, 0);
-            listener.Start();
-            var port = ((IPEndPoint)listener.LocalEndpoint).Port;
-            if (GivenPorts.TryAdd(port, true))
-                return port;
-        }
     }
 
     /// <summary>What <c>dotnet</c> is to run for a member of a ring on this machine.</summary>
@@ -101,18 +83,16 @@ internal sealed class Cluster : IDisposable
     ];
 
     /// <summary>A file that is deleted with the cluster.</summary>
-    public string TemporaryFile(string name) => Path.Combine(_folder, name);
+    public string TemporaryFile(string name) => Path.Combine(_folder.Path, name);
 
     public void Dispose()
     {
         foreach (var server in _nodes.Concat(_others))
             server.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        _folder.Dispose();
     }
 
     private static string OwnBuild(string root) => Path.Combine(root, "artifacts", "KvNode", "KvNode.dll");
-
-    private string LogOf(string name) => TemporaryFile(name + ".log");
 
     private static string Text(int number) => number.ToString(CultureInfo.InvariantCulture);
 }

@@ -51,7 +51,7 @@ internal sealed class EtcdRing(int members)
 
     public static string NameOf(int member) => string.Create(CultureInfo.InvariantCulture, $"etcd{member + 1}");
 
-    private static int[] Ports(int count) => [.. Enumerable.Range(0, count).Select(_ => Cluster.FreePort())];
+    private static int[] Ports(int count) => [.. Enumerable.Range(0, count).Select(_ => FreePorts.Next())];
 
     private static string UrlOf(int port) => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}");
 }

@@ -68,10 +68,4 @@ async Task Report(ParseResult parsed, string text)
         await File.WriteAllTextAsync(file, text);
 }
 
-static string RepositoryRoot()
-{
-    var folder = new DirectoryInfo(AppContext.BaseDirectory);
-    while (folder is not null && !File.Exists(Path.Combine(folder.FullName, "Akka.Kv.sln")))
-        folder = folder.Parent;
-    return folder?.FullName ?? throw new InvalidOperationException("the benchmark runs from inside the repository");
-}
+static string RepositoryRoot() => Repository.Root;

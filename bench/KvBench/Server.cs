@@ -3,92 +3,38 @@ using System.Globalization;
 
 namespace KvBench;
 
-/// <summary>A server process of the benchmark, ended with it; its error output goes to a file.</summary>
-internal sealed class Server : IDisposable
+/// <summary>A running server that is measured: one of our nodes, or a member of etcd.</summary>
+internal sealed class Server(
+    string program, string name, int port, string[] arguments, params (string Name, string Value)[] environment)
+    : IDisposable
 {
-    private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
-    private readonly Process _process;
-    private readonly string _name;
-    private readonly string _log;
+    private readonly ChildProcess _process = new(arguments, environment.ToDictionary(), program, isShortLived: false);
 
-    private Server(string name, string log, Process process, Uri url)
-    {
-        _name = name;
-        _log = log;
-        _process = process;
-        Url = url;
-    }
-
-    public Uri Url { get; }
+    public Uri Url { get; } = new($"http://127.0.0.1:{port}");
 
     public int ProcessId => _process.Id;
 
-    /// <summary>Resident memory, in bytes.</summary>
-    public long Memory
-    {
-        get
-        {
-            _process.Refresh();
-            return _process.WorkingSet64;
-        }
-    }
+    /// <inheritdoc cref="ChildProcess.Memory"/>
+    public long Memory => _process.Memory;
 
-    /// <summary>Processor time used so far.</summary>
-    public TimeSpan Processor
-    {
-        get
-        {
-            _process.Refresh();
-            return _process.TotalProcessorTime;
-        }
-    }
+    /// <inheritdoc cref="ChildProcess.Processor"/>
+    public TimeSpan Processor => _process.Processor;
 
-    /// <summary>A program of this repository.</summary>
-    public static Server Start(
-        string name, int port, string log, string[] arguments, params (string Name, string Value)[] environment) =>
-        Launch("dotnet", name, port, log, arguments, environment);
-
-    public static Server Launch(
-        string program, string name, int port, string log, string[] arguments,
-        params (string Name, string Value)[] environment)
-    {
-        var start = new ProcessStartInfo(program) { RedirectStandardError = true, RedirectStandardOutput = true };
-        foreach (var argument in arguments)
-            start.ArgumentList.Add(argument);
-        foreach (var (variable, value) in environment)
-            start.Environment[variable] = value;
-        var process = new Process { StartInfo = start };
-        var writer = TextWriter.Synchronized(new StreamWriter(log) { AutoFlush = true });
-        process.OutputDataReceived += (_, line) => writer.WriteLine(line.Data);
-        process.ErrorDataReceived += (_, line) => writer.WriteLine(line.Data);
-        process.Start();
-        process.BeginErrorReadLine();
-        process.BeginOutputReadLine();
-        return new Server(name, log, process, new Uri($"http://127.0.0.1:{port}"));
-    }
+    public string Log => _process.Output;
 
     public async Task WaitUntilAnswering(string path)
     {
         using var http = new HttpClient { Timeout = TimeSpan.FromSeconds(1) };
-        var clock = Stopwatch.StartNew();
-        while (clock.Elapsed < StartLimit && !_process.HasExited)
+        try
         {
-            try
-            {
-                using var answer = await http.GetAsync(new Uri(Url, path));
-                if (answer.IsSuccessStatusCode)
-                    return;
-            }
-            catch (Exception notYet) when (notYet is HttpRequestException or TaskCanceledException)
-            {
-                // Asked again until the limit.
-            }
-
-            await Task.Delay(10);
+            await Eventually.Holds(() => Answers(http, path), $"an answer to {path}", Limit);
         }
-
-        throw new InvalidOperationException($"{_name} did not answer; its log ends with\n{EndOfLog()}");
+        catch (TimeoutException timeout)
+        {
+            throw Failure("did not answer", timeout);
+        }
     }
 
     /// <summary>A sample of the node's metrics; 0 if it has none.</summary>
@@ -101,50 +47,48 @@ internal sealed class Server : IDisposable
             .Sum(line => double.Parse(line[series.Length..], CultureInfo.InvariantCulture));
     }
 
-    /// <summary>Sends a signal; done when the process has ended.</summary>
-    /// <param name="signal">As <c>kill</c> takes it: <c>TERM</c>, <c>KILL</c>.</param>
-    public async Task End(string signal)
+    /// <summary>Sends a <see cref="Signal"/>; done when the process has ended.</summary>
+    public Task End(int signal)
     {
-        Signal(signal);
-        await _process.WaitForExitAsync();
+        Send(signal);
+        return _process.WaitForExit(Limit);
     }
 
-    /// <summary>Sends a signal; done when it was sent.</summary>
-    /// <param name="signal">As <c>kill</c> takes it: <c>STOP</c>, <c>CONT</c>.</param>
-    public void Signal(string signal) => Signal(signal, [this]);
-
-    /// <summary>Sends a signal to all these servers at the same moment.</summary>
-    public static void Signal(string signal, IEnumerable<Server> servers) => Run(
-        "kill", ["-s", signal, .. servers.Select(server => server.ProcessId.ToString(CultureInfo.InvariantCulture))]);
+    /// <summary>Sends a <see cref="Signal"/>, unless the process has ended, as it may have after Ctrl+C.</summary>
+    public void Send(int signal)
+    {
+        if (!_process.HasExited)
+            _process.Send(signal);
+    }
 
     /// <summary>
     /// Lowers the server's priority, so the load generator runs first, as if it had a machine of its own.
     /// </summary>
-    public void GiveWay() => Run(
-        "renice", ["-n", "15", "-p", .. Directory.GetDirectories($"/proc/{ProcessId}/task").Select(Path.GetFileName)!]);
-
-    public void Dispose()
+    public void GiveWay()
     {
-        if (!_process.HasExited)
+        var threads = new DirectoryInfo($"/proc/{ProcessId}/task").GetDirectories().Select(thread => thread.Name);
+        using var renice = Process.Start(
+            new ProcessStartInfo("renice", ["-n", "15", "-p", .. threads]) { RedirectStandardOutput = true })!;
+        renice.WaitForExit();
+    }
+
+    public void Dispose() => _process.Dispose();
+
+    private async Task<bool> Answers(HttpClient http, string path)
+    {
+        if (_process.HasExited)
+            throw Failure($"ended with {_process.ExitCode}");
+        try
         {
-            _process.Kill();
-            _process.WaitForExit();
+            using var answer = await http.GetAsync(new Uri(Url, path));
+            return answer.IsSuccessStatusCode;
         }
-
-        _process.Dispose();
+        catch (Exception notYet) when (notYet is HttpRequestException or TaskCanceledException)
+        {
+            return false;
+        }
     }
 
-    private string EndOfLog()
-    {
-        using var file = new FileStream(_log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        using var reader = new StreamReader(file);
-        return string.Join('\n', reader.ReadToEnd().TrimEnd().Split('\n').TakeLast(5));
-    }
-
-    private static void Run(string program, string[] arguments)
-    {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;
-        process.WaitForExit();
-    }
+    private InvalidOperationException Failure(string what, Exception? cause = null) =>
+        new($"{name} {what}; its log ends with\n{string.Join('\n', Log.TrimEnd().Split('\n').TakeLast(5))}", cause);
 }

@@ -32,13 +32,13 @@ internal abstract class Side(string name, IReadOnlyList<Server> servers)
     public abstract void Tidy();
 
     /// <summary>Stops the processes, so that they take no processor time from the other side.</summary>
-    public void Pause() => Server.Signal("STOP", servers);
+    public void Pause() => SendAll(Signal.Stop);
 
     /// <summary>Lets the processes run; done when they work together again.</summary>
     /// <exception cref="TimeoutException">They do not.</exception>
     public async Task Resume(CancellationToken cancellation)
     {
-        Server.Signal("CONT", servers);
+        SendAll(Signal.Continue);
         var clock = Stopwatch.StartNew();
         while (await Check() is { Failure: { } failure })
         {
@@ -80,5 +80,11 @@ internal abstract class Side(string name, IReadOnlyList<Server> servers)
         }
 
         return Answer.Success;
+    }
+
+    private void SendAll(int signal)
+    {
+        foreach (var server in servers)
+            server.Send(signal);
     }
 }

@@ -41,7 +41,7 @@ internal sealed class MoveBenchmark(string root, DataSet data, double rate, stri
         await ring.Command(command, ring.AddressOf(3));
         await ring.Command("moves", "--wait");
         if (command == "leave")
-            await ring.Nodes[3].End("TERM");
+            await ring.Nodes[3].End(Signal.Terminate);
     }
 
     private void Add(string phase, List<Exchange> exchanges) => _table.AddRow(

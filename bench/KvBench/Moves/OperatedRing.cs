@@ -9,8 +9,8 @@ namespace KvBench.Moves;
 /// <param name="settings">Each as <c>key=value</c>.</param>
 internal sealed class OperatedRing(string root, params string[] settings) : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("kv-bench-moves-").FullName;
-    private readonly int _pbmPort = Cluster.FreePort();
+    private readonly TestFolder _folder = new();
+    private readonly int _pbmPort = FreePorts.Next();
     private readonly List<int> _ports = [];
 
     public List<StorageNode> Nodes { get; } = [];
@@ -22,7 +22,7 @@ internal sealed class OperatedRing(string root, params string[] settings) : IDis
     /// <summary>Starts the first members, and writes every key once.</summary>
     public async Task Start(int nodes, DataSet data)
     {
-        _ports.AddRange(Enumerable.Range(0, nodes).Select(_ => Cluster.FreePort()));
+        _ports.AddRange(Enumerable.Range(0, nodes).Select(_ => FreePorts.Next()));
         await Task.WhenAll(
             Enumerable.Range(0, nodes).Select(node => Launch($"petabridge.cmd.port={(node == 0 ? _pbmPort : 0)}")));
         var result = await Wrk.With(root, 128, data.Environment).Single().Run("fill", Url, TimeSpan.FromHours(2));
@@ -33,7 +33,7 @@ internal sealed class OperatedRing(string root, params string[] settings) : IDis
     /// <summary>Starts a node alone.</summary>
     public Task AddSpare()
     {
-        _ports.Add(Cluster.FreePort());
+        _ports.Add(FreePorts.Next());
         return Launch("kv.ring.nodes=[]");
     }
 
@@ -48,12 +48,12 @@ internal sealed class OperatedRing(string root, params string[] settings) : IDis
     public void Dispose()
     {
         Nodes.ForEach(node => node.Dispose());
-        Directory.Delete(_folder, recursive: true);
+        _folder.Dispose();
     }
 
     private Task<TimeSpan> Launch(string own)
     {
-        Nodes.Add(new StorageNode(root, _folder, Nodes.Count + 1, _ports, [.. settings, own]));
+        Nodes.Add(new StorageNode(root, _folder.Path, Nodes.Count + 1, _ports, [.. settings, own]));
         return Nodes[^1].StartAndWait();
     }
 }

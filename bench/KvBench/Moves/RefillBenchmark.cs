@@ -46,7 +46,7 @@ internal sealed partial class RefillBenchmark(string root, DataSet data, double 
 
     private static async Task Empty(StorageNode node)
     {
-        await node.End("KILL");
+        await node.End(Signal.Kill);
         Directory.Delete(node.Data, recursive: true);
     }
 

@@ -36,9 +36,9 @@ internal sealed class SickBenchmark(string root, double rate) : IDisposable
 
     private async Task Stop(Task end)
     {
-        _cluster.Nodes[2].Signal("STOP");
+        _cluster.Nodes[2].Send(Signal.Stop);
         await end;
-        _cluster.Nodes[2].Signal("CONT");
+        _cluster.Nodes[2].Send(Signal.Continue);
     }
 
     /// <summary>Stops the third node for most of the time. It still answers every request and probe.</summary>

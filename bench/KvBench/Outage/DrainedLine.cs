@@ -10,9 +10,7 @@ internal sealed partial record DrainedLine(DateTime At, string Counters)
     /// <summary>Finds the last such line after the given time; null = there is none yet.</summary>
     public static DrainedLine? In(string log, DateTime after)
     {
-        using var file = new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
-        using var reader = new StreamReader(file);
-        var line = Pattern().Matches(reader.ReadToEnd()).Select(Of).LastOrDefault();
+        var line = Pattern().Matches(log).Select(Of).LastOrDefault();
         return line?.At > after ? line : null;
     }
 

@@ -20,7 +20,7 @@ internal sealed class OutageBenchmark(BenchOptions options, TimeSpan length, int
 
     private static readonly TimeSpan LeastPatience = TimeSpan.FromMinutes(2);
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("kv-bench-outage-").FullName;
+    private readonly TestFolder _folder = new();
     private readonly OutageTable _table = new();
     private readonly List<StorageNode> _nodes = [];
     private readonly Wrk _wrk = Wrk.With(root, options.Connections, new Dictionary<string, string>
@@ -39,7 +39,7 @@ internal sealed class OutageBenchmark(BenchOptions options, TimeSpan length, int
         await Load("before", WindowsBefore);
         var memory = First.Server.Memory;
 
-        await Victim.End("KILL");
+        await Victim.End(Signal.Kill);
         await Load("outage", Math.Max(1, (int)(length.TotalSeconds / options.Seconds)));
         var memoryAtEnd = First.Server.Memory;
 
@@ -62,7 +62,7 @@ internal sealed class OutageBenchmark(BenchOptions options, TimeSpan length, int
     public void Dispose()
     {
         _nodes.ForEach(node => node.Dispose());
-        Directory.Delete(_folder, recursive: true);
+        _folder.Dispose();
     }
 
     private static string Since(DateTime restarted, DrainedLine? drained) => drained is null
@@ -71,9 +71,9 @@ internal sealed class OutageBenchmark(BenchOptions options, TimeSpan length, int
 
     private async Task Start()
     {
-        var ports = Enumerable.Range(0, Nodes).Select(_ => Cluster.FreePort()).ToArray();
+        var ports = Enumerable.Range(0, Nodes).Select(_ => FreePorts.Next()).ToArray();
         _nodes.AddRange(
-            Enumerable.Range(1, Nodes).Select(number => new StorageNode(root, _folder, number, ports, [])));
+            Enumerable.Range(1, Nodes).Select(number => new StorageNode(root, _folder.Path, number, ports, [])));
         _nodes.ForEach(node => node.Start());
         foreach (var node in _nodes)
             await node.Server.WaitUntilAnswering("/health/ready");
@@ -86,7 +86,7 @@ internal sealed class OutageBenchmark(BenchOptions options, TimeSpan length, int
         while (drained is null && DateTime.UtcNow < limit)
         {
             await Load("delivery", 1);
-            drained = DrainedLine.In(First.Log, restarted);
+            drained = DrainedLine.In(First.Server.Log, restarted);
         }
 
         return drained;

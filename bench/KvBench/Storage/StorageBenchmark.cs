@@ -80,12 +80,12 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
 
     private static async Task Restart(StorageRing ring, SizeResult result)
     {
-        await ring.First.End("TERM");
+        await ring.First.End(Signal.Terminate);
         result.DiskBytes = ring.First.DiskBytes;
         result.ReadyAfterStop = await ring.First.StartAndWait();
         var load = ring.Load("put", KillAfterSeconds + 1);
         await Task.Delay(TimeSpan.FromSeconds(KillAfterSeconds));
-        await ring.First.End("KILL");
+        await ring.First.End(Signal.Kill);
         await load;
         result.ReadyAfterKill = await ring.First.StartAndWait();
     }

@@ -11,7 +11,7 @@ internal sealed class StorageNode : IDisposable
     private Server? _server;
 
     /// <param name="root">The repository.</param>
-    /// <param name="folder">For data and log.</param>
+    /// <param name="folder">For its data.</param>
     /// <param name="number">In its ring, from 1.</param>
     /// <param name="remotePorts">The remoting ports of all members.</param>
     /// <param name="settings">Each as <c>key=value</c>.</param>
@@ -19,8 +19,7 @@ internal sealed class StorageNode : IDisposable
         string root, string folder, int number, IReadOnlyList<int> remotePorts, IReadOnlyList<string> settings)
     {
         _name = $"node {number}";
-        _port = Cluster.FreePort();
-        Log = Path.Combine(folder, $"node{number}.log");
+        _port = FreePorts.Next();
         Data = Path.Combine(folder, $"node{number}");
         _arguments =
         [
@@ -31,15 +30,12 @@ internal sealed class StorageNode : IDisposable
 
     public string Data { get; }
 
-    /// <summary>The file with what its last process said.</summary>
-    public string Log { get; }
-
     public Server Server => _server ?? throw new InvalidOperationException($"{_name} is not running");
 
     public long DiskBytes =>
         new DirectoryInfo(Data).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
 
-    public void Start() => _server = Server.Start(_name, _port, Log, _arguments);
+    public void Start() => _server = new Server("dotnet", _name, _port, _arguments);
 
     /// <summary>Starts it.</summary>
     /// <returns>The time until it said that it was ready.</returns>
@@ -51,7 +47,7 @@ internal sealed class StorageNode : IDisposable
         return clock.Elapsed;
     }
 
-    public async Task End(string signal)
+    public async Task End(int signal)
     {
         await Server.End(signal);
         Server.Dispose();

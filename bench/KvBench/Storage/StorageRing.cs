@@ -9,7 +9,7 @@ internal sealed class StorageRing : IDisposable
     private static readonly TimeSpan Probe = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("kv-bench-storage-").FullName;
+    private readonly TestFolder _folder = new();
     private readonly StorageNode[] _nodes;
     private readonly Wrk _wrk;
 
@@ -17,10 +17,11 @@ internal sealed class StorageRing : IDisposable
     {
         Data = data;
         _wrk = Wrk.With(root, connections, data.Environment);
-        var ports = Enumerable.Range(0, nodes).Select(_ => Cluster.FreePort()).ToArray();
+        var ports = Enumerable.Range(0, nodes).Select(_ => FreePorts.Next()).ToArray();
         _nodes =
         [
-            .. Enumerable.Range(1, nodes).Select(number => new StorageNode(root, _folder, number, ports, settings)),
+            .. Enumerable.Range(1, nodes)
+                .Select(number => new StorageNode(root, _folder.Path, number, ports, settings)),
         ];
     }
 
@@ -97,6 +98,6 @@ internal sealed class StorageRing : IDisposable
     {
         foreach (var node in _nodes)
             node.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        _folder.Dispose();
     }
 }

@@ -10,17 +10,20 @@ public sealed class ChildProcess : IDisposable
     private readonly StringBuilder _output = new();
     private readonly StringBuilder _standardOutput = new();
 
+    /// <param name="isShortLived">Tunes the runtime for a test. A process that is measured says false.</param>
     public ChildProcess(
         IReadOnlyList<string> arguments,
         IReadOnlyDictionary<string, string>? environment = null,
-        string program = "dotnet")
+        string program = "dotnet",
+        bool isShortLived = true)
     {
         // What a shell runs in the background ignores interrupts, and all that it starts inherits that.
         var start = new ProcessStartInfo("env") { RedirectStandardOutput = true, RedirectStandardError = true };
         foreach (var argument in (string[])["--default-signal=INT", program, .. arguments])
             start.ArgumentList.Add(argument);
         // A node would spend most of its short life recompiling. Now only very hot code is; the number is in hex.
-        start.Environment["DOTNET_TC_CallCountThreshold"] = "4000";
+        if (isShortLived)
+            start.Environment["DOTNET_TC_CallCountThreshold"] = "4000";
         foreach (var (name, value) in environment ?? new Dictionary<string, string>())
             start.Environment[name] = value;
 
@@ -38,6 +41,12 @@ public sealed class ChildProcess : IDisposable
     public int ExitCode => _process.ExitCode;
 
     public int Id => _process.Id;
+
+    /// <summary>Resident memory, in bytes.</summary>
+    public long Memory => Refreshed().WorkingSet64;
+
+    /// <summary>Processor time used so far.</summary>
+    public TimeSpan Processor => Refreshed().TotalProcessorTime;
 
     /// <summary>Both streams, in the order in which the lines came.</summary>
     public string Output
@@ -84,6 +93,12 @@ public sealed class ChildProcess : IDisposable
         }
 
         _process.Dispose();
+    }
+
+    private Process Refreshed()
+    {
+        _process.Refresh();
+        return _process;
     }
 
     private void Keep(string? line, StringBuilder? also)
