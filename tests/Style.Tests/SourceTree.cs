@@ -8,9 +8,15 @@ internal static class SourceTree
 
     private static readonly string[] TextFiles = [".cs", ".csproj", ".editorconfig", ".md", ".sh", ".sln"];
 
-    private static readonly Lazy<List<SourceFile>> Everything = new(Load);
+    private static readonly string[] DeploymentFiles =
+        ["", ".conf", ".json", ".service", ".timer", ".tpl", ".txt", ".yaml", ".yml"];
+
+    private static readonly Lazy<List<SourceFile>> Everything = new(() => Load(TextFiles));
 
     public static IReadOnlyList<SourceFile> All => Everything.Value;
+
+    /// <summary>Configuration, units, charts, and files without an extension, such as the Dockerfile.</summary>
+    public static IReadOnlyList<SourceFile> Deployment => Load(DeploymentFiles);
 
     /// <summary>The C# files under any of these folders.</summary>
     public static IEnumerable<SourceFile> CSharp(params string[] folders) =>
@@ -23,8 +29,8 @@ internal static class SourceTree
         All.FirstOrDefault(file => file.Path == path)
         ?? throw new FileNotFoundException($"no {path} in the repository");
 
-    private static List<SourceFile> Load() => [.. Walk(new DirectoryInfo(Repository.Root))
-        .Where(file => TextFiles.Contains(file.Extension))
+    private static List<SourceFile> Load(string[] extensions) => [.. Walk(new DirectoryInfo(Repository.Root))
+        .Where(file => extensions.Contains(file.Extension))
         .Select(file => new SourceFile(
             Path.GetRelativePath(Repository.Root, file.FullName).Replace('\\', '/'),
             System.IO.File.ReadAllText(file.FullName)))
