@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Requests;
@@ -8,9 +7,7 @@ namespace KvNode.Ballots;
 
 /// <summary>Sends the requests of one ballot, and gives their answers to its <see cref="BallotQuorum"/>.</summary>
 /// <param name="number">Counts the request's ballots from 1.</param>
-/// <param name="until">The deadline of every request.</param>
-internal sealed class Ballot(
-    int number, BallotQuorum quorum, HashRing ring, Replication shared, ReplicaAsks asks, TimeSpan until)
+internal sealed class Ballot(int number, BallotQuorum quorum, HashRing ring, IBallotHost host)
 {
     private Entry? _sent;
 
@@ -20,9 +17,6 @@ internal sealed class Ballot(
 
     /// <summary>The ring from which the acceptors were chosen.</summary>
     public HashRing Ring => ring;
-
-    /// <summary>The coordinator's span; null = the request is not traced.</summary>
-    public Activity? Span { get; init; }
 
     /// <summary>The request's entry, if this ballot has sent it.</summary>
     public Entry? Written => quorum.Lifted is null ? _sent : null;
@@ -41,8 +35,6 @@ internal sealed class Ballot(
     /// <returns>False for an answer to another ballot.</returns>
     public bool TryCount(ReplicaAnswer answer)
     {
-        if (answer.Reply is Superseded newer)
-            shared.Clock.TryObserve(newer.Version);
         if (answer.Round == PrepareRound)
             quorum.AddPromise(answer.Replica, answer.Reply);
         else if (answer.Round == AcceptRound)
@@ -51,26 +43,11 @@ internal sealed class Ballot(
     }
 
     /// <summary>Only an entry that a majority has: a hint counts as shown, and must not decide an attempt.</summary>
-    public void LeaveHints()
+    public void LeaveHints(IBallotPlan plan)
     {
-        if (_sent is null || !quorum.IsAccepted)
-            return;
-        var owners = ring.Owners(_sent.Key.Partition, quorum.Acceptors.Owners.From);
-        WriteHints.ForMissed(shared, _sent, owners, quorum.Missed, owners.Count);
-        WriteHints.ForNewOwners(shared, _sent, owners);
+        if (_sent is not null && quorum.IsAccepted)
+            plan.Hint(_sent, ring.Owners(_sent.Key.Partition, quorum.Acceptors.Owners.From), quorum.Missed);
     }
 
-    private void AskAll(int round, ReplicaRequest request)
-    {
-        request = request with { Ring = shared.VersionOf(ring), Deadline = until };
-        foreach (var (position, node) in quorum.Acceptors.Nodes.Index())
-        {
-            asks.AskWithoutHandover(new AskArguments(shared.Peers[node], request, round, position)
-            {
-                Ring = ring,
-                Shared = shared,
-                Span = Span,
-            });
-        }
-    }
+    private void AskAll(int round, ReplicaRequest request) => host.AskAll(this, round, request);
 }

@@ -3,13 +3,15 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
 using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Settings;
 
 namespace KvNode.Ballots;
 
 /// <summary>The arguments of a <see cref="BallotCoordinator"/>.</summary>
 /// <param name="request">Uses the ring's default quorum.</param>
 internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Balloting node)
-    : IActorProducer<BallotCoordinator>
+    : IBallotPlan, IActorProducer<BallotCoordinator>
 {
     public ClientRequest Request { get; } = request with { Given = default(Quorum) };
 
@@ -20,8 +22,19 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
     /// <summary>The plain write that the ballots have to finish; null = nothing was sent yet.</summary>
     public UnfinishedWrite? Unfinished { get; init; }
 
-    /// <summary>No client waits: the ballots only close this node's promise, and do not wait for their turn.</summary>
     public bool IsClosing { get; private init; }
+
+    public SentEntry Inherited => new(Unfinished?.Version ?? Version.None, ExpiresAt: null, Unfinished?.Ring);
+
+    public BallotSettings Settings => Node.Settings;
+
+    public ReplicationSettings Replication => Node.Shared.Settings;
+
+    public HashRing Ring => Node.Shared.Ring;
+
+    public long Arrivals => Node.Turns.Arrivals;
+
+    public bool IsContended => Node.IsContended(Request.Key);
 
     /// <summary>A deletion whose condition never holds, so that its ballots only lift.</summary>
     public static BallotPlan ToClose(Key key, IActorRef replyTo, Balloting node)
@@ -34,19 +47,22 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
     public GetEntity ToRead(TimeSpan timeout, Activity? span) =>
         new(Request.Key, default, timeout) { Given = Request.Given, Span = span };
 
-    /// <summary>Charges the key's stored value, which each replica sends with its promise.</summary>
+    public bool IsLikely(Condition condition, out Entry? held) => Node.IsLikely(Request.Key, condition, out held);
+
+    public string? WhyDown(RingMember member) => Node.WhyDown(member);
+
     public bool TryCharge(Entry? stored) =>
         stored is null || Request.Memory?.TryGrowTo((1L + Request.Quorum.From) * stored.Value.Length) != false;
 
-    /// <summary>Why the request has missed its deadline, for a person.</summary>
-    /// <param name="voting">The ballot that is under way, if one is.</param>
-    public string WhyLate(int conflicts, BallotQuorum? voting)
+    public void Hint(Entry entry, PreferenceList owners, IEnumerable<int> missed)
     {
-        var silence = Deadline.Explain(Request.Timeout);
-        if (conflicts > 0)
-            return $"{silence}: conflicted with other writes to the key {conflicts} times";
-        return voting?.Explain(silence) ?? $"{silence}: queued behind other requests for the key";
+        WriteHints.ForMissed(Node.Shared, entry, owners, missed, owners.Count);
+        WriteHints.ForNewOwners(Node.Shared, entry, owners);
     }
+
+    public void CountBallot() => Node.Metrics.CountBallot();
+
+    public void CountConflict() => Node.Metrics.CountConflict();
 
     public Props ToProps() => Props.CreateBy(this);
 

@@ -7,7 +7,7 @@ using KvNode.Ring;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// Starts what conditional writes need. Read <see cref="BallotCoordinator"/> next, then <see cref="BallotQuorum"/>.
+/// Starts what conditional writes need. Read <see cref="ConditionalWrite"/> next, then <see cref="BallotQuorum"/>.
 /// </summary>
 internal static class BallotStartup
 {

@@ -10,7 +10,7 @@ using KvNode.Storage.State;
 
 namespace KvNode.Ballots;
 
-/// <summary>What the ballots of a node share. Read <see cref="BallotCoordinator"/> next.</summary>
+/// <summary>What the ballots of a node share. Read <see cref="ConditionalWrite"/> next.</summary>
 /// <param name="State">This node's entries.</param>
 /// <param name="RingGossiper">Raises the ring's level for the first conditional write.</param>
 internal sealed record Balloting(

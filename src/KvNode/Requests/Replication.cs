@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Clock;
 using KvNode.Peers;
 using KvNode.Ring;
@@ -8,7 +7,7 @@ using KvNode.Settings;
 namespace KvNode.Requests;
 
 /// <summary>
-/// What all the coordinators of a node share. Read <see cref="WriteCoordinator"/> next, then
+/// What all the coordinators of a node share. Read <see cref="PlainWrite"/> next, then
 /// <see cref="ReadCoordinator"/>.
 /// </summary>
 public sealed record Replication(
@@ -24,7 +23,9 @@ public sealed record Replication(
     public ExtraAsks Extra { get; } = new(Settings.Reads, Time);
 
     /// <summary>Tracks the writes made before this node has heard from a peer.</summary>
-    internal ProvisionalWrites Provisional { get; } = new(Clock);
+    internal ProvisionalWrites Provisional => WriteClock.Provisional;
+
+    internal WriteClock WriteClock { get; } = new(Clock);
 
     /// <summary>
     /// Takes the entries that replicas have missed; null = hints are off. Only <see cref="WriteHints"/> adds to it:
@@ -40,19 +41,7 @@ public sealed record Replication(
     /// still has the same replicas, else the old one.
     /// </summary>
     public ulong VersionOf(HashRing taken) =>
-        Ring is var now && HasReplicasOf(now, taken) ? now.Version : taken.Version;
-
-    /// <summary>
-    /// Whether a request has the same replicas in both rings. The number of copies changes without a move once: on a
-    /// node that is configured otherwise, when it learns the ring's.
-    /// </summary>
-    internal bool HasReplicasOf(HashRing now, HashRing taken) =>
-        now.HasPlacesOf(taken) && Settings.ReplicasIn(now) == Settings.ReplicasIn(taken);
-
-    /// <summary>The entry of a PUT or DELETE. A time to live counts from now.</summary>
-    internal Entry Stamp(ClientRequest write, Version version) => write is PutEntity put
-        ? Entry.Put(put.Key, version, put.Value, put.TimeToLive is { } ttl ? Clock.Expiry.After(ttl) : put.ExpiresAt)
-        : Entry.Tombstone(write.Key, version);
+        Ring is var now && Settings.HasSameReplicas(now, taken) ? now.Version : taken.Version;
 
     /// <summary>Milliseconds since the Unix epoch.</summary>
     public long Now => Time.GetUtcNow().ToUnixTimeMilliseconds();

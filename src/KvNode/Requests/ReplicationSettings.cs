@@ -30,6 +30,13 @@ public sealed record ReplicationSettings(
     /// <summary>Applies only until the ring holds the number.</summary>
     internal int ConfiguredCopies => DefaultFrom ?? Ring.RingCopies.All;
 
+    /// <summary>
+    /// Whether a request has the same replicas in both rings. The number of copies changes without a move once: on a
+    /// node that is configured otherwise, when it learns the ring's.
+    /// </summary>
+    internal bool HasSameReplicas(Ring.HashRing now, Ring.HashRing taken) =>
+        now.HasPlacesOf(taken) && ReplicasIn(now) == ReplicasIn(taken);
+
     /// <summary>The request's quorum, with the defaults of this ring.</summary>
     internal Quorum QuorumOf(ClientRequest request, Ring.HashRing ring) => request.Given switch
     {

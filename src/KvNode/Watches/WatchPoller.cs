@@ -38,7 +38,7 @@ internal sealed class WatchPoller
     /// <summary>Makes all watches start over if the replicas' earlier answers no longer count.</summary>
     public void FollowRing()
     {
-        if (_feeds is null || _shared.HasReplicasOf(_shared.Ring, _feeds.Ring))
+        if (_feeds is null || _shared.Settings.HasSameReplicas(_shared.Ring, _feeds.Ring))
             return;
         _feeds = null;
         Watches.WakeAll();

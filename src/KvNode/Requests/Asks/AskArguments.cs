@@ -22,7 +22,7 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     public Replication? Shared { get; init; }
 
     /// <summary>The request with the current ring version; null when the key's replicas may have changed.</summary>
-    public ReplicaRequest? Renewed => Shared!.Ring is var now && Shared.HasReplicasOf(now, Ring!)
+    public ReplicaRequest? Renewed => Shared!.Ring is var now && Shared.Settings.HasSameReplicas(now, Ring!)
         ? Request with { Ring = now.Version }
         : null;
 

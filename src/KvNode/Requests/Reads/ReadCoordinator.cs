@@ -26,7 +26,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private int _round = 1;
 
     private RequestTimer? _timer;
-    private bool _answered;
+    private ReplyGuard _reply;
     private bool _peerLacksMemory;
 
     internal ReadCoordinator(ReadPlan plan)
@@ -58,11 +58,11 @@ internal sealed class ReadCoordinator : UntypedActor
         {
             case ReplicaAnswer answer when answer.Round != _round:
                 return;
-            case ReplicaAnswer answer when !_answered && answer.IsMoved:
+            case ReplicaAnswer answer when !_reply.IsAnswered && answer.IsMoved:
                 Move();
                 break;
             case ReplicaAnswer { Reply: Held { Entry: { } entry } } when !TryCharge(entry):
-                if (!_answered)
+                if (!_reply.IsAnswered)
                     Answer(NoMemory);
                 Context.Stop(Self);
                 return;
@@ -84,7 +84,7 @@ internal sealed class ReadCoordinator : UntypedActor
         }
 
         Proceed();
-        if (_answered && _quorum.IsComplete)
+        if (_reply.IsAnswered && _quorum.IsComplete)
             Context.Stop(Self);
     }
 
@@ -122,7 +122,7 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Hedge()
     {
         var insists = _plan.Directed is { Insists: true } && _quorum.IsOutstanding(0);
-        if (!_answered && !insists && _quorum.Unasked > 0 && _shared.Extra.TryHedge())
+        if (!_reply.IsAnswered && !insists && _quorum.Unasked > 0 && _shared.Extra.TryHedge())
             TryAskOneMore();
         ScheduleHedge();
     }
@@ -157,7 +157,7 @@ internal sealed class ReadCoordinator : UntypedActor
 
     private void Answer(ClientReply reply)
     {
-        _answered = true;
+        _reply.MarkAnswered();
         reply = _peerLacksMemory && reply is NotEnoughReplicas ? NoMemory : reply;
         _plan.ReplyTo.Tell(_plan.Directed is null ? reply : OutcomeOf(reply), Self);
         if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
@@ -203,8 +203,9 @@ internal sealed class ReadCoordinator : UntypedActor
         var scheduler = Context.System.Scheduler;
         var left = _until - scheduler.MonotonicClock;
         var hedge = HedgeAfter();
-        object due = _answered || _quorum.Unasked == 0 || hedge >= left ? Deadline.Passed : HedgeDue.Instance;
-        var delay = due is HedgeDue ? hedge : left;
+        var mayHedge = !_reply.IsAnswered && _quorum.Unasked > 0 && hedge < left;
+        object due = mayHedge ? HedgeDue.Instance : Deadline.Passed;
+        var delay = mayHedge ? hedge : left;
         _timer = new RequestTimer(scheduler, delay > TimeSpan.Zero ? delay : TimeSpan.Zero, Self, due);
     }
 

@@ -22,7 +22,7 @@ internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActo
         var read = new ReadReplica(plan.Request.Key)
         {
             IsOfVersion = true,
-            Ring = plan.Shared.VersionOf(plan.Ring),
+            Ring = plan.RingVersion,
             Deadline = until,
         };
         for (var replica = 0; replica < plan.Quorum.From; replica++)

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
@@ -8,33 +9,40 @@ using KvNode.Ring;
 
 namespace KvNode.Requests;
 
-/// <summary>The arguments of a <see cref="WriteCoordinator"/>.</summary>
-internal sealed class WritePlan(
-    ClientRequest request, IActorRef replyTo, Replication shared, HashRing ring, Action<UnfinishedWrite> finishByBallot)
-    : IActorProducer<WriteCoordinator>
+/// <summary>One write's request, and the nodes that it goes to.</summary>
+internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
 {
-    public ClientRequest Request { get; } = request;
+    private readonly Action<UnfinishedWrite> _finishByBallot;
 
-    public IActorRef ReplyTo { get; } = replyTo;
+    /// <param name="finishByBallot">Takes over a write that only a ballot can finish.</param>
+    public WritePlan(
+        ClientRequest request, IActorRef replyTo, Replication shared, Action<UnfinishedWrite> finishByBallot)
+    {
+        (Request, ReplyTo, Shared, _finishByBallot) = (request, replyTo, shared, finishByBallot);
+        Renew();
+    }
 
-    public Replication Shared { get; } = shared;
+    public ClientRequest Request { get; }
+
+    public IActorRef ReplyTo { get; }
+
+    public Replication Shared { get; }
 
     /// <summary>The ring from which the replicas were chosen.</summary>
-    public HashRing Ring { get; } = ring;
+    public HashRing Ring { get; private set; }
 
-    /// <summary>Takes over a write that only a ballot can finish.</summary>
-    public Action<UnfinishedWrite> FinishByBallot { get; } = finishByBallot;
-
-    public Quorum Quorum { get; } = shared.Settings.QuorumOf(request, ring);
+    public Quorum Quorum { get; private set; }
 
     /// <summary>The nodes that get the entry; fewer than requested if the ring has shrunk.</summary>
-    public PreferenceList Replicas { get; } =
-        ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From);
+    public PreferenceList Replicas { get; private set; }
 
-    /// <summary>
-    /// Whether a <see cref="VersionProbe"/> comes first. A restamp may be impossible while a replica is down, and would
-    /// send a large value again.
-    /// </summary>
+    public ulong RingVersion => Shared.VersionOf(Ring);
+
+    public TimeSpan RetryAfter => Shared.Settings.RetryAfter;
+
+    public bool IsMoving => Shared.Ring.Next is not null;
+
+    /// <summary>A restamp may be impossible while a replica is down, and would send a large value again.</summary>
     public bool AsksForVersion
     {
         get
@@ -47,7 +55,6 @@ internal sealed class WritePlan(
         }
     }
 
-    /// <summary>Whether a ballot would use the same replicas, and the ring allows one.</summary>
     public bool SuitsBallot =>
         Quorum == Quorum.Majority(Shared.Settings.ReplicasIn(Ring)) && Shared.Ring.Allows(RingLevel.Conditions);
 
@@ -55,8 +62,24 @@ internal sealed class WritePlan(
     public void Ask(ReplicaAsks asks, ReplicaRequest message, int round, int replica, Activity? span) => asks.Ask(
         replica < Replicas.Count ? Shared.Peers[Replicas[replica]] : null, Ring, message, round, replica, span);
 
-    /// <summary>The same request on the current ring.</summary>
-    public WritePlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring, FinishByBallot);
+    public string NameOf(int replica) => replica < Replicas.Count ? Replicas[replica].Address : "missing replica";
+
+    [MemberNotNull(nameof(Ring))]
+    public void Renew()
+    {
+        Ring = Shared.Ring;
+        Quorum = Shared.Settings.QuorumOf(Request, Ring);
+        Replicas = Ring.Owners(Request.Key.Partition, Quorum.From);
+    }
+
+    public void HintMissed(Entry entry, IReadOnlyList<int> replicas) =>
+        WriteHints.ForMissed(Shared, entry, Replicas, replicas, Quorum.From);
+
+    public void HintNewOwners(Entry entry) => WriteHints.ForNewOwners(Shared, entry, Replicas);
+
+    /// <inheritdoc cref="IWriteHost.FinishByBallot"/>
+    public void FinishByBallot(Version version, bool isTraceable, TimeSpan until) =>
+        _finishByBallot(new UnfinishedWrite(Request, ReplyTo, version, isTraceable ? Ring : null, until));
 
     public ActorBase Produce() => new WriteCoordinator(this);
 }

@@ -158,8 +158,10 @@ public readonly struct WriteQuorum
     /// <param name="version">The version of this round.</param>
     /// <param name="nameOf">A replica's name, for the explanation of a failure.</param>
     public ClientReply Response(Version version, Func<int, string> nameOf) => Verdict == WriteVerdict.Acknowledged
-        ? new Written(version, Acks, Quorum.From)
+        ? Acknowledgement(version)
         : new NotEnoughReplicas(Quorum.Ack, Acks, Quorum.From, WasSentBefore || MayBeHeld, Explain(nameOf));
+
+    internal Written Acknowledgement(Version version) => new(version, Acks, Quorum.From);
 
     /// <summary>
     /// The positions of the replicas that need a hint at the end. Empty when the client was told that the entry is

@@ -5,7 +5,7 @@ internal static class BallotMutants
 {
     private const string Quorum = "src/KvNode/Ballots/BallotQuorum.cs";
     private const string Attempt = "src/KvNode/Ballots/Attempt.cs";
-    private const string Plain = "src/KvNode/Requests/Writes/WriteCoordinator.cs";
+    private const string Plain = "src/KvNode/Requests/Writes/PlainWrite.cs";
     private const string Lift = "basis?.Lift(ballot)";
 
     public static IReadOnlyList<Mutant> All { get; } =
@@ -83,21 +83,21 @@ internal static class BallotMutants
         new(
             "one-ring",
             "A ballot counts promises from before a node lost its data",
-            new Edit("src/KvNode/Ballots/BallotCoordinator.cs", "if (answer.IsMoved)", "if (false)"))
+            new Edit("src/KvNode/Ballots/ConditionalWrite.cs", "when answer.IsMoved", "when false"))
         {
             Test = "BallotCoordinatorTests.Promises_from_before_a_node_lost_its_data_do_not_count_after_it",
         },
         new(
             "resent-must-hold",
             "New owners acknowledge a moved write that they no longer hold",
-            new Edit(Plain, "MustHold = _hasMoved", "MustHold = false"))
+            new Edit(Plain, "MustHold = _standing is Standing.Moved or Standing.Pinned", "MustHold = false"))
         {
             Test = "OtherRingTests.A_write_that_is_sent_again_to_other_members_must_be_held_by_them",
         },
         new(
             "version-asked-first",
             "An overwritten write is acknowledged although its coordinator has not asked for the version first",
-            new Edit(Plain, "if (_isAboveEarlier && superseded", "if (superseded"))
+            new Edit(Plain, "if (_standing == Standing.AboveEarlier && superseded", "if (superseded"))
         {
             HasConditions = true,
             Limit = 80,

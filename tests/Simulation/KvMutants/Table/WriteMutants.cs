@@ -4,7 +4,7 @@ namespace KvMutants.Table;
 internal static class WriteMutants
 {
     private const string Quorum = "src/KvNode/Requests/Writes/WriteQuorum.cs";
-    private const string Coordinator = "src/KvNode/Requests/Writes/WriteCoordinator.cs";
+    private const string Write = "src/KvNode/Requests/Writes/PlainWrite.cs";
     private const string Ask = "src/KvNode/Requests/Asks/ReplicaAsk.cs";
     private const string Link = "src/KvNode/Peers/Links/PeerLink.cs";
 
@@ -21,9 +21,9 @@ internal static class WriteMutants
             "superseded-write-acknowledged",
             "A write that replicas refuse as superseded is acknowledged without restamping",
             new Edit(
-                Coordinator,
-                "Begin(entry);",
-                "Answer(new Written(entry.Version, _quorum.Quorum.Ack, _quorum.Quorum.From));"))
+                Write,
+                "BeginRound(StampedAnew(version));",
+                "Answer(new Written(version, _quorum.Quorum.Ack, _quorum.Quorum.From));"))
         {
             Limit = 70,
         },

@@ -1,0 +1,47 @@
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Ring;
+using KvNode.Settings;
+
+namespace KvNode.Ballots;
+
+/// <summary>A <see cref="ConditionalWrite"/>'s request, and what its node knows about the key and the ring.</summary>
+internal interface IBallotPlan
+{
+    ClientRequest Request { get; }
+
+    /// <summary>No client waits: the ballots only close this node's promise, and do not wait for their turn.</summary>
+    bool IsClosing { get; }
+
+    /// <summary>What a plain write had sent before the ballots took over; the default if nothing.</summary>
+    SentEntry Inherited { get; }
+
+    BallotSettings Settings { get; }
+
+    ReplicationSettings Replication { get; }
+
+    /// <summary>The current ring.</summary>
+    HashRing Ring { get; }
+
+    /// <inheritdoc cref="KeyTurns.Arrivals"/>
+    long Arrivals { get; }
+
+    /// <inheritdoc cref="Balloting.IsContended"/>
+    bool IsContended { get; }
+
+    /// <inheritdoc cref="Balloting.IsLikely"/>
+    bool IsLikely(Condition condition, out Entry? held);
+
+    /// <returns>Null if the node may answer.</returns>
+    string? WhyDown(RingMember member);
+
+    /// <summary>Charges the key's stored value, which each replica sends with its promise.</summary>
+    bool TryCharge(Entry? stored);
+
+    /// <summary>Leaves hints for the owners at the missed positions, and for those that a move will add.</summary>
+    void Hint(Entry entry, PreferenceList owners, IEnumerable<int> missed);
+
+    void CountBallot();
+
+    void CountConflict();
+}

@@ -1,0 +1,157 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Ballots;
+using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvNode.Tests.Requests;
+using static KvNode.Tests.Ballots.BallotSamples;
+
+namespace KvNode.Tests.Ballots;
+
+/// <summary>
+/// Plays events to a <see cref="ConditionalWrite"/> that needs its key to be absent, and is the second in the queue.
+/// <c>ab:ok</c> is the answer of the first two replicas to the latest request, and <c>C:ok</c> that of the third to the
+/// first request. The other events are listed in <see cref="Events"/>.
+/// </summary>
+internal sealed class BallotScript : IBallotPlan, IBallotHost
+{
+    private static readonly Dictionary<string, ReplicaReply> Replies = new()
+    {
+        ["empty"] = Holds(null),
+        ["value"] = Holds(Value(3)),
+        ["own"] = Holds(Value(10), shownAs: 10),
+        ["overwritten"] = Holds(Value(15)),
+        ["ok"] = new Journaled(V(10)),
+        ["outbid"] = new Superseded(V(20)),
+        ["failed"] = new ReplicaFailed("disk full"),
+        ["moved"] = NotAsked.Moved,
+    };
+
+    private readonly Transcript _transcript = new();
+    private readonly CountingClock _clock = new();
+    private readonly List<int> _rounds = [];
+    private TimeSpan? _alarm;
+    private bool _isUnlikely;
+    private bool _lacksMemory;
+    private bool _isCutOff;
+
+    public ConditionalWrite Write => field ??= new ConditionalWrite(this, _clock, this);
+
+    public ClientRequest Request { get; } =
+        new PutEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline, new byte[1], null) { Condition = Condition.Absent };
+
+    public bool IsClosing { get; init; }
+
+    public SentEntry Inherited { get; init; }
+
+    public BallotSettings Settings { get; } = new()
+    {
+        CloseAfter = Stage.Deadline,
+        Patience = 2 * BallotPause.Shortest,
+        MaxPause = Stage.Deadline,
+    };
+
+    public ReplicationSettings Replication { get; } =
+        new(null, Stage.Deadline, Stage.Deadline, Stage.Deadline, Stage.Reads, Stage.Health);
+
+    public HashRing Ring { get; init; } = HashRing.Of(Conditional);
+
+    public long Arrivals { get; private set; } = 2;
+
+    public bool IsContended { get; private set; }
+
+    public TimeSpan Now { get; private set; }
+
+    public bool IsAlarmSet => _alarm is not null;
+
+    public int Ballots { get; private set; }
+
+    private Dictionary<string, Action> Events => new()
+    {
+        ["level"] = Write.OnLevelReached,
+        ["turn"] = () => Write.OnTurn(null),
+        ["turn-with-sighting"] = () => Write.OnTurn(new Sighting(new ConditionFailed(V(3), 2, 3), Arrivals: 2)),
+        ["turn-with-old-sighting"] = () => Write.OnTurn(new Sighting(new ConditionFailed(V(3), 2, 3), Arrivals: 1)),
+        ["found"] = () => Write.OnRead(new Found(Value(3), 2, 3)),
+        ["not-found"] = () => Write.OnRead(new NotFound(2, 3)),
+        ["failure"] = () => Write.OnFailure(new Unavailable("not now", Stage.Deadline)),
+        ["alarm"] = RingAlarm,
+        ["deadline"] = Write.OnDeadline,
+        ["arrival"] = () => Arrivals++,
+        ["contended"] = () => IsContended = true,
+        ["unlikely"] = () => _isUnlikely = true,
+        ["no-memory"] = () => _lacksMemory = true,
+        ["cut-off"] = () => _isCutOff = true,
+        ["apart"] = () => _clock.IsCompared = false,
+        ["bad-clock"] = () => _clock.IsHindered = true,
+    };
+
+    /// <returns>What the write has done, with its hints if it is done.</returns>
+    public string Play(string events)
+    {
+        Write.Start();
+        foreach (var name in events.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+        {
+            if (name.Split(':') is [var replicas, var reply])
+                Reply(replicas, Replies[reply]);
+            else
+                Events[name]();
+        }
+
+        if (Write.Stage == ConditionalStage.Done)
+            Write.End();
+        return _transcript.ToString();
+    }
+
+    public bool IsLikely(Condition condition, out Entry? held)
+    {
+        held = null;
+        return !_isUnlikely;
+    }
+
+    public string? WhyDown(RingMember member) => _isCutOff ? "is down" : null;
+
+    public bool TryCharge(Entry? stored) => !_lacksMemory;
+
+    public void Hint(Entry entry, PreferenceList owners, IEnumerable<int> missed) =>
+        _transcript.Add($"hint {entry.Version.Milliseconds} {Transcript.Letters(missed)}");
+
+    public void CountBallot() => Ballots++;
+
+    public void CountConflict() => _transcript.Add("conflict");
+
+    public void RaiseLevel() => _transcript.Add("raise level");
+
+    public long EnterQueue() => Arrivals;
+
+    public void Read() => _transcript.Add("read");
+
+    public void AskAll(Ballot ballot, int round, ReplicaRequest request)
+    {
+        _rounds.Add(round);
+        _transcript.Add(request is WriteReplica write
+            ? write.IsWriteBack ? "lift" : "write"
+            : $"prepare {ballot.Quorum.Ballot.Milliseconds}");
+    }
+
+    public void SetAlarm(TimeSpan pause) => _alarm = Now + pause;
+
+    public void ClearAlarm() => _alarm = null;
+
+    public void Answer(ClientReply reply) => _transcript.Add(reply);
+
+    private void RingAlarm()
+    {
+        (Now, _alarm) = (Assert.NotNull(_alarm), null);
+        Write.OnAlarm();
+    }
+
+    private void Reply(string replicas, ReplicaReply reply)
+    {
+        var round = char.IsUpper(replicas[0]) ? _rounds[0] : _rounds[^1];
+        foreach (var replica in replicas)
+            Write.OnAnswer(new ReplicaAnswer(round, char.ToLowerInvariant(replica) - 'a', reply));
+    }
+}

@@ -1,0 +1,108 @@
+using KvNode.Ballots;
+using KvNode.Ring;
+using KvNode.Tests.Requests;
+using static KvNode.Tests.Ballots.BallotSamples;
+
+namespace KvNode.Tests.Ballots;
+
+/// <summary>Each row has events, as <see cref="BallotScript"/> reads them, and all that the write does.</summary>
+public sealed class ConditionalWriteTests
+{
+    [Theory]
+    [InlineData("", "AwaitingLevel", 0)]
+    [InlineData("failure", "Done", 0)]
+    [InlineData("level", "Queueing", 0)]
+    [InlineData("level contended turn", "Pausing", 0)]
+    [InlineData("level unlikely turn", "Reading", 0)]
+    [InlineData("level turn", "Voting", 1)]
+    [InlineData("level turn ab:outbid", "Pausing", 1)]
+    [InlineData("level turn ab:outbid alarm", "Voting", 2)]
+    [InlineData("level turn ab:empty ab:ok", "Answered", 1)]
+    [InlineData("level turn ab:empty abc:ok", "Done", 1)]
+    [InlineData("level turn ab:empty ab:ok deadline", "Done", 1)]
+    public void A_write_passes_through_its_stages(string events, string stage, int ballots)
+    {
+        var script = new BallotScript { Ring = HashRing.Of(Stage.First) };
+
+        Assert.StartsWith("raise level", script.Play(events), StringComparison.Ordinal);
+        Assert.Equal((stage, ballots), (script.Write.Stage.ToString(), script.Ballots));
+    }
+
+    [Theory]
+    [InlineData("turn-with-sighting", "condition failed")]
+    [InlineData("turn-with-old-sighting", "prepare 10")]
+    [InlineData("unlikely turn found", "read, condition failed")]
+    [InlineData("unlikely turn not-found", "read, prepare 10")]
+    [InlineData("unlikely turn failure", "read, unavailable")]
+    [InlineData("unlikely turn no-memory not-found", "read, unavailable")]
+    [InlineData("no-memory turn", "unavailable")]
+    [InlineData("apart turn", "unavailable")]
+    [InlineData("bad-clock turn", "unavailable")]
+    [InlineData("cut-off turn", "not applied")]
+    [InlineData("contended turn alarm", "")]
+    [InlineData("contended turn alarm alarm", "prepare 10")]
+    public void A_ballot_begins_only_if_it_has_a_chance(string events, string expected) =>
+        Assert.Equal(expected, new BallotScript().Play(events));
+
+    [Fact]
+    public void A_closing_ballot_neither_yields_nor_reads() =>
+        Assert.Equal("prepare 10", new BallotScript { IsClosing = true }.Play("contended unlikely turn"));
+
+    [Theory]
+    [InlineData("deadline turn", "not applied")]
+    [InlineData("unlikely turn deadline found", "read, not applied")]
+    [InlineData("turn deadline ab:empty", "prepare 10, not applied")]
+    [InlineData("turn abc:failed deadline", "prepare 10, not applied")]
+    [InlineData("turn ab:empty a:ok deadline", "prepare 10, write, unknown")]
+    [InlineData("turn ab:empty ab:ok deadline", "prepare 10, write, written 10, hint 10 c")]
+    [InlineData("turn ab:empty ab:ok c:moved", "prepare 10, write, written 10, hint 10 c")]
+    [InlineData("turn ab:value ab:ok c:failed", "prepare 10, lift, condition failed, hint 10 c")]
+    public void The_client_is_answered_once_and_only_what_a_majority_holds_is_hinted(string events, string expected) =>
+        Assert.Equal(expected, new BallotScript().Play(events));
+
+    [Theory]
+    [InlineData("turn a:empty b:outbid c:empty", "prepare 10, write")]
+    [InlineData("turn a:empty b:outbid alarm alarm", "prepare 10, conflict, prepare 21")]
+    [InlineData("turn a:empty b:moved c:empty", "prepare 10")]
+    [InlineData("turn a:empty b:moved alarm b:empty C:empty", "prepare 10, prepare 11")]
+    public void A_conflict_or_a_new_ring_ends_a_ballot(string events, string expected) =>
+        Assert.Equal(expected, new BallotScript().Play(events));
+
+    [Theory]
+    [InlineData("alarm ab:own", "prepare 21, lift, written 10")]
+    [InlineData("alarm ab:overwritten", "prepare 21, lift, condition failed")]
+    [InlineData("unlikely alarm", "prepare 21")]
+    [InlineData("bad-clock alarm", "unknown")]
+    [InlineData("cut-off alarm", "unknown")]
+    [InlineData("alarm ab:empty abc:failed", "prepare 21, lift, unknown")]
+    [InlineData("alarm ab:empty ab:ok bad-clock alarm", "prepare 21, lift, unavailable")]
+    public void Only_a_ballot_can_settle_an_attempt(string events, string expected) => Assert.Equal(
+        $"prepare 10, write, conflict, {expected}",
+        new BallotScript().Play($"turn ab:empty a:ok bc:outbid {events}"));
+
+    [Theory]
+    [InlineData(true, "deadline", "unknown")]
+    [InlineData(true, "turn-with-sighting", "prepare 10")]
+    [InlineData(true, "turn abc:value", "prepare 10, lift, condition failed")]
+    [InlineData(false, "turn abc:value", "prepare 10, lift, unknown")]
+    public void An_inherited_attempt_is_traced_only_in_its_own_ring(bool isOneRing, string events, string expected)
+    {
+        var sent = new SentEntry(V(2), ExpiresAt: null, isOneRing ? HashRing.Of(Conditional) : null);
+
+        Assert.Equal(expected, new BallotScript { Inherited = sent }.Play(events));
+    }
+
+    [Theory]
+    [InlineData("unlikely turn arrival found", 3, 2)]
+    [InlineData("turn arrival ab:value", 3, 2)]
+    [InlineData("turn arrival ab:empty arrival ab:ok", 10, 3)]
+    public void A_sighting_covers_only_the_requests_that_were_queued_before_it(string events, int tag, long arrivals)
+    {
+        var script = new BallotScript();
+
+        script.Play(events);
+
+        Assert.Equal(V(tag), script.Write.Sighting?.State.Tag);
+        Assert.Equal(arrivals, script.Write.Sighting?.Arrivals);
+    }
+}
