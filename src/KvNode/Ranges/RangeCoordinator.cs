@@ -38,7 +38,7 @@ internal sealed class RangeCoordinator : UntypedActor
     private int _outstanding;
     private int _round;
     private TimeSpan _pagesUntil;
-    private ICancelable? _timer;
+    private RequestTimer? _timer;
 
     /// <summary>The actor that waits for a chunk; null = the client is still reading the previous one.</summary>
     private IActorRef? _asker;
@@ -140,8 +140,7 @@ internal sealed class RangeCoordinator : UntypedActor
                 Ask(source);
         }
 
-        _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            _request.Timeout, Self, new PageLate(_round), Self);
+        _timer = new RequestTimer(Context.System.Scheduler, _request.Timeout, Self, new PageLate(_round));
     }
 
     private void Ask(int source)

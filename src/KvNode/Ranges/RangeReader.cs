@@ -10,14 +10,11 @@ namespace KvNode.Ranges;
 /// Reads this node's part of a range, one page at a time. Consecutive pages share a snapshot until it is too old. The
 /// actor blocks its thread while it reads.
 /// </summary>
-internal sealed class RangeReader : UntypedActor
+internal sealed class RangeReader : UntypedActor, IWithTimers
 {
     private readonly RangeSource _source;
     private readonly bool _keepsSnapshot;
     private readonly Queue<(ScanPage Page, IActorRef Asker)> _waiting = [];
-
-    /// <summary>Increases with each snapshot, so that the timers of earlier snapshots are ignored.</summary>
-    private int _round;
 
     /// <summary>The page that is being read, and who asked.</summary>
     private (ScanPage Page, IActorRef Asker)? _current;
@@ -28,13 +25,13 @@ internal sealed class RangeReader : UntypedActor
     /// <summary>The key after which the scan continues, and the end of its range.</summary>
     private (Key? Next, Key? End) _position;
 
-    private ICancelable? _timer;
-
     internal RangeReader(RangeSource source, bool keepsSnapshot)
     {
         _source = source;
         _keepsSnapshot = keepsSnapshot;
     }
+
+    public ITimerScheduler Timers { get; set; } = null!;
 
     /// <param name="keepsSnapshot">False: each page comes from a snapshot of its own, and nothing is held between
     /// pages.</param>
@@ -48,10 +45,8 @@ internal sealed class RangeReader : UntypedActor
             case ScanPage page:
                 _waiting.Enqueue((page, Sender));
                 break;
-            case TooOld old when old.Round == _round:
-                Release();
-                break;
             case TooOld:
+                Release();
                 break;
             default:
                 Unhandled(message);
@@ -107,8 +102,7 @@ internal sealed class RangeReader : UntypedActor
             return;
         }
 
-        _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            _source.Settings.SnapshotAge, Self, new TooOld(_round), Self);
+        Timers.StartSingleTimer(nameof(TooOld), new TooOld(), _source.Settings.SnapshotAge);
         Read();
     }
 
@@ -149,8 +143,7 @@ internal sealed class RangeReader : UntypedActor
 
     private void Release()
     {
-        _round++;
-        _timer?.Cancel();
+        Timers.Cancel(nameof(TooOld));
         _scan?.Dispose();
         _scan = null;
         if (_reader is not null)
@@ -161,7 +154,7 @@ internal sealed class RangeReader : UntypedActor
     /// <summary>
     /// The snapshot has been held long enough: it keeps disk space from being given back.
     /// </summary>
-    private sealed record TooOld(int Round) : INoSerializationVerificationNeeded;
+    private sealed record TooOld : INoSerializationVerificationNeeded;
 
     private sealed class Producer(RangeSource source, bool keepsSnapshot) : IActorProducer<RangeReader>
     {

@@ -18,7 +18,7 @@ internal sealed class ReplicaAsk : UntypedActor
     private readonly PendingRequest _open;
     private readonly Activity? _span;
     private TimeSpan _pause;
-    private ICancelable? _again;
+    private RequestTimer? _again;
 
     internal ReplicaAsk(AskArguments arguments)
     {
@@ -98,7 +98,7 @@ internal sealed class ReplicaAsk : UntypedActor
         }
 
         _pause = _pause == TimeSpan.Zero ? shared.Settings.AskAgainAfter : 2 * _pause;
-        _again = Context.System.Scheduler.ScheduleTellOnceCancelable(_pause, Self, AskAgain.Instance, Self);
+        _again = new RequestTimer(Context.System.Scheduler, _pause, Self, AskAgain.Instance);
     }
 
     /// <summary>A node without an identity may just not have heard it yet.</summary>
