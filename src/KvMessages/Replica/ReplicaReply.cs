@@ -45,6 +45,3 @@ public sealed record OtherRing(ulong Ring, ulong Id) : ReplicaReply
     /// <summary>Tells rings with the same id apart; 0 = the replica's ring has none yet.</summary>
     public ulong Identity { get; init; }
 }
-
-/// <summary>The replica cannot do it (journal failure, drift, stopping); nothing is promised.</summary>
-public sealed record ReplicaFailed(string Reason) : ReplicaReply;

@@ -93,7 +93,7 @@ internal static class MessageFormat
         "PM" => FromProto.Map(Parse<Proto.Promised>(bytes, out var entries), entries),
         "E" => EntryFormat.Read(bytes),
         "S" => FromProto.Map(Parse<Proto.Superseded>(bytes)),
-        "F" => new ReplicaFailed(Parse<Proto.ReplicaFailed>(bytes).Reason),
+        "F" => FailureFormat.Read(Parse<Proto.ReplicaFailed>(bytes)),
         "OR" => FromProto.Map(Parse<Proto.OtherRing>(bytes)),
         "G" => GroupFormat.Read(bytes),
         "U" => FromProto.Map(Parse<Proto.FlushedUpTo>(bytes)),
@@ -122,7 +122,7 @@ internal static class MessageFormat
         "MR" => new MarksRaised(),
         "RC" => ChangeFormat.Read(Parse<Proto.ReadChanges>(bytes), now),
         "CH" => ChangeFormat.Read(Parse<Proto.Changes>(bytes)),
-        _ => throw new SerializationException($"unknown manifest '{manifest}': was this written by a newer release?"),
+        _ => throw new UnknownManifestException(manifest),
     };
 
     public static byte[] WholeArray(ReadOnlyMemory<byte> bytes) =>

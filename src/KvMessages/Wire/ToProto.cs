@@ -24,7 +24,7 @@ internal static class ToProto
         PrepareReplica prepare => Map(prepare, now),
         Promised promised => Map(promised),
         Superseded superseded => Map(superseded),
-        ReplicaFailed failed => new Proto.ReplicaFailed { Reason = failed.Reason },
+        ReplicaFailed failed => FailureFormat.Write(failed),
         OtherRing other => new Proto.OtherRing { Ring = other.Ring, Id = other.Id, Identity = other.Identity },
         ScanPage scan => Map(scan, now),
         ScannedPage { Next: { } next } => new Proto.ScannedPage { Next = Wrap(next) },

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Replica;
+using KvMessages.Wire;
 using KvNode.Ring;
 
 namespace KvNode.Peers;
@@ -10,11 +11,8 @@ namespace KvNode.Peers;
 /// </summary>
 internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing admitted) : MinimalActorRef
 {
-    /// <summary>
-    /// Replaces the answer. A write may have been stored. Nodes of all releases recognize it by its text, which
-    /// therefore must not change.
-    /// </summary>
-    public static readonly ReplicaFailed Overtaken = new("the ring has changed meanwhile");
+    /// <summary>Replaces the answer. A write may have been stored.</summary>
+    public static readonly ReplicaFailed Overtaken = new(FailureFormat.RingChanged) { Kind = FailureKind.RingChanged };
 
     /// <summary>
     /// Null once answered. Each partition keeps its last sender, and the garbage collector would pause to copy 256

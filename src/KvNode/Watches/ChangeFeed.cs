@@ -39,13 +39,13 @@ internal sealed class ChangeFeed(RingMember member)
     }
 
     /// <returns>Whether the member was up until now.</returns>
-    public bool Fail(string reason)
+    public bool Fail(ReplicaFailed failure)
     {
         var isNews = Fault is null;
         IsPolling = false;
-        Fault = reason.StartsWith("unknown manifest", StringComparison.Ordinal)
+        Fault = failure.Kind == FailureKind.UnknownMessage
             ? "runs an earlier release, which cannot report changes; upgrade it"
-            : reason;
+            : failure.Reason;
         return isNews;
     }
 }

@@ -23,7 +23,7 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication shared, Memory
         var arguments = new AskArguments(shared.Peers[node], request, 0, 0) { Ring = ring, Shared = shared };
         _open[_actors.Spawn(ReplicaAsk.Props(arguments))] = (request.Deadline, message => then(message switch
         {
-            ReplicaAnswer { Fault: { } fault } => new ReplicaFailed(fault),
+            ReplicaAnswer { Reply: NotAsked notAsked } => new ReplicaFailed(notAsked.Reason),
             ReplicaAnswer answer => answer.Reply,
             _ => new ReplicaFailed(Deadline.Explain(timeout)),
         }));

@@ -42,7 +42,7 @@ internal sealed class WatchTable
     public void Take(ChangeFeeds feeds, ChangeFeed feed, ReplicaReply reply)
     {
         var (node, page) = (feed.Member.Ordinal, reply as Changes);
-        if (page is null ? feed.Fail(((ReplicaFailed)reply).Reason) : feed.Take(page))
+        if (page is null ? feed.Fail((ReplicaFailed)reply) : feed.Take(page))
             WakeAll();
         _awake.UnionWith(_awaitingPoll);
         foreach (var change in page?.Entries.Where(change => feeds.Owns(node, change.Key)) ?? [])

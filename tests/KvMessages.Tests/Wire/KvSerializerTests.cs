@@ -1,4 +1,3 @@
-using System.Runtime.Serialization;
 using Akka.Actor;
 using Akka.Configuration;
 using KvMessages.Replica;
@@ -42,7 +41,7 @@ public sealed class KvSerializerTests(KvSerializerTests.Node node) : IClassFixtu
 
     [Fact]
     public void A_message_of_a_later_release_is_refused() =>
-        Assert.Throws<SerializationException>(() => _serialization.Deserialize([1, 2, 3], 7001, "later"));
+        Assert.Throws<UnknownManifestException>(() => _serialization.Deserialize([1, 2, 3], 7001, "later"));
 
     private static ReplicaRequest WithDeadlineOf(ReplicaRequest request, object original) =>
         request with { Deadline = ((ReplicaRequest)original).Deadline };

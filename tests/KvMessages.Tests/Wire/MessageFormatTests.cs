@@ -170,13 +170,18 @@ public sealed class MessageFormatTests
     [InlineData("LE", "0A0107", "the field hashes has the length 0, not 1")]
     [InlineData("ST", "0A016B", "the field keys has the length 1, not 0")]
     [InlineData("ST", "", "a page of digests is empty, but not the last one")]
-    [InlineData("X", "", "unknown manifest 'X': was this written by a newer release?")]
-    [InlineData("", "", "unknown manifest '': was this written by a newer release?")]
     public void Damaged_bytes_are_refused_with_a_reason(string manifest, string hex, string error)
     {
         var bytes = Convert.FromHexString(hex);
         Assert.Equal(error, Assert.Throws<SerializationException>(() => MessageFormat.Read(bytes, manifest)).Message);
     }
+
+    [Theory]
+    [InlineData("X")]
+    [InlineData("")]
+    public void An_unknown_manifest_is_refused_with_the_released_text(string manifest) => Assert.Equal(
+        $"unknown manifest '{manifest}': was this written by a newer release?",
+        Assert.Throws<UnknownManifestException>(() => MessageFormat.Read([], manifest)).Message);
 
     [Fact]
     public void The_limit_on_fields_does_not_count_entries()

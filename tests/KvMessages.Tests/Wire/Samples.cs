@@ -89,6 +89,7 @@ internal static class Samples
         ["ReadReplica.known"] = new ReadReplica(Key) { Known = Version },
         ["Confirmed"] = new Confirmed(Version),
         ["ReplicaFailed"] = new ReplicaFailed("the journal is full: épuisé"),
+        ["ReplicaFailed.kind"] = new ReplicaFailed("full") { Kind = FailureKind.OutOfMemory },
         ["ReplicaFailed.no-reason"] = new ReplicaFailed(""),
         ["EntryGroup"] = new EntryGroup([Value, Empty, Tombstone, Expiring, Big]),
         ["EntryGroup.one"] = new EntryGroup([Value]),
@@ -186,6 +187,7 @@ internal static class Samples
     public static void AssertSame(object expected, object actual)
     {
         Assert.Equal(EntriesOf(expected).Select(entry => entry.Tag), EntriesOf(actual).Select(entry => entry.Tag));
+        Assert.Equal((expected as ReplicaFailed)?.Kind, (actual as ReplicaFailed)?.Kind);
         if (expected is Promised promised)
         {
             Assert.Equal(promised.ShownAs, Assert.IsType<Promised>(actual).ShownAs);

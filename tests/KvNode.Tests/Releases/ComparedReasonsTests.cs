@@ -1,16 +1,19 @@
-using KvMessages.Client;
+using KvMessages.Replica;
 using KvNode.Peers;
+using KvNode.Peers.Links;
 
 namespace KvNode.Tests.Releases;
 
-/// <summary>A coordinator recognizes these failures by their text, which may come from another release.</summary>
+/// <summary>A released node recognizes these failures by their text, and this one by their kind.</summary>
 public sealed class ComparedReasonsTests
 {
     [Fact]
-    public void The_reason_for_a_fenced_reply_keeps_its_text() =>
-        Assert.Equal("the ring has changed meanwhile", FencedAsker.Overtaken.Reason);
+    public void A_fenced_reply_has_its_kind_and_the_released_text() => Assert.Equal(
+        (FailureKind.RingChanged, "the ring has changed meanwhile"),
+        (FencedAsker.Overtaken.Kind, FencedAsker.Overtaken.Reason));
 
     [Fact]
-    public void The_reason_for_a_lack_of_memory_keeps_its_text() =>
-        Assert.Equal("the memory for requests in flight is used up (kv.memory.in-flight)", MemoryLease.Refusal);
+    public void A_lack_of_memory_has_its_kind_and_the_released_text() => Assert.Equal(
+        (FailureKind.OutOfMemory, "the memory for requests in flight is used up (kv.memory.in-flight)"),
+        (LinkMemory.Refused.Kind, LinkMemory.Refused.Reason));
 }

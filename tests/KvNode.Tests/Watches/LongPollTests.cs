@@ -72,7 +72,7 @@ public sealed class LongPollTests
     public void A_poll_without_a_majority_does_not_claim_that_nothing_has_changed(int wait)
     {
         var host = Open(seen: null, wait);
-        _ring.Down[1] = _ring.Down[2] = "is down";
+        _ring.Down[1] = _ring.Down[2] = new("is down");
         host.Run(5.1);
         Assert.IsType<NotEnoughReplicas>(host.Last);
     }

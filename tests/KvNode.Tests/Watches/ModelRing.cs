@@ -17,7 +17,7 @@ internal sealed class ModelRing
 
     public ModelRing() => Array.ForEach(Nodes, Restart);
 
-    public Dictionary<int, string> Down { get; } = [];
+    public Dictionary<int, ReplicaFailed> Down { get; } = [];
 
     /// <summary>A hedge overtakes this node, unless the read insists.</summary>
     public int? Slow { get; set; }
@@ -45,7 +45,7 @@ internal sealed class ModelRing
 
     public ReplicaReply Ask(int node, ReplicaRequest request) => request switch
     {
-        _ when Down.TryGetValue(node, out var reason) => new ReplicaFailed(reason),
+        _ when Down.TryGetValue(node, out var failure) => failure,
         ReadChanges poll => _logs[node].Read(poll.Filter, poll.After),
         ScanPage scan when !Unreadable.Contains(node) => Scan(node, scan),
         _ => new ReplicaFailed("has a bad disk"),

@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Client;
+using KvMessages.Replica;
 using static KvNode.Tests.Storage.Samples;
 
 namespace KvNode.Tests.Watches;
@@ -37,7 +38,7 @@ public sealed class PrefixStreamTests
     {
         _ring.Commit(Put("k", 1), 1, 2);
         _ring.Commit(Tombstone("k", 2), 1);
-        _ring.Down[2] = "is down";
+        _ring.Down[2] = new("is down");
         Assert.Equal("reset -k synced", Open().Run());
     }
 
@@ -69,7 +70,7 @@ public sealed class PrefixStreamTests
         host.Run();
         _ring.Unreadable.Clear();
         _ring.Commit(Put("k", 1), 0);
-        _ring.Down[0] = "is down";
+        _ring.Down[0] = new("is down");
         Assert.Equal("reset k=1 synced", host.Run());
     }
 
@@ -144,11 +145,11 @@ public sealed class PrefixStreamTests
     {
         var host = Synced();
         _ring.Commit(Put("k", 1), 1, 2);
-        _ring.Down[1] = _ring.Down[2] = "is down";
+        _ring.Down[1] = _ring.Down[2] = new("is down");
         Assert.Equal("", host.Run(4.8));
         _ring.Down.Remove(1);
         Assert.EndsWith("k=1 synced", host.Run(), StringComparison.Ordinal);
-        _ring.Down[1] = "unknown manifest 'RC'";
+        _ring.Down[1] = new("cannot read the poll") { Kind = FailureKind.UnknownMessage };
         host.Run(5.1);
         var end = Assert.IsType<NotEnoughReplicas>(host.Last);
         Assert.Contains("b:1: runs an earlier release", end.Detail, StringComparison.Ordinal);

@@ -6,7 +6,7 @@ namespace KvNode.Peers.Links;
 /// <summary>Charges the large values that one peer has sent, until the replica has answered or dropped them.</summary>
 internal sealed class LinkMemory(MemoryBudget budget)
 {
-    public static readonly ReplicaFailed Refused = new(MemoryLease.Refusal);
+    public static readonly ReplicaFailed Refused = new(MemoryLease.Refusal) { Kind = FailureKind.OutOfMemory };
 
     private readonly Dictionary<(uint Run, uint Number), (MemoryLease Lease, TimeSpan Until)> _held = [];
 

@@ -121,8 +121,8 @@ internal sealed class PeerLink(
         var crowd = reply is Held { Entry: not null } or Promised { Entry: not null } ? _flow.Refusal : null;
         // Answers leave room for writes, which cannot be refused without an unknown outcome.
         if (IsBackedUp(reply, memory.Limit / 4))
-            crowd = MemoryLease.Refusal;
-        if ((crowd ?? Pack(number, reply)) is { } refusal)
+            Pack(number, LinkMemory.Refused);
+        else if ((crowd ?? Pack(number, reply)) is { } refusal)
             Pack(number, new ReplicaFailed(refusal));
     }
 
@@ -203,6 +203,10 @@ internal sealed class PeerLink(
         try
         {
             return reader.Message();
+        }
+        catch (UnknownManifestException e)
+        {
+            return new ReplicaFailed(e.Message) { Kind = FailureKind.UnknownMessage };
         }
         catch (SerializationException e)
         {

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using KvMessages.Replica;
-using KvNode.Peers;
 
 namespace KvNode.Requests;
 
@@ -10,7 +9,8 @@ namespace KvNode.Requests;
 internal sealed record ReplicaAnswer(int Round, int Replica, ReplicaReply Reply) : INoSerializationVerificationNeeded
 {
     /// <summary>The key's replicas may have changed, so the request must start over.</summary>
-    public bool IsMoved => ReferenceEquals(Reply, NotAsked.Moved) || FencedAsker.Overtaken.Equals(Reply);
+    public bool IsMoved =>
+        ReferenceEquals(Reply, NotAsked.Moved) || Reply is ReplicaFailed { Kind: FailureKind.RingChanged };
 
     /// <summary>Why the replica has not done what was asked; null = it has answered.</summary>
     public string? Fault => (Reply as ReplicaFailed)?.Reason ?? (Reply as NotAsked)?.Reason;

@@ -102,7 +102,7 @@ internal sealed class ReadCoordinator : UntypedActor
 
     private void Count(ReplicaAnswer answer)
     {
-        _peerLacksMemory |= answer.Reply is ReplicaFailed { Reason: MemoryLease.Refusal };
+        _peerLacksMemory |= answer.Reply is ReplicaFailed { Kind: FailureKind.OutOfMemory };
         if (answer.Reply is Held { Entry: { } entry })
             _shared.Clock.TryObserve(entry.Version);
         else if (answer.Reply is Journaled)
