@@ -1,44 +1,73 @@
 #!/usr/bin/env bash
-# Installs what the tests start and the .NET SDK does not bring: a browser, curl, openssl, strace, ip, nft, bwrap, and PostgreSQL.
-# Where it cannot, since this is not root on Debian or a package does not come, it says what to install.
+# Installs what it can of the optional programs that tests start (KvTesting/Needs/Need.cs): system packages as root on
+# Debian or Ubuntu, and the rest into artifacts/tools where there is micromamba. A failure does not stop the tests:
+# those that lack a program name it.
 set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+
+# KvTesting/Needs/Programs.cs looks in the same places.
+tools=$PWD/artifacts/tools
+PATH=$PATH:$tools/bin
 
 has() { command -v "$1" > /dev/null; }
-
-# As tests/KvWeb.Tests/Chromium.cs looks for one.
 has_browser() { [ -n "${KV_CHROMIUM:-}" ] || has chromium || has chromium-browser || has google-chrome || has chrome; }
-
-# As tests/TestPostgres/PostgresBinaries.cs looks for one.
 has_postgres() { has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null; }
+runs_on() { grep -qsx "ID=$1" /etc/os-release; }
 
-is_root_on_debian() { [ "$(id -u)" -eq 0 ] && grep -qsx 'ID=debian' /etc/os-release; }
-
-install() {
+from_apt() {
   export DEBIAN_FRONTEND=noninteractive
   # The tests start a server of their own; without this file the package starts another one, on the default port.
   if [[ " $* " == *' postgresql '* && ! -e /etc/postgresql-common/createcluster.conf ]]; then
     mkdir -p /etc/postgresql-common
     echo 'create_main_cluster = false' > /etc/postgresql-common/createcluster.conf
   fi
-  apt-get update -qq && apt-get install -y -qq --no-install-recommends "$@"
+  # One unreachable source fails the update, though the others may have the packages.
+  apt-get update -qq || true
+  apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=60 "$@"
 }
 
-missing=()
-has_browser || missing+=(chromium)
-has curl || missing+=(curl)
-has openssl || missing+=(openssl)
-has strace || missing+=(strace)
-has ip || missing+=(iproute2)
-has nft || missing+=(nftables)
-has bwrap || missing+=(bubblewrap)
-has_postgres || missing+=(postgresql)
-[ ${#missing[@]} -gt 0 ] || exit 0
-
-if is_root_on_debian; then
-  echo "installing for the tests: ${missing[*]}"
-  if output=$(install "${missing[@]}" 2>&1 < /dev/null); then
-    exit 0
+from_conda_forge() {
+  local verb=install
+  if [ ! -d "$tools/conda-meta" ]; then
+    verb=create
+    rm -rf "$tools"
   fi
-  echo "$output" >&2
+  timeout 180 micromamba "$verb" -y -q -p "$tools" -c conda-forge "$@"
+}
+
+# install SOURCE PACKAGE...
+install() {
+  local pause output
+  echo "installing for the tests: ${*:2}"
+  for pause in 0 3 10; do
+    sleep "$pause"
+    if output=$("$@" 2>&1 < /dev/null); then
+      return
+    fi
+  done
+  printf '%s\n' "$output" "could not install ${*:2}" >&2
+}
+
+if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
+  missing=()
+  # Ubuntu has Chromium only as a snap.
+  has_browser || runs_on ubuntu || missing+=(chromium)
+  has_postgres || missing+=(postgresql)
+  has bwrap || missing+=(bubblewrap)
+  has curl || missing+=(curl)
+  has git || missing+=(git)
+  has ip || missing+=(iproute2)
+  has nft || missing+=(nftables)
+  has openssl || missing+=(openssl)
+  has strace || missing+=(strace)
+  has systemd-analyze || missing+=(systemd)
+  [ ${#missing[@]} -eq 0 ] || install from_apt "${missing[@]}"
 fi
-echo "some tests will fail or be skipped: install ${missing[*]} (Debian's names)" >&2
+
+if has micromamba; then
+  missing=()
+  has docker-compose || missing+=(docker-compose)
+  has helm || missing+=(kubernetes-helm)
+  has weed || missing+=(seaweedfs)
+  [ ${#missing[@]} -eq 0 ] || install from_conda_forge "${missing[@]}"
+fi
