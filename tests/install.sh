@@ -54,6 +54,7 @@ if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   has_browser || runs_on ubuntu || missing+=(chromium)
   has_postgres || missing+=(postgresql)
   has bwrap || missing+=(bubblewrap)
+  has cc || missing+=(gcc libc6-dev)
   has curl || missing+=(curl)
   has git || missing+=(git)
   has ip || missing+=(iproute2)

@@ -98,7 +98,7 @@ public sealed class BackupTests : IDisposable
         await Refused("is not a complete data folder", "backup", "--data", At("data"), "--to", At("other"));
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools, Need.Bubblewrap)]
     public async Task A_backup_of_a_running_or_killed_node_writes_only_its_target_which_only_its_owner_can_read()
     {
         using var cluster = await Cluster.Start(1);

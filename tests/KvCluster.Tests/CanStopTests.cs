@@ -6,7 +6,7 @@ public sealed class CanStopTests : IDisposable
 {
     private readonly Cluster _cluster = Cluster.Of(3);
 
-    [ReleasedBuildFact(ReleasedBuild.BeforeLevels)]
+    [Fact, Needs(Need.Releases)]
     public async Task An_upgraded_node_knows_whether_a_member_of_the_released_commit_can_stop()
     {
         var released = new ReleasedBuild(ReleasedBuild.BeforeLevels);

@@ -57,7 +57,7 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
         output.WriteLine($"{kills} kills, {ends} folders that were whole in the end");
     }
 
-    [Fact]
+    [Fact, Needs(Need.Mounts)]
     public async Task One_without_space_says_how_much_it_needs_and_goes_on_when_there_is_some()
     {
         using var disk = new SmallDisk(64);

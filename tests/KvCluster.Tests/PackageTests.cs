@@ -47,7 +47,7 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
         }
     }
 
-    [Theory]
+    [Theory, Needs(Need.Linux)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task What_the_first_release_stored_opens(bool isStandalone)

@@ -2,6 +2,7 @@ using KvTesting.Postgres;
 
 namespace KvCluster.Tests;
 
+[Needs(Need.Postgres)]
 public class PostgresTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);

@@ -1,6 +1,7 @@
 namespace KvCluster.Tests;
 
 /// <summary>A process has one compaction thread, so only a new one shows which priority that gets.</summary>
+[Needs(Need.Linux)]
 public sealed class PriorityTests
 {
     [Fact]

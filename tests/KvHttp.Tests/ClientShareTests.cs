@@ -8,7 +8,7 @@ public sealed class ClientShareTests
 {
     private static readonly Written Done = new(new Version(1), 2, 3);
 
-    [Theory]
+    [Theory, Needs(Need.Ipv6)]
     [InlineData("PUT", "/v0/entity?id=c", "not-applied")]
     [InlineData("GET", "/v0/entity?id=c", null)]
     [InlineData("GET", "/v0/entities?start=c", null)]

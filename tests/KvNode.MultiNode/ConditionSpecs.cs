@@ -78,31 +78,12 @@ public sealed class ConditionSpecs : IAsyncLifetime
         Assert.True(next.Version > renewed.Version, "the fencing token has not risen");
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_lifted_value_keeps_its_ETag_and_its_expiry_through_restarts(bool isInPostgres)
-    {
-        var storage = new[] { _cluster.Add(), _cluster.Add(), _cluster.Add() }
-            .ToDictionary(node => node, _ => isInPostgres ? NewSchema() : []);
-        await StartAll(node => storage[node]);
-        await LiveAndDie("other", _cluster.Nodes);
-        var put = await Is(201, _cluster[0].Client.Put("k", "v", "ack=3&ttl=600000"));
-        var before = (await _cluster.Held("k"))[0]!;
+    [Fact]
+    public Task A_lifted_value_keeps_its_ETag_and_its_expiry_through_restarts() => LiftAndRestart(() => []);
 
-        await _cluster.Inspector.AbandonBallot(_cluster[0].Address, before);
-        await Eventually.Holds(
-            () => _cluster.Held("k"), held => held.All(entry => entry!.IsLifted), "it is lifted", Repairs.Patience);
-        await Task.WhenAll(_cluster.Nodes.Select(node => node.Stop()));
-        await StartAll(node => storage[node]);
-
-        Assert.All(await _cluster.Held("k"), entry => Assert.Equal(
-            (true, before.Tag, before.ExpiresAt), (entry!.IsLifted, entry.Tag, entry.ExpiresAt)));
-        Assert.Equal(put.Version, (await Is(200, _cluster[1].Client.Get("k"))).Version);
-        Assert.Equal(put.Version, (await Is(412, _cluster[2].Client.PutIf(Absent, "k", "w"))).Version);
-        await Is(201, _cluster[2].Client.PutIf(put.IfMatch, "k", "w"));
-        await Count(_cluster.Nodes);
-    }
+    [Fact, Needs(Need.Postgres)]
+    public Task In_PostgreSQL_a_lifted_value_keeps_its_ETag_and_its_expiry_through_restarts() =>
+        LiftAndRestart(NewSchema);
 
     [Fact]
     public async Task A_ring_with_a_table_that_keeps_no_tags_refuses_conditions_and_serves_plain_requests()
@@ -143,6 +124,29 @@ public sealed class ConditionSpecs : IAsyncLifetime
                 answers.Add(await request());
             return answers.FindAll(answer => answer.ReadOutcome != Outcome.Acknowledged);
         }
+    }
+
+    private async Task LiftAndRestart(Func<string[]> newStorage)
+    {
+        var storage = new[] { _cluster.Add(), _cluster.Add(), _cluster.Add() }
+            .ToDictionary(node => node, _ => newStorage());
+        await StartAll(node => storage[node]);
+        await LiveAndDie("other", _cluster.Nodes);
+        var put = await Is(201, _cluster[0].Client.Put("k", "v", "ack=3&ttl=600000"));
+        var before = (await _cluster.Held("k"))[0]!;
+
+        await _cluster.Inspector.AbandonBallot(_cluster[0].Address, before);
+        await Eventually.Holds(
+            () => _cluster.Held("k"), held => held.All(entry => entry!.IsLifted), "it is lifted", Repairs.Patience);
+        await Task.WhenAll(_cluster.Nodes.Select(node => node.Stop()));
+        await StartAll(node => storage[node]);
+
+        Assert.All(await _cluster.Held("k"), entry => Assert.Equal(
+            (true, before.Tag, before.ExpiresAt), (entry!.IsLifted, entry.Tag, entry.ExpiresAt)));
+        Assert.Equal(put.Version, (await Is(200, _cluster[1].Client.Get("k"))).Version);
+        Assert.Equal(put.Version, (await Is(412, _cluster[2].Client.PutIf(Absent, "k", "w"))).Version);
+        await Is(201, _cluster[2].Client.PutIf(put.IfMatch, "k", "w"));
+        await Count(_cluster.Nodes);
     }
 
     /// <summary>Takes a key without a value through each condition, true and false, with the nodes in turn.</summary>

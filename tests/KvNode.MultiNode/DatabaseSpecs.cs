@@ -6,6 +6,7 @@ using Npgsql;
 namespace KvNode.MultiNode;
 
 /// <summary>One of two nodes stores in PostgreSQL, and its folder and its schema stop belonging together.</summary>
+[Needs(Need.Postgres)]
 public sealed class DatabaseSpecs : IAsyncLifetime
 {
     private const int Keys = 20;

@@ -99,7 +99,7 @@ public sealed class WatchSpecs : IAsyncLifetime
         Assert.Equal(HttpStatusCode.NotFound, (await First.Client.Poll("w/a", put.Version)).Status);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Postgres)]
     public async Task On_PostgreSQL_watches_see_plain_and_conditional_writes_and_the_sweep()
     {
         await Start(

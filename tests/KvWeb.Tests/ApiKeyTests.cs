@@ -7,6 +7,7 @@ namespace KvWeb.Tests;
 
 /// <summary>The page of a node that runs with <c>--secure</c>.</summary>
 [Collection(nameof(WebCluster))]
+[Needs(Need.Chromium)]
 public sealed class ApiKeyTests(WebCluster cluster, ApiKeyTests.SecuredNode node)
     : IAsyncLifetime, IClassFixture<ApiKeyTests.SecuredNode>
 {

@@ -5,6 +5,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KvWeb.Tests;
 
 [Collection(nameof(WebCluster))]
+[Needs(Need.Chromium)]
 public sealed class EditorTests(WebCluster cluster)
 {
     [Fact]

@@ -9,6 +9,7 @@ namespace KvWeb.Tests;
 
 /// <summary>What other sites can do to a node through a visitor's browser. All names in .test are 127.0.0.1.</summary>
 [Collection(nameof(WebCluster))]
+[Needs(Need.Chromium)]
 public sealed class ForeignPageTests(WebCluster cluster) : IAsyncLifetime
 {
     private const string Entity = "/v0/entity?id=foreign";

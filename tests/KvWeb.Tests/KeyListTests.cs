@@ -4,6 +4,7 @@ using static Microsoft.Playwright.Assertions;
 namespace KvWeb.Tests;
 
 [Collection(nameof(WebCluster))]
+[Needs(Need.Chromium)]
 public sealed class KeyListTests(WebCluster cluster)
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace KvWeb.Tests;
 
 /// <summary>The web page of a node, in a browser, with real nodes behind it.</summary>
 [Collection(nameof(WebCluster))]
+[Needs(Need.Chromium)]
 public sealed class PageTests(WebCluster cluster)
 {
     [Fact]

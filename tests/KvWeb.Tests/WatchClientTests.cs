@@ -7,13 +7,14 @@ namespace KvWeb.Tests;
 
 /// <summary>Watches as other people's clients see them. The browser runs the example of docs/use/watches.md.</summary>
 [Collection(nameof(WebCluster))]
+[Needs(Need.Chromium)]
 public sealed class WatchClientTests(WebCluster cluster)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     private Node Served => cluster.Nodes[0];
 
-    [Fact]
+    [Fact, Needs(Need.Curl)]
     public async Task EventSource_and_curl_resume_after_their_node_was_killed_and_end_with_the_right_copy()
     {
         await using var open = await cluster.Open();

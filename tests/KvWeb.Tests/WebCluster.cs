@@ -27,7 +27,7 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
         _playwright = await Playwright.CreateAsync();
         Browser = await _playwright.Chromium.LaunchAsync(new()
         {
-            ExecutablePath = Chromium.Find(),
+            ExecutablePath = Programs.Chromium,
             // Chromium refuses to run as root with its sandbox, and build machines often are root.
             ChromiumSandbox = false,
             Args = ["--host-resolver-rules=MAP *.test 127.0.0.1", "--no-proxy-server"],

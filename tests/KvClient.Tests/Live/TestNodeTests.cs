@@ -6,7 +6,7 @@ public sealed class TestNodeTests
 {
     private readonly KvTestNodeOptions _options = new() { NodeAssembly = KvNodeBinary.Path };
 
-    [Fact]
+    [Fact, Needs(Need.Linux)]
     public async Task Nodes_start_side_by_side_share_nothing_and_leave_nothing()
     {
         var starting = KvTestNode.StartAsync(_options);

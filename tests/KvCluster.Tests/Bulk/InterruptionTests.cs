@@ -23,7 +23,7 @@ public sealed class InterruptionTests(SharedRing ring) : IDisposable
         _entries.Dispose();
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task A_killed_import_is_resumed_through_another_node_but_not_while_its_own_hangs()
     {
         await WaitForIdentity();
@@ -58,7 +58,7 @@ public sealed class InterruptionTests(SharedRing ring) : IDisposable
         Assert.Equal(Expected(), await _entries.Under("resumed/"));
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task An_export_that_breaks_off_is_resumed_with_its_own_ring_only()
     {
         await WaitForIdentity();
@@ -86,7 +86,7 @@ public sealed class InterruptionTests(SharedRing ring) : IDisposable
             said);
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task An_import_survives_a_node_that_is_killed()
     {
         var victim = ring.Cluster[2];

@@ -21,7 +21,7 @@ public sealed class RoundTripTests(SharedRing ring) : IDisposable
         _entries.Dispose();
     }
 
-    [Theory]
+    [Theory, Needs(Need.ShellTools)]
     [InlineData("jsonl", "{\"key\":")]
     [InlineData("csv", "key,val")]
     public async Task Every_byte_and_expiry_comes_back_through_a_file_and_a_pipe(string format, string start)

@@ -5,6 +5,7 @@ namespace KvCluster.Tests.Conditions;
 /// blocks define functions.
 /// </summary>
 [Collection(nameof(SharedRing))]
+[Needs(Need.Curl)]
 public sealed class RecipeTests(SharedRing ring)
 {
     /// <summary>

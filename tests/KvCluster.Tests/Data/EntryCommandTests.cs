@@ -22,7 +22,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
         Assert.Equal(string.Concat(blocks["text"]), await _shell.Run(string.Concat(blocks["bash"])) + "\n");
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task Files_and_pipes_carry_every_byte() => Assert.Equal("same\nsame\n0\nabab", await _shell.Run(
         """
         for i in {0..255}; do printf "\\x$(printf %02x $i)"; done > bytes; printf '\r\n\n' >> bytes
@@ -46,7 +46,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
         Assert.InRange(((DateTimeOffset)got["expiresAt"]! - DateTimeOffset.UtcNow).TotalMinutes, 85, 91);
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task A_write_applies_only_if_its_condition_holds() => Assert.Equal("0 6 6 two 6 0 5", await _shell.Run(
         """
         exec 2>/dev/null
@@ -91,7 +91,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
             akka-kv list forge/ --null --after forge/b; echo $?
             """));
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools, Need.Terminal)]
     public async Task No_control_character_reaches_a_terminal() => Assert.Equal(
         """
         \x1b]0;x\x07\x7f\u009b\u202e\xff é\r

@@ -27,7 +27,7 @@ public sealed class WatchCommandTests(SharedRing ring) : IDisposable
         Assert.Equal(0, watch.ExitCode);
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task A_key_is_printed_as_it_is_and_then_as_it_becomes()
     {
         using var watch = _shell.Start("akka-kv watch one/k --json | sed -u 2q");
@@ -44,7 +44,7 @@ public sealed class WatchCommandTests(SharedRing ring) : IDisposable
     public async Task A_closed_pipe_ends_a_watch_that_has_nothing_more_to_print() => Assert.Equal(
         "synced\n0", await _shell.Run("akka-kv watch --prefix quiet/ | head -1; echo ${PIPESTATUS[0]}"));
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task An_interrupt_ends_a_watch_whose_reader_does_not_read()
     {
         Assert.Equal("", await _shell.Run("yes 2>/dev/null | head -c 500000 | akka-kv put stuck/k"));

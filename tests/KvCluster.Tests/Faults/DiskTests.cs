@@ -3,6 +3,7 @@ using KvCluster.Tests.Crash;
 
 namespace KvCluster.Tests.Faults;
 
+[Needs(Need.Mounts)]
 public sealed class DiskTests
 {
     private const HttpStatusCode Unavailable = HttpStatusCode.ServiceUnavailable;

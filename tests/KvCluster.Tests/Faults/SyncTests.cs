@@ -7,6 +7,7 @@ namespace KvCluster.Tests.Faults;
 /// Syncs that fail, by the hand of <c>strace</c>: what was not synced is not acknowledged, and not taken for durable by
 /// a later sync that succeeds.
 /// </summary>
+[Needs(Need.Tracing)]
 public sealed class SyncTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);

@@ -16,7 +16,7 @@ public sealed class SlowHardwareTests
         Assert.InRange(await FastestWrite(cluster[1]), Delay, TimeSpan.MaxValue);
     }
 
-    [Fact]
+    [Fact, Needs(Need.SlowDisks)]
     public async Task On_a_slow_disk_a_write_takes_at_least_the_sync()
     {
         using var cluster = await Cluster.Start(new RingOptions { Nodes = 1, CanSlowDisks = true });

@@ -15,17 +15,6 @@ internal sealed class ReleasedBuild(string commit)
 
     public string Pbm => Path.Combine(Folder, "Pbm", "Pbm.dll");
 
-    /// <summary>Why the commit cannot be built here; null = it can, or is built.</summary>
-    public async Task<string?> Refusal()
-    {
-        if (Directory.Exists(Folder))
-            return null;
-        using var git =
-            new ChildProcess(["-C", Repository.Root, "cat-file", "-e", commit + "^{commit}"], program: "git");
-        await git.WaitForExit(TimeSpan.FromMinutes(1));
-        return git.ExitCode == 0 ? null : $"needs git and a clone with commit {commit}: {git.Output.Trim()}";
-    }
-
     /// <summary>Does nothing if <c>./build.sh test</c> or an earlier run has built it.</summary>
     public async Task Make()
     {

@@ -13,7 +13,7 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
     private readonly ReleasedBuild _released = new(ReleasedBuild.Latest);
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-tour").FullName;
 
-    [ReleasedBuildFact(ReleasedBuild.Latest)]
+    [Fact, Needs(Need.Releases)]
     public async Task The_clients_of_today_and_of_the_latest_release_work_with_each_others_nodes()
     {
         await _released.Make();

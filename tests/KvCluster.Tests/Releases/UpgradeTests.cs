@@ -15,7 +15,7 @@ public sealed partial class UpgradeTests : IDisposable
     /// <summary>Written once each, while a node is away. The load's own keys are soon overwritten.</summary>
     private readonly List<string> _kept = [];
 
-    [ReleasedBuildFact(ReleasedBuild.BeforeLevels)]
+    [Fact, Needs(Need.Releases)]
     public async Task A_ring_is_upgraded_node_by_node_under_load_and_can_go_back_until_its_last_node_is()
     {
         var released = new ReleasedBuild(ReleasedBuild.BeforeLevels);
@@ -46,7 +46,7 @@ public sealed partial class UpgradeTests : IDisposable
         await FormerReleaseRefusesFolderOf(_cluster[0], released);
     }
 
-    [ReleasedBuildFact(ReleasedBuild.Latest)]
+    [Fact, Needs(Need.Releases)]
     public async Task A_ring_of_the_latest_release_keeps_its_identity_conditions_and_watches_through_an_upgrade()
     {
         var released = new ReleasedBuild(ReleasedBuild.Latest);

@@ -7,6 +7,7 @@ namespace KvCluster.Tests.Snapshots;
 
 /// <summary>Six nodes under writes are saved while the one being read is killed, and restored into five.</summary>
 [Collection(nameof(SharedRing))]
+[Needs(Need.ShellTools)]
 public sealed class DisasterTests(SixNodes source, SharedRing target) : IClassFixture<SixNodes>, IDisposable
 {
     private const int Rows = 2500;
@@ -31,7 +32,7 @@ public sealed class DisasterTests(SixNodes source, SharedRing target) : IClassFi
         Assert.Equal("700 700 600 600", await _shell.Run("stat -c %a place place/* place/*/* | xargs"));
     }
 
-    [SeaweedFact]
+    [Fact, Needs(Need.SeaweedFs, Need.Curl)]
     public async Task Every_acknowledged_write_comes_back_from_S3()
     {
         using var s3 = new Seaweed();

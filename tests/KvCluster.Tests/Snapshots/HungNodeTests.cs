@@ -6,7 +6,7 @@ namespace KvCluster.Tests.Snapshots;
 [Collection(nameof(SharedRing))]
 public sealed class HungNodeTests(SharedRing ring)
 {
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task A_restore_does_not_succeed_while_a_paused_node_holds_its_puts()
     {
         using var shell = new Shell(ring.Cluster[0].Url);

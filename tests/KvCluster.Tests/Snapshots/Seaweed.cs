@@ -5,12 +5,9 @@ namespace KvCluster.Tests.Snapshots;
 /// <summary>A real S3 server on loopback, which checks signatures.</summary>
 internal sealed class Seaweed : IDisposable
 {
-    public const string Missing = "SeaweedFS is not installed: 'weed' is not on the PATH (conda-forge: seaweedfs)";
-
     private const string Identities =
         """{"identities":[{"name":"kv","credentials":[{"accessKey":"id","secretKey":"key"}],"actions":["Admin"]}]}""";
 
-    private readonly string _program = Program ?? throw new InvalidOperationException(Missing);
     private readonly TestFolder _folder = new();
     private readonly int _port = FreePorts.Next();
     private readonly ChildProcess _server;
@@ -33,16 +30,13 @@ internal sealed class Seaweed : IDisposable
                 .. ports.Select(name => $"-{name}={FreePorts.Next()}"),
             ],
             new Dictionary<string, string> { ["AWS_EC2_METADATA_DISABLED"] = "true" },
-            _program);
+            "weed");
     }
 
     /// <summary>Begins a script: it gets this server's keys, and none of the machine's settings for AWS.</summary>
     public static string Credentials =>
         "unset ${!AWS_@}; export HOME=$PWD AWS_EC2_METADATA_DISABLED=true "
         + "AWS_ACCESS_KEY_ID=id AWS_SECRET_ACCESS_KEY=key";
-
-    public static string? Program { get; } = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':')
-        .Select(folder => Path.Combine(folder, "weed")).FirstOrDefault(File.Exists);
 
     public string Options => $"--s3-endpoint http://127.0.0.1:{_port} --s3-region us-east-1";
 

@@ -12,7 +12,7 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Fact]
+    [Fact, Needs(Need.Linux)]
     public void A_node_does_not_load_the_AWS_SDK()
     {
         var mapped = File.ReadAllText($"/proc/{ring.Cluster[0].Process.Id}/maps");
@@ -21,7 +21,7 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
         Assert.DoesNotContain("AWSSDK", mapped);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Bubblewrap)]
     public async Task A_deleted_key_returns_with_its_expiry_where_only_the_saves_target_is_writable()
     {
         using var entries = new Entries(ring.Cluster[0].Url);
@@ -43,7 +43,7 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
         Assert.InRange(after.ExpiresAt!.Value - before.ExpiresAt!.Value, -1000, 60_000);
     }
 
-    [Fact]
+    [Fact, Needs(Need.ShellTools)]
     public async Task A_cancelled_restore_is_resumed_and_a_second_one_is_refused()
     {
         await _shell.Run(

@@ -3,15 +3,14 @@ using Xunit.Abstractions;
 namespace KvNode.MultiNode.Deploy;
 
 /// <summary>Runs what the files in <c>deploy/</c> say, and the procedures of docs/operate/containers.md.</summary>
+[Needs(Need.Sandboxes, Need.Curl, Need.ShellTools)]
 public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
-    private const string Long = "KV_CONTAINERS";
-
     private static readonly string[] Keys = [.. Enumerable.Range(0, 60).Select(i => $"key{i:00}")];
 
     private readonly SandboxHost _host = new();
 
-    [ToolFact("helm", runsNodes: true)]
+    [Fact, Needs(Need.Helm)]
     public async Task The_chart_keeps_its_data_through_a_new_address_a_fourth_pod_and_a_lost_volume()
     {
         var pods = await Install("--set=stop.drainSeconds=0");
@@ -35,7 +34,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await AssertWhole(pods[0], pods[1], pods[2], pods[3]);
     }
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm, Need.LongContainerRuns)]
     public async Task A_pod_on_a_new_address_is_not_ready_while_its_peers_resolve_the_old_one()
     {
         var pods = await Install();
@@ -53,7 +52,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await pods[2].Run("curl", "-fsS", "-X", "PUT", "-d", "v", "127.0.0.1:8080/v0/entity?id=k&replicas=3/3");
     }
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm, Need.LongContainerRuns)]
     public async Task Replicas_are_lowered_after_a_leave_and_raised_again_on_a_new_volume()
     {
         var pods = await Install("--set=replicas=4,stop.drainSeconds=0");
@@ -74,7 +73,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await AssertWhole(pods[0], pods[1], pods[2], pods[3]);
     }
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm, Need.LongContainerRuns)]
     public async Task An_emptied_founder_founds_nothing_alone_and_stays_alive_while_its_refill_waits()
     {
         var pods = await Install();
@@ -95,7 +94,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await AssertWhole(pods[0], pods[1], pods[2]);
     }
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm, Need.LongContainerRuns)]
     public async Task Backups_taken_in_the_pods_restore_one_pod_and_the_whole_ring()
     {
         string[] backups =
@@ -122,7 +121,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await AssertWhole(pods[0], pods[1], pods[2]);
     }
 
-    [ToolFact("docker-compose", runsNodes: true, Long)]
+    [Fact, Needs(Need.DockerCompose, Need.LongContainerRuns)]
     public async Task The_compose_services_form_a_ring_and_pass_their_health_checks()
     {
         var nodes = await Compose.Up(_host);

@@ -5,11 +5,12 @@ using k8s.Models;
 namespace KvNode.MultiNode.Deploy;
 
 /// <summary>The chart's CronJob as it is rendered. <see cref="SecureContainerSpecs"/> runs it.</summary>
+[Needs(Need.Helm)]
 public sealed class CronJobSpecs
 {
     private const string Daily = "--set=snapshots.schedule=0 3 * * *,snapshots.place=s3://bucket/kv";
 
-    [ToolFact("helm")]
+    [Fact]
     public async Task A_schedule_adds_an_unprivileged_pod_that_nothing_takes_for_a_node_and_changes_no_node()
     {
         var (without, chart) = (await Chart.Render(), await Chart.Render(Daily));
@@ -28,7 +29,7 @@ public sealed class CronJobSpecs
             wanted => Assert.NotEmpty(wanted.Except(chart.Snapshots.Spec.JobTemplate.Spec.Template.Metadata.Labels)));
     }
 
-    [ToolFact("helm")]
+    [Fact]
     public async Task Each_value_is_one_argument_that_neither_a_shell_nor_Kubernetes_expands()
     {
         var chart = await Chart.Render(
@@ -42,7 +43,7 @@ public sealed class CronJobSpecs
             container.Args);
     }
 
-    [ToolFact("helm")]
+    [Fact]
     public async Task Of_a_secured_ring_s_files_the_pod_gets_only_the_authorities()
     {
         var chart = await Chart.Render(Daily, "--set=secure.secret=keys,secure.tlsSecret=tls,snapshots.secret=saver");
@@ -54,7 +55,7 @@ public sealed class CronJobSpecs
         Assert.StartsWith($"https://{chart.HostOf(0)}:8443,", container.Env.Single(one => one.Name == "KV_URL").Value);
     }
 
-    [ToolFact("helm")]
+    [Fact]
     public async Task A_save_can_use_every_replica()
     {
         var chart = await Chart.Render(Daily, "--set=replicas=4");
@@ -64,14 +65,14 @@ public sealed class CronJobSpecs
             chart.SnapshotPod.Containers.Single().Env.Single(one => one.Name == "KV_URL").Value.Split(','));
     }
 
-    [ToolFact("helm")]
+    [Fact]
     public async Task No_save_starts_while_it_is_suspended_or_the_ring_is_stopped()
     {
         Assert.True((await Chart.Render(Daily, "--set=snapshots.suspend=true")).Snapshots.Spec.Suspend);
         Assert.True((await Chart.Render(Daily, "--set=replicas=0")).Snapshots.Spec.Suspend);
     }
 
-    [ToolFact("helm")]
+    [Fact]
     public async Task It_renders_for_the_longest_release_name_and_without_the_defaults_that_an_older_release_lacks()
     {
         var chart = new Chart(await Chart.Helm(
@@ -82,7 +83,7 @@ public sealed class CronJobSpecs
         Assert.True(chart.Snapshots.Spec is { Suspend: false, JobTemplate.Spec.ActiveDeadlineSeconds: 21600 });
     }
 
-    [ToolFact("helm")]
+    [Fact]
     public async Task Values_with_which_no_snapshot_would_last_are_refused()
     {
         (string Values, string Reason)[] cases =

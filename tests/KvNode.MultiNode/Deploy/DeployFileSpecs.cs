@@ -19,14 +19,14 @@ public sealed class DeployFileSpecs
         "--set=snapshots.schedule=@daily,snapshots.place=s3://bucket/kv,snapshots.secret=saver",
     ];
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task The_chart_passes_the_linter_with_and_without_its_options()
     {
         Assert.Contains("0 chart(s) failed", await Chart.Helm(["lint", "--strict"]));
         Assert.Contains("0 chart(s) failed", await Chart.Helm(["lint", "--strict"], Options));
     }
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task Options_reach_the_rendered_objects()
     {
         var chart = await Chart.Render(Options);
@@ -40,7 +40,7 @@ public sealed class DeployFileSpecs
         Assert.Equal(chart.Set.Spec.Template.Metadata.Labels, peers.PodSelector.MatchLabels);
     }
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task A_secured_chart_offers_HTTPS_and_mounts_only_named_files_so_that_they_are_updated()
     {
         var chart = await Chart.Render(Options);
@@ -56,7 +56,7 @@ public sealed class DeployFileSpecs
             select $"{source.Secret.Name}/{item.Key}");
     }
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task The_values_of_an_older_release_still_render()
     {
         var chart = await Chart.Render("--set=secure=null,networkPolicy=null,service.httpsPort=null");
@@ -64,7 +64,7 @@ public sealed class DeployFileSpecs
         Assert.DoesNotContain("KV_SECURE", chart.EnvironmentOf(0).Keys);
     }
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed()
     {
         var chart = await Chart.Render("--values=tests/Released/7476095/values.yaml", "--set=snapshots=null");
@@ -73,7 +73,7 @@ public sealed class DeployFileSpecs
         Assert.Empty(chart.All<V1CronJob>("CronJob"));
     }
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task The_chart_asks_Kubernetes_for_what_the_sandboxes_assume()
     {
         var chart = await Chart.Render();
@@ -88,7 +88,7 @@ public sealed class DeployFileSpecs
         Assert.True(chart.Container.SecurityContext.ReadOnlyRootFilesystem);
     }
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task More_replicas_change_neither_founders_nor_running_pods_but_a_new_configuration_restarts_them()
     {
         var (three, five) = (await Chart.Render(), await Chart.Render("--is-upgrade", "--set=replicas=5"));
@@ -100,7 +100,7 @@ public sealed class DeployFileSpecs
         static string Template(Chart chart) => KubernetesYaml.Serialize(chart.Set.Spec.Template);
     }
 
-    [ToolFact("helm")]
+    [Fact, Needs(Need.Helm)]
     public async Task A_wrong_value_is_refused_by_its_name()
     {
         string[] values =
@@ -112,7 +112,7 @@ public sealed class DeployFileSpecs
         }
     }
 
-    [ToolFact("docker-compose")]
+    [Fact, Needs(Need.DockerCompose)]
     public async Task Each_compose_service_is_a_founder_with_its_own_name_and_volume()
     {
         var services = await Compose.Services();
@@ -133,7 +133,7 @@ public sealed class DeployFileSpecs
         Image.Environment.Where(variable => variable.StartsWith("KV_", StringComparison.Ordinal)),
         variable => Assert.Contains(variable.Split('=')[0], Variables.Keys));
 
-    [ToolFact("systemd-analyze")]
+    [Fact, Needs(Need.SystemdAnalyze)]
     public async Task Systemd_has_no_objection_to_the_units()
     {
         using var folder = new TestFolder();

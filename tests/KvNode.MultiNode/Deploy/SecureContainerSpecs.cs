@@ -5,16 +5,16 @@ using Xunit.Abstractions;
 namespace KvNode.MultiNode.Deploy;
 
 /// <summary>Runs the secured chart and Compose file, on files made as docs/operate/containers.md says.</summary>
+[Needs(Need.Sandboxes, Need.Curl, Need.ShellTools, Need.LongContainerRuns)]
 public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
-    private const string Long = "KV_CONTAINERS";
     private const string Nodes = "kv-nodes.store.svc.cluster.local";
 
     private readonly SandboxHost _host = new();
     private readonly TestFolder _folder = new();
     private string _adminKey = "";
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm)]
     public async Task The_secured_chart_grows_and_follows_its_secret_to_a_new_authority_and_monitor_key()
     {
         const string Values = "--set=secure.secret=kv-secure,stop.drainSeconds=0";
@@ -43,7 +43,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
         await AssertSecured(pods[3], Nodes);
     }
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm)]
     public async Task The_chart_runs_on_a_second_secret_with_an_intermediate_as_cert_manager_writes_it()
     {
         var pods = await Prepare("--set=secure.secret=kv-secure,secure.tlsSecret=kv-tls,stop.drainSeconds=0");
@@ -64,7 +64,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
         Assert.Contains("can stop:", await pods[2].Run(pods.PreStop));
     }
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm)]
     public async Task An_open_release_adopts_keys_pod_by_pod_and_TLS_between_nodes_after_a_full_stop()
     {
         const string Values = "--set=secure.secret=kv-secure,stop.drainSeconds=0";
@@ -89,7 +89,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
             $"curl -sS --cacert $KV_CA --oauth2-bearer {_adminKey} 'https://localhost:8443/v0/entity?id=old'"));
     }
 
-    [ToolFact("helm", runsNodes: true, Long)]
+    [Fact, Needs(Need.Helm)]
     public async Task The_CronJob_saves_to_its_claim_and_a_Job_like_it_restores_a_ring_that_lost_all_volumes()
     {
         var pods = await Prepare("--set=secure.secret=kv-secure,snapshots.schedule=@daily,snapshots.keep=1,"
@@ -113,7 +113,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
             "env", $"KV_API_KEY={_adminKey}", "akka-kv", "get", "k", "--url", "https://localhost:8443"));
     }
 
-    [ToolFact("docker-compose", runsNodes: true, Long)]
+    [Fact, Needs(Need.DockerCompose)]
     public async Task The_secured_compose_services_form_a_ring_and_take_a_key_that_is_added_outside()
     {
         var commands = Manual.Commands("operate/containers.md", "Securing Compose");

@@ -4,11 +4,12 @@ using Xunit.Abstractions;
 namespace KvNode.MultiNode.Deploy;
 
 /// <summary>Follows docs/operate/security.md in an empty folder. A sandbox has its ports to itself.</summary>
+[Needs(Need.Sandboxes, Need.Curl, Need.ShellTools)]
 public sealed class SecureSetupSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     private readonly SandboxHost _host = new();
 
-    [ToolFact("openssl", runsNodes: true)]
+    [Fact, Needs(Need.OpenSsl)]
     public async Task Three_commands_lead_from_an_empty_folder_to_a_write_on_three_secured_nodes()
     {
         var commands = Manual.Commands("operate/security.md", "Setting up");
@@ -31,7 +32,7 @@ public sealed class SecureSetupSpecs(ITestOutputHelper output) : IAsyncLifetime
         Assert.DoesNotContain((await box.Run(Shell("cat key"))).Trim(), box.Process.Output);
     }
 
-    [ToolFact("curl", runsNodes: true, "KV_CONTAINERS")]
+    [Fact, Needs(Need.LongContainerRuns)]
     public async Task A_local_ring_prints_commands_that_work_also_at_a_second_start_with_a_lost_folder()
     {
         const string Local = "exec akka-kv local --secure --data \"Ann's data\"";

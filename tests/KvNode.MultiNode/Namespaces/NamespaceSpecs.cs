@@ -3,6 +3,7 @@ using Xunit.Abstractions;
 namespace KvNode.MultiNode.Namespaces;
 
 /// <summary>Real processes and the kernel's TCP, on a network that fails.</summary>
+[Needs(Need.NetworkNamespaces)]
 public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     /// <summary><c>all</c>, or names of faults with commas between them.</summary>
@@ -13,7 +14,7 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
 
     private readonly NamespaceCluster _cluster = new();
 
-    [NamespaceFact]
+    [Fact]
     public async Task Three_nodes_one_cut_off_is_downed_its_keepers_move_and_both_return()
     {
         await _cluster.Start(
@@ -31,10 +32,10 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
             await _cluster.Nodes[0].Command("cluster", "down", "192.0.2.3:4053"));
     }
 
-    [NamespaceFact(Faults)]
+    [Fact, Needs(Need.LongNetworkRuns)]
     public Task Three_nodes_recover_from_every_fault() => EndureAll(3);
 
-    [NamespaceFact(Faults)]
+    [Fact, Needs(Need.LongNetworkRuns)]
     public Task Five_nodes_recover_from_every_fault() => EndureAll(5);
 
     public Task InitializeAsync() => Task.CompletedTask;

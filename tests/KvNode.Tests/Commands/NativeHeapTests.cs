@@ -3,6 +3,7 @@ using KvNode.Commands;
 
 namespace KvNode.Tests.Commands;
 
+[Needs(Need.Linux)]
 public sealed class NativeHeapTests
 {
     /// <summary>Below the size at which malloc maps a block by itself.</summary>

@@ -11,7 +11,7 @@ public sealed class DescriptorBudgetTests
     public void Clients_get_what_the_node_does_not_need(int limit, int http, int? stateFiles) =>
         Assert.Equal((http, stateFiles), (new DescriptorBudget(limit).Http, new DescriptorBudget(limit).StateFiles));
 
-    [Fact]
+    [Fact, Needs(Need.Linux)]
     public void The_limit_is_that_of_the_process() => Assert.Matches(
         $"Max open files +{DescriptorBudget.OfProcess.Limit} ", File.ReadAllText("/proc/self/limits"));
 }

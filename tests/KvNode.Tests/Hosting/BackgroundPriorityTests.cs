@@ -5,6 +5,7 @@ using KvNode.Storage;
 
 namespace KvNode.Tests.Hosting;
 
+[Needs(Need.Linux)]
 public sealed class BackgroundPriorityTests() : ActorTest(Nice.WithFallback(TestConfig.Local))
 {
     private static Config Nice => "akka.actor.background-dispatcher.nice = 3";

@@ -97,7 +97,7 @@ public sealed class LevelTests : IDisposable
         Assert.Contains("which an earlier release cannot read", refusal.Message);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Postgres)]
     public async Task A_schema_keeps_its_format_until_the_level_rises_and_opens_again_afterwards()
     {
         var schema = new PostgresTableSettings(PostgresServer.Shared.ConnectionString, "level");
@@ -111,13 +111,16 @@ public sealed class LevelTests : IDisposable
         }
     }
 
+    [Fact]
+    public Task A_tag_survives_a_replay_of_the_journal_and_a_flush() => TagSurvivesRestarts([]);
+
+    [Fact, Needs(Need.Postgres)]
+    public Task In_PostgreSQL_a_tag_survives_a_replay_of_the_journal_and_a_flush() =>
+        TagSurvivesRestarts(OnPostgres("tags"));
+
     /// <summary>The first stop leaves the entry in the journal; the second one flushes it.</summary>
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_tag_survives_a_replay_of_the_journal_and_a_flush(bool isPostgres)
+    private async Task TagSurvivesRestarts(string[] storage)
     {
-        var storage = isPostgres ? OnPostgres("tags") : [];
         var lifted = Entry.Put(Key.Of("k"), Version.Of(5, 0, 0), new byte[1]).Lift(Version.Of(6, 0, 0));
         await using (var node = await Start("node", [.. storage, "kv.shutdown.flush-timeout=0s"]))
         {

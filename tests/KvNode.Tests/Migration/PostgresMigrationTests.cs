@@ -8,6 +8,7 @@ using KvTesting.Releases;
 namespace KvNode.Tests.Migration;
 
 /// <summary>The rows of <see cref="ReleasedFolder"/>, in the PostgreSQL tables that commit 14a8683 made.</summary>
+[Needs(Need.Postgres)]
 public sealed class PostgresMigrationTests : IDisposable
 {
     private const string Journal =

@@ -162,7 +162,7 @@ public sealed class SocketTransportTests : ActorTest
         Assert.Equal(0, connections.Count);
     }
 
-    [Theory]
+    [Theory, Needs(Need.Linux)]
     [InlineData("refuses")]
     [InlineData("drops packets")]
     [InlineData("accepts and is silent")]

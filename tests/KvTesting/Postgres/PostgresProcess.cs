@@ -112,7 +112,7 @@ public sealed class PostgresProcess : IDisposable
 
     private static void Signal(int signal, params int[] processes)
     {
-        using var kill = Process.Start("kill", [$"-{signal}", .. processes.Select(id => $"{id}")]);
+        using var kill = Process.Start(Shell("kill $0 $@", [$"-{signal}", .. processes.Select(id => $"{id}")]))!;
         kill.WaitForExit();
     }
 

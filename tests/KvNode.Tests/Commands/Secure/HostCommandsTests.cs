@@ -20,7 +20,7 @@ public sealed class HostCommandsTests : SecureCommandTest
         }
     }
 
-    [Theory]
+    [Theory, Needs(Need.OpenSsl)]
     [InlineData("-purpose sslserver -verify_hostname kv-0.ring.example")]
     [InlineData("-purpose sslclient -verify_hostname kv1")]
     [InlineData("-verify_ip 127.0.0.1 -verify_hostname localhost")]
@@ -108,7 +108,7 @@ public sealed class HostCommandsTests : SecureCommandTest
         Assert.NotNull(Load("a").Keys.Find(key));
     }
 
-    [Fact]
+    [Fact, Needs(Need.OpenSsl)]
     public async Task In_a_rotation_each_step_trusts_the_one_before_and_none_can_be_skipped()
     {
         await Run("init --hosts a,b");

@@ -9,6 +9,7 @@ using static KvNode.Tests.Storage.Samples;
 namespace KvNode.Tests.Storage.Postgres;
 
 /// <summary>Damaged rows, other tables, and a server that is not there.</summary>
+[Needs(Need.Postgres)]
 public sealed class PostgresDamageTests : IDisposable
 {
     private readonly PostgresTableHome _home = new();

@@ -7,6 +7,7 @@ namespace KvNode.Tests.Storage.Postgres;
 /// <summary>
 /// A server whose commits are asynchronous by default, and stay in its memory for 10 s unless somebody asks for more.
 /// </summary>
+[Needs(Need.Postgres)]
 public sealed class PostgresDurabilityTests : IDisposable
 {
     private const string Async = "kv.storage.durability=async";

@@ -8,6 +8,7 @@ using LinqToDB.Interceptors;
 namespace KvNode.Tests.Storage.Postgres;
 
 /// <summary>These rest on how linq2db caches statements, which an update may change.</summary>
+[Needs(Need.Postgres)]
 public sealed class PostgresJournalProviderTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using LinqToDB.Data;
 
 namespace KvNode.Tests.Storage.Postgres;
 
+[Needs(Need.Postgres)]
 public sealed class PostgresLockTests : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);

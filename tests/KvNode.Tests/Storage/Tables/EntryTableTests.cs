@@ -269,4 +269,5 @@ public abstract class EntryTableTests : IDisposable
 
 public sealed class RocksEntryTableTests() : EntryTableTests(new RocksTableHome());
 
+[Needs(Need.Postgres)]
 public sealed class PostgresEntryTableTests() : EntryTableTests(new PostgresTableHome());

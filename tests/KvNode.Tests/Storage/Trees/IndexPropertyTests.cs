@@ -21,7 +21,7 @@ public sealed class IndexPropertyTests
         Run(seed, () => table);
     }
 
-    [Theory]
+    [Theory, Needs(Need.Postgres)]
     [MemberData(nameof(Seeds))]
     public void In_PostgreSQL_the_index_equals_a_scan(int seed)
     {

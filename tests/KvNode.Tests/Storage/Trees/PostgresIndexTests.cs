@@ -8,6 +8,7 @@ using static KvNode.Tests.Storage.Trees.IndexCheck;
 
 namespace KvNode.Tests.Storage.Trees;
 
+[Needs(Need.Postgres)]
 public sealed class PostgresIndexTests : IDisposable
 {
     private readonly PostgresTableHome _home = new();

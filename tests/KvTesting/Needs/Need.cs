@@ -1,0 +1,45 @@
+namespace KvTesting.Needs;
+
+/// <summary>What a test may need besides the .NET SDK, bash and GNU coreutils.</summary>
+public enum Need
+{
+    Bubblewrap,
+    Chromium,
+    Curl,
+    DockerCompose,
+    Helm,
+    OpenSsl,
+    Postgres,
+    SeaweedFs,
+    SystemdAnalyze,
+
+    /// <summary><c>awk</c>, <c>cmp</c>, <c>find</c>, <c>grep</c>, <c>sed</c> and <c>xargs</c>.</summary>
+    ShellTools,
+
+    /// <summary><c>script</c>, which runs a command in a terminal.</summary>
+    Terminal,
+
+    /// <summary>Git, and the released commits to build from.</summary>
+    Releases,
+
+    /// <summary>A C compiler on Linux, for the library that delays syncs.</summary>
+    SlowDisks,
+
+    Linux,
+    Ipv6,
+    Mounts,
+
+    /// <summary><c>strace</c>, attached to a process that it did not start.</summary>
+    Tracing,
+
+    NetworkNamespaces,
+
+    /// <summary><c>bwrap</c> in network namespaces, which stands in for containers.</summary>
+    Sandboxes,
+
+    /// <summary>The test takes minutes, and runs only if <c>KV_CONTAINERS</c> is set.</summary>
+    LongContainerRuns,
+
+    /// <summary>The test takes minutes, and runs only if <c>KV_NETWORK_FAULTS</c> is set.</summary>
+    LongNetworkRuns,
+}

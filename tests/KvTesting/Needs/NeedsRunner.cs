@@ -1,0 +1,53 @@
+using System.Reflection;
+using Xunit.Abstractions;
+using Xunit.Sdk;
+
+namespace KvTesting.Needs;
+
+/// <summary>Reports the tests that cannot run here, and hands only the others to xUnit.</summary>
+internal sealed class NeedsRunner(
+    ITestAssembly assembly, IEnumerable<IXunitTestCase> tests, IMessageSink diagnostics, IMessageSink results,
+    ITestFrameworkExecutionOptions options) : XunitTestAssemblyRunner(assembly, tests, diagnostics, results, options)
+{
+    private static readonly bool AreToolsRequired = Environment.GetEnvironmentVariable("KV_REQUIRE_TOOLS") == "1";
+
+    protected override async Task<RunSummary> RunTestCollectionAsync(
+        IMessageBus messageBus, ITestCollection testCollection, IEnumerable<IXunitTestCase> testCases,
+        CancellationTokenSource cancellationTokenSource)
+    {
+        var summary = new RunSummary();
+        var runnable = new List<IXunitTestCase>();
+        foreach (var test in testCases)
+        {
+            if (Shortfall.Of(NeedsOf(test.TestMethod).Select(Requirements.Of), AreToolsRequired) is { } shortfall)
+                summary.Aggregate(await Report(test, shortfall, messageBus, cancellationTokenSource));
+            else
+                runnable.Add(test);
+        }
+
+        if (runnable.Count > 0)
+        {
+            summary.Aggregate(
+                await base.RunTestCollectionAsync(messageBus, testCollection, runnable, cancellationTokenSource));
+        }
+
+        return summary;
+    }
+
+    private static IEnumerable<Need> NeedsOf(ITestMethod test) =>
+        test.TestClass.Class.ToRuntimeType().GetCustomAttributes<NeedsAttribute>()
+            .Concat(test.Method.ToRuntimeMethod().GetCustomAttributes<NeedsAttribute>())
+            .SelectMany(attribute => attribute.Needs);
+
+    /// <summary>Given a reason to skip or an earlier error, xUnit reports a test without creating its class.</summary>
+    private static Task<RunSummary> Report(
+        IXunitTestCase test, Shortfall shortfall, IMessageBus bus, CancellationTokenSource cancellation)
+    {
+        var errors = new ExceptionAggregator();
+        if (shortfall.IsFailure)
+            errors.Add(new XunitException(shortfall.Reason));
+        var skipReason = shortfall.IsFailure ? null : shortfall.Reason;
+        return new XunitTestCaseRunner(
+            test, test.DisplayName, skipReason, [], test.TestMethodArguments, bus, errors, cancellation).RunAsync();
+    }
+}

@@ -1,0 +1,29 @@
+namespace KvTesting.Needs;
+
+/// <summary>Where this machine has the optional programs; null for one that it lacks.</summary>
+public static class Programs
+{
+    private const string DebianPostgres = "/usr/lib/postgresql";
+
+    public static string? Chromium => Environment.GetEnvironmentVariable("KV_CHROMIUM")
+        ?? Find("chromium") ?? Find("chromium-browser") ?? Find("google-chrome") ?? Find("chrome");
+
+    /// <summary>The folder with <c>initdb</c> and <c>postgres</c>.</summary>
+    public static string? PostgresFolder => SearchPath.Concat(DebianPostgresFolders()).FirstOrDefault(
+        folder => File.Exists(Path.Combine(folder, "initdb")) && File.Exists(Path.Combine(folder, "postgres")));
+
+    private static string[] SearchPath => (Environment.GetEnvironmentVariable("PATH") ?? "")
+        .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
+
+    internal static string? Find(string name) =>
+        SearchPath.Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
+
+    /// <summary>Lets this process and its children start what tests/install.sh has downloaded.</summary>
+    internal static void AddDownloadsToPath() => Environment.SetEnvironmentVariable(
+        "PATH", string.Join(Path.PathSeparator, [.. SearchPath, Path.Combine(Repository.Root, "artifacts/tools/bin")]));
+
+    private static IEnumerable<string> DebianPostgresFolders() =>
+        (Directory.Exists(DebianPostgres) ? Directory.GetDirectories(DebianPostgres) : [])
+            .OrderByDescending(folder => int.TryParse(Path.GetFileName(folder), out var version) ? version : 0)
+            .Select(folder => Path.Combine(folder, "bin"));
+}

@@ -1,0 +1,115 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.NetworkInformation;
+
+namespace KvTesting.Needs;
+
+/// <summary>How each need is detected. Privileges are tried out, since root in a container may lack them.</summary>
+internal static class Requirements
+{
+    // The recipes use %header{}.
+    private const string CurlIsRecent =
+        """read -r _ version _ < <(curl --version); printf '%s\n' 7.84 "$version" | sort -CV""";
+
+    private const string HasReleases = "git cat-file -e f1ccff8^{commit}; git cat-file -e 7476095^{commit}";
+
+    private const string CanCompile = "cc -E - <<< '#include <stdio.h>'";
+
+    private const string CanMount =
+        """disk=$(mktemp -d); trap 'rmdir "$disk"' EXIT; mount -t tmpfs tmpfs "$disk"; umount -l "$disk" """;
+
+    private const string CanTrace =
+        "sleep 60 & strace -p $! 2>&1 | { read -r said; kill -KILL $!; [[ $said = *attached ]]; }";
+
+    private const string CanFilterNamespace =
+        """
+        name=kv-probe-$$-$RANDOM
+        ip netns add $name
+        trap 'ip netns delete $name' EXIT
+        ip -n $name link add switch type bridge
+        ip -n $name link add one type veth peer name other
+        ip netns exec $name nft 'add table ip probe; add chain ip probe input { type filter hook input priority 0; }'
+        """;
+
+    private const string CanSandbox = "bwrap --unshare-pid --unshare-uts --ro-bind / / --proc /proc --dev /dev true";
+
+    private static readonly Requirement Linux = new("Linux", OperatingSystem.IsLinux);
+
+    private static readonly Requirement Root = new("root", () => Environment.IsPrivilegedProcess, Linux);
+
+    private static readonly Requirement Namespaces = new(
+        "network namespaces with veth and nftables (in a container: --privileged)", Succeeds(CanFilterNamespace),
+        Root, Apt("ip", "iproute2"), Apt("nft", "nftables"))
+    {
+        IsOptional = true,
+    };
+
+    private static readonly Requirement Bubblewrap = new(
+        "PID and mount namespaces (root, and in a container --privileged)", Succeeds(CanSandbox),
+        Apt("bwrap", "bubblewrap"));
+
+    private static readonly Requirement Releases = new(
+        "the released commits (a full git clone)", Succeeds(HasReleases), Apt("git", "git"), Apt("tar", "tar"))
+    {
+        IsOptional = true,
+    };
+
+    private static readonly Dictionary<Need, Requirement> All = new()
+    {
+        [Need.Bubblewrap] = Bubblewrap,
+        [Need.Chromium] = new(
+            "Chromium (apt install chromium, or set KV_CHROMIUM)", () => Programs.Chromium is not null),
+        [Need.Curl] = new("curl 7.84 or later (apt install curl)", Succeeds(CurlIsRecent)),
+        [Need.DockerCompose] = CondaForge("docker-compose", "docker-compose"),
+        [Need.Helm] = CondaForge("helm", "kubernetes-helm"),
+        [Need.OpenSsl] = Apt("openssl", "openssl"),
+        [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
+        [Need.SeaweedFs] = CondaForge("weed", "seaweedfs"),
+        [Need.SystemdAnalyze] = Apt("systemd-analyze", "systemd"),
+        [Need.ShellTools] = new(
+            "awk, cmp, find, grep, sed and xargs (apt install mawk diffutils findutils grep sed)",
+            Succeeds("hash awk cmp find grep sed xargs")),
+        [Need.Terminal] = new("script (apt install bsdutils)", Has("script"), Linux),
+        [Need.Releases] = Releases,
+        [Need.SlowDisks] = new("a C compiler (apt install gcc libc6-dev)", Succeeds(CanCompile), Linux),
+        [Need.Linux] = Linux,
+        [Need.Ipv6] = new("IPv6 on the loopback interface", HasIpv6Loopback),
+        [Need.Mounts] = new(
+            "permission to mount (in a container: --privileged)", Succeeds(CanMount), Root, Apt("mount", "mount")),
+        [Need.Tracing] = new(
+            "permission to trace processes (root, with CAP_SYS_PTRACE)", Succeeds(CanTrace), Apt("strace", "strace")),
+        [Need.NetworkNamespaces] = Namespaces,
+        [Need.Sandboxes] = new("setpriv (apt install util-linux)", Has("setpriv"), Namespaces, Bubblewrap),
+        [Need.LongContainerRuns] = OptIn("KV_CONTAINERS"),
+        [Need.LongNetworkRuns] = OptIn("KV_NETWORK_FAULTS"),
+    };
+
+    public static Requirement Of(Need need) => All[need];
+
+    private static Requirement Apt(string program, string package) =>
+        new($"{program} (apt install {package})", Has(program));
+
+    private static Requirement CondaForge(string program, string package) =>
+        new($"{program} (micromamba install -c conda-forge {package})", Has(program));
+
+    private static Requirement OptIn(string variable) =>
+        new($"{variable}=all (takes minutes)", () => Environment.GetEnvironmentVariable(variable) is not null)
+        {
+            IsOptional = true,
+        };
+
+    private static Func<bool> Has(string program) => () => Programs.Find(program) is not null;
+
+    private static Func<bool> Succeeds(string script) => () =>
+    {
+        using var bash = Process.Start(new ProcessStartInfo("bash", ["-ec", $"exec &> /dev/null; {script}"])
+        {
+            WorkingDirectory = Repository.Root,
+        })!;
+        bash.WaitForExit();
+        return bash.ExitCode == 0;
+    };
+
+    private static bool HasIpv6Loopback() => IPGlobalProperties.GetIPGlobalProperties().GetUnicastAddresses()
+        .Any(own => own.Address.Equals(IPAddress.IPv6Loopback));
+}
