@@ -56,7 +56,7 @@ public class HintTests
         using var client = new KvClient(node.Url);
         foreach (var some in Enumerable.Range(0, keys).Chunk(50))
         {
-            var answers = await Task.WhenAll(some.Select(i => client.Put($"k{i}", $"v{i}", "timeout=4000")));
+            var answers = await Task.WhenAll(some.Select(i => client.Put($"k{i}", $"v{i}")));
             Assert.All(answers, answer => Assert.True(answer.IsSuccess, answer.ToString()));
         }
     }

@@ -33,9 +33,7 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
         foreach (var node in nodes)
             Assert.Equal("v", (await node.Get("k")).Body);
 
-        using var pbm = new ChildProcess([$"127.0.0.1:{_pbmPort}", "kv", "status"], program: packages.Pbm);
-        await pbm.WaitForExit(Limit);
-        Assert.Equal(3, pbm.StandardOutput.Split(" ready ").Length - 1);
+        await Eventually.Holds(Status, said => said.Split(" ready ").Length - 1 == 3, "pbm shows three nodes", Limit);
 
         local.Send(Signal.Interrupt);
         await local.WaitForExit(Limit);
@@ -79,10 +77,17 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
         Assert.DoesNotContain(" at KvNode.", node.Output);
     }
 
+    private async Task<string> Status()
+    {
+        using var pbm = new ChildProcess([$"127.0.0.1:{_pbmPort}", "kv", "status"], program: packages.Pbm);
+        await pbm.WaitForExit(Limit);
+        return pbm.StandardOutput;
+    }
+
     /// <summary>In the folder of this test.</summary>
     private ChildProcess Start(string[] command) => new(
         [
-            "--chdir", _folder.Path, .. command,
+            "--chdir", _folder.Path, .. command, .. BusyMachine.Arguments,
             "--http-port", _port.ToString(CultureInfo.InvariantCulture),
             "--remote-port", FreePorts.Next().ToString(CultureInfo.InvariantCulture),
             "--pbm-port", _pbmPort.ToString(CultureInfo.InvariantCulture),

@@ -80,7 +80,7 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
     public async Task The_split_brain_resolver_takes_the_lease_and_downs_a_crashed_member()
     {
         const string Resolver = """
-            akka.cluster.failure-detector { heartbeat-interval = 100ms, acceptable-heartbeat-pause = 1s }
+            akka.cluster.failure-detector { heartbeat-interval = 100ms, acceptable-heartbeat-pause = 4s }
             akka.cluster.unreachable-nodes-reaper-interval = 100ms
             akka.cluster.split-brain-resolver {
               active-strategy = lease-majority

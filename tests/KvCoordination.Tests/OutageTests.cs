@@ -56,7 +56,7 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
     public async Task A_holder_that_is_cut_off_is_told_and_its_release_does_not_shorten_the_margin()
     {
         var (lease, lost) = (
-            LeaseOf(_systems.Start(_relay.Urls, "heartbeat-timeout = 120s, safety-margin = 118s")),
+            LeaseOf(_systems.Start(_relay.Urls, "heartbeat-timeout = 120s, safety-margin = 115s")),
             new TaskCompletionSource<Exception>());
         Assert.True(await lease.Acquire(lost.SetResult));
 

@@ -42,7 +42,7 @@ public sealed class RangeStreamTests
 
         client.Reset();
 
-        await range.Ended.Task.WaitAsync(TimeSpan.FromSeconds(10));
+        await range.Ended.Task.WaitAsync(Eventually.Patience);
         var asked = range.Asked;
         Assert.Equal(asked, await StandstillAsync(range));
     }
@@ -57,7 +57,7 @@ public sealed class RangeStreamTests
 
         await client.SendAsync(Request);
 
-        await range.Ended.Task.WaitAsync(TimeSpan.FromSeconds(10));
+        await range.Ended.Task.WaitAsync(Eventually.Patience);
         Assert.Equal(200, (await client.ReadAsync()).Status);
         await Assert.ThrowsAsync<EndOfStreamException>(client.ReadChunksAsync);
         await Eventually.Holds(
@@ -76,7 +76,7 @@ public sealed class RangeStreamTests
 
         Assert.Equal(200, (await client.ReadAsync()).Status);
         await Assert.ThrowsAsync<EndOfStreamException>(client.ReadChunksAsync);
-        await range.Ended.Task.WaitAsync(TimeSpan.FromSeconds(10));
+        await range.Ended.Task.WaitAsync(Eventually.Patience);
         await Eventually.Holds(
             () => listener.Log.Lines.Any(line => line.Contains("the disk broke", StringComparison.Ordinal)),
             "the log says why");
@@ -107,7 +107,7 @@ public sealed class RangeStreamTests
 
         await listener.Server.StopAsync(TimeSpan.FromMilliseconds(100));
 
-        await range.Ended.Task.WaitAsync(TimeSpan.FromSeconds(10));
+        await range.Ended.Task.WaitAsync(Eventually.Patience);
         await Assert.ThrowsAsync<EndOfStreamException>(client.ReadChunksAsync);
     }
 

@@ -6,23 +6,25 @@ namespace KvHttp.Tests;
 
 public sealed class StopTests
 {
+    private static readonly TimeSpan Never = TimeSpan.FromHours(1);
+
     [Fact]
     public async Task A_stop_finishes_requests_in_flight_and_refuses_new_ones()
     {
         await using var listener = await Listener.StartAsync();
         listener.Front.Answer = _ => null;
         using var client = await listener.ConnectAsync();
-        await client.SendAsync(Listener.Request("PUT", "/v0/entity?id=k", "v"));
+        await client.SendAsync(Listener.Request("PUT", "/v0/entity?id=k&timeout=20000", "v"));
         await Eventually.Holds(() => listener.Front.Requests.Count == 1, "the front was asked");
 
-        var stop = listener.Server.StopAsync(TimeSpan.FromSeconds(10));
+        var stop = listener.Server.StopAsync(Never);
 
         await Assert.ThrowsAsync<SocketException>(() => listener.ConnectAsync());
         Assert.False(stop.IsCompleted);
         listener.Front.Askers.First().Tell(new Written(new Version(1), 2, 3));
         Assert.Equal(201, (await client.ReadAsync()).Status);
         Assert.True(await client.IsClosedAsync(), "the connection was kept");
-        await stop.WaitAsync(TimeSpan.FromSeconds(5));
+        await stop.WaitAsync(Eventually.Patience);
         Assert.Empty(listener.Log.Lines);
     }
 
@@ -30,12 +32,12 @@ public sealed class StopTests
     public async Task An_idle_connection_is_notified_before_it_is_closed()
     {
         await using var listener = await Listener.StartAsync(
-            Listener.Settings with { IdleStopTimeout = TimeSpan.FromSeconds(10) });
+            Listener.Settings with { IdleStopTimeout = Never });
         using var client = await listener.ConnectAsync();
         await client.SendAsync(Listener.Request("PUT", "/v0/entity?id=k", "v"));
         Assert.Null((await client.ReadAsync())["Connection"]);
 
-        var stop = listener.Server.StopAsync(TimeSpan.FromSeconds(20));
+        var stop = listener.Server.StopAsync(Never);
         await Assert.ThrowsAsync<SocketException>(() => listener.ConnectAsync());
         var pipelined = Listener.Request("PUT", "/v0/entity?id=k", "w") + Listener.Request("GET", "/v0/entity?id=k");
         await client.SendAsync(pipelined + Listener.Request("HEAD", "/v0/entity?id=k"));
@@ -44,7 +46,7 @@ public sealed class StopTests
         Assert.Equal("w", (await client.ReadAsync()).Text);
         Assert.Equal("close", (await client.ReadAsync(toHead: true))["Connection"]);
         Assert.True(await client.IsClosedAsync(), "the connection was kept");
-        await stop.WaitAsync(TimeSpan.FromSeconds(5));
+        await stop.WaitAsync(Eventually.Patience);
     }
 
     [Fact]
@@ -55,7 +57,7 @@ public sealed class StopTests
         await client.SendAsync(Listener.Request("GET", "/health/live"));
         await client.ReadAsync();
 
-        await listener.Server.StopAsync(TimeSpan.FromSeconds(20)).WaitAsync(TimeSpan.FromSeconds(10));
+        await listener.Server.StopAsync(Never).WaitAsync(Eventually.Patience);
 
         Assert.True(await client.IsClosedAsync(), "the connection was kept");
         Assert.Empty(listener.Log.Lines);
@@ -70,7 +72,7 @@ public sealed class StopTests
         await client.SendAsync(Listener.Request("PUT", "/v0/entity?id=k&timeout=20000", "v"));
         await Eventually.Holds(() => listener.Front.Requests.Count == 1, "the front was asked");
 
-        await listener.Server.StopAsync(TimeSpan.FromMilliseconds(100)).WaitAsync(TimeSpan.FromSeconds(5));
+        await listener.Server.StopAsync(TimeSpan.FromMilliseconds(100)).WaitAsync(Eventually.Patience);
 
         Assert.True(await client.IsClosedAsync(), "the connection was kept");
         Assert.Single(listener.Log.Lines);

@@ -64,7 +64,7 @@ public sealed class FolderSpecs : IAsyncLifetime
         Assert.True(Node.HasLostData());
         await Stop(witness);
         await Start(stale);
-        Assert.Equal(504, (int?)(await stale.Client.Get("key1")).Status);
+        Assert.Equal(504, (int?)(await stale.Client.Get("key1", "timeout=4000")).Status);
         await Start(witness);
         await _cluster.Nodes.Take(1).Hold(Keys);
     }

@@ -123,7 +123,7 @@ public sealed class PartitionSpecs : IAsyncLifetime
         foreach (var answer in new[] { await write, await read })
         {
             Assert.Equal(504, (int?)answer.Status);
-            Assert.True(answer.Took < TimeSpan.FromSeconds(2), answer.ToString());
+            Assert.Matches("no answer within 500 ms|no response for", answer.Body);
         }
     }
 

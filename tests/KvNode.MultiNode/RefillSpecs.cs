@@ -71,7 +71,7 @@ public sealed class RefillSpecs : IAsyncLifetime
         Assert.Equal(256, (await metrics.Read(first)).Samples["kv_transfer_lost_partitions"]);
         await Until(() => _log.Lines.Any(line => line.StartsWith("Error: 256 partitions cannot be")), "it is logged");
         await _pbm.Run("accept-loss", 1, "add --force");
-        Assert.Equal(504, (int?)(await survivor.Client.Get("lost")).Status);
+        Assert.Equal(504, (int?)(await survivor.Client.Get("lost", "timeout=4000")).Status);
         Assert.False(first.Host.Status.IsReady);
 
         await _pbm.Run("accept-loss --force", 0, "256 of 256 partitions have lost a majority");

@@ -31,8 +31,10 @@ public sealed class ReportSpecs : IAsyncLifetime
             Assert.All(report.Members, member => Assert.Equal(report.Ring.Version, member.Report!.RingVersion));
         }
 
-        var seen = (await Cluster(_cluster[0])).Members.Single(member => member.Address == _cluster[2].Address);
-        Assert.InRange(seen.ClockSkewMs!.Value, 29_000, 31_000);
+        // A slow answer distorts the estimate.
+        await Eventually.Holds(
+            async () => (await Cluster(_cluster[0])).Members.Single(member => member.Address == _cluster[2].Address),
+            seen => seen.ClockSkewMs is >= 29_000 and <= 31_000, "the third clock is 30 s ahead", Limit);
     }
 
     [Fact]

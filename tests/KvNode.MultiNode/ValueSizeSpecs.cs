@@ -77,10 +77,10 @@ public sealed class ValueSizeSpecs
                 "kv.http.max-timeout=30s")));
 
             await Eventually.Holds(
-                () => nodes[0].Client.Put("k", value, "ack=3&from=3&timeout=4000"), answer => answer.IsSuccess,
+                () => nodes[0].Client.Put("k", value, "ack=3&from=3"), answer => answer.IsSuccess,
                 "all three have it", TimeSpan.FromSeconds(40));
             await Eventually.Holds(
-                async () => (await nodes[1].Client.Get("k", "ack=3&from=3&timeout=4000")).Body == value,
+                async () => (await nodes[1].Client.Get("k", "ack=3&from=3")).Body == value,
                 isSame => isSame, "it is read from all three", TimeSpan.FromSeconds(40));
         }
         finally

@@ -49,7 +49,7 @@ public sealed class WatchSpecs : IAsyncLifetime
     [Fact]
     public async Task Without_a_majority_watches_end_with_504_and_work_again_when_it_is_back()
     {
-        await Start(2, "kv.watch.timeout=1500ms");
+        await Start(2);
         var poll = First.Client.Poll("w/b", seen: null);
 
         await _cluster[1].Stop();

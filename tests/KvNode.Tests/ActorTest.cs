@@ -6,7 +6,7 @@ namespace KvNode.Tests;
 /// <summary>A test with an actor system, whose expectations leave a busy machine the time it needs.</summary>
 public abstract class ActorTest(Config config) : TestKit(config.WithFallback(Patient))
 {
-    private static readonly Config Patient = ConfigurationFactory.ParseString("akka.test.single-expect-default = 20s");
+    private static readonly Config Patient = "akka.test { single-expect-default = 20s, filter-leeway = 20s }";
 
     protected ActorTest()
         : this(Config.Empty)

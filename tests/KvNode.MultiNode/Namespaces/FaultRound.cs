@@ -3,31 +3,39 @@ using static KvTesting.Load.Clock;
 namespace KvNode.MultiNode.Namespaces;
 
 /// <summary>One fault and its healing. Times are ticks of the clients' clock.</summary>
+/// <param name="Recovered">From then on, no request may fail.</param>
 /// <param name="United">When there was one cluster again, with all keepers in place.</param>
-internal sealed record FaultRound(NetworkFault Fault, int Size, long Start, long Healed, long United, long End)
+internal sealed record FaultRound(
+    NetworkFault Fault, int Size, long Start, long Healed, long Recovered, long United, long End)
 {
-    private static readonly TimeSpan ServesWithin = TimeSpan.FromSeconds(3);
-
     /// <param name="lasts">The fault heals when this has ended.</param>
+    /// <param name="recovers">All nodes must serve when this has ended.</param>
     public static async Task<FaultRound> Run(
-        NamespaceCluster cluster, PacedLoad load, NetworkFault fault, Func<Task> lasts)
+        NamespaceCluster cluster, PacedLoad load, NetworkFault fault, Func<Task> lasts, Func<Task> recovers)
     {
         var start = Now;
         await cluster.Suffer(fault);
         await lasts();
         await cluster.Heal();
         var healed = Now;
-        var watching = load.RunFor(ServesWithin + TimeSpan.FromSeconds(1));
+        var watching = Watch();
         await cluster.FormOneCluster(cluster.All);
         var united = Now;
-        await watching;
-        return new FaultRound(fault, cluster.All.Count, start, healed, united, Now);
+        return new FaultRound(fault, cluster.All.Count, start, healed, await watching, united, Now);
+
+        async Task<long> Watch()
+        {
+            await recovers();
+            var recovered = Now;
+            await load.RunFor(TimeSpan.FromSeconds(1));
+            return recovered;
+        }
     }
 
     /// <summary>A node with a majority fails no request, and the others none once they had time to recover.</summary>
     public IEnumerable<string> Objections(IEnumerable<Operation> history) => During(history)
         .Where(operation => !operation.IsAcknowledged
-            && (HasMajority(operation) || operation.End > Healed + ServesWithin.Ticks))
+            && (HasMajority(operation) || operation.End > Recovered))
         .DistinctBy(operation => operation.Node)
         .Select(operation => $"{Fault.Name}, {Seconds(operation.End - Healed):F1} s after healing: {operation}");
 

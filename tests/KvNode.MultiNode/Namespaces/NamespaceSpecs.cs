@@ -12,17 +12,24 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
     /// <summary>One ends just after a retransmission by TCP, the other when members have been downed.</summary>
     private static readonly TimeSpan[] Lengths = [TimeSpan.FromSeconds(3.3), TimeSpan.FromSeconds(20)];
 
+    /// <summary>After healing. Only the long runs demand it, and they need an idle machine.</summary>
+    private static readonly TimeSpan ServesWithin = TimeSpan.FromSeconds(3);
+
     private readonly NamespaceCluster _cluster = new();
 
     [Fact]
     public async Task Three_nodes_one_cut_off_is_downed_its_keepers_move_and_both_return()
     {
-        await _cluster.Start(
-            3, "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms", "kv.cluster.move-at-once=128",
+        await _cluster.Start(3,
+        [
+            "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms", "kv.cluster.move-at-once=128",
             "akka.cluster.split-brain-resolver.stable-after=1s", "akka.cluster.sharding.rebalance-interval=500ms",
-            "akka.cluster.failure-detector.acceptable-heartbeat-pause=2s");
+            "akka.cluster.failure-detector.acceptable-heartbeat-pause=5s", .. BusyMachine.Settings,
+        ]);
 
-        var history = await Endure([(NetworkFault.OneCut, _ => _cluster.FormOneCluster([1, 2]))]);
+        var history = await Endure(
+            [(NetworkFault.OneCut, _ => _cluster.FormOneCluster([1, 2]))],
+            load => Task.WhenAll(load.RunFor(ServesWithin), EveryNodeTakesAWrite(load)));
 
         Assert.Contains(history, operation => operation is { Node: 0, IsAcknowledged: false });
         Assert.Contains("192.0.2.1:4053 was downed", _cluster.Nodes[1].Process.Output);
@@ -53,23 +60,32 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
             ? NetworkFault.All
             : [.. names.Select(name => Assert.Single(NetworkFault.All, fault => fault.Name == name))];
         await _cluster.Start(size);
-        await Endure(faults.SelectMany(
-            _ => Lengths, (fault, length) => (fault, new Func<PacedLoad, Task>(load => load.RunFor(length)))));
+        await Endure(
+            faults.SelectMany(
+                _ => Lengths, (fault, length) => (fault, new Func<PacedLoad, Task>(load => load.RunFor(length)))),
+            load => load.RunFor(ServesWithin));
     }
 
-    private async Task<IReadOnlyList<Operation>> Endure(IEnumerable<(NetworkFault, Func<PacedLoad, Task>)> faults)
+    private Task EveryNodeTakesAWrite(PacedLoad load)
+    {
+        var since = KvTesting.Load.Clock.Now;
+        return Eventually.Holds(
+            () => load.Operations.Where(done => done.IsWrite && done.IsAcknowledged && done.Start > since)
+                .DistinctBy(done => done.Node).Count() == _cluster.Nodes.Count,
+            "every node takes a write");
+    }
+
+    private async Task<IReadOnlyList<Operation>> Endure(
+        IEnumerable<(NetworkFault, Func<PacedLoad, Task>)> faults, Func<PacedLoad, Task> recovers)
     {
         var objections = new List<string>();
         var load = new PacedLoad(_cluster.Nodes);
         await using (load)
         {
-            await Eventually.Holds(
-                () => Task.FromResult(load.Operations.Where(done => done is { IsWrite: true, IsAcknowledged: true })
-                    .DistinctBy(done => done.Node).Count()),
-                serving => serving == _cluster.Nodes.Count, "every node takes a write", TimeSpan.FromSeconds(30));
+            await EveryNodeTakesAWrite(load);
             foreach (var (fault, lasts) in faults)
             {
-                var round = await FaultRound.Run(_cluster, load, fault, () => lasts(load));
+                var round = await FaultRound.Run(_cluster, load, fault, () => lasts(load), () => recovers(load));
                 output.WriteLine($"{DateTime.UtcNow:HH:mm:ss} {round.Describe(load.Operations)}");
                 objections.AddRange(round.Objections(load.Operations));
             }

@@ -16,8 +16,7 @@ internal static class Repairs
     public static string[] Quick { get; } =
     [
         "kv.repair.look-interval=20ms", "kv.repair.time-share=1", "kv.repair.batch=128",
-        "kv.ring.gossip-interval=100ms",
-        "kv.replication.deadline=4s", "kv.peers.silent-after=5s", "kv.cluster.enabled=off",
+        "kv.ring.gossip-interval=100ms", "kv.cluster.enabled=off",
     ];
 
     public static Task Join(this TestNode node, TestNode member, params string[] more) =>

@@ -48,6 +48,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
             "kv.log.level=error",
             // The specs see what reads mend: hints would be there before them.
             "kv.hints.enabled=off",
+            .. BusyMachine.Settings,
             .. more,
         ];
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));

@@ -60,9 +60,11 @@ public sealed class ReporterTests : ActorTest
     [Fact]
     public void A_node_that_does_not_answer_is_unreachable_at_the_deadline()
     {
+        using var timers = new HeldTimers(Sys);
         Start(Settings(Short, Long)).Tell(DescribeCluster.Instance, TestActor);
         Answer("a:1");
         Answer("c:1");
+        timers.Release();
 
         var silent = Assert.Single(ExpectMsg<ClusterReport>().Members, member => !member.IsReachable);
         Assert.Equal(("b:1", "no answer within 50 ms"), (silent.Address, silent.Reason));

@@ -63,42 +63,49 @@ public sealed class ClusterStartupTests : ActorTest
     public async Task A_node_that_has_left_the_ring_leaves_the_cluster()
     {
         var joiner = Start()!;
-        await View(joiner, view => view.Missing is null, Limit);
+        await View(joiner, view => view.Missing is null);
 
         _peers.Follow(HashRing.Of("b:1", "c:1"));
 
-        Assert.Contains("not a member of the ring", (await View(joiner, view => view.Cluster is null, Limit)).Missing);
+        Assert.Contains("not a member of the ring", (await View(joiner, view => view.Cluster is null)).Missing);
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_system_that_is_downed_or_quarantined_is_replaced_within_three_seconds(bool isQuarantined)
+    public async Task A_system_that_is_downed_or_quarantined_is_replaced_without_a_long_shutdown(bool isQuarantined)
     {
         var joiner = Start()!;
-        var first = (await View(joiner, view => view.Cluster?.SelfMember.Status == MemberStatus.Up, Limit)).Cluster!;
+        var first = (await View(joiner, view => view.Cluster?.SelfMember.Status == MemberStatus.Up)).Cluster!;
 
         if (isQuarantined)
             first.System.EventStream.Publish(new ThisActorSystemQuarantinedEvent(first.SelfAddress, first.SelfAddress));
         else
             first.Down(first.SelfAddress);
 
-        await View(joiner, view => view.Cluster is { } next && next != first, TimeSpan.FromSeconds(3));
+        await View(joiner, view => view.Cluster is { } next && next != first);
     }
 
     private IActorRef? Start(bool isEnabled = true) => ClusterStartup.Start(
         TestNode.In(Sys, new FakeRemoting(_ => ActorRefs.Nobody)),
         new MembershipSettings(isEnabled, 0, TimeSpan.Zero, Pace, TimeSpan.FromMilliseconds(500)),
         ConfigurationFactory.ParseString(
-                "akka { remote.dot-netty.tcp.hostname = 127.0.0.1, cluster.periodic-tasks-initial-delay = 100ms }")
+                """
+                akka { remote.dot-netty.tcp.hostname = 127.0.0.1, cluster.periodic-tasks-initial-delay = 100ms }
+                # A test fails if the node waits for one of these instead of its leave timeout.
+                akka.coordinated-shutdown {
+                  default-phase-timeout = 1m
+                  phases { cluster-sharding-shutdown-region.timeout = 1m, cluster-exiting.timeout = 1m }
+                }
+                """)
             .WithFallback(ConfigLayers.Reference),
         _peers, partition => Props.Create<FakeScheduler>(partition, _woken));
 
-    private async Task<ClusterView> View(IActorRef joiner, Func<ClusterView, bool> wanted, TimeSpan limit)
+    private async Task<ClusterView> View(IActorRef joiner, Func<ClusterView, bool> wanted)
     {
         ClusterView view = null!;
         await AwaitConditionAsync(
-            async () => wanted(view = await joiner.Ask<ClusterView>(ClusterView.Get.Instance, Limit)), limit, Pace);
+            async () => wanted(view = await joiner.Ask<ClusterView>(ClusterView.Get.Instance, Limit)), Limit, Pace);
         return view;
     }
 

@@ -165,10 +165,12 @@ public sealed class RangeCoordinatorTests : ActorTest
     [Fact]
     public void A_node_that_is_silent_is_left_out_when_its_time_is_over()
     {
+        using var timers = new HeldTimers(Sys);
         Start(timeout: TimeSpan.FromMilliseconds(200));
         Answer("a:1", [RangeSamples.Of("k1", 1)], next: null);
         Answer("c:1", [], next: null);
         _servers["b:1"].ExpectMsg<ScanPage>();
+        timers.Release();
 
         Assert.Equal(["k1 1"], Shown(_client.ExpectMsg<RangeChunk>()));
         _servers["b:1"].Reply(new ScannedPage([RangeSamples.Of("late", 1)], Next: null));
@@ -190,10 +192,12 @@ public sealed class RangeCoordinatorTests : ActorTest
     [Fact]
     public void A_client_that_is_not_heard_of_ends_the_range()
     {
+        using var timers = new HeldTimers(Sys);
         var range = Start(idle: TimeSpan.FromMilliseconds(100));
         foreach (var node in _servers.Keys)
             Answer(node, [RangeSamples.Of("k1", 1)], next: "k1");
         _client.ExpectMsg<RangeChunk>();
+        timers.Release();
 
         ExpectTerminated(range);
     }

@@ -186,8 +186,10 @@ public sealed class ReadCoordinatorTests : ActorTest
     [Fact]
     public void At_the_deadline_the_read_fails_and_the_coordinator_ends()
     {
+        using var timers = new HeldTimers(Sys);
         var coordinator = _stage.Get(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
         Hold(Local, 5);
+        timers.Release();
 
         Assert.Equal(1, _stage.Client.ExpectMsg<NotEnoughReplicas>().Acks);
         ExpectTerminated(coordinator);

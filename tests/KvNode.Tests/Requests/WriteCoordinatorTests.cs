@@ -183,8 +183,10 @@ public sealed class WriteCoordinatorTests : ActorTest
     [Fact]
     public void At_the_deadline_the_client_is_told_who_did_not_answer_and_the_coordinator_ends()
     {
+        using var timers = new HeldTimers(Sys);
         var coordinator = _stage.Put(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
         Journal(0);
+        timers.Release();
 
         var failure = _stage.Client.ExpectMsg<NotEnoughReplicas>();
 
@@ -209,9 +211,11 @@ public sealed class WriteCoordinatorTests : ActorTest
     [Fact]
     public void After_the_deadline_nothing_is_sent_again()
     {
+        using var timers = new HeldTimers(Sys);
         var coordinator = _stage.Put(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
         var first = Journal(0);
         Answer(1, new Superseded(Version.Of(first.Milliseconds + 5_000, 0, 1)));
+        timers.Release();
 
         Assert.True(_stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
         ExpectTerminated(coordinator);

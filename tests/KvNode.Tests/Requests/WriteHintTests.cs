@@ -38,9 +38,11 @@ public sealed class WriteHintTests : ActorTest
     [Fact]
     public void A_replica_that_has_not_answered_by_the_deadline_gets_a_hint()
     {
-        var coordinator = _stage.Put(TwoOfThree, timeout: TimeSpan.FromSeconds(2));
+        using var timers = new HeldTimers(Sys);
+        var coordinator = _stage.Put(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
         Journal(0);
         Journal(2);
+        timers.Release();
         ExpectTerminated(coordinator);
 
         Assert.Equal(_stage.PeerAt(1).Member.Address, Assert.Single(_stage.Hints.Take()).Peer);

@@ -10,10 +10,9 @@ namespace KvTesting.Load;
 public sealed class KvClient(
     Uri node, Func<SocketsHttpConnectionContext, CancellationToken, ValueTask<Stream>>? connect = null) : IDisposable
 {
-    private readonly HttpClient _http = new(
-        new SocketsHttpHandler { ConnectTimeout = TimeSpan.FromSeconds(1), ConnectCallback = connect })
+    private readonly HttpClient _http = new(new SocketsHttpHandler { ConnectCallback = connect })
     {
-        Timeout = TimeSpan.FromSeconds(5),
+        Timeout = Eventually.Patience,
     };
 
     public Task<Answer> Put(string key, string value, string quorum = "") => Send(HttpMethod.Put, key, quorum, value);

@@ -53,7 +53,7 @@ public sealed class Node(string name, string dataFolder) : IDisposable
             "--http-port", HttpPort.ToString(CultureInfo.InvariantCulture),
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
-            "--data", DataFolder, "--peers", peers, .. more,
+            "--data", DataFolder, "--peers", peers, .. BusyMachine.Arguments, .. more,
         ], Variables);
     }
 
@@ -83,18 +83,16 @@ public sealed class Node(string name, string dataFolder) : IDisposable
             throw new InvalidOperationException(
                 $"{Name} ended with {Process.ExitCode} before it was killed:\n{Process.Output}");
         Process.Send(Signal.Kill);
-        await Process.WaitForExit(TimeSpan.FromSeconds(10));
+        await Process.WaitForExit(Eventually.Patience);
     }
 
-    /// <summary>SIGTERM, and a clean end; returns how long that took.</summary>
-    public async Task<TimeSpan> Stop()
+    /// <summary>SIGTERM, and a clean end.</summary>
+    public async Task Stop()
     {
-        var clock = Stopwatch.StartNew();
         Process.Send(Signal.Terminate);
-        await Process.WaitForExit(TimeSpan.FromSeconds(30));
+        await Process.WaitForExit(Eventually.Patience);
         if (Process.ExitCode != 0)
             throw new InvalidOperationException($"{Name} ended with {Process.ExitCode} at SIGTERM:\n{Process.Output}");
-        return clock.Elapsed;
     }
 
     /// <summary>SIGSTOP: the process keeps its connections and answers nothing.</summary>

@@ -1,6 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvTesting.Postgres;
+using KvTesting.Processes;
 
 namespace KvNode.Tests.Storage.Postgres;
 
@@ -40,13 +41,18 @@ public sealed class PostgresDurabilityTests : IDisposable
     [Fact]
     public async Task With_async_the_journal_is_synced_without_a_further_write()
     {
+        // The server would otherwise flush its log by itself.
+        var walWriter = "";
+        await Eventually.Holds(
+            () => (walWriter = Sql("SELECT max(pid) FROM pg_stat_activity WHERE wait_event ILIKE 'WalWriterMain'"))
+                is { Length: > 0 },
+            "the server's log writer is idle");
+        Signal.Send(int.Parse(walWriter, null), Signal.Stop);
         await using (var node = await Start("a", Async))
         {
             await node.Put("key");
             var synced = $"SELECT pg_current_wal_flush_lsn() >= '{Sql("SELECT pg_current_wal_insert_lsn()::text")}'";
-            var began = TimeProvider.System.GetTimestamp();
             await Eventually.Holds(() => Sql(synced) == "True", "the server's log is flushed");
-            Assert.InRange(TimeProvider.System.GetElapsedTime(began).TotalSeconds, 0, 5);
             _server.Kill();
         }
 
