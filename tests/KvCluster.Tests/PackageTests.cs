@@ -10,9 +10,9 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
 
     private readonly TestFolder _folder = new();
 
-    private readonly int _port = FreePorts.Next();
+    private readonly int _port = FreePorts.NextTen();
 
-    private readonly int _pbmPort = FreePorts.Next();
+    private readonly int _pbmPort = FreePorts.NextTen();
 
     private string Standalone => Path.GetDirectoryName(packages.StandaloneNode)!;
 
@@ -89,7 +89,7 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
         [
             "--chdir", _folder.Path, .. command, .. BusyMachine.Arguments,
             "--http-port", _port.ToString(CultureInfo.InvariantCulture),
-            "--remote-port", FreePorts.Next().ToString(CultureInfo.InvariantCulture),
+            "--remote-port", FreePorts.NextTen().ToString(CultureInfo.InvariantCulture),
             "--pbm-port", _pbmPort.ToString(CultureInfo.InvariantCulture),
         ],
         program: "env");

@@ -32,7 +32,7 @@ public sealed class InterruptionTests(SharedRing ring) : IDisposable
             $$"""
             {{WriteRows("resumed/")}}
             mkfifo pipe
-            akka-kv import pipe --state state --timeout 1m & exec 3> pipe
+            akka-kv import pipe --state state --timeout 21s & exec 3> pipe
             head -n {{Part}} rows >&3
             until grep -qs '"records":[1-9]' state; do kill -0 $! || exit; sleep 0.02; done
             kill -KILL $!; wait
@@ -51,7 +51,7 @@ public sealed class InterruptionTests(SharedRing ring) : IDisposable
         }
 
         var said = await _shell.Run(
-            $"akka-kv import rows --state state --resume --timeout 1m --url {ring.Cluster[1].Url}; echo $? *");
+            $"akka-kv import rows --state state --resume --timeout 21s --url {ring.Cluster[1].Url}; echo $? *");
 
         Assert.Matches(@"Resuming after [1-4],\d{3} entries", said);
         Assert.EndsWith("\n0 akka-kv pipe rows", said);
@@ -94,7 +94,7 @@ public sealed class InterruptionTests(SharedRing ring) : IDisposable
             $$"""
             {{WriteRows("survived/")}}
             mkfifo pipe
-            akka-kv import pipe --timeout 1m --url {{string.Join(',', ring.Cluster.Nodes.Select(node => node.Url))}} &
+            akka-kv import pipe --timeout 21s --url {{string.Join(',', ring.Cluster.Nodes.Select(node => node.Url))}} &
             exec 3> pipe
             head -n {{Part}} rows >&3
             while kill -0 {{victim.Process.Id}} 2> /dev/null; do sleep 0.02; done

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Net.NetworkInformation;
 using System.Text.RegularExpressions;
 
 namespace KvCluster.Tests.Tutorial;
@@ -13,7 +12,7 @@ internal static class TutorialPage
     public static IReadOnlyList<Step> Read()
     {
         var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "tutorial.md"));
-        var prefixes = PortPrefixes.Zip(FreePrefixes()).ToDictionary();
+        var prefixes = PortPrefixes.ToDictionary(prefix => prefix, _ => FreePrefix());
         page = Regex.Replace(page, $@"\b({string.Join('|', PortPrefixes)})(?=\d\b|\$)", port => prefixes[port.Value]);
 
         List<Step> steps = [];
@@ -30,13 +29,7 @@ internal static class TutorialPage
         return steps;
     }
 
-    /// <summary>Distinct numbers that give a free port with any digit appended.</summary>
-    private static IEnumerable<string> FreePrefixes()
-    {
-        var used = IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Select(one => one.Port / 10);
-        return Enumerable.Range(0, 100).Select(_ => FreePorts.Next() / 10).Except(used)
-            .Select(prefix => prefix.ToString(CultureInfo.InvariantCulture));
-    }
+    private static string FreePrefix() => (FreePorts.NextTen() / 10).ToString(CultureInfo.InvariantCulture);
 
     /// <param name="Output">Null if the page does not show it.</param>
     internal sealed record Step(string Commands, string? Output);

@@ -6,44 +6,76 @@ namespace KvTesting.Processes;
 /// <summary>
 /// Ports for processes that must know one another's before they start. They lie below the range from which the kernel
 /// takes the ports of outgoing connections, so that a port which is free now is still free when the process binds it,
-/// also after a restart.
+/// also after a restart. Test runs keep out of each other's way by claiming blocks of ports: a block belongs to whoever
+/// has bound its first number as a UDP port.
 /// </summary>
 public static class FreePorts
 {
     private const int First = 20_000;
     private const int End = 32_000;
-    private static readonly Random Chance = new(Environment.ProcessId);
-    private static readonly HashSet<int> Taken = [];
+    private const int BlockSize = 100;
 
-    public static int Next()
+    /// <summary>Open until the process ends.</summary>
+    private static readonly List<Socket> Claims = [];
+
+    private static int _next;
+    private static int _blockEnd;
+
+    public static int Next() => Take(1);
+
+    /// <returns>The first of ten ports that differ only in their last digit.</returns>
+    public static int NextTen() => Take(10);
+
+    private static int Take(int count)
     {
-        lock (Taken)
+        lock (Claims)
         {
-            for (var attempt = 0; attempt < End - First; attempt++)
+            while (true)
             {
-                var port = Chance.Next(First, End);
-                if (!Taken.Contains(port) && CanBind(port))
-                {
-                    Taken.Add(port);
-                    return port;
-                }
+                var first = (_next + count - 1) / count * count;
+                _next = first + count;
+                if (_next > _blockEnd)
+                    ClaimBlock();
+                else if (Enumerable.Range(first, count).All(IsFree))
+                    return first;
+            }
+        }
+    }
+
+    private static void ClaimBlock()
+    {
+        for (var first = First; first < End; first += BlockSize)
+        {
+            if (TryBind(first, SocketType.Dgram) is { } claim)
+            {
+                Claims.Add(claim);
+                (_next, _blockEnd) = (first, first + BlockSize);
+                return;
             }
         }
 
         throw new InvalidOperationException($"no free port between {First} and {End}");
     }
 
-    private static bool CanBind(int port)
+    private static bool IsFree(int port)
     {
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        using var socket = TryBind(port, SocketType.Stream);
+        return socket is not null;
+    }
+
+    private static Socket? TryBind(int port, SocketType type)
+    {
+        var protocol = type == SocketType.Stream ? ProtocolType.Tcp : ProtocolType.Udp;
+        var socket = new Socket(AddressFamily.InterNetwork, type, protocol);
         try
         {
             socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
-            return true;
+            return socket;
         }
         catch (SocketException)
         {
-            return false;
+            socket.Dispose();
+            return null;
         }
     }
 }

@@ -1,6 +1,4 @@
-using KvCluster.Tests.Releases;
-
-namespace KvCluster.Tests;
+namespace KvCluster.Tests.Releases;
 
 public sealed class CanStopTests : IDisposable
 {
