@@ -3,8 +3,9 @@
 #
 #   build   builds everything (Release)
 #   run     builds the node and starts a cluster of three on this machine; arguments as for `akka-kv local`
-#   test    builds and runs every test; the last line is `N passed, N failed, N skipped`; --only=NAME takes some projects.
-#           As root on Debian it installs what the tests need, elsewhere it says what that is (tests/install.sh)
+#   test    builds and runs the tests, and says what it skipped; the last line is `N passed, N failed, N skipped`.
+#           --quick leaves out those that start rings of nodes; --only=NAME takes the projects with NAME in their name.
+#           As root on Debian it first installs the tools that some tests need (tests/install.sh)
 #   bench   builds and runs the benchmarks, on the node as it is packed; arguments as for bench/KvBench
 #   pack    makes the node and pbm as .NET tools in artifacts/packages, as one folder with a runtime of its own in
 #           artifacts/standalone, and as one without in artifacts/KvNode and artifacts/Pbm
