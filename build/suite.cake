@@ -48,9 +48,10 @@ async Threads.Task RunSuite(string only, bool isQuick)
     });
     await Threads.Task.WhenAll(TestRingsAfter(packing), TestRingsAfter(packing, withoutRings), background);
 
-    Threads.Task TestRingsAfter(params Threads.Task[] earlier) => Threads.Task.Run(async () =>
+    Threads.Task TestRingsAfter(params Threads.Task[] earlier) => Threads.Task.Run(() =>
     {
-        await Threads.Task.WhenAll(earlier);
+        // Not await: this loop would run inside the earlier task's completion, and hold up its other waiter.
+        Threads.Task.WaitAll(earlier);
         while (rings.TryDequeue(out var run))
             Test(run, projects[run.Project], inBackground: false);
     });

@@ -11,8 +11,8 @@ work=$(mktemp -d "$PWD/$built.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 git archive "$commit" | tar -x -C "$work"
 for program in KvNode Pbm; do
-  # The version would otherwise come from the enclosing repository. A build server would keep this process's priority.
+  # The version would otherwise come from the enclosing repository. A reused MSBuild node would keep this priority.
   dotnet build "$work/src/$program" --configuration Release --output "$work/built/$program" --nologo --verbosity quiet \
-    --disable-build-servers -p:RunAnalyzers=false -p:MinVerVersionOverride="1.1.0-$commit"
+    -nodeReuse:false -p:RunAnalyzers=false -p:MinVerVersionOverride="1.1.0-$commit"
 done
 mv "$work/built" "$built"
