@@ -21,7 +21,10 @@ internal sealed class RingGossiper(
     public const string Name = "ring";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly GossipRules _rules = new(start.Self.Address, start.State, start.Gate);
+
+    /// <summary>Begins with the ring in use: after an exception, that of the start would undo later changes.</summary>
+    private readonly GossipRules _rules = new(start.Self.Address, peers.Ring.State!, start.Gate);
+
     private readonly OwnPlace _place = new(node, start, Context.GetLogger());
     private readonly RingGossip _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =

@@ -84,6 +84,21 @@ public sealed class RingGossiperTests : ActorTest
     }
 
     [Fact]
+    public void A_restart_of_the_actor_forgets_no_saved_change()
+    {
+        var gossiper = Start();
+        gossiper.Tell(new Renew(), TestActor);
+        ExpectMsg<RingChanged>();
+        var saved = _store.Load();
+
+        ((IInternalActorRef)gossiper).Suspend();
+        ((IInternalActorRef)gossiper).Restart(new InvalidOperationException("a bug"));
+        gossiper.Tell(new RingDigest("b:1", 5), TestActor);
+
+        Assert.Equal(saved, ExpectMsg<RingNews>().State);
+    }
+
+    [Fact]
     public void A_peer_with_an_older_ring_is_answered_and_undoes_nothing()
     {
         var gossiper = Start();
