@@ -36,7 +36,7 @@ internal sealed class BatchBenchmark(string root, TimeSpan window, int rounds)
                 samples.Sum(sample => sample.Errors));
         }
 
-        return $"{table.ToMarkDownString()}\nTarget: batches store twice as many entries a second as single PUTs.\n"
+        return $"{table.ToMarkDownString()}\n"
             + $"Cache-line hand-over: {CacheLine.HandOversPerSecond() / 1e6:F1} M/s.\n";
     }
 

@@ -1,3 +1,5 @@
+using KvTesting.Processes;
+
 namespace KvTesting.Postgres;
 
 /// <summary>
@@ -22,7 +24,7 @@ public sealed class PostgresServer : IDisposable
     /// <summary>One for all tests of this process; each takes a schema of its own.</summary>
     public static PostgresServer Shared => OfProcess.Value;
 
-    public int Port { get; } = PostgresPort.Next();
+    public int Port { get; } = FreePorts.Next();
 
     public string ConnectionString => $"Host=127.0.0.1;Port={Port};Username=kv;Database=postgres";
 

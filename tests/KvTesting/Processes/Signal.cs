@@ -2,14 +2,15 @@ using System.Runtime.InteropServices;
 
 namespace KvTesting.Processes;
 
-/// <summary>POSIX signals (Linux numbers), for processes that the tests started.</summary>
+/// <summary>POSIX signals, for processes that the tests started.</summary>
 public static class Signal
 {
     public const int Interrupt = 2;
     public const int Kill = 9;
     public const int Terminate = 15;
-    public const int Continue = 18;
-    public const int Stop = 19;
+
+    public static readonly int Continue = OperatingSystem.IsMacOS() ? 19 : 18;
+    public static readonly int Stop = OperatingSystem.IsMacOS() ? 17 : 19;
 
     public static void Send(int processId, int signal)
     {
