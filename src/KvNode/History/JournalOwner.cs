@@ -28,13 +28,17 @@ internal static class JournalOwner
     public static void Check(string path, IDirectTable state, bool isNew)
     {
         var checkpoint = state.Mark;
-        StartGuard.Require(new JournalFileFacts(path, isNew, new TableName(state.Id, state.Place), checkpoint));
+        CheckFile(path, state, isNew);
         using var file = new SqliteFile(path, Cache);
         var names = Names(file);
         CheckNames(path, names, state);
         foreach (var name in names.Where(name => name != checkpoint.Journal))
             Delete(file, name);
     }
+
+    /// <exception cref="EntryTableException">The file is new, but the state has events from it.</exception>
+    public static void CheckFile(string path, IDirectTable state, bool isNew) =>
+        StartGuard.Require(new JournalFileFacts(path, isNew, new TableName(state.Id, state.Place), state.Mark));
 
     /// <param name="names">The journals that have events in the file.</param>
     /// <exception cref="EntryTableException">One of them is neither the state's journal nor an earlier one.</exception>

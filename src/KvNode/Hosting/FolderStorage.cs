@@ -43,7 +43,7 @@ internal sealed class FolderStorage : INodeStorage
                 FormerFiles.Remove(_folder.Files);
             _isJournalNew = !File.Exists(_folder.Files.Journal);
             if (!settings.Database.IsPostgres)
-                JournalFile.Prepare(_folder.Files.Journal, settings.Storage.Fsync);
+                PrepareJournal();
         }
         catch
         {
@@ -76,7 +76,7 @@ internal sealed class FolderStorage : INodeStorage
         if (SchemaLock is null)
         {
             TableOrigin.OfFiles(_folder.Path);
-            return OpenState(_settings.Storage);
+            return OpenCheckedState();
         }
 
         var table = PostgresEntryTable.Open(SchemaLock.Settings with { Lock = SchemaLock });
@@ -116,18 +116,26 @@ internal sealed class FolderStorage : INodeStorage
         _folder.Dispose();
     }
 
-    private RocksTable OpenState(StorageSettings storage)
+    /// <summary>
+    /// A folder that has run is checked before it gets a new journal. The next start would take that for one that a
+    /// crash has truncated, which asynchronous durability accepts.
+    /// </summary>
+    private void PrepareJournal()
+    {
+        var files = _folder.Files;
+        if (_isJournalNew && File.Exists(files.History) && Directory.Exists(files.State))
+        {
+            using var state = OpenState(mustExist: false);
+            JournalOwner.CheckFile(files.Journal, state, isNew: true);
+        }
+
+        JournalFile.Prepare(files.Journal, _settings.Storage.Fsync);
+    }
+
+    private RocksTable OpenCheckedState()
     {
         var journal = _folder.Files.Journal;
-        var state = RocksTable.Open(
-            new RocksSettings(
-                _folder.Files.State, storage.MemtableSize, storage.PageCache, storage.CheckBelow,
-                MustExist: JournalOwner.Names(journal).Count > 0)
-            {
-                CompactionNice = storage.BackgroundNice,
-                Log = Log,
-                MaxOpenFiles = DescriptorBudget.OfProcess.StateFiles,
-            });
+        var state = OpenState(mustExist: JournalOwner.Names(journal).Count > 0);
         try
         {
             JournalOwner.Check(journal, state, _isJournalNew);
@@ -138,5 +146,17 @@ internal sealed class FolderStorage : INodeStorage
             state.Dispose();
             throw;
         }
+    }
+
+    private RocksTable OpenState(bool mustExist)
+    {
+        var (folder, storage) = (_folder.Files.State, _settings.Storage);
+        return RocksTable.Open(
+            new RocksSettings(folder, storage.MemtableSize, storage.PageCache, storage.CheckBelow, mustExist)
+            {
+                CompactionNice = storage.BackgroundNice,
+                Log = Log,
+                MaxOpenFiles = DescriptorBudget.OfProcess.StateFiles,
+            });
     }
 }

@@ -26,6 +26,8 @@ public sealed class JournalOwnerTests : IDisposable
         Remove(Folder, name);
 
         await IsRefused(message, mode);
+        // As when a service manager restarts the node.
+        await IsRefused(message, mode);
     }
 
     [Theory]
