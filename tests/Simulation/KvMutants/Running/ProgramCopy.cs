@@ -16,7 +16,9 @@ internal sealed class ProgramCopy : IDisposable
             Directory.CreateSymbolicLink(Path.Combine(Folder, Path.GetFileName(folder)), folder);
     }
 
-    public string Folder { get; } = Directory.CreateTempSubdirectory("kv-mutants-").FullName;
+    /// <summary>Inside the repository, since tests look for its root above their own folder.</summary>
+    public string Folder { get; } =
+        Directory.CreateDirectory(Repository.PathOf($"artifacts/mutants/{Guid.NewGuid():N}")).FullName;
 
     /// <summary>The path of the project's own assembly in the copy.</summary>
     public string Assembly { get; }
