@@ -20,8 +20,7 @@ namespace KvNode.Requests;
 /// </summary>
 public readonly struct WriteQuorum
 {
-    /// <summary>By position; null = has not answered in this round.</summary>
-    private readonly ReplicaReply?[] _answers;
+    private readonly WriteAnswers _answers;
 
     /// <summary>Position + 1 of the replica that was asked to replace the version; 0 = none.</summary>
     private readonly int _replacing;
@@ -30,12 +29,12 @@ public readonly struct WriteQuorum
     private readonly bool _isOver;
 
     public WriteQuorum(Quorum quorum)
-        : this(quorum, round: 1, sent: false, new ReplicaReply?[quorum.From])
+        : this(quorum, round: 1, sent: false, new WriteAnswers(quorum.From))
     {
     }
 
     private WriteQuorum(
-        Quorum quorum, int round, bool sent, ReplicaReply?[] answers, int replacing = 0, bool isOver = false)
+        Quorum quorum, int round, bool sent, WriteAnswers answers, int replacing = 0, bool isOver = false)
     {
         Quorum = quorum;
         Round = round;
@@ -53,32 +52,19 @@ public readonly struct WriteQuorum
     /// <summary>
     /// Replicas that have journaled the entry in this round; when a majority has, also those that hold a later write.
     /// </summary>
-    public int Acks => Quorum.IsMajority && Accepted >= Majority ? Accepted + Count<Superseded>() : Accepted;
+    public int Acks => Quorum.IsMajority && Accepted >= Majority ? Accepted + _answers.Count<Superseded>() : Accepted;
 
     /// <summary>The first replica to ask for a replacement; negative when there is none left.</summary>
-    public int Replaceable => Array.FindIndex(_answers, answer => answer is Journaled);
+    public int Replaceable => _answers.FirstJournaled;
 
     /// <summary>True when nothing that a replica may still answer can change what the client is told.</summary>
     public bool Enough => Verdict != WriteVerdict.Waiting;
 
     /// <summary>True when every replica has answered in this round.</summary>
-    public bool IsComplete => Array.IndexOf(_answers, null) < 0;
+    public bool IsComplete => _answers.Open == 0;
 
     /// <summary>The newest version that a replica said it holds or has promised.</summary>
-    public Version Newest
-    {
-        get
-        {
-            var newest = Version.None;
-            foreach (var answer in _answers)
-            {
-                if (answer is Superseded superseded && superseded.Version > newest)
-                    newest = superseded.Version;
-            }
-
-            return newest;
-        }
-    }
+    public Version Newest => _answers.Newest;
 
     public WriteVerdict Verdict
     {
@@ -86,7 +72,7 @@ public readonly struct WriteQuorum
         {
             if (_replacing > 0)
                 return OfReplacement(_answers[_replacing - 1]);
-            var failed = Count<ReplicaFailed>() + Count<NotAsked>();
+            var failed = _answers.Count<ReplicaFailed>() + _answers.Count<NotAsked>();
             // Enough replicas have the entry. A newer version on another replica belongs to a write that no quorum held
             // when this write began, so that write counts as later.
             if (Acks >= Quorum.Ack)
@@ -105,51 +91,39 @@ public readonly struct WriteQuorum
     internal bool IsReplacing => _replacing > 0;
 
     /// <summary>True when no majority can take this round's version any more.</summary>
-    internal bool IsOutvoted => Accepted + CountOpen() < Majority;
+    internal bool IsOutvoted => Accepted + _answers.Open < Majority;
 
     public WriteQuorum Add(int round, int replica, ReplicaReply answer)
     {
         if (round != Round || _answers[replica] is not null)
             return this;
-        var answers = (ReplicaReply?[])_answers.Clone();
-        answers[replica] = answer;
         if (replica != _replacing - 1 || answer is Journaled or ReplicaFailed)
-            return new WriteQuorum(Quorum, Round, WasSentBefore, answers, _replacing);
+            return new WriteQuorum(Quorum, Round, WasSentBefore, _answers.With(replica, answer), _replacing);
         // The replica did not take the new version. If it may have shown the old one, it still counts as a holder.
-        if (answer is not Superseded { MayHaveBeenShown: false })
-            answers[replica] = new NotReplaced();
-        return new WriteQuorum(Quorum, Round, WasSentBefore, answers);
+        var refusal = answer is Superseded { MayHaveBeenShown: false } ? answer : new NotReplaced();
+        return new WriteQuorum(Quorum, Round, WasSentBefore, _answers.With(replica, refusal));
     }
 
     /// <summary>At the deadline, marks the silent replicas as failed and allows no further round.</summary>
-    public WriteQuorum GiveUp(string reason)
-    {
-        var answers = (ReplicaReply?[])_answers.Clone();
-        for (var replica = 0; replica < answers.Length; replica++)
-            answers[replica] ??= new ReplicaFailed(reason);
-        return new WriteQuorum(Quorum, Round, WasSentBefore, answers, _replacing, isOver: true);
-    }
+    public WriteQuorum GiveUp(string reason) =>
+        new(Quorum, Round, WasSentBefore, _answers.FailOpen(reason), _replacing, isOver: true);
 
     /// <summary>The replica <see cref="Replaceable"/> is asked to replace the version.</summary>
-    public WriteQuorum Replacing()
-    {
-        var answers = (ReplicaReply?[])_answers.Clone();
-        answers[Replaceable] = null;
-        return new WriteQuorum(Quorum, Round, WasSentBefore, answers, Replaceable + 1);
-    }
+    public WriteQuorum Replacing() =>
+        new(Quorum, Round, WasSentBefore, _answers.With(Replaceable, null), Replaceable + 1);
 
     /// <summary>Clears the answers, except that of the replica that has already replaced the version.</summary>
     public WriteQuorum NextRound()
     {
-        var answers = new ReplicaReply?[Quorum.From];
+        var answers = new WriteAnswers(Quorum.From);
         if (_replacing > 0)
-            answers[_replacing - 1] = _answers[_replacing - 1];
-        return new WriteQuorum(Quorum, Round + 1, WasSentBefore || MayBeHeld, answers);
+            answers = answers.With(_replacing - 1, _answers[_replacing - 1]);
+        return new WriteQuorum(Quorum, Round + 1, MayBeStored, answers);
     }
 
     /// <summary>Begins a round with the replicas of another ring.</summary>
     public WriteQuorum Moved(Quorum quorum) =>
-        new(quorum, Round + 1, WasSentBefore || MayBeHeld, new ReplicaReply?[quorum.From]);
+        new(quorum, Round + 1, MayBeStored, new WriteAnswers(quorum.From));
 
     /// <summary>Whether a replica has to be asked in this round.</summary>
     public bool IsToBeAsked(int replica) => _answers[replica] is null;
@@ -159,7 +133,7 @@ public readonly struct WriteQuorum
     /// <param name="nameOf">A replica's name, for the explanation of a failure.</param>
     public ClientReply Response(Version version, Func<int, string> nameOf) => Verdict == WriteVerdict.Acknowledged
         ? Acknowledgement(version)
-        : new NotEnoughReplicas(Quorum.Ack, Acks, Quorum.From, WasSentBefore || MayBeHeld, Explain(nameOf));
+        : new NotEnoughReplicas(Quorum.Ack, Acks, Quorum.From, MayBeStored, _answers.Explain(nameOf));
 
     internal Written Acknowledgement(Version version) => new(version, Acks, Quorum.From);
 
@@ -168,39 +142,14 @@ public readonly struct WriteQuorum
     /// certainly not stored. Also empty when its version may have been replaced, since only one of the two versions may
     /// ever surface.
     /// </summary>
-    public IReadOnlyList<int> FinalAction()
-    {
-        if (_replacing > 0 || !(WasSentBefore || MayBeHeld))
-            return [];
-        List<int>? missed = null;
-        for (var replica = 0; replica < _answers.Length; replica++)
-        {
-            if (_answers[replica] is null or ReplicaFailed or NotAsked)
-                (missed ??= []).Add(replica);
-        }
+    public IReadOnlyList<int> FinalAction() => _replacing > 0 || !MayBeStored ? [] : _answers.Missed();
 
-        return missed is null ? [] : missed;
-    }
-
-    /// <summary>False only when all replicas have answered, and each certainly did not store the entry.</summary>
-    private bool MayBeHeld
-    {
-        get
-        {
-            foreach (var answer in _answers)
-            {
-                if (answer is not (Superseded or NotAsked))
-                    return true;
-            }
-
-            return false;
-        }
-    }
+    private bool MayBeStored => WasSentBefore || _answers.MayBeHeld;
 
     private int Majority => Quorum.Majority(Quorum.From).Ack;
 
     /// <summary>Replicas that took this round's version, whatever they hold now.</summary>
-    private int Accepted => Count<Journaled>() + Count<NotReplaced>();
+    private int Accepted => _answers.Count<Journaled>() + _answers.Count<NotReplaced>();
 
     private static WriteVerdict OfReplacement(ReplicaReply? answer) => answer switch
     {
@@ -214,7 +163,7 @@ public readonly struct WriteQuorum
 
     private WriteVerdict OfMinority(int failed)
     {
-        var superseded = Count<Superseded>();
+        var superseded = _answers.Count<Superseded>();
         // One newer version is reason enough: a minority need not overlap the replicas that acknowledged an earlier
         // write, so the replica that reports it may be the only witness.
         return superseded > 0 || Quorum.From - failed - superseded < Quorum.Ack
@@ -226,12 +175,12 @@ public readonly struct WriteQuorum
     {
         if (!IsOutvoted)
             return WriteVerdict.Waiting;
-        var open = CountOpen();
-        var lacking = Quorum.From - Majority + 1 - CountClean();
+        var open = _answers.Open;
+        var lacking = Quorum.From - Majority + 1 - _answers.Clean;
         // No quorum read returns it any more.
         if (lacking <= 0)
             return WriteVerdict.StampAnew;
-        var isTaken = Accepted > 0 || Count<ReplicaFailed>() > 0;
+        var isTaken = Accepted > 0 || _answers.Count<ReplicaFailed>() > 0;
         // All have answered, and no replica took this version.
         if (open == 0 && !isTaken)
             return WriteVerdict.StampAnew;
@@ -240,54 +189,4 @@ public readonly struct WriteQuorum
             return WriteVerdict.Waiting;
         return lacking == 1 && Replaceable >= 0 ? WriteVerdict.Replace : WriteVerdict.Failed;
     }
-
-    private string Explain(Func<int, string> nameOf)
-    {
-        var failures = new List<string>();
-        for (var replica = 0; replica < _answers.Length; replica++)
-        {
-            if (ReasonOf(_answers[replica]) is { } reason)
-                failures.Add($"{nameOf(replica)}: {reason}");
-        }
-
-        return string.Join("; ", failures);
-    }
-
-    private static string? ReasonOf(ReplicaReply? answer) => answer switch
-    {
-        ReplicaFailed failed => failed.Reason,
-        NotAsked notAsked => notAsked.Reason,
-        Superseded superseded => $"holds the newer version {superseded.Version}",
-        NotReplaced => "holds the entry, which a read may have returned",
-        _ => null,
-    };
-
-    private int Count<TAnswer>()
-        where TAnswer : ReplicaReply
-    {
-        var count = 0;
-        foreach (var answer in _answers)
-            count += answer is TAnswer ? 1 : 0;
-        return count;
-    }
-
-    private int CountOpen()
-    {
-        var count = 0;
-        foreach (var answer in _answers)
-            count += answer is null ? 1 : 0;
-        return count;
-    }
-
-    /// <summary>Counts replicas that hold something newer and never contribute to a read of this version.</summary>
-    private int CountClean()
-    {
-        var count = 0;
-        foreach (var answer in _answers)
-            count += answer is Superseded { MayHaveBeenShown: false } ? 1 : 0;
-        return count;
-    }
-
-    /// <summary>The replica journaled the entry and may have shown it, so it keeps the old version.</summary>
-    private sealed record NotReplaced : ReplicaReply;
 }

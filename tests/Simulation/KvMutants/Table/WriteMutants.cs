@@ -37,7 +37,7 @@ internal static class WriteMutants
         new(
             "failure-counts-as-acknowledgement",
             "A failed replica counts as an acknowledgement",
-            new Edit(Quorum, "+ Count<NotReplaced>()", "+ Count<NotReplaced>() + Count<ReplicaFailed>()"))
+            new Edit(Quorum, "Count<NotReplaced>()", "Count<NotReplaced>() + _answers.Count<ReplicaFailed>()"))
         {
             Limit = 20,
         },
@@ -50,7 +50,8 @@ internal static class WriteMutants
                 Quorum,
                 "if (round != Round || _answers[replica] is not null)",
                 """
-                if (_answers[replica] is Journaled && Array.IndexOf(_answers, null) is var free and >= 0)
+                var free = Enumerable.Range(0, Quorum.From).FirstOrDefault(IsToBeAsked, -1);
+                if (_answers[replica] is Journaled && free >= 0)
                     replica = free;
                 if (round != Round || _answers[replica] is not null)
                 """))
