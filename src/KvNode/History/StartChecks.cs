@@ -2,6 +2,7 @@ using KvMessages;
 using KvNode.Membership;
 using KvNode.Replica.Journaling;
 using KvNode.Ring;
+using KvNode.Storage;
 using KvNode.Storage.Journals;
 using Check = System.Func<KvNode.History.StartFacts, KvNode.History.Verdict?>;
 
@@ -19,12 +20,6 @@ namespace KvNode.History;
 /// </remarks>
 internal static class StartChecks
 {
-    private const string OrRefill = "or give the node an empty data folder and let the replicas refill it";
-
-    private const string PutBack =
-        "Put back the original files, restore a backup of the whole data folder, or delete the folder and refill it "
-        + "from the replicas";
-
     /// <summary>In the order of a start. Only a join departs from it, by opening the data (4 to 6) early.</summary>
     private static readonly Check[] Checks =
     [
@@ -75,26 +70,27 @@ internal static class StartChecks
         RefuseIf<ProviderFacts>(
             f => f is { Configured: null, Recorded: not null },
             f => $"the data folder {f.Folder} belongs to a node that stores its entries in {f.Recorded!.Place}: set "
-                + $"kv.storage.provider = postgres, {OrRefill}"),
+                + $"kv.storage.provider = postgres. {Remedies.Refill}"),
         RefuseIf<ProviderFacts>(
             f => f is { Configured: not null, SqliteFile: not null },
             f => $"the data folder {f.Folder} belongs to a node that stores its entries in files ({f.SqliteFile}): set "
-                + $"kv.storage.provider = sqlite, {OrRefill}"),
+                + $"kv.storage.provider = sqlite. {Remedies.Refill}"),
         RefuseIf<ProviderFacts>(
             f => f is { Configured: not null, Recorded: not null } && f.Recorded.Id != f.Configured.Id,
             f => $"the data folder {f.Folder} belongs to table {f.Recorded!.Id} of {f.Recorded.Place}, but "
-                + $"{f.Configured!.Place} holds table {f.Configured.Id}: restore the original table, {OrRefill}"),
+                + $"{f.Configured!.Place} holds table {f.Configured.Id}: restore the original table. "
+                + Remedies.Refill),
 
         // 5. Does the table fit the journal and the ring? Table and journal each hold data that the other lacks.
         RefuseIf<JournalFileFacts>(
             f => f.IsNew && f.Checkpoint.SequenceNr > 0,
-            f => $"{f.Path} is missing, but {f.State.Place} has events from it. {PutBack}"),
+            f => $"{f.Path} is missing, but {f.State.Place} has events from it. {Remedies.PutBack}"),
         RefuseIf<JournalNameFacts>(
             f => JournalName.NumberOf(f.Name, f.State.Id) == 0,
-            f => $"{f.Path} is not the journal of {f.State.Place}. {PutBack}"),
+            f => $"{f.Path} is not the journal of {f.State.Place}. {Remedies.PutBack}"),
         RefuseIf<JournalNameFacts>(
             f => JournalName.NumberOf(f.Name, f.State.Id) > JournalName.NumberOf(f.Checkpoint.Journal, f.State.Id),
-            f => $"{f.State.Place} is an older copy: {f.Path} has later events. {PutBack}"),
+            f => $"{f.State.Place} is an older copy: {f.Path} has later events. {Remedies.PutBack}"),
         RefuseIf<TableFacts>(
             f => f.Ring.Allows(RingLevel.Conditions) && !f.KeepsTags,
             _ => RingGate.LacksTags),

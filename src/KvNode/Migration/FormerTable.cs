@@ -13,8 +13,7 @@ namespace KvNode.Migration;
 internal sealed class FormerTable : IDisposable
 {
     public const string Cure =
-        "Start the release that wrote the data, restore a backup of the data folder, or delete the folder and refill "
-        + "it from the replicas";
+        $"Start the release that wrote the data, or restore a backup of the data folder. {Remedies.Refill}";
 
     private const long Cache = 8 << 20;
     private const string KnownFormat = "1";

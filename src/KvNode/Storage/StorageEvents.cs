@@ -22,8 +22,7 @@ internal static class StorageEvents
 
     [LogEvent(2443, "table", "range")]
     public const string RangeDamaged =
-        "{0} is damaged {1}: reads of missing keys in this range will fail. Restore a backup, or give the node an "
-        + "empty data folder and let the replicas refill it";
+        "{0} is damaged {1}: reads of missing keys in this range will fail. " + Remedies.Restore;
 
     [LogEvent(2444, "pause", "reason")]
     public const string ScrubFailed = "scrub failed; retrying in {0} ms: {1}";

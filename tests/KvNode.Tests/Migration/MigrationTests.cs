@@ -125,7 +125,7 @@ public sealed class MigrationTests : IDisposable
         var refusal = await Assert.ThrowsAnyAsync<IOException>(Start);
 
         Assert.Contains(message, refusal.Message);
-        Assert.Contains("Start the release that wrote the data, restore a backup", refusal.Message);
+        Assert.Contains("Start the release that wrote the data, or restore a backup", refusal.Message);
         Assert.Equal("2", Format);
         Assert.True(File.Exists(Path.Combine(_data, "entries.db")));
     }

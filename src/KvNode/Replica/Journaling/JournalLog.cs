@@ -85,7 +85,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
         cause is EntryTableException
             ? cause.Message
             : $"the journal (journal.db, or the database) cannot be read: {cause.Message}. If it is damaged, restore a "
-            + "backup of the whole data folder, or delete the folder and refill it from the replicas",
+            + $"backup of the whole data folder. {Remedies.Refill}",
         cause);
 
     protected override void OnRecover(object message)

@@ -10,9 +10,7 @@ namespace KvNode.Replica.Journaling;
 /// <param name="place">The state's location, for error messages.</param>
 internal sealed class RecoveryCheck(JournalMark checkpoint, string place)
 {
-    private const string Cure =
-        "Put back the original files, restore a backup of the whole data folder, or delete the folder and refill it "
-        + "from the replicas";
+    private const string Cure = Remedies.PutBack;
 
     /// <summary>The last event that the state held before the replay.</summary>
     private long _before = checkpoint.SequenceNr;

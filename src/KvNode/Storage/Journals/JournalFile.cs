@@ -46,9 +46,7 @@ internal static class JournalFile
         // Check the index against the rows: recovery would silently skip an event that the index lacks.
         if (file.Text("PRAGMA integrity_check(1)") is var found and not "ok")
         {
-            throw new TableDamagedException(
-                $"{path} is damaged: {found}. Restore a backup of the data folder, or delete the folder and refill it "
-                + "from the replicas");
+            throw new TableDamagedException($"{path} is damaged: {found}. {Remedies.Restore}");
         }
 
         foreach (var statement in Table)

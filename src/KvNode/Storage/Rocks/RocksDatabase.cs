@@ -38,9 +38,8 @@ internal sealed class RocksDatabase : IDisposable
             if (settings.MustExist && !File.Exists(Path.Combine(settings.Folder, "CURRENT")))
             {
                 throw new EntryTableException(
-                    $"{Place} is missing or has no CURRENT file, but the journal has events for it. Put the missing "
-                    + "files back, restore a backup of the whole data folder, or delete the folder and refill it from "
-                    + "the replicas");
+                    $"{Place} is missing or has no CURRENT file, but the journal has events for it. "
+                    + Remedies.PutBack);
             }
 
             DiskSync.CreateFolder(settings.Folder);

@@ -7,8 +7,7 @@ namespace KvNode.Storage.Rocks;
 internal static class RocksFailure
 {
     /// <summary>What to do about a state that cannot be opened, or has lost something.</summary>
-    public const string Cure =
-        "Restore a backup of the data folder, or delete the folder and refill it from the replicas";
+    public const string Cure = Remedies.Restore;
 
     /// <summary>Translates a failure to open or read.</summary>
     public static EntryTableException Of(string place, RocksDbException failure) =>

@@ -80,8 +80,7 @@ internal sealed class SqliteFile : IDisposable
     {
         // The statements never change, so an SQL error means that the file has changed.
         raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB or raw.SQLITE_ERROR =>
-            "The file is damaged or is not a SQLite database: restore a backup of the data folder, or delete the "
-            + "folder and refill it from the replicas",
+            $"The file is damaged or is not a SQLite database. {Remedies.Restore}",
         raw.SQLITE_FULL => "The disk is full: a running node resumes when space is available",
         raw.SQLITE_BUSY or raw.SQLITE_LOCKED => "The file is locked by another process: only one process may use it",
         raw.SQLITE_CANTOPEN => "Check that the folder exists and is writable",

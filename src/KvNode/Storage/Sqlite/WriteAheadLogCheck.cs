@@ -19,8 +19,7 @@ internal static class WriteAheadLogCheck
         if (FindDamage(log) is { } offset)
         {
             throw new EntryTableException(
-                $"{path} is damaged at byte {offset}, and all later writes would be lost: restore a backup of the data "
-                + "folder, or delete the folder and refill it from the replicas");
+                $"{path} is damaged at byte {offset}, and all later writes would be lost. {Remedies.Restore}");
         }
     }
 

@@ -30,7 +30,7 @@ public sealed class RecoveryCheckTests
 
         Assert.Contains("event 6 is missing", refusal);
         Assert.Contains("state has events up to 5", refusal);
-        Assert.Contains("delete the folder", refusal);
+        Assert.Contains("move the folder aside", refusal);
     }
 
     [Fact]

@@ -27,7 +27,7 @@ public sealed class ScrubberTests : ActorTest
     {
         var table = new ScriptedTable(Good("a"), Damaged("b", "b"), Good("c"));
         EventFilter.Error(contains: "scripted.db is damaged between 'a' and 'c': reads of missing keys in this "
-            + "range will fail. Restore a backup, or give the node an empty data folder").ExpectOne(() =>
+            + "range will fail. Restore a backup of the whole data folder").ExpectOne(() =>
             EventFilter.Error(contains: "scrub of scripted.db: 1 damaged rows and 1 damaged key ranges in 3 rows")
                 .ExpectOne(() => Start(table, Never)));
 

@@ -60,7 +60,7 @@ public sealed class WriteAheadLogCheckTests : IDisposable
         var refusal = Assert.Throws<EntryTableException>(() => WriteAheadLogCheck.Run(database));
 
         Assert.StartsWith($"{database}-wal is damaged at byte 32,", refusal.Message);
-        Assert.Contains("refill it from the replicas", refusal.Message);
+        Assert.Contains("If the keys have replicas on other nodes", refusal.Message);
     }
 
     [Fact]
