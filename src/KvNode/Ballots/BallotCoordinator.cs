@@ -19,8 +19,9 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
     private readonly ConditionalWrite _write;
     private readonly ReplicaAsks _asks;
     private readonly Alarm _alarm;
-    private readonly TimeSpan _until;
     private readonly Activity? _span;
+    private TimeSpan _until;
+    private TimeSpan _timerDue;
     private RequestTimer? _deadline;
     private Turn? _turn;
     private ReplyGuard _reply;
@@ -52,6 +53,9 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
                 break;
             case YourTurn turn:
                 _write.OnTurn(turn.Last);
+                break;
+            case YourReply served:
+                _write.OnReply(served.Reply);
                 break;
             case Found or NotFound:
                 _write.OnRead((ClientReply)message);
@@ -92,17 +96,28 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
 
     void IBallotHost.RaiseLevel() => _asks.Spawn(LevelWait.Props(_plan.Node, TimeLeft));
 
-    long IBallotHost.EnterQueue()
+    Turn? IBallotHost.EnterQueue()
     {
-        _deadline = new RequestTimer(Context.System.Scheduler, TimeLeft, Self, Deadline.Passed);
+        StartTimer();
+        var self = Self;
         if (_plan.IsClosing)
-            Self.Tell(new YourTurn(Last: null), Self);
+            self.Tell(new YourTurn(Last: null), self);
         else
-            _turn = _plan.Node.Turns.Enter(_plan.Request.Key, Self);
-        return _turn?.Number ?? long.MaxValue;
+            _turn = _plan.Turns.Enter(_plan.Request, _until, message => self.Tell(message, self));
+        return _turn;
     }
 
-    void IBallotHost.Read() => _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(TimeLeft, _span), Self, _shared));
+    void IBallotHost.Prolong(TimeSpan until) => _until = until > _until ? until : _until;
+
+    bool IBallotHost.TryAwaitLaterDeadline()
+    {
+        if (_until == _timerDue)
+            return false;
+        StartTimer();
+        return true;
+    }
+
+    void IBallotHost.Read() => _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(_span), Self, _shared));
 
     void IBallotHost.AskAll(Ballot ballot, int round, ReplicaRequest request)
     {
@@ -128,12 +143,14 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
         if (!_plan.IsClosing)
             _plan.Node.Metrics.CountReply(reply);
         _plan.ReplyTo.Tell(reply, Self);
-        LeaveQueue();
     }
 
-    private void LeaveQueue()
+    public void LeaveQueue()
     {
         if (_turn is not null)
-            _plan.Node.Turns.Leave(_turn, _write.Sighting);
+            _plan.Turns.Leave(_turn, _write.Sighting);
     }
+
+    private void StartTimer() =>
+        (_timerDue, _deadline) = (_until, new RequestTimer(Context.System.Scheduler, TimeLeft, Self, Deadline.Passed));
 }

@@ -24,7 +24,7 @@ internal sealed class BallotMetrics
             "Ballots preempted by another ballot or a newer write.");
         meter.CreateObservableCounter(
             "kv.ballot.writes", ByOutcome, "{request}",
-            "Conditional writes, and plain writes that needed a ballot, by outcome.");
+            "Conditional writes, increments, and plain writes that needed a ballot, by outcome.");
         meter.CreateObservableCounter(
             "kv.promises.overdue", () => Volatile.Read(ref _overdue), "{promise}",
             "Promises abandoned by their coordinator and closed by this node.");
@@ -40,8 +40,8 @@ internal sealed class BallotMetrics
 
     public void CountReply(ClientReply reply) => _ = reply switch
     {
-        Written => Interlocked.Increment(ref _applied),
-        ConditionFailed => Interlocked.Increment(ref _refused),
+        Written or Added => Interlocked.Increment(ref _applied),
+        ConditionFailed or NotAdded => Interlocked.Increment(ref _refused),
         NotEnoughReplicas { OutcomeUnknown: true } => Interlocked.Increment(ref _unknown),
         _ => Interlocked.Increment(ref _notApplied),
     };

@@ -32,22 +32,28 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     public HashRing Ring => Node.Shared.Ring;
 
-    public long Arrivals => Node.Turns.Arrivals;
+    public KeyTurns Turns => Node.Turns;
 
     public bool IsContended => Node.IsContended(Request.Key);
 
     /// <summary>A deletion whose condition never holds, so that its ballots only lift.</summary>
-    public static BallotPlan ToClose(Key key, IActorRef replyTo, Balloting node)
+    public static BallotPlan ToClose(Key key, TimeSpan timeout, IActorRef replyTo, Balloting node)
     {
-        var never = new DeleteEntity(key, default, node.Shared.Settings.Deadline) { Condition = Condition.Match() };
+        var never = new DeleteEntity(key, default, timeout) { Condition = Condition.Match() };
         return new BallotPlan(never, replyTo, node) { IsClosing = true };
     }
 
     /// <summary>The quorum read that may refuse the request.</summary>
-    public GetEntity ToRead(TimeSpan timeout, Activity? span) =>
-        new(Request.Key, default, timeout) { Given = Request.Given, Span = span };
+    public GetEntity ToRead(Activity? span) =>
+        new(Request.Key, default, Request.Timeout) { Given = Request.Given, Span = span };
 
-    public bool IsLikely(Condition condition, out Entry? held) => Node.IsLikely(Request.Key, condition, out held);
+    public LocalCopy FindCopy() => Node.FindCopy(Request.Key);
+
+    public bool IsRelieved(Version ballot) => Node.Claims.Of(Request.Key) is { } claim
+        ? claim.Ballot > ballot || claim.IsEnding
+        : Node.Promises.Of(Request.Key) is null;
+
+    public void Abandon(Version ballot) => Node.Claims.Abandon(Request.Key, ballot);
 
     public string? WhyDown(RingMember member) => Node.WhyDown(member);
 

@@ -19,7 +19,9 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     private readonly ReplicaReply?[] _acceptances = new ReplicaReply?[acceptors.Nodes.Count];
     private Phase _phase;
     private bool _isImpatient;
+    private bool _isDeclined;
     private Fate _fate;
+    private Entry? _basis;
 
     /// <summary>A majority holds the basis under one version, and the attempt cannot outrank that.</summary>
     private bool _isFirm;
@@ -83,6 +85,13 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         _ => AfterLift(),
     };
 
+    /// <summary>Answers <see cref="BallotStep.Write"/> with nothing to write, as if the condition were false.</summary>
+    public BallotStep Decline()
+    {
+        (_isDeclined, Attempt) = (true, Attempt.None);
+        return Lift(_basis);
+    }
+
     /// <summary>Why the replicas that have not done their part have not, for a person.</summary>
     /// <param name="silence">Is said of those that have not answered.</param>
     public string Explain(string silence) => string.Join("; ", Answers
@@ -100,7 +109,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     {
         if (!acceptors.IsMajority(position => _promises[position] is Promised))
             return WithoutMajority();
-        var basis = _promises.OfType<Promised>().Select(promise => promise.Entry).Aggregate(Entry.Merge);
+        var basis = _basis = _promises.OfType<Promised>().Select(promise => promise.Entry).Aggregate(Entry.Merge);
         _fate = Attempt.Judge(basis, [.. _promises.Take(acceptors.Owners.From).Select(answer => answer as Promised)]);
         if (_fate == Fate.Undecided && !IsComplete && !_isImpatient)
             return BallotStep.WaitBriefly;
@@ -117,6 +126,11 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
             return BallotStep.Write;
         }
 
+        return Lift(basis);
+    }
+
+    private BallotStep Lift(Entry? basis)
+    {
         (_phase, Lifted) = (Phase.Lifting, basis?.Lift(ballot) ?? Entry.Tombstone(key, ballot));
         return BallotStep.Lift;
     }
@@ -147,7 +161,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         return _isImpatient ? BallotStep.Conflict : BallotStep.WaitBriefly;
     }
 
-    private bool IsTrue() => condition?.Holds(LiveTag) != false;
+    private bool IsTrue() => !_isDeclined && condition?.Holds(LiveTag) != false;
 
     private int OwnersThat<TAnswer>(ReplicaReply?[] answers) =>
         answers.Take(acceptors.Owners.From).Count(answer => answer is TAnswer);

@@ -12,6 +12,13 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
 {
     private SentEntry _attempt = plan.Inherited;
     private int _conflicts;
+    private TimeSpan? _began;
+
+    /// <summary>The increments in the attempt, or those that the last ballot has refused.</summary>
+    private IncrementGroup? _group;
+
+    /// <summary>The turn of an increment, whose ballots also serve those behind it; null for other requests.</summary>
+    public Turn? Leader { get; set; }
 
     /// <summary>Null before the first ballot.</summary>
     public Ballot? Last { get; private set; }
@@ -21,6 +28,10 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
 
     /// <summary>Whether every replica has answered its last request.</summary>
     public bool IsComplete => Last?.Quorum.IsComplete != false;
+
+    /// <summary>How long to wait for the remaining replicas. It grows with the time that ballots take here.</summary>
+    public TimeSpan Patience => TimeSpan.FromTicks(Math.Max(
+        plan.Settings.Patience.Ticks, Math.Min((host.Now - _began!.Value).Ticks, plan.Request.Timeout.Ticks / 4)));
 
     /// <summary>Begins the next ballot.</summary>
     /// <returns>The client's answer if no ballot can be held; else null.</returns>
@@ -38,6 +49,10 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         var attempt = new Attempt(_attempt.Tag, isTraceable);
         var quorum = new BallotQuorum(key, acceptors, version, plan.Request.Condition, attempt);
         Last = new Ballot((Last?.Number ?? 0) + 1, quorum, ring, host);
+        _began ??= host.Now;
+        // The leader has waited longest. Within its own time alone, no ballot might ever get through a backlog.
+        if (Leader is not null && !HasAttempt)
+            host.Prolong(plan.Turns.LastDeadline(Leader));
         plan.CountBallot();
         Last.Prepare(key);
         return null;
@@ -46,15 +61,30 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     public BallotStep Next()
     {
         var step = Last!.Quorum.Next(clock.ExpiryTime);
+        if (step is BallotStep.Write or BallotStep.Continue)
+        {
+            // Any earlier attempt is dead, and buried under a firm entry.
+            _group?.Disband();
+            _group = null;
+        }
+
+        if (step == BallotStep.Write && Leader is not null)
+        {
+            _group = new IncrementGroup(plan.Turns, Leader, Last.Quorum.Live, host.Now);
+            step = _group.Put is null ? Last.Quorum.Decline() : step;
+        }
+
         _attempt = _attempt with { Tag = Last.Quorum.Attempt.Tag };
         return step;
     }
 
-    /// <summary>Sends the request's entry, which becomes the attempt.</summary>
+    /// <summary>Sends the entry of the request or its group, which becomes the attempt.</summary>
     public void Write()
     {
-        var quorum = Last!.Quorum;
-        var entry = KeptExpiry.Apply(plan.Request, clock.Stamp(plan.Request, quorum.Ballot), quorum.Live);
+        var (quorum, request) = (Last!.Quorum, _group?.Put ?? plan.Request);
+        if (_group is not null)
+            host.Prolong(_group.Until);
+        var entry = KeptExpiry.Apply(request, clock.Stamp(request, quorum.Ballot), quorum.Live);
         _attempt = new SentEntry(entry.Tag, entry.ExpiresAt, Last.Ring);
         Last.Write(entry);
     }
@@ -63,8 +93,16 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     public TimeSpan CountConflict()
     {
         plan.CountConflict();
-        return BallotPause.After(Last!.Quorum.Ballot, _conflicts++, plan.Settings.MaxPause);
+        // A clock that is behind catches up with each refusal, and would fall behind again in every pause.
+        var earlier = _conflicts++;
+        return earlier % 2 == 0
+            ? TimeSpan.Zero
+            : BallotPause.After(Last!.Quorum.Ballot, earlier, plan.Settings.MaxPause);
     }
+
+    /// <inheritdoc cref="IncrementGroup.Settle"/>
+    public ClientReply? Settle(ClientReply outcome, long arrivals) =>
+        _group is null ? outcome : _group.Settle(outcome, arrivals);
 
     public Written Acknowledgement() =>
         new(_attempt.Tag, Last!.Quorum.Acks, Last.Quorum.Acceptors.Owners.From) { ExpiresAt = _attempt.ExpiresAt };
@@ -80,13 +118,25 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         return new NotEnoughReplicas(needed, acks, from, OutcomeUnknown: HasAttempt, reason);
     }
 
+    /// <summary>The answer at the request's own deadline. No group takes its increment after this.</summary>
+    public NotEnoughReplicas Withdraw(ConditionalStage stage)
+    {
+        var isUnknown = Leader is null ? HasAttempt : !plan.Turns.Withdraw(Leader);
+        return Failure(WhyLate(stage)) with { OutcomeUnknown = isUnknown };
+    }
+
     /// <summary>Why the request has missed its deadline, for a person.</summary>
-    public string WhyLate(bool isVoting)
+    public string WhyLate(ConditionalStage stage)
     {
         var silence = Deadline.Explain(plan.Request.Timeout);
-        if (_conflicts > 0)
-            return $"{silence}: conflicted with other writes to the key {_conflicts} times";
-        return isVoting ? Last!.Quorum.Explain(silence) : $"{silence}: queued behind other requests for the key";
+        return stage switch
+        {
+            _ when _conflicts > 0 => $"{silence}: conflicted with other writes to the key {_conflicts} times",
+            ConditionalStage.Voting => Last!.Quorum.Explain(silence),
+            ConditionalStage.Reading => $"{silence}: too few replicas have answered the read of the key",
+            _ when Leader is { IsTaken: true } => $"{silence}: too few replicas have confirmed the sum",
+            _ => $"{silence}: queued behind other requests for the key",
+        };
     }
 }
 

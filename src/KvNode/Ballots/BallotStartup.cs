@@ -12,14 +12,18 @@ namespace KvNode.Ballots;
 internal static class BallotStartup
 {
     /// <param name="partitions">Finds the actor of a partition.</param>
-    /// <param name="isWhole">See <see cref="PromiseCloser"/>.</param>
+    /// <param name="isWhole">See <see cref="Balloting.IsWhole"/>.</param>
     public static Balloting Start(
         NodeContext node, BallotSettings settings, Replication shared, LocalReplica store, IActorRef gossiper,
         Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
     {
         var metrics = new BallotMetrics(node.Meter, store.Promises);
-        var balloting = new Balloting(shared, settings, metrics, store.State, store.Promises, gossiper);
-        node.System.ActorOf(Props.Create(() => new PromiseCloser(balloting, partitions, isWhole)), PromiseCloser.Name);
+        var balloting = new Balloting(shared, settings, metrics, store.State, store.Promises, gossiper)
+        {
+            Claims = store.Claims,
+            IsWhole = isWhole,
+        };
+        node.System.ActorOf(Props.Create(() => new PromiseCloser(balloting, partitions)), PromiseCloser.Name);
         return balloting;
     }
 }

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Peers.Health;
 using KvNode.Replica;
 using KvNode.Requests;
@@ -19,31 +18,37 @@ internal sealed record Balloting(
 {
     public KeyTurns Turns { get; } = new();
 
+    public required Claims Claims { get; init; }
+
+    /// <summary>False while this node has lost a partition's data, and with it the promises.</summary>
+    public required Func<HashRing, int, bool> IsWhole { get; init; }
+
     public string? WhyDown(RingMember node) => Shared.Peers[node].Condition is (HealthState.Open, var reason, _)
         ? $"{node.Address}: {reason ?? "the node is down"}"
         : null;
 
-    /// <summary>Whether the key has an open promise here to another node, whose ballot a new one would stop.</summary>
-    public bool IsContended(Key key) =>
-        Promises.Of(key) is { } open && open.Ballot.Node != Shared.Peers.Self.Member.Ordinal;
+    /// <summary>Whether this node has promised the key to another node's ballot, which may be changing it.</summary>
+    public bool IsContended(Key key) => (Claims.Of(key)?.Ballot ?? Promises.Of(key)?.Ballot) is { } ballot
+        && ballot.Node != Shared.Peers.Self.Member.Ordinal;
 
-    /// <summary>
-    /// Whether this node's copy suggests that the condition holds. If not, a quorum read may refuse the write for less
-    /// than a ballot costs. It may block.
-    /// </summary>
-    /// <param name="held">This node's copy, if it has one at hand.</param>
-    public bool IsLikely(Key key, Condition condition, out Entry? held)
+    /// <summary>This node's copy of the key, if it has one at hand. It may block.</summary>
+    public LocalCopy FindCopy(Key key)
     {
-        held = null;
+        var ring = Shared.Ring;
+        if (!IsOwnerIn(ring, key) || !IsOwnerIn(ring.Former ?? ring, key))
+            return default;
+        var isInStep = IsWhole(ring, key.Partition) && !IsContended(key);
         try
         {
-            return State.TryFind(key, Version.None, out held)
-                && condition.Holds(held?.IsLiveAt(Shared.Clock.Expiry.Now) == true ? held.Tag : null);
+            return State.TryFind(key, Version.None, out var held) ? new LocalCopy(held, isInStep) : default;
         }
         catch (EntryTableException)
         {
             // The read meets the same fault, and reports it if the other replicas do not make up for it.
-            return false;
+            return default;
         }
     }
+
+    private bool IsOwnerIn(HashRing ring, Key key) =>
+        ring.Owners(key.Partition, Shared.Settings.ReplicasIn(ring)).AsSpan().Contains(Shared.Peers.Self.Member);
 }

@@ -15,7 +15,7 @@ internal enum ConditionalStage
     /// <summary>It has the turn, but yields to another node's ballot, or waits between two of its own.</summary>
     Pausing,
 
-    /// <summary>The condition is probably false, which a quorum read shows for less than a ballot costs.</summary>
+    /// <summary>A quorum read may refuse the request: see <see cref="Precheck"/>.</summary>
     Reading,
 
     /// <summary>A ballot is under way.</summary>

@@ -6,8 +6,8 @@ using KvNode.Ring;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// The rules of one conditional PUT or DELETE, or of a plain one that has met a promise. It waits for the key's turn on
-/// this node, and holds a <see cref="BallotSeries"/> until one ballot has an outcome or the deadline has passed.
+/// The rules of one increment, one conditional PUT or DELETE, or a plain one that has met a promise. It waits for the
+/// key's turn on this node, and holds a <see cref="BallotSeries"/> until one ballot has an outcome or time is up.
 /// <see cref="BallotQuorum"/> decides each step of a ballot.
 /// </summary>
 internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBallotHost host)
@@ -16,7 +16,10 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         "no peer has answered this node since it started, or it is still restamping provisional writes";
 
     private readonly BallotSeries _ballots = new(plan, clock, host);
-    private long _turn;
+    private Turn? _turn;
+
+    /// <summary>Until its own deadline. A read or a ballot may go on after that, for the queued requests.</summary>
+    private bool _clientWaits = true;
 
     /// <summary>The requests that had entered a queue when the running read or ballot began.</summary>
     private long _arrivals;
@@ -43,6 +46,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             return;
         Stage = ConditionalStage.Queueing;
         _turn = host.EnterQueue();
+        _ballots.Leader = plan.Request is AddEntity ? _turn : null;
     }
 
     public void OnTurn(Sighting? last)
@@ -50,7 +54,17 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         if (Stage != ConditionalStage.Queueing)
             return;
         Sighting = last;
-        Begin();
+        if (_turn is { IsTaken: true })
+            Answer(_ballots.Failure("the coordinator stopped after sending the sum") with { OutcomeUnknown = true });
+        else
+            Begin();
+    }
+
+    /// <summary>An earlier increment's ballot has served this one too.</summary>
+    public void OnReply(ClientReply reply)
+    {
+        if (Stage == ConditionalStage.Queueing)
+            Answer(reply);
     }
 
     /// <param name="read"><see cref="Found"/> or <see cref="NotFound"/>.</param>
@@ -59,9 +73,11 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         if (Stage != ConditionalStage.Reading)
             return;
         var entry = (read as Found)?.Entry;
-        var state = See(entry?.Tag, read.Acks, read.From);
-        if (!plan.Request.Condition!.Holds(state.Tag))
-            Answer(state);
+        See(entry?.Tag, read.Acks, read.From);
+        if (!_clientWaits)
+            Stage = ConditionalStage.Done;
+        else if (Precheck.Refusal(plan.Request, read) is { } refusal)
+            Answer(refusal);
         else if (plan.TryCharge(entry))
             Vote();
         else
@@ -85,6 +101,9 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         {
             case ConditionalStage.Voting when answer.IsMoved:
                 Pause(TimeSpan.Zero);
+                break;
+            case ConditionalStage.Voting when answer.Reply is Promised promise && !CanHold(promise):
+                Refuse(MemoryLease.Refusal);
                 break;
             case ConditionalStage.Voting:
                 Decide();
@@ -111,33 +130,50 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
 
     public void OnDeadline()
     {
+        if (_clientWaits)
+            Tell(_ballots.Withdraw(Stage));
+        if (Stage == ConditionalStage.Reading || host.TryAwaitLaterDeadline())
+            return;
         if (Stage < ConditionalStage.Answered)
-            Fail(_ballots.WhyLate(isVoting: Stage == ConditionalStage.Voting));
+            Fail(_ballots.WhyLate(Stage));
         Stage = ConditionalStage.Done;
     }
 
     /// <summary>Leaves the hints. Call it once: when the write is done, or is abandoned at any stage.</summary>
-    public void End() => _ballots.Last?.LeaveHints(plan);
+    public void End()
+    {
+        if (_ballots.Last is not { } last)
+            return;
+        plan.Abandon(last.Quorum.Ballot);
+        last.LeaveHints(plan);
+    }
 
     private void Begin()
     {
-        // Only a ballot may refuse a request with an attempt, which may itself have made the condition false.
-        var condition = plan.IsClosing || _ballots.HasAttempt ? null : plan.Request.Condition;
-        _arrivals = plan.Arrivals;
-        if (Sighting?.Refuses(_turn, condition) == true)
+        // Only a ballot may refuse a request with an attempt, which may itself have made the condition false. And only
+        // a ballot ends the claims of the one before.
+        var isFresh = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
+        _arrivals = plan.Turns.Arrivals;
+        if (isFresh && Sighting?.Refuses(_turn!.Number, plan.Request.Condition) == true)
             Answer(Sighting.State);
         else if (clock.IsApart)
             Refuse(Apart);
+        else if (plan.IsClosing && _ballots.Last is { } last && plan.IsRelieved(last.Quorum.Ballot))
+            Fail("a later write closes the promise");
+        else if (!isFresh)
+            Vote();
         else if (Yields())
             Pause(BallotPause.Shortest);
-        else if (condition is not null)
-            ReadOrVote(condition);
         else
-            Vote();
+            ReadOrVote();
     }
 
-    private bool Yields() =>
-        !plan.IsClosing && plan.IsContended && host.Now < (_yieldsUntil ??= host.Now + plan.Settings.Patience);
+    /// <summary>The other ballot will probably make the condition false, and a read can then refuse it.</summary>
+    private bool Yields() => plan.Request.Condition is not null && plan.IsContended
+        && host.Now < (_yieldsUntil ??= host.Now + plan.Settings.Patience);
+
+    /// <summary>An increment may meet a large value without having read it. An attempt is settled regardless.</summary>
+    private bool CanHold(Promised promise) => _ballots.HasAttempt || plan.TryCharge(promise.Entry);
 
     private void Pause(TimeSpan pause)
     {
@@ -145,15 +181,15 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         host.SetAlarm(pause);
     }
 
-    private void ReadOrVote(Condition condition)
+    private void ReadOrVote()
     {
-        var isLikely = plan.IsLikely(condition, out var held);
-        if (!plan.TryCharge(held))
+        var copy = plan.FindCopy();
+        if (!plan.TryCharge(copy.Entry))
             Refuse(MemoryLease.Refusal);
-        else if (isLikely)
-            Vote();
-        else
+        else if (Precheck.IsNeeded(plan.Request, copy, clock.ExpiryTime))
             Read();
+        else
+            Vote();
     }
 
     private void Read()
@@ -176,11 +212,11 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         switch (_ballots.Next())
         {
             case BallotStep.WaitBriefly when !host.IsAlarmSet:
-                host.SetAlarm(plan.Settings.Patience);
+                host.SetAlarm(_ballots.Patience);
                 break;
             case BallotStep.Write:
                 host.ClearAlarm();
-                _arrivals = plan.Arrivals;
+                _arrivals = plan.Turns.Arrivals;
                 _ballots.Write();
                 break;
             case BallotStep.Lift:
@@ -221,9 +257,18 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
 
     private void Fail(string reason) => Answer(_ballots.Failure(reason));
 
-    private void Answer(ClientReply reply)
+    private void Answer(ClientReply outcome)
     {
+        var reply = _ballots.Settle(outcome, _arrivals);
+        if (_clientWaits)
+            Tell(reply ?? _ballots.Withdraw(ConditionalStage.Queueing));
         Stage = _ballots.IsComplete ? ConditionalStage.Done : ConditionalStage.Answered;
+        host.LeaveQueue();
+    }
+
+    private void Tell(ClientReply reply)
+    {
+        _clientWaits = false;
         host.Answer(reply);
     }
 }

@@ -18,10 +18,22 @@ internal interface IBallotHost
     void RaiseLevel();
 
     /// <summary>Starts the deadline's timer, and queues for <see cref="ConditionalWrite.OnTurn"/>.</summary>
-    /// <returns>The request's <see cref="Turn.Number"/>.</returns>
-    long EnterQueue();
+    /// <returns>Null for closing ballots, which have the turn at once.</returns>
+    Turn? EnterQueue();
 
-    /// <summary>Starts a quorum read, which ends with <see cref="ConditionalWrite.OnRead"/> or a failure.</summary>
+    /// <summary>Gives the turn to the next request.</summary>
+    void LeaveQueue();
+
+    /// <summary>Gives further requests to replicas at least this deadline.</summary>
+    void Prolong(TimeSpan until);
+
+    /// <summary>Arranges for another <see cref="ConditionalWrite.OnDeadline"/>, if the last was prolonged.</summary>
+    bool TryAwaitLaterDeadline();
+
+    /// <summary>
+    /// Starts a quorum read, which ends with <see cref="ConditionalWrite.OnRead"/> or a failure. It gets the request's
+    /// whole timeout: the head of a backlog has little time left, and its <see cref="Sighting"/> serves the others.
+    /// </summary>
     void Read();
 
     /// <summary>Asks the ballot's acceptors. Their answers go to <see cref="ConditionalWrite.OnAnswer"/>.</summary>
@@ -32,6 +44,5 @@ internal interface IBallotHost
 
     void ClearAlarm();
 
-    /// <summary>Answers the client, and gives the turn to the next request.</summary>
     void Answer(ClientReply reply);
 }

@@ -23,14 +23,19 @@ internal interface IBallotPlan
     /// <summary>The current ring.</summary>
     HashRing Ring { get; }
 
-    /// <inheritdoc cref="KeyTurns.Arrivals"/>
-    long Arrivals { get; }
+    KeyTurns Turns { get; }
 
     /// <inheritdoc cref="Balloting.IsContended"/>
     bool IsContended { get; }
 
-    /// <inheritdoc cref="Balloting.IsLikely"/>
-    bool IsLikely(Condition condition, out Entry? held);
+    /// <inheritdoc cref="Balloting.FindCopy"/>
+    LocalCopy FindCopy();
+
+    /// <summary>Whether this node's promise is closed, or a ballot above this one has claimed the key here.</summary>
+    bool IsRelieved(Version ballot);
+
+    /// <summary>Lets this node close the ballot's promise, if that is still open.</summary>
+    void Abandon(Version ballot);
 
     /// <returns>Null if the node may answer.</returns>
     string? WhyDown(RingMember member);

@@ -1,36 +1,39 @@
 using Akka.Actor;
 using KvMessages;
+using KvMessages.Client;
 
 namespace KvNode.Ballots;
 
 /// <summary>
 /// Lets this node's requests for one key hold their ballots in turn, in the order of arrival. At the same time they
-/// would only outbid each other. Thread-safe.
+/// would only outbid each other. An increment may also be taken into an earlier one's <see cref="IncrementGroup"/>,
+/// which delays nobody in between. Thread-safe.
 /// </summary>
 internal sealed class KeyTurns
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<Key, LinkedList<IActorRef>> _queues = [];
+    private readonly Dictionary<Key, LinkedList<Turn>> _queues = [];
     private long _arrivals;
 
     /// <summary>The <see cref="Turn.Number"/> of the last request that has entered a queue.</summary>
     public long Arrivals => Interlocked.Read(ref _arrivals);
 
-    /// <summary>The actor is sent <see cref="YourTurn"/> when all before it have left.</summary>
-    public Turn Enter(Key key, IActorRef actor)
+    /// <param name="until">The request's deadline.</param>
+    /// <param name="tell">Gets <see cref="YourTurn"/> when all before it have left, or <see cref="YourReply"/>.</param>
+    public Turn Enter(ClientRequest request, TimeSpan until, Action<object> tell)
     {
-        var turn = new Turn(key, Interlocked.Increment(ref _arrivals), new LinkedListNode<IActorRef>(actor));
-        bool isFirst;
+        Turn turn;
         lock (_lock)
         {
-            if (!_queues.TryGetValue(key, out var queue))
-                _queues[key] = queue = [];
+            if (!_queues.TryGetValue(request.Key, out var queue))
+                _queues[request.Key] = queue = [];
+            turn = new Turn(request, Interlocked.Increment(ref _arrivals), until, tell);
             queue.AddLast(turn.Place);
-            isFirst = queue.Count == 1;
+            if (queue.Count > 1)
+                return turn;
         }
 
-        if (isFirst)
-            actor.Tell(new YourTurn(Last: null));
+        tell(new YourTurn(Last: null));
         return turn;
     }
 
@@ -38,7 +41,7 @@ internal sealed class KeyTurns
     /// <param name="last">Is passed on to the next request.</param>
     public void Leave(Turn turn, Sighting? last)
     {
-        IActorRef? next;
+        Turn? next;
         lock (_lock)
         {
             if (turn.Place.List is not { } queue)
@@ -46,14 +49,68 @@ internal sealed class KeyTurns
             next = turn.Place == queue.First ? turn.Place.Next?.Value : null;
             queue.Remove(turn.Place);
             if (queue.Count == 0)
-                _queues.Remove(turn.Key);
+                _queues.Remove(turn.Request.Key);
         }
 
         next?.Tell(new YourTurn(last));
     }
-}
 
-internal sealed record Turn(Key Key, long Number, LinkedListNode<IActorRef> Place);
+    /// <summary>The last deadline of the increments that the leader could take now.</summary>
+    public TimeSpan LastDeadline(Turn leader)
+    {
+        lock (_lock)
+            return IncrementsWith(leader).Append(leader).Max(turn => turn.Until);
+    }
+
+    /// <summary>Takes the key's waiting increments, in order. They keep their places in the queue.</summary>
+    public IReadOnlyList<Turn> TakeIncrements(Turn leader, TimeSpan now)
+    {
+        lock (_lock)
+        {
+            var taken = IncrementsWith(leader).Where(turn => turn.Until > now).ToList();
+            taken.ForEach(turn => turn.IsTaken = true);
+            return taken;
+        }
+    }
+
+    public void PutBack(IEnumerable<Turn> taken)
+    {
+        lock (_lock)
+        {
+            foreach (var turn in taken)
+                turn.IsTaken = false;
+        }
+    }
+
+    /// <summary>Keeps an increment out of all further groups.</summary>
+    /// <returns>False if it is in one now, and so may be applied.</returns>
+    public bool Withdraw(Turn turn)
+    {
+        lock (_lock)
+        {
+            turn.IsWithdrawn = true;
+            return !turn.IsTaken;
+        }
+    }
+
+    /// <summary>Removes an increment that its leader has an answer for.</summary>
+    public void Dismiss(Turn member, ClientReply reply)
+    {
+        lock (_lock)
+        {
+            if (member.Place.List is not { } queue)
+                return;
+            queue.Remove(member.Place);
+        }
+
+        member.Tell(new YourReply(reply));
+    }
+
+    private static IEnumerable<Turn> IncrementsWith(Turn leader) =>
+        leader.Place.List!.Where(turn => turn is { Request: AddEntity, IsTaken: false, IsWithdrawn: false });
+}
 
 /// <param name="Last">What the requests before have last found out about the key.</param>
 internal sealed record YourTurn(Sighting? Last) : INoSerializationVerificationNeeded;
+
+internal sealed record YourReply(ClientReply Reply) : INoSerializationVerificationNeeded;

@@ -31,7 +31,7 @@ internal sealed class Coordinators : ICoordinators
         var parent = _parent ??= new RequestParent(front);
         if (request is GetEntity get)
             parent.Spawn(ReadCoordinator.Props(get, replyTo, _shared), held: request.Memory?.Share());
-        else if (request.Condition is null)
+        else if (request is not AddEntity && request.Condition is null)
             StartWrite(request, WriteCoordinator.Props(request, replyTo, _shared, _finishByBallot));
         else
             StartWrite(request, new BallotPlan(request, replyTo, _ballots).ToProps());

@@ -92,14 +92,14 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
                 return reason;
         }
 
-        if (_putRefusal is { } refusal && request is PutEntity)
+        if (_putRefusal is { } refusal && request is PutEntity or AddEntity)
             return refusal;
         var refusals = Refusals;
         if (IsJournalBehind && request is PutEntity { Value.Length: > MemoryBudget.SmallValue })
             return "values arrive faster than this node's journal can write them";
         if (refusals.Count == 0)
             return null;
-        var isWrite = request is PutEntity or DeleteEntity;
+        var isWrite = request is PutEntity or DeleteEntity or AddEntity;
         return refusals.Values.FirstOrDefault(refusal => isWrite || !refusal.OnlyWrites)?.Reason;
     }
 }

@@ -22,6 +22,8 @@ internal sealed record LocalReplica
 
     public required OpenPromises Promises { get; init; }
 
+    public required Claims Claims { get; init; }
+
     /// <summary>An upper bound on the versions that are stored or promised.</summary>
     public Version Highest => Promises.All.Select(promise => promise.Ballot).Append(State.Highest).Max();
 

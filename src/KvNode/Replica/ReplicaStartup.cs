@@ -59,6 +59,7 @@ internal static class ReplicaStartup
             Table = table,
             Journal = journal,
             Promises = promises,
+            Claims = new Claims(system.Scheduler),
             Syncer = syncer,
             Damage = damage,
             Late = new LateRequests(system.Scheduler),

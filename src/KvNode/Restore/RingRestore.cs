@@ -63,9 +63,9 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
     /// <summary>Whether the node must count in no quorum, and is not ready.</summary>
     public bool IsIncomplete(HashRing ring) => Judge(ring) is { IsMerging: true, Suffices: false };
 
-    /// <summary>Conditional writes always wait: they must not replace a value that only one backup holds.</summary>
+    /// <summary>Ballots always wait: they must not replace a value that only one backup holds.</summary>
     public string? WhyRefused(HashRing ring, ClientRequest request) =>
-        IsMerging(ring) && (request.Condition is not null || IsIncomplete(ring)) ? Merging : null;
+        IsMerging(ring) && (request is AddEntity or { Condition: not null } || IsIncomplete(ring)) ? Merging : null;
 
     /// <summary>The same for the requests of other coordinators.</summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) => !IsMerging(ring) ? null : request switch

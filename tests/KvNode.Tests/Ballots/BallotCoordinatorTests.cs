@@ -152,14 +152,14 @@ public sealed class BallotCoordinatorTests : BallotTest
     }
 
     [Fact]
-    public void A_ballot_waits_only_briefly_for_that_of_another_node()
+    public void A_write_waits_only_briefly_for_the_ballot_of_another_node_and_then_distrusts_its_copy()
     {
         Node = Node with { Settings = Node.Settings with { Patience = Moment } };
         Promises.Record([Entry.Promise(Stage.Key, Version.Of(5, 0, node: 1))], 1);
 
         Put(Condition.Absent);
 
-        Answer<PrepareReplica>();
+        Stage.ProbeOf("a:1").ExpectMsg<ReadReplica>();
     }
 
     [Fact]
@@ -227,5 +227,59 @@ public sealed class BallotCoordinatorTests : BallotTest
         Assert.Equal(sent.Version, Answer<PrepareReplica>(promise, promise).Attempt);
 
         Assert.Equal(sent.Version, Stage.Client.ExpectMsg<Written>().Version);
+    }
+
+    [Fact]
+    public void A_node_without_a_copy_does_not_take_the_key_for_absent()
+    {
+        Stage.Peers.Follow(HashRing.Of(Conditional.Moved(new TakeIn("d:1"), new TakeOut("a:1"))));
+        Stage.Peers.FindOther("d:1")!.Lost("connection refused");
+        Put(Condition.Absent);
+
+        foreach (var replica in new[] { "b:1", "c:1" })
+        {
+            Stage.ProbeOf(replica).ExpectMsg<ReadReplica>();
+            Stage.ProbeOf(replica).Reply(new Held(Value(5)));
+        }
+
+        Assert.Equal(V(5), Stage.Client.ExpectMsg<ConditionFailed>().Tag);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(long.MaxValue - 1)]
+    public void Queued_increments_share_one_entry_which_keeps_the_expiry(long? expiresAt)
+    {
+        Begin(Add(1) with { TimeToLive = 1000 });
+        Answer<PrepareReplica>();
+        Begin(Add(2));
+        AwaitCondition(() => Node.Turns.Arrivals == 2);
+        foreach (var replica in Stage.Replicas)
+            replica.Reply(Holds(Text("5", expiresAt: expiresAt)));
+
+        var entry = Answer<WriteReplica>(Taken, Taken).Entry;
+
+        Assert.Equal(Text("8", expiresAt: expiresAt).Restamp(entry.Version), entry);
+        var first = new Added(6, null, 2, 3) { ExpiresAt = expiresAt };
+        Assert.Equal(
+            [first, first with { Value = 8, Tag = entry.Tag }],
+            Stage.Client.ReceiveN(2).Cast<Added>().OrderBy(added => added.Value));
+    }
+
+    [Fact]
+    public void The_members_of_a_stopped_leader_are_not_added_again()
+    {
+        var leader = Begin(Add(1));
+        Answer<PrepareReplica>();
+        Begin(Add(2));
+        AwaitCondition(() => Node.Turns.Arrivals == 2);
+        foreach (var replica in Stage.Replicas)
+            replica.Reply(Empty);
+        Answer<WriteReplica>();
+
+        Sys.Stop(leader);
+
+        Assert.True(Stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
+        Assert.False(Stage.Replicas[0].HasMessages);
     }
 }

@@ -1,4 +1,5 @@
 using KvMessages;
+using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Ring;
 using KvNode.Tests.Requests;
@@ -18,6 +19,11 @@ internal static class BallotSamples
 
     public static Entry Value(int version, long? expiresAt = null) =>
         Entry.Put(Stage.Key, V(version), new[] { (byte)version }, expiresAt);
+
+    public static Entry Text(string text, int version = 3, long? expiresAt = null) =>
+        Entry.Put(Stage.Key, V(version), System.Text.Encoding.UTF8.GetBytes(text), expiresAt);
+
+    public static AddEntity Add(long by) => new(Stage.Key, new Quorum(2, 3), Stage.Deadline, by);
 
     /// <param name="shownAs">The versions under which the replica has shown the attempt.</param>
     public static Promised Holds(Entry? entry, params int[] shownAs) =>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
@@ -11,9 +12,9 @@ using static KvNode.Tests.Ballots.BallotSamples;
 namespace KvNode.Tests.Ballots;
 
 /// <summary>
-/// Plays events to a <see cref="ConditionalWrite"/> that needs its key to be absent, and is the second in the queue.
+/// Plays events to a <see cref="ConditionalWrite"/>: its node's second request, which needs its key to be absent.
 /// <c>ab:ok</c> is the answer of the first two replicas to the latest request, and <c>C:ok</c> that of the third to the
-/// first request. The other events are listed in <see cref="Events"/>.
+/// first request. The other events are listed in <see cref="Events"/>; <c>+2</c> queues an increment by 2.
 /// </summary>
 internal sealed class BallotScript : IBallotPlan, IBallotHost
 {
@@ -21,6 +22,11 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     {
         ["empty"] = Holds(null),
         ["value"] = Holds(Value(3)),
+        ["five"] = Holds(Text("5")),
+        ["almost-full"] = Holds(Text($"{long.MaxValue - 1}")),
+        ["fifty"] = Holds(Text("50", version: 15)),
+        ["built-on"] = Holds(Text("50", version: 15), shownAs: 10),
+        ["forgotten"] = new Promised(Text("50", version: 15), [], MayHaveForgotten: true),
         ["own"] = Holds(Value(10), shownAs: 10),
         ["overwritten"] = Holds(Value(15)),
         ["ok"] = new Journaled(V(10)),
@@ -33,13 +39,17 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     private readonly CountingClock _clock = new();
     private readonly List<int> _rounds = [];
     private TimeSpan? _alarm;
+    private TimeSpan _until = Stage.Deadline;
+    private Turn? _turn;
+    private Turn? _lastQueued;
+    private bool _isRelieved;
     private bool _isUnlikely;
     private bool _lacksMemory;
     private bool _isCutOff;
 
     public ConditionalWrite Write => field ??= new ConditionalWrite(this, _clock, this);
 
-    public ClientRequest Request { get; } =
+    public ClientRequest Request { get; init; } =
         new PutEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline, new byte[1], null) { Condition = Condition.Absent };
 
     public bool IsClosing { get; init; }
@@ -58,13 +68,15 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     public HashRing Ring { get; init; } = HashRing.Of(Conditional);
 
-    public long Arrivals { get; private set; } = 2;
+    public KeyTurns Turns { get; } = new();
 
     public bool IsContended { get; private set; }
 
     public TimeSpan Now { get; private set; }
 
     public bool IsAlarmSet => _alarm is not null;
+
+    public Version Abandoned { get; private set; }
 
     public int Ballots { get; private set; }
 
@@ -78,8 +90,17 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["not-found"] = () => Write.OnRead(new NotFound(2, 3)),
         ["failure"] = () => Write.OnFailure(new Unavailable("not now", Stage.Deadline)),
         ["alarm"] = RingAlarm,
-        ["deadline"] = Write.OnDeadline,
-        ["arrival"] = () => Arrivals++,
+        ["deadline"] = () =>
+        {
+            Now += Stage.Deadline;
+            Write.OnDeadline();
+        },
+        ["arrival"] = () => Queue("condition", new DeleteEntity(Stage.Key, default, default)),
+        ["last-gives-up"] = () => _transcript.Add(Turns.Withdraw(_lastQueued!) ? "withdrawn" : "too late"),
+        ["taken"] = () => Turns.TakeIncrements(_turn!, Now),
+        ["served"] = () => Write.OnReply(new Added(7, null, 2, 3)),
+        ["relieved"] = () => _isRelieved = true,
+        ["slow"] = () => Now += TimeSpan.FromMilliseconds(300),
         ["contended"] = () => IsContended = true,
         ["unlikely"] = () => _isUnlikely = true,
         ["no-memory"] = () => _lacksMemory = true,
@@ -96,6 +117,8 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         {
             if (name.Split(':') is [var replicas, var reply])
                 Reply(replicas, Replies[reply]);
+            else if (long.TryParse(name, CultureInfo.InvariantCulture, out var by))
+                Queue(name, Add(by));
             else
                 Events[name]();
         }
@@ -105,11 +128,11 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         return _transcript.ToString();
     }
 
-    public bool IsLikely(Condition condition, out Entry? held)
-    {
-        held = null;
-        return !_isUnlikely;
-    }
+    public LocalCopy FindCopy() => new(_isUnlikely ? Value(3) : null, IsInStep: true);
+
+    public bool IsRelieved(Version ballot) => _isRelieved;
+
+    public void Abandon(Version ballot) => Abandoned = ballot;
 
     public string? WhyDown(RingMember member) => _isCutOff ? "is down" : null;
 
@@ -124,7 +147,21 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     public void RaiseLevel() => _transcript.Add("raise level");
 
-    public long EnterQueue() => Arrivals;
+    public Turn? EnterQueue()
+    {
+        Turns.Leave(Turns.Enter(Request, _until, _ => { }), last: null);
+        return _turn = Turns.Enter(Request, _until, _ => { });
+    }
+
+    public void LeaveQueue()
+    {
+        if (_turn is not null)
+            Turns.Leave(_turn, Write.Sighting);
+    }
+
+    public void Prolong(TimeSpan until) => _until = until > _until ? until : _until;
+
+    public bool TryAwaitLaterDeadline() => _until > Now;
 
     public void Read() => _transcript.Add("read");
 
@@ -141,6 +178,11 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     public void ClearAlarm() => _alarm = null;
 
     public void Answer(ClientReply reply) => _transcript.Add(reply);
+
+    /// <summary>Queued requests wait until the second <c>deadline</c>.</summary>
+    private void Queue(string name, ClientRequest request) => _lastQueued = Turns.Enter(
+        request, 2 * Stage.Deadline,
+        told => _transcript.Add($"{name} {(told is YourReply own ? Transcript.Describe(own.Reply) : "is next")}"));
 
     private void RingAlarm()
     {

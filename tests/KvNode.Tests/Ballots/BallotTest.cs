@@ -25,7 +25,11 @@ public abstract class BallotTest : ActorTest
             Patience = Stage.Deadline,
         };
         var metrics = new BallotMetrics(TestNode.In(Sys).Meter, Promises);
-        Node = new Balloting(Stage.Shared, settings, metrics, State, Promises, Gossiper.Ref);
+        Node = new Balloting(Stage.Shared, settings, metrics, State, Promises, Gossiper.Ref)
+        {
+            Claims = new Claims(Sys.Scheduler),
+            IsWhole = (_, _) => true,
+        };
     }
 
     protected static TimeSpan Moment { get; } = TimeSpan.FromMilliseconds(100);
@@ -43,8 +47,11 @@ public abstract class BallotTest : ActorTest
     internal IActorRef Put(Condition condition, TimeSpan? timeout = null)
     {
         var put = new PutEntity(Stage.Key, new Quorum(2, 3), timeout ?? Stage.Deadline, "v"u8.ToArray(), null);
-        return Sys.ActorOf(new BallotPlan(put with { Condition = condition }, Stage.Client.Ref, Node).ToProps());
+        return Begin(put with { Condition = condition });
     }
+
+    internal IActorRef Begin(ClientRequest request) =>
+        Sys.ActorOf(new BallotPlan(request, Stage.Client.Ref, Node).ToProps());
 
     /// <summary>Takes one request at each replica, and gives the answers by position; null = none.</summary>
     internal T Answer<T>(params ReplicaReply?[] answers)

@@ -105,4 +105,42 @@ public sealed class ConditionalWriteTests
         Assert.Equal(V(tag), script.Write.Sighting?.State.Tag);
         Assert.Equal(arrivals, script.Write.Sighting?.Arrivals);
     }
+
+    [Fact]
+    public void A_read_outlasts_its_request_and_still_serves_the_queue()
+    {
+        var script = new BallotScript();
+
+        Assert.Equal("read, not applied", script.Play("unlikely arrival turn deadline not-found"));
+
+        Assert.Equal((ConditionalStage.Done, 3L), (script.Write.Stage, script.Write.Sighting!.Arrivals));
+    }
+
+    [Theory]
+    [InlineData("turn ab:outbid alarm", "prepare 21")]
+    [InlineData("turn ab:outbid relieved alarm", "not applied")]
+    public void A_closing_ballot_does_not_compete_with_one_that_does_its_job(string events, string expected) =>
+        Assert.Equal($"prepare 10, conflict, {expected}", new BallotScript { IsClosing = true }.Play(events));
+
+    [Theory]
+    [InlineData("turn a:empty b:outbid alarm", 2)]
+    [InlineData("turn slow a:empty b:outbid alarm", 600)]
+    public void The_last_replica_gets_as_long_again_as_the_others_took(string events, int milliseconds)
+    {
+        var script = new BallotScript();
+
+        Assert.Equal("prepare 10, conflict", script.Play(events));
+
+        Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), script.Now);
+    }
+
+    [Fact]
+    public void A_write_that_fails_gives_up_its_claim()
+    {
+        var script = new BallotScript();
+
+        script.Play("turn a:empty bc:failed");
+
+        Assert.Equal(V(10), script.Abandoned);
+    }
 }

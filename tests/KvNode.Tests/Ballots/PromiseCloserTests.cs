@@ -49,6 +49,55 @@ public sealed class PromiseCloserTests : BallotTest
     [Fact]
     public void A_node_that_is_being_refilled_drops_its_promise() => AssertDropped(isWhole: false);
 
+    [Theory]
+    [InlineData("lost")]
+    [InlineData("restarted")]
+    public void A_slow_coordinator_is_left_alone_until_its_node_is_gone(string fate)
+    {
+        var coordinator = Stage.Peers.FindOther("b:1")!;
+        Claim(Version.Of(5, 0, coordinator.Member.Ordinal), TimeSpan.FromHours(1));
+        Start(isWhole: true);
+        // One for each poll, so many times close-after has passed.
+        ReceiveN(15);
+        Assert.False(Stage.ProbeOf("a:1").HasMessages);
+
+        if (fate == "lost")
+            coordinator.Lost("connection refused");
+        else
+            coordinator.Restored();
+
+        Stage.ProbeOf("a:1").ExpectMsg<PrepareReplica>();
+    }
+
+    [Fact]
+    public void A_promise_is_closed_after_the_deadline_of_its_ballot()
+    {
+        Claim(V(5), Moment);
+
+        Start(isWhole: true);
+
+        Answer<PrepareReplica>();
+    }
+
+    [Fact]
+    public void A_slow_commit_of_the_closing_entry_starts_no_ballot()
+    {
+        Claim(V(5), TimeSpan.Zero);
+        Node.Claims.BeginEnding(Value(5));
+
+        Start(isWhole: true);
+
+        ReceiveN(15);
+        Assert.False(Stage.ProbeOf("a:1").HasMessages);
+    }
+
+    private void Claim(Version ballot, TimeSpan timeLeft)
+    {
+        var deadline = Sys.Scheduler.MonotonicClock + timeLeft;
+        Node.Claims.Begin(new PrepareReplica(Stage.Key, ballot, Version.None) { Deadline = deadline });
+        Promises.Record([Entry.Promise(Stage.Key, ballot)], sequenceNr: 1);
+    }
+
     private void AssertDropped(bool isWhole)
     {
         Start(isWhole);
@@ -64,9 +113,8 @@ public sealed class PromiseCloserTests : BallotTest
 
     private void Start(bool isWhole)
     {
-        var (node, partition) = (Node, TestActor);
+        var (node, partition) = (Node with { IsWhole = (_, _) => isWhole }, TestActor);
         Func<int, IActorRef> partitions = _ => partition;
-        Func<HashRing, int, bool> whole = (_, _) => isWhole;
-        Sys.ActorOf(Props.Create(() => new PromiseCloser(node, partitions, whole)));
+        Sys.ActorOf(Props.Create(() => new PromiseCloser(node, partitions)));
     }
 }

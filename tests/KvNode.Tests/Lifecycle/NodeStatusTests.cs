@@ -47,6 +47,7 @@ public sealed class NodeStatusTests
         Assert.False(_status.IsReady);
         Assert.Equal("a wrong clock", _status.WhyRefused(Put));
         Assert.Equal("a wrong clock", _status.WhyRefused(Delete));
+        Assert.Equal("a wrong clock", _status.WhyRefused(new AddEntity(Put.Key, All, Put.Timeout, By: 1)));
         Assert.Null(_status.WhyRefused(Get));
     }
 

@@ -37,6 +37,8 @@ public abstract class PartitionTest : ActorTest
     /// <summary>The clock that deadlines belong to.</summary>
     internal HandClock Time { get; } = new();
 
+    internal Claims Claims => field ??= new Claims(Time);
+
     internal LateRequests Late { get; }
 
     internal HybridClock Clock { get; } = new(
@@ -50,7 +52,7 @@ public abstract class PartitionTest : ActorTest
 
     internal IActorRef Start(IActorRef? journal = null)
     {
-        var store = TestStore.Of(State, journal ?? Journal, Late) with { Promises = Promises };
+        var store = TestStore.Of(State, journal ?? Journal, Late) with { Promises = Promises, Claims = Claims };
         return Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => Mark, new ReplicaState(State.Highest)));
     }
 

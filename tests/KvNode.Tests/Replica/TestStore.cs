@@ -17,6 +17,7 @@ internal static class TestStore
         Table = state.Table,
         Journal = journal ?? ActorRefs.Nobody,
         Promises = new OpenPromises(),
+        Claims = new Claims(new HandClock()),
         Damage = new KnownDamage(),
         Late = late ?? new LateRequests(new HandClock()),
     };

@@ -11,14 +11,18 @@ internal sealed class Transcript
 
     public void Add(string step) => _steps.Add(step);
 
-    public void Add(ClientReply reply) => Add(reply switch
+    public void Add(ClientReply reply) => Add(Describe(reply));
+
+    public static string Describe(ClientReply reply) => reply switch
     {
         Written written => $"written {written.Version.Milliseconds}",
+        Added added => $"sum {added.Value}" + (added.Tag is { } tag ? $" tag {tag.Milliseconds}" : ""),
+        NotAdded refused => refused.Reason.ToString(),
         ConditionFailed => "condition failed",
         NotEnoughReplicas failure => failure.OutcomeUnknown ? "unknown" : "not applied",
         Unavailable => "unavailable",
         _ => reply.ToString(),
-    });
+    };
 
     /// <summary>Adds the replica's letter to the last step.</summary>
     public void AddReceiver(int replica) => _steps[^1] += Letters([replica]);

@@ -21,7 +21,7 @@ public sealed class CoreTests
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "StartChecks", "StartFacts", "Verdict",
         "JournalRules", "WriteGroups", "GossipRules",
-        "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Sighting",
+        "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Sighting", "Counter", "Sums", "Precheck", "Claim",
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",

@@ -56,6 +56,7 @@ internal sealed class PartitionReplica : UntypedActor
             case JournalRefusal refusal:
                 refusal.Write.Asker.Tell(new ReplicaFailed(refusal.Reason), Self);
                 _state.EndUnsure(refusal.Write.Entry);
+                _store.Claims.End(refusal.Write.Entry.Key, refusal.Write.Entry.Version);
                 ServeWaiting(refusal.Write.Entry.Key);
                 break;
             case ServeWaiting waiting:
@@ -90,6 +91,8 @@ internal sealed class PartitionReplica : UntypedActor
                 _waiting.Add(request, asker);
             else if (version != Version.None && !_clock.TryObserve(version))
                 asker.Tell(new ReplicaFailed($"the version {version} is too far ahead of this node's clock"), Self);
+            else if (request is PrepareReplica prepare && TryQueue(prepare, asker))
+                return;
             else if (Decide(request, isDamaged) is { } step)
                 Take(step, request, asker);
             else
@@ -99,6 +102,18 @@ internal sealed class PartitionReplica : UntypedActor
         {
             asker.Tell(new ReplicaFailed(e.Message), Self);
         }
+    }
+
+    /// <returns>False if no other ballot's <see cref="Claim"/> is in the way.</returns>
+    private bool TryQueue(PrepareReplica prepare, IActorRef asker)
+    {
+        var verdict = _store.Claims.Admit(prepare);
+        if (verdict == ClaimVerdict.Pass)
+            return false;
+        _waiting.Add(prepare, asker);
+        if (verdict == ClaimVerdict.EndClaim)
+            ServeWaiting(prepare.Key);
+        return true;
     }
 
     /// <returns>Null if the key's row must be loaded first; the request is then delivered again.</returns>
@@ -162,6 +177,10 @@ internal sealed class PartitionReplica : UntypedActor
                 return;
             }
 
+            if (write.Prepare is { } prepare)
+                _store.Claims.Begin(prepare);
+            else
+                _store.Claims.BeginEnding(entry);
             _store.Journal.Tell(write, Self);
         }
         else
@@ -176,6 +195,8 @@ internal sealed class PartitionReplica : UntypedActor
         if (written.IsShown)
             _state.Show(written.Entry);
         _state.End(written.Entry);
+        if (written.Prepare is null)
+            _store.Claims.End(written.Entry.Key, written.Entry.Version);
         if (written.Prepare is { } prepare)
             Serve(new AnswerPrepare(prepare) { Deadline = prepare.Deadline }, written.Asker);
         else

@@ -16,9 +16,14 @@ internal sealed class WaitingRequests
         waiting.Add((request, asker));
     }
 
-    /// <summary>Removes and returns the key's requests, in order of arrival.</summary>
+    /// <summary>
+    /// Removes and returns the key's requests, in order of arrival. Prepares come last, and by ballot: so all replicas
+    /// choose the same one, and it outbids none of the others.
+    /// </summary>
     public IReadOnlyList<(ReplicaRequest Request, IActorRef Asker)> Take(Key key) =>
-        _byKey.Count > 0 && _byKey.Remove(key, out var waiting) ? waiting : [];
+        _byKey.Count > 0 && _byKey.Remove(key, out var waiting)
+            ? [.. waiting.OrderBy(one => (one.Request as PrepareReplica)?.Ballot ?? Version.None)]
+            : [];
 
     public IEnumerable<(ReplicaRequest Request, IActorRef Asker)> TakeAll()
     {

@@ -20,9 +20,13 @@ internal sealed class WriteClock(HybridClock clock) : IWriteClock
 
     public bool TryNext(out Version version) => clock.TryNext(out version);
 
-    public Entry Stamp(ClientRequest write, Version version) => write is PutEntity put
-        ? Entry.Put(put.Key, version, put.Value, put.TimeToLive is { } ttl ? clock.Expiry.After(ttl) : put.ExpiresAt)
-        : Entry.Tombstone(write.Key, version);
+    public Entry Stamp(ClientRequest write, Version version) => write switch
+    {
+        PutEntity put => Entry.Put(
+            put.Key, version, put.Value, put.TimeToLive is { } ttl ? clock.Expiry.After(ttl) : put.ExpiresAt),
+        DeleteEntity => Entry.Tombstone(write.Key, version),
+        _ => throw new ArgumentException($"{write.GetType().Name} has no entry to stamp", nameof(write)),
+    };
 
     public bool TryBeginProvisional(Key key) => Provisional.TryBegin(key);
 
