@@ -1,3 +1,4 @@
+using KvHttp.Tests.Batches;
 using KvMessages;
 using KvMessages.Client;
 
@@ -52,6 +53,10 @@ public sealed class ConditionTests : IAsyncLifetime
     [InlineData("PUT", "k", "If-None-Match: *", 412)]
     [InlineData("PUT", "none", "If-None-Match: *", 201)]
     [InlineData("PUT", "none", "If-Match: *", 412)]
+    [InlineData("PUT", "k", "If-None-Match: " + Other + ", W/" + Tag, 412)]
+    [InlineData("PUT", "k", "If-None-Match: W/" + Other, 201)]
+    [InlineData("PUT", "none", "If-None-Match: " + Tag, 201)]
+    [InlineData("DELETE", "k", "If-None-Match: " + Tag, 412)]
     [InlineData("DELETE", "k", "If-Match: " + Tag, 202)]
     [InlineData("DELETE", "k", "If-Match: " + Other, 412)]
     [InlineData("DELETE", "none", "If-Match: *", 412)]
@@ -111,6 +116,32 @@ public sealed class ConditionTests : IAsyncLifetime
             Assert.Equal(new Quorum(0, 0), _listener.Front.Requests.Last().Given);
         else
             Assert.Equal(wrong, answer.Problem().GetProperty("parameter").GetString());
+    }
+
+    [Theory]
+    [InlineData("GET")]
+    [InlineData("PUT")]
+    [InlineData("DELETE")]
+    public async Task A_412_for_a_weak_tag_names_the_cause_and_the_remedy(string method)
+    {
+        var weak = await _listener.SendAsync(method, Target, "", "If-Match: W/" + Tag);
+        var stale = await _listener.SendAsync(method, Target, "", "If-Match: " + Other);
+
+        Assert.Equal((412, 412), (weak.Status, stale.Status));
+        Assert.Matches("weak ETag.*proxy.*without it", weak.Text);
+        Assert.DoesNotContain("weak", stale.Text);
+    }
+
+    [Theory]
+    [InlineData("get", Tag, "304")]
+    [InlineData("get", Other, "200")]
+    [InlineData("delete", Tag, "412 not-applied")]
+    [InlineData("delete", Other, "202")]
+    public async Task A_batch_compares_ifNoneMatch_weakly(string op, string tag, string outcome)
+    {
+        var batch = Batch.Of($"{{'op':'{op}','key':'k','ifNoneMatch':'W/\\'{tag.Trim('"')}\\''}}");
+
+        Assert.Equal(outcome, (await _listener.PostAsync(batch)).Outcomes());
     }
 
     [Fact]

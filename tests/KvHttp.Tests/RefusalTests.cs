@@ -85,7 +85,6 @@ public sealed class RefusalTests : IAsyncLifetime
 
     [Theory]
     [InlineData("POST")]
-    [InlineData("PATCH")]
     [InlineData("OPTIONS")]
     [InlineData("TRACE")]
     [InlineData("PROPFIND")]
@@ -94,7 +93,7 @@ public sealed class RefusalTests : IAsyncLifetime
     {
         var answer = await _listener.SendAsync(method, "/v0/entity?id=k", method == "POST" ? "value" : null);
 
-        Assert.Equal((405, "GET, HEAD, PUT, DELETE"), (answer.Status, answer["Allow"]));
+        Assert.Equal((405, "GET, HEAD, PUT, PATCH, DELETE"), (answer.Status, answer["Allow"]));
         answer.Problem();
     }
 
@@ -147,7 +146,8 @@ public sealed class RefusalTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("condition-unsupported", "If-None-Match: \"0000000000000001\"")]
+    [InlineData("condition-unsupported", "If-None-Match: \"*\"")]
+    [InlineData("condition-unsupported", "If-None-Match: \"0000000000000001\", 0000000000000002")]
     [InlineData("condition-unsupported", "If-None-Match: *, *")]
     [InlineData("condition-unsupported", "If-None-Match:")]
     [InlineData("condition-unsupported", "If-None-Match: *", "If-Match: *")]

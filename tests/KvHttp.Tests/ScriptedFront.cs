@@ -40,6 +40,8 @@ internal sealed class ScriptedFront
             case PutEntity put:
                 _entries[put.Key] = Entry.Put(put.Key, version, put.Value, put.ExpiresAt);
                 return new Written(version, ack, from);
+            case AddEntity add:
+                return new Added(add.By, version, ack, from) { ExpiresAt = FirstMillisecond + add.TimeToLive };
             case DeleteEntity:
                 _entries.TryRemove(request.Key, out _);
                 return new Written(version, ack, from);

@@ -37,6 +37,28 @@ public sealed class EditorTests(WebCluster cluster)
     }
 
     [Fact]
+    public async Task A_value_is_saved_twice_behind_a_proxy_that_weakens_tags()
+    {
+        await using var browser = await cluster.OpenKeyBrowser();
+        await browser.Page.RouteAsync(url => url.Contains("/v0/entity?", StringComparison.Ordinal), async route =>
+        {
+            var answer = await route.FetchAsync();
+            var headers = new Dictionary<string, string>(answer.Headers) { ["etag"] = $"W/{answer.Headers["etag"]}" };
+            await route.FulfillAsync(new() { Response = answer, Headers = headers });
+        });
+        await browser.Put("weak/k", "first");
+        await browser.Browse("weak/");
+        await browser.Open("weak/k");
+
+        foreach (var value in (string[])["second", "third"])
+        {
+            await browser.Content.FillAsync(value);
+            await browser.Save();
+            await browser.AssertStored("weak/k", value);
+        }
+    }
+
+    [Fact]
     public async Task Binary_values_and_mixed_line_endings_are_edited_only_as_hex()
     {
         await using var browser = await cluster.OpenKeyBrowser();

@@ -18,7 +18,7 @@ internal sealed class BatchCheck(HttpSettings settings)
     private readonly EntityCheck _entities = new(settings);
 
     public int MaxBodySize { get; } =
-        Math.Max(settings.Batch.MaxBodySize, int.CreateSaturating((settings.MaxValueSize + 2L) / 3 * 4 + Envelope));
+        Math.Max(settings.Batch.MaxBodySize, int.CreateSaturating(EncodedSize(settings.MaxValueSize) + Envelope));
 
     public ProblemDocument TooLarge => field ??= Problems.BatchTooLarge(
         $"the body exceeds {MaxBodySize} bytes (kv.batch.max-body-size): split the batch");
@@ -35,12 +35,17 @@ internal sealed class BatchCheck(HttpSettings settings)
                 ?? CheckHeaders(request.Headers);
     }
 
+    /// <summary>Base64 in PEM's lines, the shortest in use: 48 bytes take 64 characters and an escaped CRLF.</summary>
+    private static long EncodedSize(int bytes) => (bytes + 47L) / 48 * 68;
+
     private ProblemDocument? CheckParameters(QueryString parameters, out EntityOptions common)
     {
         common = default;
         var query = default(EntityQuery);
         if (QueryText.ReadAll(parameters.Value, ref query) is { } malformed)
             return Problems.BadParameter(malformed);
+        if (query.Add is not null)
+            return Problems.BadParameter(new("add", "add does not apply to a batch: give each add the member by"));
         var misplaced = query.Ttl != 0 ? "ttl" : query.KeepsExpiry ? "keepExpiry" : null;
         return misplaced is not null
             ? Problems.BadParameter(new(misplaced, $"{misplaced} does not apply to a batch: set it on each put"))
@@ -49,7 +54,7 @@ internal sealed class BatchCheck(HttpSettings settings)
 
     private ProblemDocument? CheckHeaders(IHeaderDictionary headers)
     {
-        if (headers.IfMatch.Count + headers.IfNoneMatch.Count + headers.IfUnmodifiedSince.Count > 0)
+        if (WriteConditions.AreIn(headers))
             return Problems.BadBatch("a batch cannot have conditional headers: use ifMatch or ifNoneMatch instead");
         if (BatchExpiry.In(headers) is null)
             return Problems.BadBatch($"{BatchExpiry.Header} must be a time in Unix milliseconds");

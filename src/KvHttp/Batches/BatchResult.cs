@@ -17,6 +17,9 @@ internal readonly record struct BatchResult(
 
     private long? ExpiresAt { get; init; } = Entry?.ExpiresAt;
 
+    /// <summary>A counter is sent like any value: as a JSON number, many parsers would round it above 2^53.</summary>
+    private ReadOnlyMemory<byte>? Value { get; init; } = Entry?.Value;
+
     public static BatchResult Of(Key key, ProblemDocument problem) => new(key, problem.Status, Problem: problem);
 
     public static BatchResult Of(BatchOperation operation, ClientRequest request, ClientReply reply)
@@ -30,6 +33,8 @@ internal readonly record struct BatchResult(
             Found found => new(key, status, found.Entry.Tag, found.Entry),
             Written when request is DeleteEntity { Condition: null } => new(key, status),
             Written written => new(key, status, written.Version) { ExpiresAt = written.ExpiresAt },
+            Added added =>
+                new(key, status, added.Tag) { ExpiresAt = added.ExpiresAt, Value = EntityReply.TextOf(added) },
             _ => Of(key, EntityReply.ProblemOf(request, reply)) with { Tag = (reply as ConditionFailed)?.Tag },
         };
     }
@@ -43,8 +48,8 @@ internal readonly record struct BatchResult(
             json.WriteString("version"u8, tag.ToString());
         if (ExpiresAt is { } expiresAt)
             json.WriteNumber("expiresAt"u8, expiresAt);
-        if (Entry is not null)
-            json.WriteBase64String("value"u8, Entry.Value.Span);
+        if (Value is { } value)
+            json.WriteBase64String("value"u8, value.Span);
         if (Problem is not null)
         {
             json.WritePropertyName("problem"u8);

@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.Json;
+using KvHttp.Queries;
 using KvHttp.Responses;
 using KvHttp.Traffic;
 using KvMessages;
@@ -11,6 +13,8 @@ internal static class MemberValues
 {
     /// <summary>No valid text is longer than a key with every byte escaped.</summary>
     private const int MaxText = 6 * Key.MaxBytes;
+
+    private const long MaxExactDouble = (1L << 53) - 1;
 
     private const string NotBase64 = "expected a string of standard Base64, with + and / and padding";
 
@@ -35,7 +39,8 @@ internal static class MemberValues
         "get" => Operation.Get,
         "put" => Operation.Put,
         "delete" => Operation.Delete,
-        _ => throw new BatchException("expected get, put or delete"),
+        "add" => Operation.Add,
+        _ => throw new BatchException("expected get, put, delete or add"),
     };
 
     public static Key KeyOf(ref Utf8JsonReader json) =>
@@ -67,6 +72,22 @@ internal static class MemberValues
         _ => throw new BatchException($"expected a whole number of milliseconds, from 0 to {long.MaxValue}"),
     };
 
+    /// <summary>
+    /// A string serves languages without 64-bit integers. A fraction or exponent is the mark of a double, so it is
+    /// taken only in the range where that cannot have been rounded.
+    /// </summary>
+    public static long? AmountOf(ref Utf8JsonReader json) => json.TokenType switch
+    {
+        JsonTokenType.Null => null,
+        JsonTokenType.Number when json.TryGetInt64(out var amount) => amount,
+        JsonTokenType.Number when json.TryGetDouble(out var amount)
+            && double.IsInteger(amount) && Math.Abs(amount) <= MaxExactDouble => (long)amount,
+        JsonTokenType.String when Digits.TryParseSigned(Encoding.UTF8.GetBytes(Text(ref json)), out var amount) =>
+            amount,
+        _ => throw new BatchException(
+            $"expected a whole number from {long.MinValue} to {long.MaxValue}, in digits with or without quotes"),
+    };
+
     public static bool FlagOf(ref Utf8JsonReader json) => json.TokenType switch
     {
         JsonTokenType.True => true,
@@ -75,15 +96,23 @@ internal static class MemberValues
     };
 
     /// <summary>Null is refused: a version that a client failed to read must not make a write unconditional.</summary>
-    /// <returns>A condition that holds for the named version, or for any with <c>*</c>.</returns>
-    public static Condition MatchOf(ref Utf8JsonReader json)
+    public static TagPattern PatternOf(ref Utf8JsonReader json, bool comparesWeakly)
     {
         var text = json.TokenType == JsonTokenType.String ? Text(ref json) : "";
         if (text == "*")
-            return Condition.Present;
-        return (EntityTag.Parse(text) ?? EntityTag.Parse($"\"{text}\"")) is { } tag
-            ? Condition.Match(tag)
-            : throw new BatchException(
-                "expected * or a version of 16 lowercase hexadecimal digits; for no condition, omit the member");
+            return new(Tag: null);
+        if (EntityTag.IsWeak(text) && !comparesWeakly)
+            throw new BatchException($"this is {Problems.WeakTag}");
+        return new(EntityTag.ParseVersion(text) ?? throw new BatchException(
+            "expected * or a version of 16 lowercase hexadecimal digits; for no condition, omit the member"));
     }
+}
+
+/// <summary>The value of <c>ifMatch</c> or <c>ifNoneMatch</c>.</summary>
+/// <param name="Tag">Null for <c>*</c>.</param>
+internal readonly record struct TagPattern(Version? Tag)
+{
+    public Condition Match() => Tag is { } tag ? Condition.Match(tag) : Condition.Present;
+
+    public Condition NoneMatch() => Tag is { } tag ? Condition.NoneMatch(tag) : Condition.Absent;
 }

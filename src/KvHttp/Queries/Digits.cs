@@ -9,4 +9,8 @@ internal static class Digits
     public static bool TryParse(ReadOnlySpan<byte> text, out long number) =>
         // long.TryParse ignores trailing zero bytes.
         long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number) && text[^1] != 0;
+
+    /// <summary>Also takes a sign before the digits.</summary>
+    public static bool TryParseSigned(ReadOnlySpan<byte> text, out long number) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out number) && text[^1] != 0;
 }

@@ -15,6 +15,7 @@ internal struct EntityQuery : IQueryParameters
     private long _ttl;
     private long _timeout;
     private long _keepExpiry;
+    private long _add;
 
     [Flags]
     private enum Given
@@ -25,6 +26,7 @@ internal struct EntityQuery : IQueryParameters
         Ttl = 8,
         Timeout = 16,
         KeepExpiry = 32,
+        Add = 64,
     }
 
     /// <summary>The entity's key; never null after a success.</summary>
@@ -40,6 +42,9 @@ internal struct EntityQuery : IQueryParameters
     public readonly long Ttl => _ttl;
 
     public readonly bool KeepsExpiry => _keepExpiry == 1;
+
+    /// <summary>An increment's amount; null = not given.</summary>
+    public readonly long? Add => (_given & Given.Add) == 0 ? null : _add;
 
     /// <summary>Milliseconds; 0 = not given.</summary>
     public readonly long Timeout => _timeout;
@@ -68,6 +73,7 @@ internal struct EntityQuery : IQueryParameters
             ?? QueryText.ReadNumber("keepExpiry", value, buffer, min: 0, max: 1, out _keepExpiry),
         "timeout" => Once(Given.Timeout, "timeout")
             ?? QueryText.ReadNumber("timeout", value, buffer, min: 1, max: long.MaxValue, out _timeout),
+        "add" => Once(Given.Add, "add") ?? TakeAmount(value, buffer),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 
@@ -83,6 +89,16 @@ internal struct EntityQuery : IQueryParameters
         var error = QueryText.ReadKey("id", value, buffer, out var key);
         Key = key!;
         return error;
+    }
+
+    private ParameterError? TakeAmount(ReadOnlySpan<char> value, Span<byte> buffer)
+    {
+        if (value.StartsWith('+'))
+            return new ParameterError("add", "add begins with +, which means a space in a query: omit it");
+        return PercentDecoder.Decode(value, buffer[..QueryText.MaxWord], out var length) == PercentDecoder.Outcome.Done
+            && Digits.TryParseSigned(buffer[..length], out _add)
+                ? null
+                : new ParameterError("add", $"add must be a whole number from {long.MinValue} to {long.MaxValue}");
     }
 
     private ParameterError? TakeReplicas(ReadOnlySpan<char> value, Span<byte> buffer)

@@ -25,10 +25,11 @@ internal static class QuorumRule
         return null;
     }
 
-    /// <summary>A conditional write is safe only if all ballots on its key use the same majorities.</summary>
+    /// <summary>Ballots are safe only if all those on a key use the same majorities.</summary>
     /// <param name="given">As the request names it, with 0 for a part that it leaves out.</param>
+    /// <param name="write">The kind of write, for the message.</param>
     /// <returns>Null, or what is wrong.</returns>
-    public static ParameterError? RequireDefault(Quorum given, int? defaultFrom, int nodes)
+    public static ParameterError? RequireDefault(Quorum given, int? defaultFrom, int nodes, string write)
     {
         var usual = Quorum.Majority(Math.Min(defaultFrom ?? nodes, nodes));
         var (name, value) = given.From != 0 && given.From != usual.From ? ("from", given.From)
@@ -36,6 +37,6 @@ internal static class QuorumRule
             : (null, 0);
         return name is null
             ? null
-            : new ParameterError(name, $"{name} is {value}, but a conditional write uses the default quorum, {usual}");
+            : new ParameterError(name, $"{name} is {value}, but {write} uses the default quorum, {usual}");
     }
 }

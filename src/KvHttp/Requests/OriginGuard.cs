@@ -7,7 +7,7 @@ namespace KvHttp.Requests;
 
 /// <summary>
 /// Refuses writes from a web page whose owner has pointed a DNS name at this node (DNS rebinding). Other foreign pages
-/// cannot write anyway: PUT, DELETE and a POST of JSON need a CORS preflight, which no route grants.
+/// cannot write anyway: PUT, PATCH, DELETE and a POST of JSON need a CORS preflight, which no route grants.
 /// </summary>
 /// <remarks>
 /// A browser adds <c>Origin</c> to every write (Fetch Standard, "append a request Origin header"), but the rebound name

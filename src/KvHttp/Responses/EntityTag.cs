@@ -25,6 +25,15 @@ internal static class EntityTag
             ? new Version(ulong.Parse(text.AsSpan()[1..^1], NumberStyles.HexNumber, CultureInfo.InvariantCulture))
             : null;
 
+    /// <summary>Also takes the weak form, which a proxy makes of a tag when it compresses the response.</summary>
+    public static Version? ParseWeakly(string text) => Parse(IsWeak(text) ? text[2..] : text);
+
+    /// <summary>Outside headers, a version is a strong or weak tag, or just its digits.</summary>
+    public static Version? ParseVersion(string? text) =>
+        text is null ? null : ParseWeakly(text) ?? Parse($"\"{text}\"");
+
+    public static bool IsWeak(string text) => text is ['W', '/', ..];
+
     /// <summary>True for any server's tag, strong or weak.</summary>
     public static bool IsWellFormed(string text) => Opaque(text) is ['"', .. var inside, '"']
         && !inside.ContainsAnyInRange('\0', ' ')

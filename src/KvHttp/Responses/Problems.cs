@@ -9,6 +9,10 @@ namespace KvHttp.Responses;
 /// <summary>All problems of the API. Their types, titles and status codes are defined only here.</summary>
 internal static class Problems
 {
+    /// <summary>The cause and the remedy, where tags are compared strongly.</summary>
+    public const string WeakTag =
+        "a weak ETag, which never matches. A proxy that compresses responses adds the W/: send the tag without it";
+
     /// <summary>The prefix of each <c>type</c>: a URN, since there is nothing to fetch.</summary>
     private const string Kind = "urn:akka-kv:problem:";
 
@@ -49,10 +53,30 @@ internal static class Problems
             : "the condition does not hold: the key has no value",
         "not-applied");
 
+    public static readonly ProblemDocument IncrementHasCondition = new(
+        Kind + "condition-unsupported", "Condition Unsupported", 400,
+        "an increment takes no condition: omit the header, or write the new value with a conditional PUT");
+
+    public static readonly ProblemDocument IncrementHasBody = new(
+        Kind + "body-unsupported", "Body Unsupported", 400,
+        "an increment has no body, since its amount is the parameter add: send Content-Length: 0");
+
+    public static ProblemDocument NotAdded(AddRefusal reason)
+    {
+        ProblemDocument problem = reason == AddRefusal.Overflow
+            ? new(
+                Kind + "counter-overflow", "Counter Overflow", 409,
+                $"the sum would be outside a counter's range, {long.MinValue} to {long.MaxValue}")
+            : new(
+                Kind + "not-a-counter", "Not a Counter", 409,
+                "the key's value is not a 64-bit whole number in decimal text: replace or delete it first");
+        return problem with { Outcome = "not-applied" };
+    }
+
     public static ProblemDocument Unsupported(ClientRequest request, Unsupported reply) =>
         new(Kind + "not-implemented", "Not Implemented", 501, reply.Detail)
         {
-            Outcome = request is PutEntity or DeleteEntity ? "not-applied" : null,
+            Outcome = IsWrite(request) ? "not-applied" : null,
         };
 
     /// <summary>The bytes are a part of a value, and would replace the whole.</summary>
@@ -149,7 +173,7 @@ internal static class Problems
             $"the request has Kv-Ring '{wanted}', but the identity of this node's ring is '{own}'. "
             + "Check that all URLs lead to one ring; to use this one, send its identity")
         {
-            Outcome = method is "PUT" or "DELETE" or "POST" ? "not-applied" : null,
+            Outcome = IsWrite(method) ? "not-applied" : null,
         };
 
     public static ProblemDocument TooManyRequests(string method, HttpSettings settings) =>
@@ -158,7 +182,7 @@ internal static class Problems
             $"this client has reached its limit of {settings.MaxInFlightPerClient} concurrent requests on this node")
         {
             RetryAfter = settings.RetryAfter,
-            Outcome = method is "PUT" or "DELETE" or "POST" ? "not-applied" : null,
+            Outcome = IsWrite(method) ? "not-applied" : null,
         };
 
     public static readonly ProblemDocument Internal = new(
@@ -171,7 +195,7 @@ internal static class Problems
         new(Kind + "not-ready", "Not Ready", 503, reason) { RetryAfter = retryAfter };
 
     public static ProblemDocument Unavailable(ClientRequest request, Unavailable reply) =>
-        Unavailable(reply.Detail, reply.RetryAfter, isWrite: request is PutEntity or DeleteEntity);
+        Unavailable(reply.Detail, reply.RetryAfter, IsWrite(request));
 
     public static ProblemDocument Unavailable(string detail, TimeSpan retryAfter, bool isWrite) =>
         new(Kind + "unavailable", "Service Unavailable", 503, detail)
@@ -186,12 +210,15 @@ internal static class Problems
             Required = reply.Needed,
             Received = reply.Acks,
             Asked = reply.From,
-            Outcome = request is not (PutEntity or DeleteEntity) ? null
-                : reply.OutcomeUnknown ? "unknown" : "not-applied",
+            Outcome = !IsWrite(request) ? null : reply.OutcomeUnknown ? "unknown" : "not-applied",
         };
 
     public static ProblemDocument NoReport(TimeSpan patience) =>
         new(Kind + "no-report", "No Report", 504, $"the report was not ready within {Seconds(patience)}");
+
+    private static bool IsWrite(ClientRequest request) => request is PutEntity or DeleteEntity or AddEntity;
+
+    private static bool IsWrite(string method) => method is "PUT" or "PATCH" or "DELETE" or "POST";
 
     private static ProblemDocument ConditionFailed(string detail, string? outcome = null) =>
         new(Kind + "precondition-failed", "Precondition Failed", 412, detail) { Outcome = outcome };

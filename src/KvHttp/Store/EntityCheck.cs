@@ -12,7 +12,7 @@ namespace KvHttp.Store;
 /// <summary>Checks everything about an entity request that can be known before its body is read.</summary>
 internal sealed class EntityCheck(HttpSettings settings)
 {
-    private const string Allow = "GET, HEAD, PUT, DELETE";
+    private const string Allow = "GET, HEAD, PUT, PATCH, DELETE";
 
     private readonly ProblemDocument _tooLarge = Problems.TooLarge(settings.MaxValueSize);
     private readonly long _maxTimeout = (long)settings.MaxTimeout.TotalMilliseconds;
@@ -24,7 +24,12 @@ internal sealed class EntityCheck(HttpSettings settings)
         if (Operations.OfEntity(context.Request.Method) is not { } operation)
             return Problems.MethodNotAllowed(context.Request.Method, Allow);
         return CheckParameters(operation, context.Request.QueryString, out options)
-            ?? (operation == Operation.Get ? null : CheckCondition(context.Request.Headers, ref options))
+            ?? operation switch
+            {
+                Operation.Get => null,
+                Operation.Add => CheckIncrement(context.Request.Headers) ?? UseDefaultQuorum(ref options),
+                _ => CheckCondition(context.Request.Headers, ref options),
+            }
             ?? CheckKeepExpiry(options)
             ?? (operation == Operation.Put ? CheckContent(context.Request.Headers) : null);
     }
@@ -32,10 +37,23 @@ internal sealed class EntityCheck(HttpSettings settings)
     private ProblemDocument? CheckParameters(Operation operation, QueryString parameters, out EntityOptions options)
     {
         options = default;
-        return EntityQuery.Parse(parameters.Value, out var query) is { } malformed
+        return (EntityQuery.Parse(parameters.Value, out var query) ?? CheckAmount(operation, query)) is { } malformed
             ? Problems.BadParameter(malformed)
             : Resolve(operation, query, out options);
     }
+
+    /// <summary>A PUT that ignored <c>add</c> would overwrite the counter, and a GET would seem to count.</summary>
+    private static ParameterError? CheckAmount(Operation operation, in EntityQuery query) => query.Add switch
+    {
+        null when operation == Operation.Add => new("add", "add is missing: set it to the amount, such as 1 or -3"),
+        not null when operation != Operation.Add => new("add", "add applies only to an increment: send a PATCH"),
+        _ => null,
+    };
+
+    private static ProblemDocument? CheckIncrement(IHeaderDictionary headers) =>
+        WriteConditions.AreIn(headers) ? Problems.IncrementHasCondition
+        : headers.ContentLength > 0 || headers.TransferEncoding.Count > 0 ? Problems.IncrementHasBody
+        : null;
 
     /// <summary>Fills in the defaults, and checks the parameters against the ring and the limits.</summary>
     public ProblemDocument? Resolve(Operation operation, in EntityQuery query, out EntityOptions options)
@@ -55,7 +73,7 @@ internal sealed class EntityCheck(HttpSettings settings)
         options = WithTimeToLive(
             new EntityOptions(operation, query.Key, quorum, timeout, null, new Quorum(query.Ack, query.From)),
             query.Ttl);
-        options = options with { KeepsExpiry = query.KeepsExpiry };
+        options = options with { KeepsExpiry = query.KeepsExpiry, By = query.Add ?? 0 };
         return null;
     }
 
@@ -63,7 +81,7 @@ internal sealed class EntityCheck(HttpSettings settings)
     public EntityOptions WithTimeToLive(in EntityOptions options, long ttl) =>
         ttl == 0 ? options : options with { ExpiresAt = ExpiryOf(options.Operation, ttl), TimeToLive = ttl };
 
-    /// <summary>Only a PUT has a time to live. If the expiry time overflows, the value never expires.</summary>
+    /// <summary>Only a PUT carries an expiry time. If that overflows, the value never expires.</summary>
     private long? ExpiryOf(Operation operation, long ttl)
     {
         if (operation != Operation.Put)
@@ -80,9 +98,19 @@ internal sealed class EntityCheck(HttpSettings settings)
     {
         if (condition is null)
             return null;
-        if (QuorumRule.RequireDefault(options.Given, settings.CurrentDefaultFrom, settings.NodesInRing()) is { } unfit)
+        options = options with { Condition = condition };
+        return UseDefaultQuorum(ref options);
+    }
+
+    /// <returns>Null, or why the quorum does not suit a write that needs a ballot.</returns>
+    public ProblemDocument? UseDefaultQuorum(ref EntityOptions options)
+    {
+        var write = options.Operation == Operation.Add ? "an increment" : "a conditional write";
+        var unfit =
+            QuorumRule.RequireDefault(options.Given, settings.CurrentDefaultFrom, settings.NodesInRing(), write);
+        if (unfit is not null)
             return Problems.BadParameter(unfit);
-        options = options with { Condition = condition, Given = default };
+        options = options with { Given = default };
         return null;
     }
 

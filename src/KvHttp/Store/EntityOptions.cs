@@ -17,6 +17,9 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="ClientRequest.Condition"/>
     public Condition? Condition { get; init; }
 
+    /// <summary>An increment's amount.</summary>
+    public long By { get; init; }
+
     public bool IsWrite => Operation != Operation.Get;
 
     /// <summary>Besides a PUT's value, each replica's message or journal event holds a copy.</summary>
@@ -34,6 +37,8 @@ internal readonly record struct EntityOptions(
         },
         Operation.Delete =>
             new DeleteEntity(Key, Quorum, Timeout) { Given = Given, Condition = Condition, Memory = memory },
+        Operation.Add =>
+            new AddEntity(Key, Quorum, Timeout, By) { Given = Given, TimeToLive = TimeToLive, Memory = memory },
         _ => new GetEntity(Key, Quorum, Timeout) { Given = Given, Memory = memory },
     };
 }

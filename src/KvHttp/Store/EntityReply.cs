@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using KvHttp.Responses;
 using KvMessages;
 using KvMessages.Client;
@@ -33,9 +34,15 @@ internal static class EntityReply
                 AddExpiry(context, written.ExpiresAt);
                 context.Send(status, contentLength: 0);
                 return default;
+            case Added added:
+                if (added.Tag is { } stored)
+                    AddValidators(context, stored, time.GetUtcNow());
+                AddExpiry(context, added.ExpiresAt);
+                return context.SendAsync(status, "text/plain", TextOf(added));
+            case ConditionFailed { Tag: { } current }:
+                context.Response.Headers.ETag = EntityTag.Of(current);
+                return RefuseCondition(context, ProblemOf(request, reply));
             default:
-                if (reply is ConditionFailed { Tag: { } current })
-                    context.Response.Headers.ETag = EntityTag.Of(current);
                 return context.RefuseAsync(ProblemOf(request, reply));
         }
     }
@@ -44,11 +51,23 @@ internal static class EntityReply
     public static ProblemDocument ProblemOf(ClientRequest request, ClientReply reply) => reply switch
     {
         ConditionFailed failed => Problems.WriteConditionFailed(failed),
+        NotAdded refused => Problems.NotAdded(refused.Reason),
         Unsupported unsupported => Problems.Unsupported(request, unsupported),
         NotEnoughReplicas few => Problems.NotEnoughReplicas(request, few),
         Unavailable unavailable => Problems.Unavailable(request, unavailable),
         _ => Problems.NotFound,
     };
+
+    /// <summary>The counter as a GET would return it.</summary>
+    public static byte[] TextOf(Added added) =>
+        Encoding.ASCII.GetBytes(added.Value.ToString(CultureInfo.InvariantCulture));
+
+    /// <summary>A client with a weak tag would otherwise read and try again for ever, and never learn why.</summary>
+    private static ValueTask RefuseCondition(HttpContext context, ProblemDocument problem) => context.RefuseAsync(
+        context.Response.Headers.ETag.Count > 0
+        && EntityTag.Elements(context.Request.Headers.IfMatch).Exists(EntityTag.IsWeak)
+            ? problem.WithDetail($"{problem.Detail}. If-Match has {Problems.WeakTag}")
+            : problem);
 
     private static ValueTask WriteFound(HttpContext context, Entry entry, DateTimeOffset time)
     {
@@ -69,7 +88,7 @@ internal static class EntityReply
     public static ValueTask WriteUnmet(HttpContext context, int status)
     {
         if (status == 412)
-            return context.RefuseAsync(Problems.ReadConditionFailed);
+            return RefuseCondition(context, Problems.ReadConditionFailed);
         context.Send(status, contentLength: null);
         return default;
     }

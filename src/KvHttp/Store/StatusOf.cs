@@ -10,6 +10,8 @@ internal static class StatusOf
         (GetEntity or WatchKey, Found) => 200,
         (RangeEntities, RangeChunk) => 200,
         (GetEntity or WatchKey, NotFound) => 404,
+        (AddEntity, Added) => 200,
+        (AddEntity, NotAdded) => 409,
         (PutEntity, Written) => 201,
         (DeleteEntity, Written) => 202,
         (PutEntity or DeleteEntity, ConditionFailed) => 412,

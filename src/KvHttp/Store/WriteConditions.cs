@@ -10,6 +10,9 @@ namespace KvHttp.Store;
 /// </summary>
 internal static class WriteConditions
 {
+    public static bool AreIn(IHeaderDictionary headers) =>
+        headers.IfMatch.Count + headers.IfNoneMatch.Count + headers.IfUnmodifiedSince.Count > 0;
+
     /// <param name="condition">Null = the write has none.</param>
     /// <returns>Null, or why the request is refused.</returns>
     public static ProblemDocument? Parse(IHeaderDictionary headers, out Condition? condition)
@@ -23,12 +26,22 @@ internal static class WriteConditions
             return ParseMatch(EntityTag.Elements(match), out condition);
         if (headers.IfUnmodifiedSince.Count > 0)
             return Problems.ConditionUnsupported("If-Unmodified-Since");
-        if (noneMatch.Count == 0)
-            return null;
-        if (EntityTag.Elements(noneMatch) is not ["*"])
-            return Problems.ConditionUnsupported("If-None-Match with anything but *");
-        condition = Condition.Absent;
-        return null;
+        return noneMatch.Count == 0 ? null : ParseNoneMatch(EntityTag.Elements(noneMatch), out condition);
+    }
+
+    /// <summary>
+    /// Compares weakly (13.1.2). A tag that no value can have, such as a star in quotes, is refused: it would make the
+    /// write unconditional.
+    /// </summary>
+    private static ProblemDocument? ParseNoneMatch(List<string> elements, out Condition? condition)
+    {
+        var tags = elements.Select(EntityTag.ParseWeakly).OfType<Version>().ToList();
+        condition = elements is ["*"] ? Condition.Absent
+            : tags.Count > 0 && tags.Count == elements.Count ? Condition.NoneMatch([.. tags])
+            : null;
+        return condition is null
+            ? Problems.ConditionUnsupported("If-None-Match with anything but * or ETags of this store")
+            : null;
     }
 
     /// <summary>Weak tags and those of other servers never match, so they are left out.</summary>

@@ -7,4 +7,5 @@ internal enum Operation
     Put,
     Delete,
     Range,
+    Add,
 }

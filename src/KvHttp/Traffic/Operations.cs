@@ -16,6 +16,7 @@ internal static class Operations
         "GET" or "HEAD" => Operation.Get,
         "PUT" => Operation.Put,
         "DELETE" => Operation.Delete,
+        "PATCH" => Operation.Add,
         _ => null,
     };
 }

@@ -3,7 +3,7 @@ namespace KvHttp.Traffic;
 /// <summary>What has become of a client's request to the store.</summary>
 internal enum Outcome
 {
-    /// <summary>Served, including "not found" and a condition that does not hold.</summary>
+    /// <summary>Served, including "not found", a false condition, and a value that takes no increment.</summary>
     Ok,
 
     /// <summary>Nothing was done: the node, or the client's share of it, was full.</summary>

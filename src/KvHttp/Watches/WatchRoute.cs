@@ -59,7 +59,7 @@ internal sealed class WatchRoute(
             return Problems.BadParameter(malformed);
         if (query.IsStream || query.Seen is "none")
             return null;
-        seen = EntityTag.Parse(query.Seen is ['"', ..] ? query.Seen : $"\"{query.Seen}\"");
+        seen = EntityTag.ParseVersion(query.Seen);
         return seen is null ? Problems.BadParameter(BadSeen) : null;
     }
 

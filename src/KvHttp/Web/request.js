@@ -43,7 +43,7 @@ function read(method) {
 const conditionHeaders = () => ({
     absent: { 'If-None-Match': '*' },
     present: { 'If-Match': '*' },
-    match: { 'If-Match': `"${etag.value.replaceAll('"', '')}"` },
+    match: { 'If-Match': `"${etag.value.replace(/^W\/|"/g, '')}"` },
 })[condition.value] ?? {};
 
 /** Only a value that was read or written is a base for the next write: the ETag of a 412 names an unseen one. */

@@ -7,7 +7,7 @@ namespace KvMessages.Admin;
 public sealed record TrafficReport(
     IReadOnlyList<OperationCount> Operations, int InFlight, IReadOnlyList<TrafficSample> Recent);
 
-/// <param name="Operation"><c>put</c>, <c>get</c>, <c>delete</c> or <c>range</c>.</param>
+/// <param name="Operation"><c>put</c>, <c>get</c>, <c>delete</c>, <c>range</c> or <c>add</c>.</param>
 /// <param name="Outcome"><c>ok</c>; <c>refused</c> = nothing was done (429, 503); <c>failed</c> = too few replicas
 /// (504), or the node's own mistake. What was wrong with its request is not counted.</param>
 /// <param name="Count">Since the start.</param>

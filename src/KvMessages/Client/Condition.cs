@@ -21,6 +21,11 @@ public sealed class Condition
         "If-Match: " + string.Join(", ", tags.Select(tag => $"\"{tag}\"")),
         tag => tag is { } current && tags.Contains(current));
 
+    /// <summary><c>If-None-Match</c> with a list of tags. It also holds for a key without a value.</summary>
+    internal static Condition NoneMatch(params ImmutableArray<Version> tags) => new(
+        "If-None-Match: " + string.Join(", ", tags.Select(tag => $"\"{tag}\"")),
+        tag => tag is not { } current || !tags.Contains(current));
+
     /// <param name="tag">The <see cref="Entry.Tag"/> of the key's value; null = it has none.</param>
     public bool Holds(Version? tag) => _holds(tag);
 

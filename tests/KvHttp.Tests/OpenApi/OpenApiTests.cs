@@ -80,6 +80,7 @@ public sealed class OpenApiTests
     }
 
     [Theory]
+    [InlineData("add")]
     [InlineData("ttl")]
     [InlineData("limit")]
     public void A_64_bit_parameter_is_described_as_int64(string name) =>

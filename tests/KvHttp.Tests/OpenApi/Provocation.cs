@@ -33,6 +33,8 @@ internal static class Provocation
         var target = path + (problem == "bad-parameter" ? "?limit=0" : "?id=k&start=k&seen=0000000000000001");
         var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
             && problem != "transfer-encoding-unsupported" ? "v" : null;
+        if (method == "PATCH")
+            (target, body) = (target + "&add=1&ttl=1", problem == "body-unsupported" ? "1" : null);
         return await listener.SendAsync(method, target, body, HeadersFor(status, problem));
     }
 
@@ -99,6 +101,12 @@ internal static class Provocation
                 break;
             case "unavailable":
                 listener.Front.Answer = _ => new Unavailable("it is full", TimeSpan.FromSeconds(1));
+                break;
+            case "not-a-counter":
+                listener.Front.Answer = _ => new NotAdded(AddRefusal.NotANumber, 2, 3);
+                break;
+            case "counter-overflow":
+                listener.Front.Answer = _ => new NotAdded(AddRefusal.Overflow, 2, 3);
                 break;
             case "not-implemented":
                 listener.Front.Answer = _ => new Unsupported("the storage of node-b cannot keep tags");

@@ -18,6 +18,7 @@ public sealed class CountedRequestTests : IAsyncLifetime
     [InlineData("GET", "/v0/entity?id=k", "get ok")]
     [InlineData("HEAD", "/v0/entity?id=k", "get ok")]
     [InlineData("DELETE", "/v0/entity?id=k", "delete ok")]
+    [InlineData("PATCH", "/v0/entity?id=k&add=1", "add ok")]
     public async Task A_request_to_the_store_is_counted_once(string method, string target, string counted)
     {
         await _listener.SendAsync(method, target, method == "PUT" ? "v" : null);

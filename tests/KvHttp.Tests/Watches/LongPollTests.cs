@@ -35,6 +35,7 @@ public sealed class LongPollTests
     [InlineData("seen=none", null, 30_000)]
     [InlineData("seen=00000000000000ff&wait=0", 255ul, 0)]
     [InlineData("seen=%2200000000000000ff%22&wait=300000", 255ul, 300_000)]
+    [InlineData("seen=W/%2200000000000000ff%22", 255ul, 30_000)]
     public async Task The_node_gets_the_version_and_the_wait(string query, ulong? seen, int wait)
     {
         await using var listener = await Listener.StartAsync();
