@@ -17,11 +17,14 @@ public sealed record Operation : HistoryEntry
 
     public required string Key { get; init; }
 
-    /// <summary>What was put, or what was read; null: a deletion, or not found, or no answer.</summary>
+    /// <summary>What was put or read, or the sum; null: a deletion, or not found, or no answer.</summary>
     public string? Value { get; init; }
 
     /// <summary>What had to hold for a write to apply; null = nothing.</summary>
     public Precondition? Condition { get; init; }
+
+    /// <summary>Of an <see cref="OperationKind.Add"/>; null elsewhere.</summary>
+    public Increment? Increment { get; init; }
 
     /// <summary>How many replicas had to answer.</summary>
     public required int Ack { get; init; }
@@ -72,6 +75,15 @@ public sealed record Operation : HistoryEntry
     /// <summary>It was refused with 412, and so has read the key's tag.</summary>
     public bool IsConditionFailed => this is { Condition: not null, Outcome: Outcome.Refused, Status: 412 };
 
+    /// <summary>It was refused with 409, and so has found no number, or one that would overflow.</summary>
+    public bool IsNotAdded => this is { Kind: OperationKind.Add, Outcome: Outcome.Refused, Status: 409 };
+
+    /// <summary>The store has carried it out, be it by finding that it does not apply.</summary>
+    public bool IsDecided => IsAcknowledged || IsConditionFailed || IsNotAdded;
+
+    /// <summary>What it writes depends on the key's state.</summary>
+    public bool NeedsBallot => Condition is not null || Kind == OperationKind.Add;
+
     /// <summary>The store has said what it knows, and does nothing more for it.</summary>
     public bool IsAnswered => IsAcknowledged || Status is not null;
 
@@ -94,10 +106,10 @@ public sealed record Operation : HistoryEntry
     /// <summary>One line, with times in milliseconds.</summary>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
-        $"{Milliseconds(Start)}..{Milliseconds(End)} ms c{Client} n{Node} {What()}{If} {Ack}/{From}: {Answer()}");
+        $"{Milliseconds(Start)}..{Milliseconds(End)} ms c{Client} n{Node} {What()}{Terms} {Ack}/{From}: {Answer()}");
 
-    /// <summary>The condition with a space before it, or nothing.</summary>
-    internal string If => Condition is null ? "" : $" if {Condition}";
+    /// <summary>The condition or the increment with a space before it, or nothing.</summary>
+    internal string Terms => (Condition is null ? "" : $" if {Condition}") + (Increment is null ? "" : $" {Increment}");
 
     private static string Milliseconds(long ticks) =>
         TimeSpan.FromTicks(ticks).TotalMilliseconds.ToString("F3", CultureInfo.InvariantCulture);
@@ -106,12 +118,13 @@ public sealed record Operation : HistoryEntry
     {
         OperationKind.Put => $"put {Key} = {Value}",
         OperationKind.Delete => $"delete {Key}",
+        OperationKind.Add => $"add {Key}",
         _ => $"get {Key}",
     };
 
     private string Answer()
     {
-        var answer = Kind == OperationKind.Get && IsAcknowledged
+        var answer = Kind is OperationKind.Get or OperationKind.Add && IsAcknowledged
             ? Value ?? "not found"
             : Outcome.ToString().ToLowerInvariant();
         var version = Version is { } known ? $" version {known:x16}" : "";

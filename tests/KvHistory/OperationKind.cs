@@ -6,4 +6,5 @@ public enum OperationKind
     Put,
     Delete,
     Get,
+    Add,
 }

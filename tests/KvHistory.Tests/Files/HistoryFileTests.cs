@@ -44,6 +44,7 @@ public sealed class HistoryFileTests
         from expiresAt in Gen.Elements<long?>(null, 0, 1_767_225_600_100)
         from clocks in Gen.Elements<ClockReadings?>(null, new ClockReadings(-1, 2))
         from condition in Gen.Elements(null, Precondition.Absent, Precondition.Present, Precondition.Match(42))
+        from increment in Gen.Elements<Increment?>(null, new Increment(-3), new Increment(1, 1_767_225_600_100, 12))
         select (HistoryEntry)new Operation
         {
             Client = client,
@@ -52,6 +53,7 @@ public sealed class HistoryFileTests
             Key = key,
             Value = value,
             Condition = condition,
+            Increment = increment,
             Ack = node,
             From = client,
             Outcome = outcome,

@@ -8,16 +8,17 @@ namespace KvHistory.Files;
 /// format; a line <c>seed N</c>; one <c>option "name" "value"</c> for each option, in order of the names; then the
 /// entries as they were recorded, one a line:
 /// <code>
-/// op START END cCLIENT nNODE put|delete|get "KEY" "VALUE"|- ACK/FROM acknowledged|refused|unknown VERSION|- STATUS|-
+/// op START END cCLIENT nNODE put|delete|get|add "KEY" "VALUE"|- ACK/FROM OUTCOME VERSION|- STATUS|-
 /// range START END cCLIENT nNODE own|cluster "FIRST" "END"|- LIMIT|- complete|broken|left EARLIEST LATEST COUNT
 /// watch SINCE AT cCLIENT nNODE reset|change|synced|polled|unchanged "KEY" EARLIEST LATEST
 /// fault AT "WHAT"
 /// event AT "WHAT"
 /// </code>
 /// Times are ticks of 100 ns, a version has 16 hex digits, a dash is nothing. A conditional write goes on with
-/// <c>if absent|present|VERSION</c>. Where values expire, <c>expires AT</c>,
-/// <c>slack LENGTH</c> and <c>clocks EARLIEST LATEST</c> (<see cref="ClockReadings"/>) follow, in milliseconds.
-/// Behind the COUNT of a range its entries follow, each as <c>"KEY" "VALUE" VERSION EXPIRES|-</c>.
+/// <c>if absent|present|VERSION</c>, an increment with <c>by NUMBER</c> and, if it has a time to live,
+/// <c>until AT SLACK</c>. The OUTCOME is acknowledged, refused or unknown. Where values expire,
+/// <c>expires AT</c>, <c>slack LENGTH</c> and <c>clocks EARLIEST LATEST</c> (<see cref="ClockReadings"/>) follow, in
+/// milliseconds. Behind the COUNT of a range its entries follow, each as <c>"KEY" "VALUE" VERSION EXPIRES|-</c>.
 /// A watch that has read a value goes on with <c>found</c> and such an entry.
 /// </summary>
 public static class HistoryFile

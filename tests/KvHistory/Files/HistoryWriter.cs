@@ -32,7 +32,7 @@ internal static class HistoryWriter
         + $"{operation.Ack}/{operation.From} {Word(operation.Outcome)} "
         + $"{operation.Version?.ToString("x16", CultureInfo.InvariantCulture) ?? "-"} "
         + $"{operation.Status?.ToString(CultureInfo.InvariantCulture) ?? "-"}"
-        + $"{operation.If}"
+        + $"{operation.Terms}"
         + $"{(operation.ExpiresAt is { } expiresAt ? $" expires {expiresAt}" : "")}"
         + $"{(operation.ExpirySlack > 0 ? $" slack {operation.ExpirySlack}" : "")}"
         + $"{(operation.Clocks is { } read ? $" clocks {read.Earliest} {read.Latest}" : "")}");

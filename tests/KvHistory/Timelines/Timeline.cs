@@ -89,12 +89,12 @@ public static class Timeline
         var value = operation.Kind == OperationKind.Put ? $" = {Short(operation.Value)}" : "";
         var kind = operation.Kind.ToString().ToLowerInvariant();
         var expiry = operation is { IsWrite: true, ExpiresAt: { } at } ? $" expires {at}" : "";
-        return $"{kind}{key}{value}{operation.If}{expiry} {operation.Ack}/{operation.From} n{operation.Node}";
+        return $"{kind}{key}{value}{operation.Terms}{expiry} {operation.Ack}/{operation.From} n{operation.Node}";
     }
 
     private static string Answer(Operation operation)
     {
-        var answer = operation is { Kind: OperationKind.Get, IsAcknowledged: true }
+        var answer = operation is { Kind: OperationKind.Get or OperationKind.Add, IsAcknowledged: true }
             ? Short(operation.Value ?? "not found")
             : operation.IsConditionFailed ? "condition failed"
             : operation.Outcome.ToString().ToLowerInvariant();
