@@ -30,6 +30,12 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether clients watch. Their reads repair replicas, which hides other bugs.</summary>
     public bool HasWatches { get; init; }
 
+    /// <summary>Whether the runs with conditional writes have counters too.</summary>
+    public bool HasIncrements { get; init; }
+
+    /// <summary>Whether only one node fails at a time.</summary>
+    public bool IsCalm { get; init; }
+
     /// <summary>A checker has to object within so many seeds.</summary>
     public int Limit { get; init; }
 

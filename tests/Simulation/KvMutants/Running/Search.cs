@@ -52,6 +52,9 @@ internal sealed class Search
             "--change-members", mutant.ChangesMembers.ToString(),
             "--conditions", mutant.HasConditions ? "mixed" : "none",
             "--watches", mutant.HasWatches.ToString(),
+            "--increments", mutant.HasIncrements.ToString(),
+            "--calm", mutant.IsCalm.ToString(),
+            "--slow", "false",
             .. mutant.Options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ];
         var said = await simulation.Run("exec", arguments, Patience);

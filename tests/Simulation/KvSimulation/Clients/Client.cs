@@ -28,6 +28,12 @@ internal sealed class Client
     /// <summary>True when nothing is under way and nothing waits.</summary>
     public bool IsIdle => !_busy && _due.Count == 0;
 
+    /// <summary>Whether it drops what falls due while it is busy. On slow hardware it would never catch up.</summary>
+    public bool Skips { get; init; }
+
+    /// <summary>Gets each try that has reached a node, when it has ended.</summary>
+    public Action<PlannedOperation, Operation, Answer>? Ended { get; init; }
+
     /// <summary>Lets it do these, each at its time from now on.</summary>
     public void Plan(IEnumerable<PlannedRequest> requests)
     {
@@ -38,6 +44,8 @@ internal sealed class Client
     /// <summary>Lets it do this as soon as those before are done.</summary>
     public void Take(PlannedRequest request)
     {
+        if (Skips && _busy)
+            return;
         _due.Enqueue(request);
         if (!_busy)
             Next();
@@ -73,6 +81,7 @@ internal sealed class Client
             var operation = Record(call, start, answer, outcome);
             _history.Add(operation);
             _tags.Learn(operation);
+            Ended?.Invoke(call.Planned, operation, answer);
         }
 
         if (answer.Outcome is not Outcome.Acknowledged && attempt < call.Planned.Retries)
@@ -90,10 +99,11 @@ internal sealed class Client
         Value = call.Planned.Kind switch
         {
             OperationKind.Put => call.Value,
-            OperationKind.Get => answer.Value,
+            OperationKind.Get or OperationKind.Add => answer.Value,
             _ => null,
         },
         Condition = call.Condition,
+        Increment = call.Planned.Kind == OperationKind.Add ? answer.Increment ?? new Increment(call.Planned.By) : null,
         Ack = call.Planned.Quorum.Ack,
         From = call.Planned.Quorum.From,
         Outcome = outcome,

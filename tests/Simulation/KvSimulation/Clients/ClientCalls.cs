@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using KvHistory;
 using KvMessages;
@@ -16,6 +17,10 @@ internal static class ClientCalls
         {
             OperationKind.Put => new PutEntity(
                 key, planned.Quorum, planned.Timeout, Encoding.ASCII.GetBytes(call.Value), ExpiresAt: null)
+            {
+                TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
+            },
+            OperationKind.Add => new AddEntity(key, planned.Quorum, planned.Timeout, planned.By)
             {
                 TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
             },
@@ -38,13 +43,20 @@ internal static class ClientCalls
         {
             ExpiresAt = found.Entry.ExpiresAt,
         },
+        Added added => new Answer(
+            node, Outcome.Acknowledged, added.Value.ToString(CultureInfo.InvariantCulture), added.Tag?.Value)
+        {
+            ExpiresAt = added.ExpiresAt,
+        },
+        NotAdded => new Answer(node, Outcome.Refused) { Status = 409 },
         NotFound => new Answer(node, Outcome.Acknowledged),
         ConditionFailed failed => new Answer(node, Outcome.Refused, Version: failed.Tag?.Value) { Status = 412 },
         NotEnoughReplicas few => new Answer(node, few.OutcomeUnknown ? Outcome.Unknown : Outcome.Refused)
         {
             Status = 504,
+            Reason = few.Detail,
         },
-        Unavailable => new Answer(node, Outcome.Refused) { Status = 503 },
+        Unavailable refusal => new Answer(node, Outcome.Refused) { Status = 503, Reason = refusal.Detail },
         Unsupported => new Answer(node, Outcome.Refused) { Status = 501 },
         _ => throw new InvalidOperationException($"{reply} is no answer to a single key"),
     };

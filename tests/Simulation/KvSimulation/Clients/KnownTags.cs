@@ -11,7 +11,7 @@ internal sealed class KnownTags
 
     public void Learn(Operation operation)
     {
-        if (!operation.IsAcknowledged && !operation.IsConditionFailed)
+        if (!operation.IsDecided || operation is { Kind: OperationKind.Add, Version: null })
             return;
         var isDeleted = operation is { Kind: OperationKind.Delete, IsAcknowledged: true };
         _latest[operation.Key] = _own[(operation.Key, operation.Client)] = isDeleted ? null : operation.Version;

@@ -9,9 +9,6 @@ namespace KvSimulation.Clients;
 /// <summary>Between the ranges that a client wants and knows, and the messages of the store.</summary>
 internal static class RangeCalls
 {
-    /// <summary>How long the store may take for a chunk.</summary>
-    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
-
     /// <param name="copies">Replicas of a key: a majority of them is asked.</param>
     public static RangeEntities RequestOf(PlannedRange planned, int copies) => new(
         Key.Of(planned.FirstKey),
@@ -19,7 +16,7 @@ internal static class RangeCalls
         planned.Limit ?? long.MaxValue,
         planned.IsCluster,
         planned.IsCluster ? Quorum.Majority(copies) : new Quorum(1, 1),
-        Timeout);
+        planned.Timeout);
 
     public static RangeItem ItemOf(Entry entry) => new(
         Encoding.ASCII.GetString(entry.Key.Utf8.Span),

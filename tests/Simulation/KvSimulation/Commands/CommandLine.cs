@@ -13,7 +13,7 @@ internal static class CommandLine
         new("--seeds") { Description = "how many seeds, counted upwards", DefaultValueFactory = _ => 1 };
 
     private static readonly Option<double?> Hours =
-        new("--hours") { Description = "virtual time under load for each seed [default: 30 or 12 seconds]" };
+        new("--hours") { Description = "virtual time under load for each seed [default: 12 to 33 seconds]" };
 
     private static readonly Option<string> Faults = new("--faults")
     {
@@ -42,6 +42,24 @@ internal static class CommandLine
 
     private static readonly Option<bool?> Watches =
         new("--watches") { Description = "whether clients watch keys and prefixes [default: drawn]" };
+
+    private static readonly Option<bool?> Increments =
+        new("--increments") { Description = "whether runs with conditions have counters too [default: drawn]" };
+
+    private static readonly Option<bool?> Calm =
+        new("--calm") { Description = "whether members are fixed, and only one fails at a time [default: drawn]" };
+
+    private static readonly Option<bool?> Slow =
+        new("--slow") { Description = "whether links or disks are slow throughout [default: drawn]" };
+
+    private static readonly Option<int?> RoundTrip =
+        new("--round-trip") { Description = "milliseconds added to each round trip, in place of drawn latencies" };
+
+    private static readonly Option<int?> Sync =
+        new("--sync") { Description = "milliseconds added to each sync of a disk, in place of drawn latencies" };
+
+    private static readonly Option<int?> SlowNodes =
+        new("--slow-nodes") { Description = "how many nodes have that round trip and sync [default: all]" };
 
     private static readonly Option<int?> Clients = new("--clients") { Description = "how many [default: drawn]" };
 
@@ -89,7 +107,8 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Members, Copies, Spares, Conditions, Watches, Shrink, UntilObjection, Serve,
+            Members, Copies, Spares, Conditions, Watches, Increments, Calm, Slow, RoundTrip, Sync, SlowNodes,
+            Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -127,11 +146,13 @@ internal static class CommandLine
     /// <summary>What was not asked for is drawn.</summary>
     private static RunOptions OptionsOf(ParseResult parsed, ulong seed)
     {
-        var changesMembers = parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed);
+        var calm = parsed.GetValue(Calm);
+        var changesMembers = calm != true && (parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed));
         var watches = parsed.GetValue(Watches);
         var drawn = changesMembers
             ? MemberProfile.Of(seed, parsed.GetValue(Nodes), watches == true, parsed.GetValue(Copies))
-            : Profile.Of(seed);
+            : calm ?? CalmProfile.IsDrawn(seed) ? CalmProfile.Of(seed) : Profile.Of(seed);
+        drawn = drawn.On(LatenciesOf(parsed, drawn));
         return drawn with
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
@@ -140,11 +161,23 @@ internal static class CommandLine
             Spares = parsed.GetValue(Spares) ?? drawn.Spares,
             Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,
             Watches = watches ?? drawn.Watches,
+            Increments = parsed.GetValue(Increments) ?? drawn.Increments,
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,
             Rate = parsed.GetValue(Rate) ?? drawn.Rate,
             Set = parsed.GetValue(Set) ?? [],
             FaultInterval = TimeSpan.FromSeconds(parsed.GetValue(FaultInterval) ?? drawn.FaultInterval.TotalSeconds),
         };
+    }
+
+    private static Latencies LatenciesOf(ParseResult parsed, RunOptions drawn)
+    {
+        var (roundTrip, sync) = (parsed.GetValue(RoundTrip), parsed.GetValue(Sync));
+        if (roundTrip is null && sync is null)
+            return Latencies.Draw(drawn, parsed.GetValue(Slow));
+        return new Latencies(
+            TimeSpan.FromMilliseconds(roundTrip ?? 0),
+            TimeSpan.FromMilliseconds(sync ?? 0),
+            parsed.GetValue(SlowNodes));
     }
 }

@@ -12,9 +12,10 @@ internal sealed class DiskFaults(Cluster cluster)
             Set(machine, [.. active.OfType<DiskTrouble>().Where(trouble => trouble.Node == machine.Number)]);
     }
 
-    private static void Set(Machine machine, IReadOnlyList<DiskTrouble> troubles)
+    private void Set(Machine machine, IReadOnlyList<DiskTrouble> troubles)
     {
         var disk = machine.Hardware.Disk;
+        disk.SyncDelay = cluster.Latencies.Slows(machine.Number) ? cluster.Latencies.Sync : TimeSpan.Zero;
         disk.IsFull = troubles.Any(trouble => trouble.What == DiskTroubleKind.Full);
         disk.FailsReads = disk.FailsWrites = disk.FailsSyncs =
             troubles.Any(trouble => trouble.What == DiskTroubleKind.Fails);

@@ -40,6 +40,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         history.Add(new KvHistory.Fault(
             world.Ticks, $"{planned.Fault} for {planned.For.TotalMilliseconds.ToString("F3", null)} ms"));
         _active.Add(planned);
+        cluster.Health.Note(planned);
         cluster.Clocks.Note();
         Inject(planned);
         cluster.Clocks.Note();
@@ -113,8 +114,8 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         history.Add(new Event(world.Ticks, $"over: {planned.Fault}"));
     }
 
-    /// <summary>Links and disks are as bad as all that goes on makes them.</summary>
-    private void Refresh()
+    /// <summary>Links and disks are as bad as the hardware and all that goes on make them.</summary>
+    public void Refresh()
     {
         _network.Set([.. _active.Select(planned => planned.Fault)]);
         _disks.Set([.. _active.Select(planned => planned.Fault)]);

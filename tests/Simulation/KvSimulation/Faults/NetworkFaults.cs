@@ -19,7 +19,7 @@ internal sealed class NetworkFaults(SimulationWorld world, Cluster cluster)
         }
     }
 
-    private static void Set(SimulatedLink link, int from, int to, IReadOnlyList<Plans.Fault> active)
+    private void Set(SimulatedLink link, int from, int to, IReadOnlyList<Plans.Fault> active)
     {
         if (!active.OfType<Cut>().Any(cut => Separates(cut, from, to)))
             link.Unblock();
@@ -27,11 +27,16 @@ internal sealed class NetworkFaults(SimulationWorld world, Cluster cluster)
             link.Block();
 
         link.Reset();
+        if (cluster.Latencies.Slows(from) || cluster.Latencies.Slows(to))
+            link.Conditions = Slower(link.Conditions, cluster.Latencies.RoundTrip / 2);
         foreach (var bad in active.OfType<BadLink>().Where(bad => Connects(bad.One, bad.Other, from, to)))
             link.Conditions = Worse(link.Conditions, bad);
         foreach (var slow in active.OfType<Congestion>().Where(slow => Connects(slow.One, slow.Other, from, to)))
             link.Conditions = Worse(link.Conditions, slow);
     }
+
+    private static LinkConditions Slower(LinkConditions conditions, TimeSpan by) =>
+        conditions with { Delay = (conditions.Delay.Least + by, conditions.Delay.Most + by) };
 
     private static LinkConditions Worse(LinkConditions conditions, BadLink bad) => conditions with
     {

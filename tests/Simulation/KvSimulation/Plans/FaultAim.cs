@@ -10,13 +10,13 @@ internal sealed class FaultAim(RunOptions options, IEnumerable<PlannedOperation>
 {
     private const double Share = 0.75;
 
-    private static readonly TimeSpan Ballot = TimeSpan.FromMilliseconds(7);
+    private readonly TimeSpan _ballot = TimeSpan.FromMilliseconds(7) + (2 * options.Latencies.Round);
 
     private readonly SimulationRandom _chance = new(options.Seed, "aim");
 
     private readonly List<TimeSpan> _starts =
     [
-        .. operations.Where(write => write is { Condition: not PlannedCondition.None, AwaitsSwitch: false })
+        .. operations.Where(write => write is { NeedsBallot: true, AwaitsSwitch: false })
             .Select(write => write.At).Order(),
     ];
 
@@ -24,8 +24,8 @@ internal sealed class FaultAim(RunOptions options, IEnumerable<PlannedOperation>
     {
         var found = _starts.BinarySearch(fault.At);
         var next = found >= 0 ? found : ~found;
-        return next < _starts.Count && _starts[next] + Ballot < options.Length && _chance.Chance(Share)
-            ? fault with { At = _starts[next] + _chance.Between(TimeSpan.Zero, Ballot) }
+        return next < _starts.Count && _starts[next] + _ballot < options.Length && _chance.Chance(Share)
+            ? fault with { At = _starts[next] + _chance.Between(TimeSpan.Zero, _ballot) }
             : fault;
     }
 }

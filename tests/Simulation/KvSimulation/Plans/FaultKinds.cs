@@ -77,5 +77,8 @@ internal enum FaultKinds
     /// <summary>The others, which are rarer.</summary>
     Gradual = Stop | Rolling | Congestion,
 
+    /// <summary>What befalls one node at a time in a calm run.</summary>
+    OfOneNode = Crash | Power | Pause | Partition | Disk | Stop,
+
     All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines,
 }

@@ -22,7 +22,7 @@ internal sealed class FaultPlanner(
 
     public IEnumerable<PlannedFault> Plan()
     {
-        var kinds = Single.Where(kind => (options.Faults & group).HasFlag(kind) && IsPossible(kind)).ToArray();
+        var kinds = Kinds();
         if (kinds.Length == 0)
             yield break;
         var number = firstNumber;
@@ -32,6 +32,24 @@ internal sealed class FaultPlanner(
             yield return new PlannedFault(number--, at, DrawLength(fault) / DrawDivisor(), fault);
         }
     }
+
+    /// <summary>Each fault begins when the node before has recovered, with time left to serve without any.</summary>
+    public IEnumerable<PlannedFault> PlanInTurn()
+    {
+        var kinds = Kinds();
+        var (number, pause) = (firstNumber, options.Latencies.Recovery + TimeSpan.FromSeconds(1));
+        for (var at = pause; kinds.Length > 0 && at < options.Length; at += _chance.Between(pause, 1.5 * pause))
+        {
+            var kind = kinds[_chance.Next(kinds.Length)];
+            var length = _chance.Between(TimeSpan.Zero, interval);
+            var fault = kind == FaultKinds.Power ? new PowerLoss([AnyNode()]) : Draw(kind);
+            yield return new PlannedFault(number--, at, length, fault);
+            at += length;
+        }
+    }
+
+    private FaultKinds[] Kinds() =>
+        [.. Single.Where(kind => (options.Faults & group).HasFlag(kind) && IsPossible(kind))];
 
     /// <summary>A node alone has no network, and no clock that could be compared with its own.</summary>
     private bool IsPossible(FaultKinds kind) => kind switch

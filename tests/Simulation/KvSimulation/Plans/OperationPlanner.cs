@@ -12,7 +12,7 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
 {
     /// <summary>Conditional writes take the place of a part of the load, so that a run costs the same.</summary>
     public OperationPlanner(RunOptions options)
-        : this(options, "operations", firstNumber: 0, options.Rate * (options.HasConditions ? 0.5 : 1))
+        : this(options, "operations", firstNumber: 0, options.Rate * ShareOf(options))
     {
     }
 
@@ -29,6 +29,8 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
                 yield return Draw(number++, InStep(at), client);
         }
     }
+
+    private static double ShareOf(RunOptions run) => run.HasIncrements ? 0.3 : run.HasConditions ? 0.5 : 1;
 
     private TimeSpan InStep(TimeSpan at) => at - new TimeSpan(at.Ticks % Options.Beat.Ticks);
 

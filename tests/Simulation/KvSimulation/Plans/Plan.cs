@@ -15,17 +15,35 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
 
     public static Plan Of(RunOptions options)
     {
-        // Each version of the ring starts the stage of a move anew.
-        var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
-        List<PlannedOperation> races = [.. options.HasConditions ? new ConditionPlanner(options).Plan() : []];
-        var aim = new FaultAim(options, races);
+        List<PlannedOperation> races =
+        [
+            .. options.HasConditions ? new ConditionPlanner(options).Plan() : [],
+            .. options.HasIncrements ? new CounterPlanner(options).Plan() : [],
+        ];
         IEnumerable<PlanElement> elements =
         [
             .. new OperationPlanner(options).Plan(),
             .. new BriefPlanner(options).Plan(),
             .. races,
+            .. options.HasHeldLease ? new LeasePlanner(options).Plan() : [],
             .. new RangePlanner(options).Plan(),
             .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
+            .. options.IsCalm
+                ? new FaultPlanner(options, "faults", FaultKinds.OfOneNode, options.FaultInterval, -1).PlanInTurn()
+                : OverlappingFaults(options, new FaultAim(options, races)),
+            .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
+            .. new MemberPlanner(options).Plan(),
+            .. new RoutinePlanner(options).Plan(),
+        ];
+        return new Plan(options, [.. elements.OrderBy(element => element.At)]);
+    }
+
+    private static IEnumerable<PlannedFault> OverlappingFaults(RunOptions options, FaultAim aim)
+    {
+        // Each version of the ring starts the stage of a move anew.
+        var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
+        return
+        [
             .. new FaultPlanner(options, "faults", FaultKinds.Sudden, options.FaultInterval, -1).Plan()
                 .Select(aim.Aim),
             .. new FaultPlanner(
@@ -33,10 +51,6 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, ringInterval, -2_000_000).Plan(),
             .. new FaultPlanner(
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
-            .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
-            .. new MemberPlanner(options).Plan(),
-            .. new RoutinePlanner(options).Plan(),
         ];
-        return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }
 }

@@ -22,10 +22,19 @@ internal sealed record PlannedOperation(
     int Retries)
     : PlannedRequest(Number, At, Client, Node)
 {
-    /// <summary>Of a value that is put; null = for ever.</summary>
+    /// <summary>Of a value that is put, or a counter that is created; null = for ever.</summary>
     public TimeSpan? TimeToLive { get; init; }
 
     public PlannedCondition Condition { get; init; }
+
+    /// <summary>Of an increment.</summary>
+    public long By { get; init; }
+
+    /// <summary>Of a put without retries, in place of the usual value.</summary>
+    public string? Value { get; init; }
+
+    /// <inheritdoc cref="Operation.NeedsBallot"/>
+    public bool NeedsBallot => Condition != PlannedCondition.None || Kind == OperationKind.Add;
 
     /// <summary>It begins only when, after its time, the new owners of a move are catching up.</summary>
     public bool AwaitsSwitch { get; init; }
@@ -40,5 +49,5 @@ internal sealed record PlannedOperation(
     public bool IsOfBriefKey => Key.StartsWith(BriefPlanner.KeyPrefix, StringComparison.Ordinal);
 
     /// <summary>What the n-th try writes.</summary>
-    public string ValueOf(int attempt) => $"{Number}.{attempt}";
+    public string ValueOf(int attempt) => Value ?? $"{Number}.{attempt}";
 }

@@ -16,4 +16,8 @@ internal sealed record PlannedRange(
     string? EndKey,
     int? Limit,
     int? Chunks)
-    : PlannedRequest(Number, At, Client, Node);
+    : PlannedRequest(Number, At, Client, Node)
+{
+    /// <summary>How long the store may take for a chunk.</summary>
+    public required TimeSpan Timeout { get; init; }
+}

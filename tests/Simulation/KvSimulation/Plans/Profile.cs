@@ -54,6 +54,7 @@ internal static class Profile
             Timeout = Draw(chance, Timeouts),
             ShortTimeout = Draw(chance, ShortTimeouts),
             Conditions = DrawConditions(new SimulationRandom(seed, "use of conditions")),
+            Increments = new SimulationRandom(seed, "use of increments").Chance(0),
             Watches = new SimulationRandom(seed, "use of watches").Chance(0.4),
             Settings =
             [

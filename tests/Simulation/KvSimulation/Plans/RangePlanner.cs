@@ -34,7 +34,10 @@ internal sealed class RangePlanner(RunOptions options)
             first,
             end,
             Limit: _chance.Chance(0.3) ? 1 + _chance.Next(options.ColdKeys / 2) : null,
-            Chunks: _chance.Chance(0.4) ? 1 + _chance.Next(3) : null);
+            Chunks: _chance.Chance(0.4) ? 1 + _chance.Next(3) : null)
+        {
+            Timeout = TimeSpan.FromSeconds(2) + (Latencies.PlainRounds * options.Latencies.Round),
+        };
     }
 
     /// <summary>Everything, all from some key on, or what lies between two.</summary>

@@ -24,13 +24,25 @@ internal sealed record RunOptions
 
     public int Clients { get; init; } = 6;
 
-    /// <summary>With those that race for the keys of conditional writes.</summary>
-    public int AllClients => Clients + (HasConditions ? ConditionPlanner.Clients : 0);
+    /// <summary>With those of the conditional writes, the counters and the held lease, in this order.</summary>
+    public int AllClients => Clients + (HasConditions ? ConditionPlanner.Clients : 0)
+        + (HasIncrements ? CounterPlanner.Clients : 0) + (HasHeldLease ? LeasePlanner.Clients : 0);
 
     public ConditionUse Conditions { get; init; }
 
     /// <summary>Runs whose requests all give <c>from</c> have none, since the ring's copies may differ.</summary>
     public bool HasConditions => Conditions != ConditionUse.None && Members is not { DefaultShare: 0 };
+
+    public bool Increments { get; init; }
+
+    public bool HasIncrements => Increments && HasConditions;
+
+    /// <summary>Whether it follows the <see cref="CalmProfile"/>.</summary>
+    public bool IsCalm { get; init; }
+
+    public bool HasHeldLease => IsCalm && HasConditions;
+
+    public Latencies Latencies { get; private init; } = Latencies.None;
 
     public bool Watches { get; init; }
 
@@ -73,15 +85,27 @@ internal sealed record RunOptions
         .. Settings,
         .. DrawnSettings.Of(Seed),
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
-        .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
+        .. HasWatches ? DrawnSettings.OfWatches(Seed, IsCalm) : [],
+        .. Latencies.IsSlow ? DrawnSettings.OnSlowHardware : [],
         // Conditional writes and watches use the ring's copies, and must meet the requests that give their own number.
         .. (HasConditions || HasWatches) && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
     ];
+
+    /// <summary>The same run on such hardware: its clients allow for it, and have time for fewer keys.</summary>
+    public RunOptions On(Latencies latencies) => !latencies.IsSlow ? this : this with
+    {
+        Latencies = latencies,
+        Length = Length + (IsCalm ? 16 * latencies.Round : TimeSpan.Zero),
+        Timeout = Timeout + (Latencies.BallotRounds * latencies.Round),
+        ShortTimeout = ShortTimeout + (1.5 * latencies.Round),
+        ColdKeys = 16,
+    };
 
     /// <summary>By name, for the history's head.</summary>
     public IReadOnlyDictionary<string, string> Describe() => new Dictionary<string, string>
     {
         ["beat"] = Text(Beat.TotalSeconds),
+        ["calm"] = IsCalm ? "true" : "false",
         ["clients"] = Text(Clients),
         ["cold-keys"] = Text(ColdKeys),
         ["conditions"] = (HasConditions ? Conditions : ConditionUse.None).ToString().ToLowerInvariant(),
@@ -89,6 +113,8 @@ internal sealed record RunOptions
         ["fault-interval"] = Text(FaultInterval.TotalSeconds),
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
         ["hot-keys"] = Text(HotKeys),
+        ["increments"] = HasIncrements ? "true" : "false",
+        ["latencies"] = Latencies.ToString(),
         ["members"] = Members?.ToString() ?? "fixed",
         ["nodes"] = Text(Nodes),
         ["rate"] = Text(Rate),

@@ -33,7 +33,7 @@ internal sealed class WatchPlanner(RunOptions options) : OperationPlanner(option
 
     private IEnumerable<PlannedRequest> Watches(int client, Func<PlannedWatch, PlannedWatch> shape)
     {
-        var stay = Pick(1, 1, 3);
+        var stay = Options.IsCalm ? Pick(3, 20) : Pick(1, 1, 3);
         for (TimeSpan at = NextPause() / 4, next; at < Options.Length; at = next)
         {
             next = at + (stay * NextPause());
@@ -41,7 +41,7 @@ internal sealed class WatchPlanner(RunOptions options) : OperationPlanner(option
             var write = Draw(_number++, at + delay, Chance.Next(Options.Clients));
             TimeSpan? length = next < Options.Length && Chance.Chance(0.3) ? (next - at) * Chance.NextDouble() : null;
             var watch = shape(new PlannedWatch(
-                _number++, at, client, Chance.Next(Options.Machines), write.Key, length, Milliseconds(1000, 2000)));
+                _number++, at, client, Chance.Next(Options.Machines), write.Key, length, DrawTimeout()));
             yield return watch;
             if (write.At < Options.Length && write.Key.StartsWith(watch.Key, StringComparison.Ordinal))
                 yield return write;
@@ -53,6 +53,10 @@ internal sealed class WatchPlanner(RunOptions options) : OperationPlanner(option
 
     private PlannedWatch Poll(PlannedWatch watch, string key) =>
         watch with { Key = key, Wait = Milliseconds(0, 500, 3000, 3000, 5000), Pause = Milliseconds(100, 400) };
+
+    private TimeSpan DrawTimeout() => Options.IsCalm
+        ? Options.Latencies.Deadline(Latencies.BallotRounds, hasFault: true)
+        : Milliseconds(1000, 2000) + (Latencies.PlainRounds * Options.Latencies.Round);
 
     private TimeSpan Milliseconds(params int[] choices) => TimeSpan.FromMilliseconds(Pick(choices));
 

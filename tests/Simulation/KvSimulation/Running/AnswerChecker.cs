@@ -8,7 +8,8 @@ namespace KvSimulation.Running;
 /// Holds the nodes to what every request is promised: an answer by its deadline, be it that there is none to give, and
 /// an end of its place among those in flight. Clients do not see that: they lose patience.
 /// </summary>
-internal sealed class AnswerChecker(SimulationWorld world)
+/// <param name="sync">Of a slow disk. A coordinator that is saving the clock's ceiling sees its deadline late.</param>
+internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
 {
     /// <summary>Of virtual time, in which a node that has its processor for itself does all that is due.</summary>
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(100);
@@ -46,7 +47,7 @@ internal sealed class AnswerChecker(SimulationWorld world)
         machine.Node is { } node ? node.Coordinators.Count + ((ActorRefWithCell)node.Front).Children.Count() : 0;
 
     /// <summary>Clocks run up to a twentieth too slowly.</summary>
-    private static TimeSpan LimitOf(ClientRequest request) => request.Timeout * 1.1 + Margin;
+    private TimeSpan LimitOf(ClientRequest request) => request.Timeout * 1.1 + Margin + sync;
 
     private void CheckAfter(TimeSpan delay, Open open) => world.After(delay, () => Check(open), open.Process);
 

@@ -6,7 +6,9 @@ namespace KvSimulation.Running;
 /// How wrong the ring's time may be. It lies between the wall clocks, apart from one that is far off: the others
 /// outvote that one. Errors count for the rest of the run, since nodes carry on a time that they have once agreed on.
 /// </summary>
-internal sealed class ClockErrors(SimulationWorld world, IReadOnlyList<Machine> machines, StoredRings rings)
+/// <param name="slowness">What slow hardware adds to every delay.</param>
+internal sealed class ClockErrors(
+    SimulationWorld world, IReadOnlyList<Machine> machines, StoredRings rings, TimeSpan slowness)
 {
     /// <summary>What a reading of another clock may be delayed by without a fault, or on top of one.</summary>
     private static readonly TimeSpan UsualDelay = TimeSpan.FromMilliseconds(500);
@@ -16,7 +18,7 @@ internal sealed class ClockErrors(SimulationWorld world, IReadOnlyList<Machine> 
     private (TimeSpan Least, TimeSpan Most) _near;
     private (TimeSpan Least, TimeSpan Most) _any;
     private (TimeSpan Since, TimeSpan Until) _delayed;
-    private TimeSpan _longestDelay = UsualDelay;
+    private TimeSpan _longestDelay = UsualDelay + slowness;
     private TimeSpan _drift;
 
     /// <summary>
@@ -49,7 +51,7 @@ internal sealed class ClockErrors(SimulationWorld world, IReadOnlyList<Machine> 
     {
         var since = world.Now > _delayed.Until + UsualDelay ? world.Now : _delayed.Since;
         _delayed = (since, Max(_delayed.Until, world.Now + length));
-        _longestDelay = Max(_longestDelay, _delayed.Until - since + 2 * UsualDelay);
+        _longestDelay = Max(_longestDelay, _delayed.Until - since + 2 * UsualDelay + slowness);
     }
 
     /// <summary>A node that carries on the ring's time by a drifting clock gains or loses this much.</summary>

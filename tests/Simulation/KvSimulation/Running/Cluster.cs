@@ -24,7 +24,7 @@ internal sealed class Cluster : IService
         _world = world;
         _options = options;
         _ways = world.Random("clients' ways");
-        Answers = new AnswerChecker(world);
+        Answers = new AnswerChecker(world, options.Latencies.Sync);
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
         var ring = addresses[..options.Nodes];
         _ring = HashRing.Of(ring);
@@ -39,8 +39,11 @@ internal sealed class Cluster : IService
             spare.IsInUse = false;
         Rings = new StoredRings(Machines);
         Strays = new Strays(world, Rings);
-        Clocks = new ClockErrors(world, Machines, Rings);
+        Clocks = new ClockErrors(world, Machines, Rings, options.Latencies.Round);
         Expiry = new ExpiryOracle(world, Clocks);
+        Health = new NodeHealth(world, this, options);
+        Progress = new RequestProgress(this, options);
+        WatchProgress = new WatchProgress(world, this, options);
     }
 
     public IReadOnlyList<Machine> Machines { get; }
@@ -62,6 +65,14 @@ internal sealed class Cluster : IService
     public ClockErrors Clocks { get; }
 
     public ExpiryOracle Expiry { get; }
+
+    public NodeHealth Health { get; }
+
+    public RequestProgress Progress { get; }
+
+    public WatchProgress WatchProgress { get; }
+
+    public Latencies Latencies => _options.Latencies;
 
     public Tally Reached { get; } = new();
 
@@ -126,7 +137,10 @@ internal sealed class Cluster : IService
             End = _world.Ticks,
             Clocks = clocks(start),
             Items = items,
-        }));
+        }))
+        {
+            Ended = (outcome, refusal) => Progress.Observe(range, machine, start, outcome, refusal),
+        };
         var request = RangeCalls.RequestOf(range, _options.Copies);
         open.Ask(usesDefaults && range.IsCluster ? request with { Given = new Quorum(0, 0) } : request);
     }
@@ -139,6 +153,7 @@ internal sealed class Cluster : IService
             return;
         }
 
+        Progress.NoteLevel(_world.Now);
         var asked = machine.Ask(request);
         Answers.Observe(machine, request, asked);
         asked.ContinueWith(
@@ -159,25 +174,27 @@ internal sealed class Cluster : IService
         Answered?.Invoke(reply.Result);
         if (reply.Result is Written or Found or NotFound && machine.Node?.Replication.Ring is { IsMoving: true } ring)
             Reached.Add(ring.Former is null ? "served while copying" : "served while catching up");
-        if (request.Condition is not null)
-            CountConditional(machine, reply.Result);
+        if (request is AddEntity or { Condition: not null })
+            Count(request is AddEntity ? "increment" : "conditional", machine, reply.Result);
         _world.After(Way(), () => open.Answer(ClientCalls.AnswerOf(machine.Number, reply.Result)));
     }
 
-    private void CountConditional(Machine machine, ClientReply reply)
+    private void Count(string kind, Machine machine, ClientReply reply)
     {
         var outcome = reply switch
         {
-            Written => "applied",
+            Added { Tag: null } => "applied in a group",
+            Written or Added => "applied",
+            NotAdded refusal => refusal.Reason == AddRefusal.Overflow ? "overflow" : "no number",
             ConditionFailed => "refused",
             NotEnoughReplicas { OutcomeUnknown: true } => "unknown",
             _ => "not applied",
         };
-        Reached.Add($"conditional: {outcome}");
+        Reached.Add($"{kind}: {outcome}");
         if (machine.Node?.Replication.Ring.Former is not null)
-            Reached.Add($"conditional: {outcome} while catching up");
+            Reached.Add($"{kind}: {outcome} while catching up");
         if (_options.Members is not null && Members.Any(member => !Rings.IsWhole(member)))
-            Reached.Add($"conditional: {outcome} during a refill");
+            Reached.Add($"{kind}: {outcome} during a refill");
     }
 
     /// <summary>Every tenth client knows nothing of joins and leaves. HTTP refuses more replicas than nodes.</summary>

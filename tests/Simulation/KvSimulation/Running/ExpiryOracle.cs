@@ -19,12 +19,14 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
     {
         if (ComparisonOf(machine) is { Confirmed: not null, Verdict: not ClockVerdict.Differs })
             _informed.Add(machine.Hardware.Process);
-        var reads = call.Planned.Kind == OperationKind.Get || call.Condition is not null;
+        var reads = call.Planned.Kind == OperationKind.Get || call.Planned.NeedsBallot;
         var withClocks = reads && call.Planned.IsOfBriefKey ? ObserveGet(machine) : answer => answer;
         if (call.Planned.TimeToLive is not { } timeToLive)
             return withClocks;
         var withExpiry = ObservePut(machine, (long)timeToLive.TotalMilliseconds);
-        return answer => withExpiry(withClocks(answer));
+        return call.Planned.Kind == OperationKind.Add
+            ? answer => withClocks(answer) with { Increment = IncrementOf(call, withExpiry(answer)) }
+            : answer => withExpiry(withClocks(answer));
     }
 
     /// <summary>
@@ -36,6 +38,9 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
         var isAlone = IsAlone(machine);
         return start => new ClockReadings(errors.Earliest(start, countsFar: true), errors.Latest(countsFar: isAlone));
     }
+
+    private static Increment IncrementOf(Call call, Answer asPut) =>
+        new(call.Planned.By, asPut.ExpiresAt, asPut.ExpirySlack);
 
     private Func<Answer, Answer> ObservePut(Machine machine, long timeToLive)
     {

@@ -22,7 +22,8 @@ internal static class FormerWrites
         var entries = new List<(Entry Entry, IReadOnlyList<int> Nodes)>();
         for (var i = 0; i < keys.Count; i++)
         {
-            var (version, value) = (Version.Of(made + i, 0, 0), $"former-{i}");
+            var version = Version.Of(made + i, 0, 0);
+            var value = CounterPlanner.IsCounter(keys[i]) ? "0" : $"former-{i}";
             var nodes = cluster.ReplicasOf(keys[i], owners);
             entries.Add((Entry.Put(Key.Of(keys[i]), version, Encoding.ASCII.GetBytes(value)), nodes));
             history.Add(new Operation

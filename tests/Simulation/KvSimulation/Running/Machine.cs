@@ -74,6 +74,12 @@ internal sealed class Machine
     /// <summary>Of its last start.</summary>
     public WatchSettings Watch { get; private set; } = null!;
 
+    /// <summary>Of its last start.</summary>
+    public TimeSpan ProbeInterval { get; private set; }
+
+    /// <summary>When its node last began to serve.</summary>
+    public TimeSpan ServesSince { get; private set; }
+
     /// <summary>The node while it serves.</summary>
     public NodeHost? Node { get; private set; }
 
@@ -101,7 +107,7 @@ internal sealed class Machine
         (_open, StartedWith) = (0, Config);
         // Each start reads its configuration anew: the incarnation is in it.
         var settings = Config.Of(Hardware);
-        (MaxDrift, Watch) = (settings.Clock.MaxDrift, settings.Watch);
+        (MaxDrift, Watch, ProbeInterval) = (settings.Clock.MaxDrift, settings.Watch, settings.Peers.ProbeInterval);
         var start =
             process.Begin(() => NodeHost.StartAsync(settings, _loggers, Hardware.TimeProvider));
         Then(start, _ => OnStarted(process, start));
@@ -198,7 +204,7 @@ internal sealed class Machine
         }
 
         (_failedStarts, StartFailure) = (0, null);
-        Node = start.Result;
+        (Node, ServesSince) = (start.Result, _world.Now);
         Extra.Add(Node.Replication.Extra);
         if (Node.Replication.Hints is HintBuffer hints)
             Hints.Add(hints.Counters);

@@ -12,7 +12,8 @@ namespace KvSimulation.Running;
 /// Counts the messages between nodes and the answers to clients by kind. What a coordinator has decided is told by what
 /// it sends next.
 /// </summary>
-internal sealed class MessageTally(Tally reached)
+/// <param name="observers">Get each message between nodes; of a parcel, the contents.</param>
+internal sealed class MessageTally(Tally reached, params Action<object>[] observers)
 {
     private readonly Dictionary<(Key Key, string Value), Version> _versions = [];
     private readonly HashSet<Version> _replacements = [];
@@ -23,14 +24,22 @@ internal sealed class MessageTally(Tally reached)
     {
         if (sent.SerializerId != KvSerializer.Id)
             return;
-        if (KvSerializer.Read(sent.Payload.ToByteArray(), sent.Manifest) is not Parcel parcel)
+        var message = KvSerializer.Read(sent.Payload.ToByteArray(), sent.Manifest);
+        if (message is not Parcel parcel)
+        {
+            Announce(message);
             return;
+        }
+
         for (var messages = new ParcelReader(parcel, now: TimeSpan.Zero); messages.Next();)
             Count(messages.Message());
     }
 
+    private void Announce(object message) => Array.ForEach(observers, observe => observe(message));
+
     private void Count(object message)
     {
+        Announce(message);
         switch (message)
         {
             case PrepareReplica prepare:

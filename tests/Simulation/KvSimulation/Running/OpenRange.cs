@@ -36,10 +36,13 @@ internal sealed class OpenRange
         _process.Died += () => world.After(way(), () => End(RangeOutcome.Broken));
     }
 
+    /// <summary>Gets how it has ended, and what the node has answered in place of a chunk.</summary>
+    public required Action<RangeOutcome, ClientReply?> Ended { get; init; }
+
     /// <summary>Asks the front for a range, and then its stream for the next chunk.</summary>
     public void Ask(object question)
     {
-        _patience = _world.After(RangeCalls.Timeout + Grace, () => End(RangeOutcome.Broken));
+        _patience = _world.After(_planned.Timeout + Grace, () => End(RangeOutcome.Broken));
         _world.After(_way(), () => Deliver(question), _process);
     }
 
@@ -62,7 +65,7 @@ internal sealed class OpenRange
         _world.Cancel(_patience!);
         if (!reply.IsCompletedSuccessfully || reply.Result is not RangeChunk chunk)
         {
-            End(RangeOutcome.Broken);
+            End(RangeOutcome.Broken, reply.IsCompletedSuccessfully ? reply.Result : null);
             return;
         }
 
@@ -76,7 +79,7 @@ internal sealed class OpenRange
             Ask(NextChunk.Instance);
     }
 
-    private void End(RangeOutcome outcome)
+    private void End(RangeOutcome outcome, ClientReply? refusal = null)
     {
         if (_isDone)
             return;
@@ -84,6 +87,7 @@ internal sealed class OpenRange
         _world.Cancel(_patience!);
         if (outcome != RangeOutcome.Complete && _stream is { } stream)
             _world.After(_way(), () => stream.Tell(EndRange.Instance, ActorRefs.NoSender), _process);
+        Ended(outcome, refusal);
         _done(outcome, _items);
     }
 }

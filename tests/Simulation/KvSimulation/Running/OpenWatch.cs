@@ -5,6 +5,7 @@ using KvHistory;
 using KvMessages;
 using KvMessages.Client;
 using KvSimulation.Clients;
+using KvSimulation.Plans;
 
 namespace KvSimulation.Running;
 
@@ -19,6 +20,7 @@ internal sealed class OpenWatch(
     private readonly IActorRef _front = machine.Node!.Front;
     private readonly TimeSpan _start = world.Now;
     private readonly Func<TimeSpan, ClockReadings> _clocks = cluster.Expiry.ObserveReads(machine);
+    private readonly PlannedWatch _planned = watcher.Planned;
     private WorldEvent? _patience;
     private TimeSpan _askedAt;
     private bool _isDelivered;
@@ -90,6 +92,7 @@ internal sealed class OpenWatch(
                 Note("poll 304", NoticeKind.Unchanged, DueAt(world.Now));
                 break;
             case NotEnoughReplicas or Unavailable:
+                Interrupted(reply.ToString());
                 End(reply is Unavailable ? "unavailable" : "no majority");
                 break;
             default:
@@ -103,6 +106,7 @@ internal sealed class OpenWatch(
         {
             case WatchReset:
                 var cause = _syncedAt is not null ? "midway" : watcher.Token is null ? "without a token" : "on resume";
+                Interrupted("reset");
                 watcher.Token = null;
                 Note($"reset {cause}", NoticeKind.Reset, _start);
                 break;
@@ -117,11 +121,18 @@ internal sealed class OpenWatch(
                     cluster.Reached.Add(token.Node == machine.Number ? "watch: resumed" : "watch: resumed elsewhere");
                 if (machine.Node?.Replication.Ring.IsMoving == true)
                     cluster.Reached.Add("watch: synced during a move");
+                cluster.WatchProgress.Synced(_planned, machine, _start);
                 var since = DueAt(_syncedAt ?? _start);
                 (watcher.Token, _syncedAt) = ((synced.Token, machine.Number), _askedAt);
                 Note(watcher.Planned.Pause > TimeSpan.Zero ? "slow reader synced" : "synced", NoticeKind.Synced, since);
                 break;
         }
+    }
+
+    private void Interrupted(string how)
+    {
+        if (_syncedAt is not null)
+            cluster.WatchProgress.Interrupted(_planned, machine, how);
     }
 
     /// <summary>

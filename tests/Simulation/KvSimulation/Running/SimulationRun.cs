@@ -34,6 +34,7 @@ internal sealed class SimulationRun
     private readonly Watchers _watchers;
     private readonly KnownTags _tags = new();
     private readonly Tally _reached;
+    private readonly IdleTraffic _idle;
 
     /// <summary>Null = the members are fixed.</summary>
     private readonly RingOperator? _operator;
@@ -49,11 +50,12 @@ internal sealed class SimulationRun
         _reached = _cluster.Reached;
         _operator = plan.Options.Members is null ? null : new RingOperator(world, _cluster, plan.Options, _history);
         _healing = _operator is null ? null : new SelfHealing(world, _cluster, _disks, _operator.Playbook);
-        var messages = new MessageTally(_reached);
+        _idle = new IdleTraffic(world, _cluster, plan.Options);
+        var messages = new MessageTally(_reached, _idle.Sent, _cluster.Progress.Sent);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
         _watchers = new Watchers(world, _cluster, _history);
-        _clients = [.. Enumerable.Range(0, plan.Options.AllClients).Select(_ => NewClient())];
+        _clients = [.. Enumerable.Range(0, plan.Options.AllClients).Select(_ => NewClient(skips: IsSlow))];
     }
 
     /// <summary>A run that cannot come to an end is an objection, too.</summary>
@@ -80,8 +82,9 @@ internal sealed class SimulationRun
 
     private RunResult Run()
     {
-        Start();
         var injector = new FaultInjector(_world, _cluster, _history, _operator);
+        injector.Refresh();
+        Start();
         _operator?.Poll();
         injector.Plan(_plan.Faults);
         PlanRequests();
@@ -101,6 +104,7 @@ internal sealed class SimulationRun
         _history.Add(new Event(_world.Ticks, "all has healed"));
         // Before the last reads, whose repairs would report missed changes once more.
         _watchers.Await();
+        _idle.Await();
         var last = new LastRequests(_plan.Options, _cluster.Members.Count());
         Perform(last.Reads(Keys), "the last reads");
         _disks.PollAll();
@@ -108,11 +112,13 @@ internal sealed class SimulationRun
         _watchers.CatchUp();
         _watchers.Await();
         Perform(last.Writes(Keys.Intersect(ConditionPlanner.Keys)), "the last conditional writes");
+        _idle.Await();
         var answers = _cluster.Answers;
         return ResultOf(
             [
                 .. Judge(replicas), .. WatchCopies.Objections(_history.Entries.OfType<WatchNotice>(), replicas),
-                .. answers.Objections, .. answers.AtRest(_cluster.Machines), .. _watchers.AtRest(),
+                .. answers.Objections, .. answers.AtRest(_cluster.Machines),
+                .. _cluster.Progress.Judge(), .. _cluster.WatchProgress.Objections,
             ],
             replicas);
     }
@@ -188,18 +194,27 @@ internal sealed class SimulationRun
         }.Objections();
     }
 
+    private bool IsSlow => _plan.Options.Latencies.IsSlow;
+
     private IReadOnlyList<string> Keys =>
         [.. _plan.Operations.Select(operation => operation.Key).Distinct().Order(StringComparer.Ordinal)];
 
     private void Perform(IEnumerable<PlannedOperation> operations, string name)
     {
-        var client = NewClient();
-        foreach (var operation in operations)
-            client.Take(operation);
-        Wait(() => client.IsIdle, $"{name} have not come to an end");
+        var clients = new List<Client>();
+        // On slow hardware, one key after the other would take minutes.
+        foreach (var share in operations.GroupBy(operation => IsSlow ? operation.Key : ""))
+        {
+            clients.Add(NewClient(skips: false));
+            foreach (var operation in share)
+                clients[^1].Take(operation);
+        }
+
+        Wait(() => clients.TrueForAll(client => client.IsIdle), $"{name} have not come to an end");
     }
 
-    private Client NewClient() => new(_world, _cluster, _history, _tags);
+    private Client NewClient(bool skips) =>
+        new(_world, _cluster, _history, _tags) { Skips = skips, Ended = _cluster.Progress.Observe };
 
     private void Wait(Func<bool> condition, string complaint)
     {

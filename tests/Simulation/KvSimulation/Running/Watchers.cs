@@ -1,6 +1,5 @@
 using Simulator;
 using KvHistory;
-using KvMessages.Replica;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;
@@ -36,17 +35,5 @@ internal sealed class Watchers(SimulationWorld world, Cluster cluster, History h
             throw new SimulationException(
                 $"{_watchers.Find(watcher => !watcher.HasLeft)} has not caught up within {Patience}, at {world.Now}");
         }
-    }
-
-    /// <summary>Once all watchers have left, no node may poll for changes.</summary>
-    public IReadOnlyList<string> AtRest()
-    {
-        if (_watchers.Count == 0)
-            return [];
-        var interval = cluster.Members.First().Watch.Interval;
-        world.RunFor(interval);
-        var polls = cluster.Reached[nameof(ReadChanges)];
-        world.RunFor(2 * interval);
-        return cluster.Reached[nameof(ReadChanges)] == polls ? [] : ["a watch has outlived its client"];
     }
 }

@@ -19,7 +19,7 @@ internal static class ConditionAnswers
     /// <summary>No condition is ever evaluated, and a healthy ring says why.</summary>
     public static IEnumerable<string> WithoutTags(IEnumerable<Operation> load, IEnumerable<Operation> lastWrites) =>
     [
-        .. load.Where(write => write.Condition is not null && (write.IsAcknowledged || write.IsConditionFailed))
+        .. load.Where(write => write is { NeedsBallot: true, IsDecided: true })
             .Select(write => $"{write.Key}: no table keeps tags, and yet: {write}"),
         .. Unmet(lastWrites, write => write.Status == NotImplemented),
     ];

@@ -1,8 +1,10 @@
 using KvHistory;
 using KvHistory.Conditions;
+using KvHistory.Counters;
 using KvHistory.Linearizability;
 using KvHistory.Promises;
 using KvHistory.Watches;
+using KvSimulation.Plans;
 
 namespace KvSimulation.Verdicts;
 
@@ -53,13 +55,15 @@ internal sealed class Judge(
     {
         IReadOnlyList<Operation> reads = [.. lastReads, .. Watched, .. ranges.SelectMany(range => range.Reads)];
         var lives = new TimesToLive([.. operations, .. reads], [.. snapshots, .. disks]);
-        IReadOnlyList<Operation> load = [.. operations.Select(lives.Resolve)];
+        IReadOnlyList<Operation> resolved = [.. operations.Select(lives.Resolve)];
+        // The expiry of a counter's put may show only in later sums.
+        IReadOnlyList<Operation> load = [.. resolved.Where(IsOfRegister), .. operations.Where(IsOfCounter)];
         List<string> objections =
         [
             .. ReplicaOrder.Objections(RowsGo ? [] : disks),
             .. lives.Objections(),
             .. KeepsTags ? ConditionAnswers.WithTags(load, LastWrites) : ConditionAnswers.WithoutTags(load, LastWrites),
-            .. UniqueVersions.Objections([.. load, .. reads, .. LastWrites], [.. snapshots, .. disks], Emptied),
+            .. UniqueVersions.Objections([.. resolved, .. reads, .. LastWrites], [.. snapshots, .. disks], Emptied),
         ];
         var (watched, since) = (Watched, long.MinValue);
         foreach (var setback in Setbacks)
@@ -79,15 +83,18 @@ internal sealed class Judge(
         IReadOnlyList<ReplicaSnapshot> held)
     {
         IReadOnlyList<Operation> all = [.. asked, .. watched];
-        IReadOnlyList<Operation> withRanges = [.. all, .. read.SelectMany(range => range.Reads)];
+        IReadOnlyList<Operation> registers = [.. all.Where(IsOfRegister)];
+        IReadOnlyList<Operation> withRanges =
+            [.. registers, .. read.SelectMany(range => range.Reads).Where(IsOfRegister)];
         return
         [
-            .. LinearizabilityChecker.Check(all).Select(verdict => verdict.Message),
-            .. ConditionChecker.Objections(all),
-            .. StableTags.Objections(all),
+            .. LinearizabilityChecker.Check(registers).Select(verdict => verdict.Message),
+            .. ConditionChecker.Objections(registers),
+            .. CounterChecker.Objections(all.Where(IsOfCounter)),
+            .. StableTags.Objections(registers),
             .. VersionOrder.Objections(all),
             .. WatchOrder.Objections(watched, asked),
-            .. Comebacks.Objections(all, held, bound),
+            .. Comebacks.Objections(registers, held, bound),
             .. Expiry.Objections(withRanges),
             .. KnownReads.Objections(withRanges),
             .. Ranges.Objections(read, all, RowsGo ? _ => [] : replicasOf),
@@ -102,6 +109,11 @@ internal sealed class Judge(
         .. Durability.Objections(RowsGo ? Lasting(load) : load, snapshots, replicasOf),
         .. Unanswered(),
     ];
+
+    private static bool IsOfCounter(Operation operation) => CounterPlanner.IsCounter(operation.Key);
+
+    /// <summary>Each value of its key comes from a put, as several checkers assume.</summary>
+    private static bool IsOfRegister(Operation operation) => !IsOfCounter(operation);
 
     private List<RangeRead> RangesBetween(long start, long end) =>
         [.. ranges.Where(range => range.Start > start && range.End < end)];

@@ -13,6 +13,9 @@ internal sealed class SimulatedDisk(SimulatedNode node)
 
     public DiskTimes Times { get; set; } = new();
 
+    /// <summary>Each sync takes this much longer than its <see cref="Times"/> say.</summary>
+    public TimeSpan SyncDelay { get; set; }
+
     /// <summary>Writes fail, until there is room again.</summary>
     public bool IsFull { get; set; }
 
@@ -98,7 +101,7 @@ internal sealed class SimulatedDisk(SimulatedNode node)
         {
             DiskOperation.Read => Times.Read,
             DiskOperation.Write => Times.Write,
-            _ => Times.Sync,
+            _ => (Times.Sync.Least + SyncDelay, Times.Sync.Most + SyncDelay),
         };
         return _times.Between(least, most);
     }

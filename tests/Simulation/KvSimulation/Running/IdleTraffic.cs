@@ -1,0 +1,59 @@
+using KvMessages.Repair;
+using KvMessages.Replica;
+using Simulator;
+using KvSimulation.Plans;
+
+namespace KvSimulation.Running;
+
+/// <summary>
+/// Once the clients have stopped, a healed ring falls idle: no node asks a replica anything, and the other messages are
+/// no more than probes and gossip account for. Where members change, repairs go on comparing trees.
+/// </summary>
+internal sealed class IdleTraffic(SimulationWorld world, Cluster cluster, RunOptions options)
+{
+    /// <summary>In a second, from one node to another: digests of the ring, and their answers.</summary>
+    private const int Gossip = 4;
+
+    private readonly TimeSpan _window = TimeSpan.FromSeconds(1.5) + (2 * options.Latencies.Round);
+
+    /// <summary>For the promises that faults have left open.</summary>
+    private readonly TimeSpan _patience = 4 * options.Latencies.Recovery;
+
+    private readonly Queue<TimeSpan> _others = [];
+    private (TimeSpan At, object? Request) _last;
+
+    /// <summary>A message of one node to another, in a parcel or not.</summary>
+    public void Sent(object message)
+    {
+        if (message is ReplicaReply || (message is TreeRequest && options.Members is not null))
+            return;
+        if (message is ReplicaRequest)
+            _last = (world.Now, message);
+        else
+            _others.Enqueue(world.Now);
+        while (_others.TryPeek(out var at) && at < world.Now - _window)
+            _others.Dequeue();
+    }
+
+    /// <exception cref="SimulationException">The ring stays busy.</exception>
+    public void Await()
+    {
+        var nodes = cluster.InUse.Count();
+        var probes = 2 * Math.Ceiling(_window / cluster.Members.First().ProbeInterval);
+        var most = (int)(nodes * (nodes - 1) * (probes + (Gossip * _window.TotalSeconds)));
+        for (var end = world.Now + _patience; _last.At > world.Now - _window || Others() > most;)
+        {
+            if (world.Now > end)
+            {
+                throw new SimulationException($"the ring is not idle after {_patience} without clients: at {_last.At} "
+                    + $"a node sent {_last.Request}; other messages within {_window}: {Others()}, of at most {most}");
+            }
+
+            world.RunFor(_window / 10);
+        }
+
+        cluster.Reached.Add(options.Latencies.IsSlow ? "progress: idle on slow hardware" : "progress: idle");
+    }
+
+    private int Others() => _others.Count(at => at >= world.Now - _window);
+}

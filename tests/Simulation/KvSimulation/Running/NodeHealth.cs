@@ -1,0 +1,64 @@
+using Simulator;
+using KvSimulation.Plans;
+
+namespace KvSimulation.Running;
+
+/// <summary>
+/// Knows which nodes have no excuse: they serve, have the right time and reach each other, and have had time to
+/// recover. It goes by the injected faults, never by what the nodes think of each other. Slow hardware is no fault.
+/// </summary>
+internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOptions options)
+{
+    /// <summary>The longest pause of a journal between two tries to start again.</summary>
+    private static readonly TimeSpan JournalBackoff = TimeSpan.FromSeconds(5);
+
+    private readonly TimeSpan[] _faultyUntil = new TimeSpan[options.Machines];
+
+    /// <summary>The fault begins now.</summary>
+    public void Note(PlannedFault planned)
+    {
+        var until = planned.Fault switch
+        {
+            // The error stays; and remoting may not redial for as long as a clock was set back.
+            ClockJump or ClockDrift or FarClock => TimeSpan.MaxValue,
+            DiskTrouble { What: not DiskTroubleKind.Stalls } =>
+                world.Now + planned.For + (planned.For < JournalBackoff ? planned.For : JournalBackoff),
+            _ => world.Now + planned.For,
+        };
+        foreach (var node in Victims(planned.Fault).Where(node => _faultyUntil[node] < until))
+            _faultyUntil[node] = until;
+    }
+
+    /// <summary>The nodes that have not been healthy ever since then. Where members change, that is all.</summary>
+    public IReadOnlyList<int> FaultySince(TimeSpan time)
+    {
+        var calm = time - options.Latencies.Recovery;
+        return
+        [
+            .. cluster.Machines
+                .Where(machine => options.Members is not null || machine.IsEnding || machine.ServesSince > calm
+                    || _faultyUntil[machine.Number] > calm)
+                .Select(machine => machine.Number),
+        ];
+    }
+
+    /// <summary>Whether this node is healthy, and so is a majority of the owners of any key.</summary>
+    public bool ServesAllKeys(int node, IReadOnlyList<int> faulty) =>
+        !faulty.Contains(node) && 2 * faulty.Count < options.Copies;
+
+    /// <summary>One end of a bad link takes the blame. A process that ends shows by itself.</summary>
+    private IEnumerable<int> Victims(Fault fault) => fault switch
+    {
+        Pause pause => [pause.Node],
+        DiskTrouble disk => [disk.Node],
+        ClockJump jump => [jump.Node],
+        ClockDrift drift => [drift.Node],
+        FarClock far => [far.Node],
+        BadLink link => [link.One],
+        Congestion link => [link.One],
+        Cut cut => cut.Senders.Count == 1 ? cut.Senders : cut.Receivers,
+        // All have to hear of the new ring and save it, which no deadline allows for.
+        RingChange when options.Latencies.IsSlow => Enumerable.Range(0, options.Machines),
+        _ => [],
+    };
+}

@@ -1,0 +1,111 @@
+using KvHistory;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Ring;
+using KvSimulation.Clients;
+using KvSimulation.Plans;
+using Simulator;
+
+namespace KvSimulation.Running;
+
+/// <summary>
+/// A request must succeed if its node and a majority are healthy, its deadline fits the hardware, and no other write of
+/// its key is under way. A 412 or a 409 is a success. A waiter for a held lease is no such write, so a node without a
+/// copy, which cannot have a stale one, must refuse it without a ballot.
+/// </summary>
+internal sealed class RequestProgress(Cluster cluster, RunOptions options)
+{
+    private readonly Contention _contention = new(options.Latencies);
+    private readonly List<Due> _due = [];
+    private readonly Dictionary<Version, (string Key, SimulatedNode? Node, long At)> _ballots = [];
+    private readonly List<string> _objections = [];
+
+    /// <summary>The ring's first ballot needs every node. This is when all were seen to be past that.</summary>
+    private TimeSpan? _ballotsSince;
+
+    public void NoteLevel(TimeSpan now) => _ballotsSince ??=
+        cluster.InUse.All(machine => machine.Node?.Replication.Ring.Allows(RingLevel.Conditions) == true) ? now : null;
+
+    /// <summary>The running process sends this to another node.</summary>
+    public void Sent(object message)
+    {
+        if (message is PrepareReplica prepare && SimulatedProcess.Running is { } sender)
+            _ballots.TryAdd(prepare.Ballot, (prepare.Target.ToString(), sender.Node, sender.World.Ticks));
+    }
+
+    /// <summary>The operation has just ended.</summary>
+    public void Observe(PlannedOperation planned, Operation operation, Answer answer)
+    {
+        _contention.Add(operation, planned.Timeout);
+        var start = new TimeSpan(operation.Start);
+        var faulty = cluster.Health.FaultySince(start);
+        var rounds = operation.NeedsBallot ? Latencies.BallotRounds : Latencies.PlainRounds;
+        var deadline = options.Latencies.Deadline(rounds, faulty.Count > 0);
+        if (planned.Timeout >= deadline && planned.Patience > planned.Timeout && HasQuorum(operation, faulty)
+            && (!operation.NeedsBallot || _ballotsSince + options.Latencies.Round < start))
+            _due.Add(new Due(operation, faulty, answer.Reason));
+    }
+
+    /// <summary>The range has just ended.</summary>
+    public void Observe(PlannedRange range, Machine machine, TimeSpan start, RangeOutcome outcome, ClientReply? refusal)
+    {
+        var faulty = cluster.Health.FaultySince(start);
+        if (!cluster.Health.ServesAllKeys(machine.Number, faulty))
+            return;
+        Count(range.IsCluster ? "listing" : "local range", faulty);
+        if (outcome == RangeOutcome.Broken)
+            Object($"{range} through n{machine.Number} from {start.TotalMilliseconds:F3} ms on: {refusal}", faulty);
+    }
+
+    /// <summary>Call it once, when all operations have ended: only then is it known which were contended.</summary>
+    public IReadOnlyList<string> Judge()
+    {
+        foreach (var (operation, faulty, reason) in _due.Where(due => !_contention.Affects(due.Operation)))
+        {
+            Count(KindOf(operation), faulty);
+            if (!operation.IsDecided)
+                Object($"{operation}: {reason}", faulty);
+        }
+
+        foreach (var due in _due.Where(due => _contention.IsAmongWaitersOnly(due.Operation)))
+            JudgeWaiter(due.Operation);
+        return _objections;
+    }
+
+    private void JudgeWaiter(Operation waiter)
+    {
+        if (cluster.ReplicasOf(waiter.Key, options.Copies).Contains(waiter.Node))
+            return;
+        cluster.Reached.Add("progress: waiter on a node without a copy");
+        if (_ballots.Values.Any(ballot => ballot.At > waiter.Start && ballot.At < waiter.End
+            && ballot.Key == waiter.Key && ballot.Node == cluster.Machines[waiter.Node].Hardware))
+            _objections.Add($"a waiter has started a ballot against the holder: {waiter}");
+    }
+
+    private bool HasQuorum(Operation operation, IReadOnlyList<int> faulty) =>
+        !faulty.Contains(operation.Node) && 2 * faulty.Count < options.Nodes
+        && cluster.ReplicasOf(operation.Key, options.Copies).Except(faulty).Count() is var healthy
+        && healthy >= operation.Ack && 2 * healthy > options.Copies;
+
+    private string KindOf(Operation operation) => operation switch
+    {
+        { Kind: OperationKind.Get } => "read",
+        { Kind: OperationKind.Add } => "increment",
+        { Condition: null } => "write",
+        { Condition.NeedsValue: true } when _contention.HasWaiters(operation) => "renewal among waiters",
+        _ => "condition",
+    };
+
+    private void Count(string kind, IReadOnlyList<int> faulty)
+    {
+        cluster.Reached.Add($"progress: {kind}");
+        cluster.Reached.Add("progress: request beside a fault", faulty.Count > 0 ? 1 : 0);
+        cluster.Reached.Add("progress: request on slow hardware", options.Latencies.IsSlow ? 1 : 0);
+        cluster.Reached.Add("progress: request on more nodes than copies", options.Nodes > options.Copies ? 1 : 0);
+    }
+
+    private void Object(string request, IReadOnlyList<int> faulty) =>
+        _objections.Add($"no progress (faulty nodes: [{string.Join(", ", faulty)}]): {request}");
+
+    private sealed record Due(Operation Operation, IReadOnlyList<int> Faulty, string? Reason);
+}
