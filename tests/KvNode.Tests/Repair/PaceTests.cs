@@ -10,6 +10,7 @@ public sealed class PaceTests
 {
     private static readonly RingMember Receiver = new("a:1", 0);
     private static readonly RingMember Source = new("b:1", 1);
+    private static readonly RingMember[] Both = [Receiver, Source];
     private static readonly (double, int) Slowest = (0.25, 32);
     private static readonly (double, int) Fastest = (1, Pace.MaxBatch);
 
@@ -55,11 +56,25 @@ public sealed class PaceTests
     {
         for (var i = 0; i < 3; i++)
         {
-            _pace.Adapt([(Receiver, default(RequestTally))], isComplete: false);
+            _pace.Adapt([(Receiver, default(RequestTally))], Both);
             Assert.Equal(Slowest, Now);
-            _pace.Adapt([(Receiver, default(RequestTally)), (Source, null)], isComplete: true);
+            _pace.Adapt([(Receiver, default(RequestTally)), (Source, null)], Both);
             Assert.Equal(Slowest, Now);
         }
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(100, 0.4)]
+    public void Answers_that_never_arrive_in_the_same_poll_count_together(int requests, double share)
+    {
+        for (var round = 1; round <= 2; round++)
+        {
+            _pace.Adapt([(Source, new RequestTally(round * requests, 0))], Both);
+            _pace.Adapt([(Receiver, default(RequestTally))], Both);
+        }
+
+        Assert.Equal(share, Now.Share, precision: 6);
     }
 
     [Fact]
@@ -106,7 +121,7 @@ public sealed class PaceTests
         for (var i = 0; i < times; i++)
         {
             _source = new RequestTally(_source.Requests + requests, _source.Slow + slow);
-            _pace.Adapt([(Receiver, default(RequestTally)), (Source, _source)], isComplete: true);
+            _pace.Adapt([(Receiver, default(RequestTally)), (Source, _source)], Both);
         }
     }
 }

@@ -24,7 +24,7 @@ internal sealed class ClientMonitor(RepairContext repair, HashRing ring)
         var answered = _open.Values.Select(one => one.Call).Where(call => call.Reply.IsCompleted && call.Fault is null)
             .Select(call => (call.Node, call.Answer<Roots>().Clients)).ToList();
         if (answered.Count > 0)
-            Pace.Adapt(answered, isComplete: answered.Count == _open.Count);
+            Pace.Adapt(answered, _open.Keys);
         foreach (var node in ring.Nodes.Where(node => !ring.IsDead(node)))
             Ask(node);
     }

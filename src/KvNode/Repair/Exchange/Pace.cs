@@ -23,6 +23,9 @@ internal sealed class Pace(RepairSettings settings)
 
     private readonly Dictionary<RingMember, RequestTally> _last = [];
 
+    /// <summary>The nodes that have answered since the effort was last set, and whether each was idle.</summary>
+    private readonly Dictionary<RingMember, bool> _round = [];
+
     /// <summary>From 0, the slowest pace, to 1.</summary>
     private double _effort;
 
@@ -38,18 +41,22 @@ internal sealed class Pace(RepairSettings settings)
     /// <summary>Call it at steady intervals.</summary>
     /// <param name="tallies">Of the nodes that have answered since the last call; null for a node whose release counts
     /// no slow requests.</param>
-    /// <param name="isComplete">All nodes that are up have answered.</param>
-    public void Adapt(IReadOnlyList<(RingMember Node, RequestTally? Tally)> tallies, bool isComplete)
+    /// <param name="up">The nodes that must all answer before the effort rises. Over slow links, their answers are
+    /// spread over several calls.</param>
+    public void Adapt(IReadOnlyList<(RingMember Node, RequestTally? Tally)> tallies, IEnumerable<RingMember> up)
     {
-        var (isFelt, isIdle) = (false, isComplete);
+        var isFelt = false;
         foreach (var (node, tally) in tallies)
         {
             var recent = tally is { } total ? Since(node, total) : null;
             isFelt |= tally is null || recent?.Slow * Tolerance > recent?.Requests;
-            isIdle &= recent?.Requests == 0;
+            _round[node] = _round.GetValueOrDefault(node, true) && recent?.Requests == 0;
         }
 
-        _effort = isFelt ? _effort / 2 : isIdle ? 1 : isComplete ? Math.Min(1, _effort + Step) : _effort;
+        if (!isFelt && !up.All(_round.ContainsKey))
+            return;
+        _effort = isFelt ? _effort / 2 : _round.Values.All(isIdle => isIdle) ? 1 : Math.Min(1, _effort + Step);
+        _round.Clear();
     }
 
     /// <summary>Each step of the effort multiplies by the same factor.</summary>
