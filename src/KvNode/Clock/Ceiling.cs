@@ -32,7 +32,8 @@ internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long N
 
     /// <summary>Extends the ceiling before it is reached, so that no request has to wait for a save.</summary>
     /// <param name="last">The time of the last version, if that may be later than <paramref name="now"/>.</param>
-    public void KeepAhead(long now, long last = 0) => TryExtend(Math.Max(last, now + _window * 2 / 3));
+    /// <remarks>Each call saves, also one that comes a little early: a save then has two periods to finish.</remarks>
+    public void KeepAhead(long now, long last = 0) => TryExtend(Math.Max(last, now + _window * 5 / 6));
 
     /// <summary>Brings the ceiling above <paramref name="needed"/>. False if it cannot be saved.</summary>
     public bool TryExtend(long needed)

@@ -166,6 +166,17 @@ public sealed class HybridClockTests
     }
 
     [Fact]
+    public void A_timer_that_fires_early_renews_the_ceiling_too()
+    {
+        using var clock = Start();
+        _time.Milliseconds += 990;
+
+        _time.FireTimers();
+
+        Assert.Equal(_time.Milliseconds + 3_000, _ceiling.Saved);
+    }
+
+    [Fact]
     public void Without_a_ceiling_no_version_is_handed_out_until_it_can_be_saved_again()
     {
         using var clock = Start();
