@@ -40,7 +40,7 @@ internal sealed class HintStore(
                 QueueFor(peer);
         });
         buffer.Attach(Self);
-        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, syncInterval);
+        ScheduleSync();
     }
 
     protected override void OnReceive(object message)
@@ -64,6 +64,7 @@ internal sealed class HintStore(
             case Tick:
                 Write();
                 Sync();
+                ScheduleSync();
                 break;
             case SyncHints:
                 Write();
@@ -83,6 +84,9 @@ internal sealed class HintStore(
         foreach (var queue in _queues.Values)
             queue.Dispose();
     }
+
+    /// <summary>Not periodic: on a slow disk, syncs would pile up in front of the deliveries' reads.</summary>
+    private void ScheduleSync() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, syncInterval);
 
     private HintQueue QueueFor(string peer)
     {
