@@ -98,7 +98,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
         var reporter = admin.StartReporter(repair.Context, store, handoff.Counters);
 
-        await peers.GreetAsync(settings.Peers, settings.Common, settings.Replication.SlowAfter, history.Witness);
+        await peers.GreetAsync(settings.Peers, settings.Common, history.Witness);
         await history.PollAsync();
         await handoff.CatchUpAsync();
         await repair.StartAsync(gossiper, settings.Hints.CatchUpTimeout);

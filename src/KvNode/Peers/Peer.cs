@@ -140,13 +140,17 @@ public sealed class Peer
             Remove(request);
     }
 
-    /// <summary>Counts requests that have been open for too long, each once.</summary>
-    internal void CountSlow(TimeSpan slowAfter)
+    /// <summary>
+    /// The request's deadline has passed. Only that counts against the peer: one that is slow but in time must not be
+    /// refused the requests that it would answer.
+    /// </summary>
+    /// <param name="slowAfter">A request that had less time than this says nothing about the peer.</param>
+    internal void TimedOut(PendingRequest request, TimeSpan slowAfter)
     {
         lock (_lock)
         {
-            CountSlow(_reads, slowAfter);
-            CountSlow(_others, slowAfter);
+            if (Remove(request) && !request.IsPoll && _time.GetElapsedTime(request.StartedAt) >= slowAfter)
+                _health.TimedOut("too slow: requests have missed their deadlines");
         }
     }
 
@@ -215,19 +219,6 @@ public sealed class Peer
     }
 
     private PendingRequests ListOf(PendingRequest request) => request.IsOfRead ? _reads : _others;
-
-    private void CountSlow(PendingRequests open, TimeSpan slowAfter)
-    {
-        for (var request = open.Oldest; request is not null; request = request.Newer)
-        {
-            if (_time.GetElapsedTime(request.StartedAt) < slowAfter)
-                return;
-            if (request.IsSlow || request.IsPoll)
-                continue;
-            request.IsSlow = true;
-            _health.TimedOut($"too slow: requests took more than {slowAfter.TotalMilliseconds} ms");
-        }
-    }
 }
 
 /// <summary>Tells an asker that the peer's answer will not come.</summary>

@@ -15,11 +15,10 @@ namespace KvNode.Peers;
 /// <see cref="Peer"/>s, which the coordinators read.
 /// </summary>
 /// <param name="common">The settings that should be the same on all nodes.</param>
-/// <param name="slowAfter">A request that is open this long counts as slow.</param>
 /// <param name="settled">Done when the <see cref="Greeting"/> is over.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
-    HybridClock clock, IWitness witness, TimeSpan slowAfter, TaskCompletionSource settled) : UntypedActor, IWithTimers
+    HybridClock clock, IWitness witness, TaskCompletionSource settled) : UntypedActor, IWithTimers
 {
     public const string Name = "peers";
 
@@ -183,8 +182,6 @@ internal sealed class PeerMonitor(
             var schedule = ScheduleOf(peer);
             if (schedule.IsSilent(Now, peer.Silence))
                 MarkDown(peer, $"no response for {settings.SilentAfter.TotalMilliseconds} ms");
-            else
-                peer.CountSlow(slowAfter);
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);

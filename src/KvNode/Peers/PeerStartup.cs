@@ -69,17 +69,14 @@ internal sealed class PeerStartup
     /// <summary>
     /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.
     /// </summary>
-    /// <param name="slowAfter">A request that is open this long counts as slow.</param>
     /// <param name="common">The settings that should be the same on all nodes.</param>
-    public async Task GreetAsync(
-        PeerSettings settings, IReadOnlyDictionary<string, string> common, TimeSpan slowAfter, IWitness witness)
+    public async Task GreetAsync(PeerSettings settings, IReadOnlyDictionary<string, string> common, IWitness witness)
     {
         var polled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var releases = _node.System.ActorOf(
             Props.Create(() => new ReleaseMonitor(_node, Table, settings.SilentAfter, polled)), ReleaseMonitor.Name);
-        var monitor = Props.Create(
-            () => new PeerMonitor(_node, settings, common, Table, _clock, witness, slowAfter, greeted));
+        var monitor = Props.Create(() => new PeerMonitor(_node, settings, common, Table, _clock, witness, greeted));
         _node.System.ActorOf(monitor, PeerMonitor.Name);
         await greeted.Task;
         releases.Tell(ReleaseMonitor.Poll.Instance);

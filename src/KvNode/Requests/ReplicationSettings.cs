@@ -5,7 +5,7 @@ using KvNode.Coordination;
 namespace KvNode.Settings;
 
 /// <param name="DefaultFrom">Null = every node of the ring.</param>
-/// <param name="SlowAfter">A request that is open this long counts as slow.</param>
+/// <param name="SlowAfter">A request that misses its deadline counts as slow if it was open this long.</param>
 /// <param name="RetryAfter">How long a client should wait when this node cannot serve it now.</param>
 public sealed record ReplicationSettings(
     int? DefaultFrom,

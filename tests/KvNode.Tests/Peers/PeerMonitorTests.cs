@@ -229,7 +229,7 @@ public sealed class PeerMonitorTests : ActorTest
         var common = new Dictionary<string, string> { ["key"] = "own" };
         var witness = Witnesses.OfNewFolder(_stage.Peers.Ring.State!);
         return Sys.ActorOf(Props.Create(() => new PeerMonitor(
-            node, settings, common, _stage.Peers, _stage.Shared.Clock, witness, Stage.Deadline, _settled)));
+            node, settings, common, _stage.Peers, _stage.Shared.Clock, witness, _settled)));
     }
 
     private void Publish(object @event)

@@ -7,6 +7,8 @@ namespace KvNode.Tests.Peers;
 
 public sealed class PeerTests : ActorTest
 {
+    private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(1);
+
     private readonly ManualTime _time = new();
     private readonly Peer _peer;
 
@@ -32,27 +34,22 @@ public sealed class PeerTests : ActorTest
     [Fact]
     public void Each_request_counts_as_slow_once()
     {
-        for (var i = 0; i < 2; i++)
-            Begin(TestActor);
+        var request = Begin(TestActor);
         _time.Milliseconds += 1_000;
 
         for (var i = 0; i < 5; i++)
-            _peer.CountSlow(TimeSpan.FromSeconds(1));
+            _peer.TimedOut(request, SlowAfter);
+        TimeOut(1, after: 1_000);
 
         Assert.Equal(HealthState.Closed, _peer.State);
-        Begin(TestActor);
-        _time.Milliseconds += 1_000;
-        _peer.CountSlow(TimeSpan.FromSeconds(1));
+        TimeOut(1, after: 1_000);
         Assert.Equal(HealthState.Open, _peer.State);
     }
 
     [Fact]
     public void A_poll_neither_closes_a_half_open_breaker_nor_uses_up_its_trial()
     {
-        for (var i = 0; i < 3; i++)
-            Begin(TestActor);
-        _time.Milliseconds += 1_000;
-        _peer.CountSlow(TimeSpan.FromSeconds(1));
+        TimeOut(3, after: 1_000);
         var poll = new PendingRequest(TestActor) { IsPoll = true };
         Assert.False(_peer.TryBegin(poll, out _));
         _peer.RecordProbe();
@@ -65,13 +62,9 @@ public sealed class PeerTests : ActorTest
     }
 
     [Fact]
-    public void Young_requests_are_not_slow()
+    public void Requests_with_a_short_deadline_are_not_slow()
     {
-        for (var i = 0; i < 9; i++)
-            Begin(TestActor);
-        _time.Milliseconds += 999;
-
-        _peer.CountSlow(TimeSpan.FromSeconds(1));
+        TimeOut(9, after: 999);
 
         Assert.Equal(HealthState.Closed, _peer.State);
     }
@@ -160,6 +153,13 @@ public sealed class PeerTests : ActorTest
         _peer.Lost("gone");
         Assert.False(second.IsOpen);
         Assert.Equal(TimeSpan.Zero, _peer.ExpectedRead);
+    }
+
+    private void TimeOut(int count, int after)
+    {
+        var requests = Enumerable.Range(0, count).Select(_ => Begin(TestActor)).ToList();
+        _time.Milliseconds += after;
+        requests.ForEach(request => _peer.TimedOut(request, SlowAfter));
     }
 
     private PendingRequest Begin(Akka.Actor.IActorRef asker, bool isOfRead = false)

@@ -58,6 +58,20 @@ public sealed class OtherRingTests : ActorTest
         Assert.True(_stage.PeerAt(0).Lost("gone"));
     }
 
+    /// <summary>If it kept doubling, the last pause would take minutes.</summary>
+    [Fact]
+    public void The_pause_for_a_replica_that_is_slow_to_save_the_ring_stops_growing()
+    {
+        _stage.Put(new Quorum(3, 3));
+        var first = _stage.Replicas[1].ExpectMsg<WriteReplica>();
+
+        for (var i = 0; i < 17; i++)
+        {
+            _stage.Replicas[1].Reply(new OtherRing(5, Stage.First.Id));
+            Assert.Equal(first.Entry, _stage.Replicas[1].ExpectMsg<WriteReplica>().Entry);
+        }
+    }
+
     [Fact]
     public void A_replica_of_a_ring_that_began_with_others_has_failed_at_once()
     {

@@ -25,9 +25,6 @@ internal sealed class PendingRequest(IActorRef asker, bool isOfRead = false)
     /// <summary>False before it is put in the list, and after it was taken out.</summary>
     public bool IsOpen { get; set; }
 
-    /// <summary>True once it was counted as slow.</summary>
-    public bool IsSlow { get; set; }
-
     public PendingRequest? Older { get; set; }
 
     public PendingRequest? Newer { get; set; }

@@ -14,10 +14,13 @@ namespace KvNode.Requests;
 /// </summary>
 internal sealed class ReplicaAsk : UntypedActor
 {
+    /// <summary>Saving a ring takes two syncs. A longer pause would spend the time that the request has left.</summary>
+    private const int MaxDoublings = 4;
+
     private readonly AskArguments _arguments;
     private readonly PendingRequest _open;
     private readonly Activity? _span;
-    private TimeSpan _pause;
+    private int _retries;
     private RequestTimer? _again;
 
     internal ReplicaAsk(AskArguments arguments)
@@ -30,6 +33,8 @@ internal sealed class ReplicaAsk : UntypedActor
         };
         _span = arguments.BeginSpan();
     }
+
+    private bool IsOverdue => _arguments.Request.Deadline <= Context.System.Scheduler.MonotonicClock;
 
     public static Props Props(AskArguments arguments) => Akka.Actor.Props.CreateBy(arguments);
 
@@ -69,7 +74,10 @@ internal sealed class ReplicaAsk : UntypedActor
     protected override void PostStop()
     {
         _again?.Cancel();
-        _arguments.Peer.GivenUp(_open);
+        if (_open.IsOpen && _arguments.Shared is { } shared && IsOverdue)
+            _arguments.Peer.TimedOut(_open, shared.Settings.SlowAfter);
+        else
+            _arguments.Peer.GivenUp(_open);
         _span?.Dispose();
     }
 
@@ -97,8 +105,8 @@ internal sealed class ReplicaAsk : UntypedActor
             return;
         }
 
-        _pause = _pause == TimeSpan.Zero ? shared.Settings.AskAgainAfter : 2 * _pause;
-        _again = new RequestTimer(Context.System.Scheduler, _pause, Self, AskAgain.Instance);
+        var pause = shared.Settings.AskAgainAfter * (1 << Math.Min(_retries++, MaxDoublings));
+        _again = new RequestTimer(Context.System.Scheduler, pause, Self, AskAgain.Instance);
     }
 
     /// <summary>A node without an identity may just not have heard it yet.</summary>
