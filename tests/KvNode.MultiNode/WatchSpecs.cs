@@ -9,7 +9,7 @@ namespace KvNode.MultiNode;
 public sealed class WatchSpecs : IAsyncLifetime
 {
     private static readonly string[] Settings =
-        [.. Repairs.Quick, "kv.watch.interval=10ms", "kv.watch.heartbeat=100ms", "kv.shutdown.idle-timeout=10ms"];
+        [.. Repairs.Quick, "kv.watch.interval=10ms", "kv.watch.heartbeat=100ms"];
 
     private readonly TestCluster _cluster = TestCluster.Empty();
     private readonly Watcher _watcher = new("w/");

@@ -11,11 +11,14 @@ internal sealed class Inspector : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private readonly ActorSystem _system = ActorSystem.Create("inspector", ConfigurationFactory.ParseString(
+    private static readonly Config Settings = ConfigurationFactory.ParseString(
         """
         akka.loggers = []
         akka.remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0 }
-        """).WithFallback(ConfigLayers.Reference));
+        """).WithFallback(ConfigLayers.Reference);
+
+    /// <summary>Every cluster has an inspector, and few tests use it.</summary>
+    private readonly Lazy<ActorSystem> _system = new(() => ActorSystem.Create("inspector", Settings));
 
     /// <summary>What this node's replica has committed; null when it never saw the key.</summary>
     public async Task<Entry?> Read(string node, Key key)
@@ -31,12 +34,16 @@ internal sealed class Inspector : IAsyncDisposable
         Assert.IsType<Promised>(await Ask(node, new PrepareReplica(held.Key, ballot, Version.None)));
     }
 
-    public async ValueTask DisposeAsync() => await _system.Terminate();
+    public async ValueTask DisposeAsync()
+    {
+        if (_system.IsValueCreated)
+            await _system.Value.Terminate();
+    }
 
     private Task<ReplicaReply> Ask(string node, ReplicaRequest request)
     {
         // No selection: a node takes those of nobody.
-        var replica = ((ExtendedActorSystem)_system).Provider.ResolveActorRef(
+        var replica = ((ExtendedActorSystem)_system.Value).Provider.ResolveActorRef(
             $"akka.tcp://kv@{node}/user/replicas/replica-{request.Key.Partition}");
         return replica.Ask<ReplicaReply>(request, Patience);
     }

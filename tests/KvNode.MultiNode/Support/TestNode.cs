@@ -46,6 +46,8 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
             "kv.pbm.enabled=off",
             "kv.storage.durability=async",
             "kv.log.level=error",
+            // Every stop would wait for the test's own idle connections.
+            "kv.shutdown.idle-timeout=10ms",
             // The specs see what reads mend: hints would be there before them.
             "kv.hints.enabled=off",
             .. BusyMachine.Settings,
@@ -65,7 +67,6 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
 
     public async ValueTask DisposeAsync()
     {
-        // The node would wait for the idle connection.
         _client?.Dispose();
         if (_host is not null)
             await Stop();
