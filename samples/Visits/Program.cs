@@ -20,9 +20,8 @@ app.MapHealthChecks("/health");
 
 app.MapGet("/", async (HttpContext http, IKvClient kv, IConfiguration settings, CancellationToken aborted) =>
 {
-    // Compare-and-set: no visit is lost, however many instances count.
-    var total = await kv.UpdateTextAsync(
-        "visits/total", text => $"{long.Parse(text ?? "0") + 1}", cancellationToken: aborted);
+    // No visit is lost, however many instances count.
+    var total = await kv.IncrementAsync("visits/total", cancellationToken: aborted);
 
     // Without LoadAsync, the session would block a thread to read the cache.
     await http.Session.LoadAsync(aborted);

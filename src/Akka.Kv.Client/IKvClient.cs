@@ -34,6 +34,19 @@ public interface IKvClient
     Task<KvWriteResult> TryDeleteAsync(
         string key, KvCondition condition, CancellationToken cancellationToken = default);
 
+    /// <summary>Adds to a counter atomically: a number in decimal text, or 0 while the key has no value.</summary>
+    /// <param name="key">The key.</param>
+    /// <param name="by">The amount; negative to subtract.</param>
+    /// <param name="ttl">Applies only if this call creates the counter. An existing one keeps its expiry.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <returns>The counter right after this increment.</returns>
+    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied, but at most once.</exception>
+    /// <exception cref="KvException">
+    /// Any other type: it was not applied, as with the problems <c>not-a-counter</c> and <c>counter-overflow</c>.
+    /// </exception>
+    Task<long> IncrementAsync(
+        string key, long by = 1, TimeSpan? ttl = null, CancellationToken cancellationToken = default);
+
     /// <summary>Changes a value by compare-and-set, and starts over whenever another writer was faster.</summary>
     /// <param name="key">The key.</param>
     /// <param name="change">

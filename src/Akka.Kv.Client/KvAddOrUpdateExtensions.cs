@@ -1,6 +1,6 @@
 namespace Akka.Kv.Client;
 
-/// <summary>Values whose life begins with their first write, such as the counter of a rate limit.</summary>
+/// <summary>Values whose life begins with their first write.</summary>
 public static class KvAddOrUpdateExtensions
 {
     /// <summary>A further round is needed only if the key appears and vanishes between two requests.</summary>

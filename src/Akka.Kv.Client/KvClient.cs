@@ -1,13 +1,14 @@
 using System.ComponentModel;
 using Akka.Kv.Client.Batches;
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.SendOnce;
 using Akka.Kv.Client.Watches;
 
 namespace Akka.Kv.Client;
 
 /// <summary>A client of one ring. It is safe for concurrent use: create one, and keep it.</summary>
 /// <remarks>
-/// Calls go to the nodes in turn, avoid those that fail, and are retried until <see cref="KvClientOptions.Timeout"/>.
+/// Calls spread over the nodes, avoid those that fail, and are retried until <see cref="KvClientOptions.Timeout"/>.
 /// A write that may have been applied is repeated only if it cannot apply twice. Otherwise the call throws
 /// <see cref="KvOutcomeUnknownException"/>. A write that is cancelled may also have been applied.
 /// </remarks>
@@ -39,8 +40,11 @@ public sealed class KvClient : IKvClient, IDisposable
     /// <summary>Creates a client that sends through the caller's <see cref="HttpClient"/>.</summary>
     /// <remarks>That client decides which certificates are trusted, and should not follow redirects.</remarks>
     /// <exception cref="ArgumentException">The options are not valid.</exception>
-    public KvClient(KvClientOptions options, HttpClient http) : this(options, () => http) =>
+    public KvClient(KvClientOptions options, HttpClient http) : this(options, () => http)
+    {
         ArgumentNullException.ThrowIfNull(http);
+        SendObserver.Start();
+    }
 
     internal KvClient(KvClientOptions options, Func<HttpClient> clients)
         : this(new Ring(options, clients), "", ownsRing: true)
@@ -110,6 +114,11 @@ public sealed class KvClient : IKvClient, IDisposable
     }
 
     /// <inheritdoc/>
+    public Task<long> IncrementAsync(
+        string key, long by = 1, TimeSpan? ttl = null, CancellationToken cancellationToken = default) =>
+        _requests.IncrementAsync(key, by, ttl, Ring.NewDeadline(), cancellationToken);
+
+    /// <inheritdoc/>
     public Task<KvEntry?> UpdateAsync(
         string key, Func<KvEntry?, byte[]?> change, TimeSpan? ttl = null, CancellationToken cancellationToken = default)
     {
@@ -152,7 +161,7 @@ public sealed class KvClient : IKvClient, IDisposable
     }
 
     /// <summary>A view of this client whose gets, puts, deletes and batches use another quorum.</summary>
-    /// <remarks>Only the default quorum is linearizable, and conditional writes are refused with any other.</remarks>
+    /// <remarks>Only the default quorum is linearizable; conditional writes and increments require it.</remarks>
     /// <param name="ack">The replicas that must confirm.</param>
     /// <param name="from">The replicas that are asked; by default all.</param>
     public KvClient WithQuorum(int ack, int? from = null)

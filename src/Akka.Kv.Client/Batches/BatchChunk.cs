@@ -19,7 +19,7 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
     /// <returns>Null if every slot has its result; else why the others have none.</returns>
     public async Task<KvException?> RunAsync(CancellationToken cancellationToken)
     {
-        var call = new Call(ring, ring.NewDeadline(), cancellationToken);
+        var call = new Call(ring, ring.NewDeadline(), affinityKey: null, cancellationToken);
         Failure? last = null;
         while (slots.Where(slot => slot.Result is null).Take(_limit).ToList() is [_, ..] sent)
         {
@@ -60,7 +60,7 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
         BatchExpiry.ReadClock(answer, ring.Clock.Provider);
         if (answer.MayBeOfRepeat)
             sent.ForEach(slot => slot.Doubt(Failure.OfPossibleRepeat(answer.Node, answer.Status)));
-        return BatchFormat.Read(answer, sent.Count);
+        return BatchFormat.Read(answer, sent.ConvertAll(slot => slot.Operation));
     }
 
     /// <returns>A failure for which the node is to get a pause, if there is one.</returns>

@@ -30,22 +30,30 @@ internal static class BatchFormat
     }
 
     /// <returns>For each operation, its result or its failure.</returns>
-    public static Attempt<KvResult?>[] Read(Answer answer, int count)
+    public static Attempt<KvResult?>[] Read(Answer answer, List<KvOperation> operations)
     {
         var results = JsonSerializer.Deserialize(answer.Body, Wire.Default.WireResults)?.Results;
-        return results?.Length == count
-            ? [.. results.Select(result => Read(answer.Node, result))]
-            : throw new InvalidDataException($"{count} operations have {results?.Length ?? 0} results");
+        return results?.Length == operations.Count
+            ? [.. results.Zip(operations, (result, operation) => Read(answer.Node, operation, result))]
+            : throw new InvalidDataException($"{operations.Count} operations have {results?.Length ?? 0} results");
     }
 
     private static void Write(Utf8JsonWriter json, KvOperation operation)
     {
         json.WriteStartObject();
-        json.WriteString(
-            "op", operation.Kind switch { OperationKind.Get => "get", OperationKind.Put => "put", _ => "delete" });
+        // First, so that a node without increments objects to this member: see Failure.IsOutdated.
+        json.WriteString("op", operation.Kind switch
+        {
+            OperationKind.Get => "get",
+            OperationKind.Put => "put",
+            OperationKind.Increment => "add",
+            _ => "delete",
+        });
         json.WriteString("key", operation.Key);
         if (operation.Kind == OperationKind.Put)
             json.WriteBase64String("value", operation.Value.Span);
+        if (operation.IsIncrement)
+            json.WriteNumber("by", operation.By);
         if (operation.Ttl is { } ttl)
             json.WriteNumber("ttl", ttl);
         if (operation.Condition is { } condition)
@@ -53,11 +61,12 @@ internal static class BatchFormat
         json.WriteEndObject();
     }
 
-    private static Attempt<KvResult?> Read(Node node, WireResult result)
+    private static Attempt<KvResult?> Read(Node node, KvOperation operation, WireResult result)
     {
         KvVersion? version = result.Version is null ? null : Wire.VersionOf(result.Version);
         return result.Status switch
         {
+            200 when operation.IsIncrement => Done(KvOutcome.Succeeded, counter: Wire.CounterOf(result.Value)),
             200 => Done(KvOutcome.Succeeded,
                 new WireEntry(result.Key, result.Version, result.Value, result.ExpiresAt).ToEntry()),
             201 or 202 => Done(KvOutcome.Succeeded),
@@ -66,7 +75,7 @@ internal static class BatchFormat
             _ => new(null, Failure.OfAnswer(node, (HttpStatusCode)result.Status, result.Problem)),
         };
 
-        Attempt<KvResult?> Done(KvOutcome outcome, KvEntry? entry = null) =>
-            new(new(result.Key, outcome) { Version = version, Entry = entry }, null);
+        Attempt<KvResult?> Done(KvOutcome outcome, KvEntry? entry = null, long? counter = null) =>
+            new(new(result.Key, outcome) { Version = version, Entry = entry, Counter = counter }, null);
     }
 }

@@ -1,6 +1,6 @@
 namespace Akka.Kv.Client;
 
-/// <summary>One get, put or delete of a batch.</summary>
+/// <summary>One get, put, delete or increment of a batch.</summary>
 public sealed class KvOperation
 {
     private KvOperation(OperationKind kind, string key) => (Kind, Key) = (kind, Utf8.CheckKey(key));
@@ -17,10 +17,16 @@ public sealed class KvOperation
     /// <summary>Whether it deletes the key.</summary>
     public bool IsDelete => Kind == OperationKind.Delete;
 
+    /// <summary>Whether it adds to a counter.</summary>
+    public bool IsIncrement => Kind == OperationKind.Increment;
+
+    /// <summary>The amount of an increment; otherwise 0.</summary>
+    public long By { get; private init; }
+
     /// <summary>The value of a put; otherwise empty.</summary>
     public ReadOnlyMemory<byte> Value { get; private init; }
 
-    /// <summary>The <c>ttl</c> of a put; null if the value never expires.</summary>
+    /// <summary>The <c>ttl</c> of a put or an increment; null if the value never expires.</summary>
     public TimeSpan? Lifetime { get; private init; }
 
     /// <summary>What must hold for a write to apply, if anything.</summary>
@@ -59,6 +65,16 @@ public sealed class KvOperation
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
     public static KvOperation Delete(string key, KvCondition? condition = null) =>
         new(OperationKind.Delete, key) { Condition = condition };
+
+    /// <summary>Adds to a counter, like <see cref="IKvClient.IncrementAsync"/>.</summary>
+    /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
+    public static KvOperation Increment(string key, long by = 1, TimeSpan? ttl = null) =>
+        new(OperationKind.Increment, key)
+        {
+            By = by,
+            Ttl = Expiry.ToMilliseconds(ttl),
+            Lifetime = ttl == Timeout.InfiniteTimeSpan ? null : ttl,
+        };
 }
 
 internal enum OperationKind
@@ -66,4 +82,5 @@ internal enum OperationKind
     Get,
     Put,
     Delete,
+    Increment,
 }

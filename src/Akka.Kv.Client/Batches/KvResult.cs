@@ -11,6 +11,9 @@ public sealed record KvResult(string Key, KvOutcome Outcome)
     /// <summary>The entry that a get has found.</summary>
     public KvEntry? Entry { get; init; }
 
+    /// <summary>The counter right after an increment. Of those stored together, only the last has a version.</summary>
+    public long? Counter { get; init; }
+
     /// <summary>The cause of <see cref="KvOutcome.Failed"/> or <see cref="KvOutcome.Unknown"/>.</summary>
     public KvException? Error { get; init; }
 

@@ -9,16 +9,22 @@ public readonly record struct KvVersion(ulong Value) : IComparable<KvVersion>
 {
     private const int Digits = 16;
 
-    /// <summary>Reads 16 hexadecimal digits, with or without the quotes of an <c>ETag</c>.</summary>
+    /// <summary>Reads 16 hexadecimal digits, or an <c>ETag</c> with them, strong or weak.</summary>
     /// <exception cref="FormatException">The text is not a version.</exception>
     public static KvVersion Parse(string text) => TryParse(text, out var version)
         ? version
         : throw new FormatException($"A version has {Digits} hexadecimal digits, as in 1a1fc30134807e32.");
 
-    /// <summary>Reads 16 hexadecimal digits, with or without the quotes of an <c>ETag</c>.</summary>
+    /// <summary>Reads 16 hexadecimal digits, or an <c>ETag</c> with them, strong or weak.</summary>
     public static bool TryParse([NotNullWhen(true)] string? text, out KvVersion version)
     {
-        var digits = text is ['"', .., '"'] ? text.AsSpan()[1..^1] : text;
+        var digits = text.AsSpan() switch
+        {
+            ['"', .. var strong, '"'] => strong,
+            // A proxy that compresses a response weakens its tag, which still names the same write.
+            ['W', '/', '"', .. var weak, '"'] => weak,
+            var bare => bare,
+        };
         ulong value = 0;
         var isValid = digits.Length == Digits
             && ulong.TryParse(digits, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out value);

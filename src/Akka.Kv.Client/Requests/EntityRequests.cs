@@ -22,8 +22,7 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         string key, ReadOnlyMemory<byte> value, KvCondition? condition, TimeSpan? ttl, Deadline deadline,
         CancellationToken cancellationToken)
     {
-        var target = TargetOf(key) + (Expiry.ToMilliseconds(ttl) is { } milliseconds ? $"&ttl={milliseconds}" : "");
-        var request = new Request(HttpMethod.Put, target) { Body = value, Condition = condition };
+        var request = Write(HttpMethod.Put, key, TtlOf(Expiry.ToMilliseconds(ttl)), value, condition);
         return Call("put", request, ResultIn, deadline, cancellationToken);
     }
 
@@ -33,20 +32,23 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         string key, byte[] value, KvCondition condition, long? ttl, bool keepsExpiry, Deadline deadline,
         CancellationToken cancellationToken)
     {
-        var target = TargetOf(key) + (ttl is null ? "" : $"&ttl={ttl}") + (keepsExpiry ? "&keepExpiry=1" : "");
-        var request = new Request(HttpMethod.Put, target) { Body = value, Condition = condition };
+        var request = Write(HttpMethod.Put, key, TtlOf(ttl) + (keepsExpiry ? "&keepExpiry=1" : ""), value, condition);
         return Call("put", request, answer => (ResultIn(answer), ExpiryIn(answer)), deadline, cancellationToken);
     }
 
     public Task<KvWriteResult> DeleteAsync(
         string key, KvCondition? condition, Deadline deadline, CancellationToken cancellationToken)
     {
-        var request = new Request(HttpMethod.Delete, TargetOf(key))
-        {
-            Body = ReadOnlyMemory<byte>.Empty,
-            Condition = condition,
-        };
+        var request = Write(HttpMethod.Delete, key, "", ReadOnlyMemory<byte>.Empty, condition);
         return Call("delete", request, ResultIn, deadline, cancellationToken);
+    }
+
+    public Task<long> IncrementAsync(
+        string key, long by, TimeSpan? ttl, Deadline deadline, CancellationToken cancellationToken)
+    {
+        var parameters = $"&add={by.ToString(CultureInfo.InvariantCulture)}{TtlOf(Expiry.ToMilliseconds(ttl))}";
+        var request = Write(HttpMethod.Patch, key, parameters, ReadOnlyMemory<byte>.Empty, condition: null);
+        return Call("increment", request, answer => Wire.CounterOf(ValueIn(answer)), deadline, cancellationToken);
     }
 
     public static KvEntry? EntryIn(Answer answer, string key)
@@ -54,8 +56,18 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         if (answer.Status == HttpStatusCode.NotFound)
             return null;
         var version = Wire.VersionOf(answer.Header("ETag"));
-        return new(key, answer.Body, version, Expiry.FromUnixMilliseconds(ExpiryIn(answer)));
+        return new(key, ValueIn(answer), version, Expiry.FromUnixMilliseconds(ExpiryIn(answer)));
     }
+
+    /// <summary>A handler that decompresses a body removes the header. Other bytes must not pass for a value.</summary>
+    private static byte[] ValueIn(Answer answer) =>
+        answer.Response.Content.Headers.NonValidated.TryGetValues("Content-Encoding", out var coding)
+        && coding.ToString() is not ("" or "identity")
+            ? throw new InvalidDataException(
+                $"A proxy has encoded the value with {coding}. Turn that off, or set AutomaticDecompression")
+            : answer.Body;
+
+    private static string TtlOf(long? milliseconds) => milliseconds is null ? "" : $"&ttl={milliseconds}";
 
     private static long? ExpiryIn(Answer answer) =>
         long.TryParse(answer.Header("Kv-Expires-At"), CultureInfo.InvariantCulture, out var time) ? time : null;
@@ -71,6 +83,15 @@ internal sealed class EntityRequests(Ring ring, string quorum)
             _ => throw new InvalidDataException($"A write got the status {(int)answer.Status}"),
         };
     }
+
+    private Request Write(
+        HttpMethod method, string key, string parameters, ReadOnlyMemory<byte> body, KvCondition? condition) =>
+        new(method, TargetOf(key) + parameters)
+        {
+            Body = body,
+            Condition = condition,
+            AffinityKey = condition is not null || method == HttpMethod.Patch ? key : null,
+        };
 
     private string TargetOf(string key) => $"/v0/entity?id={Uri.EscapeDataString(Utf8.CheckKey(key))}{quorum}";
 

@@ -71,7 +71,10 @@ internal sealed class Ring : IDisposable
     public async Task<T> SendAsync<T>(
         Request request, Func<Answer, T> read, Deadline deadline, CancellationToken cancellationToken)
     {
-        var call = new Call(this, deadline, cancellationToken) { IsLongPoll = request.Wait > TimeSpan.Zero };
+        var call = new Call(this, deadline, request.AffinityKey, cancellationToken)
+        {
+            IsLongPoll = request.Wait > TimeSpan.Zero,
+        };
         Failure? last = null, open = null;
         while (await call.AttemptAsync(_ => request, answer => (answer.Status, read(answer))).ConfigureAwait(false)
             is var (node, ((status, value), failure)))

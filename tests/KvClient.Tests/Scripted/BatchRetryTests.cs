@@ -9,7 +9,7 @@ public sealed class BatchRetryTests
     [
         KvOperation.Put("put", "v"), KvOperation.Delete("delete"), KvOperation.Get("get"),
         KvOperation.Put("won", "v", condition: KvCondition.Version(new(1))),
-        KvOperation.Put("rejected", "v", condition: KvCondition.Version(new(1))),
+        KvOperation.Put("rejected", "v", condition: KvCondition.Version(new(1))), KvOperation.Increment("add"),
     ];
 
     [Theory]
@@ -26,7 +26,10 @@ public sealed class BatchRetryTests
 
         Assert.Equal(["get", "won", "rejected"], KeysOf(node.Requests[1]));
         Assert.Equal(
-            [KvOutcome.Unknown, KvOutcome.Unknown, KvOutcome.NotFound, KvOutcome.Succeeded, KvOutcome.Unknown],
+            [
+                KvOutcome.Unknown, KvOutcome.Unknown, KvOutcome.NotFound, KvOutcome.Succeeded, KvOutcome.Unknown,
+                KvOutcome.Unknown,
+            ],
             results.Select(result => result.Outcome));
         Assert.IsType<KvOutcomeUnknownException>(results[0].Error);
     }

@@ -13,6 +13,9 @@ public sealed class HandlerTests
         Logged,
         Cloned,
         ClonedForRetry,
+        Dropped,
+        Replaced,
+        SentAfterContinue,
     }
 
     [Theory]
@@ -35,6 +38,47 @@ public sealed class HandlerTests
         await kv.PutAsync("k", "last");
 
         Assert.Equal(["first", "", "last"], node.Requests.Select(request => request.Body));
+    }
+
+    public static IEnumerable<object[]> Increments =>
+        from body in Enum.GetValues<Body>()
+        from isRegistered in (bool[])[true, false]
+        from isAnswered in (bool[])[true, false]
+        select new object[] { body, isRegistered, isAnswered };
+
+    [Theory]
+    [MemberData(nameof(Increments))]
+    public async Task An_increment_is_sent_once_though_it_needs_no_body(Body body, bool isRegistered, bool isAnswered)
+    {
+        using var node = new ScriptedNode(Reply.Of(200, "1"), isAnswered ? Reply.Unknown : Reply.Drop, Reply.Of(200));
+        await using var provider = Register(body, node.Url);
+        using var http = new HttpClient(new Retrying(body) { InnerHandler = new SocketsHttpHandler() });
+        using var kv = isRegistered ? provider.GetRequiredService<KvClient>() : new(Clients.OptionsFor(node), http);
+
+        Assert.Equal(1, await kv.IncrementAsync("k"));
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.IncrementAsync("k"));
+
+        Assert.Equal(2, node.Requests.Count);
+    }
+
+    [Fact]
+    public async Task A_hedging_handler_cannot_repeat_an_increment()
+    {
+        using var node = new ScriptedNode(Reply.Silence, Reply.Of(200, "2"));
+        var services = new ServiceCollection();
+        services.AddHttpClient("hedged").AddStandardHedgingHandler().Configure(options =>
+            options.Hedging.DelayGenerator = async _ =>
+            {
+                await Eventually.Holds(() => node.Requests.Count > 0, "the first copy arrives");
+                return TimeSpan.Zero;
+            });
+        await using var provider = services.BuildServiceProvider();
+        using var http = provider.GetRequiredService<IHttpClientFactory>().CreateClient("hedged");
+        using var kv = new KvClient(Clients.OptionsFor(node), http);
+
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.IncrementAsync("k"));
+
+        Assert.Single(node.Requests);
     }
 
     [Fact]
@@ -67,8 +111,9 @@ public sealed class HandlerTests
         await using var provider = Register(Body.Logged, $"http://127.0.0.1:{FreePorts.Next()}", node.Url);
         var kv = provider.GetRequiredService<KvClient>();
 
-        for (var turn = 0; turn < 2; turn++)
-            Assert.False((await kv.TryPutAsync("k", "v", KvCondition.Absent)).IsApplied);
+        // These keys begin at different nodes.
+        foreach (var key in (string[])["a", "c"])
+            Assert.False((await kv.TryPutAsync(key, "v", KvCondition.Absent)).IsApplied);
     }
 
     [Theory]
@@ -114,8 +159,13 @@ public sealed class HandlerTests
 
         private async Task<HttpRequestMessage> PrepareAsync(HttpRequestMessage request)
         {
-            if (body == Body.Untouched || request.Content is null)
+            request.Headers.ExpectContinue = body == Body.SentAfterContinue;
+            if (body is Body.Untouched or Body.SentAfterContinue || request.Content is null)
                 return request;
+            if (body == Body.Dropped)
+                return new(request.Method, request.RequestUri);
+            if (body == Body.Replaced)
+                return new(request.Method, request.RequestUri) { Content = new StringContent("") };
             var copy = new StringContent(await request.Content.ReadAsStringAsync());
             return body == Body.Logged ? request : new(request.Method, request.RequestUri) { Content = copy };
         }

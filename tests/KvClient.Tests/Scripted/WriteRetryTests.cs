@@ -11,6 +11,7 @@ public sealed class WriteRetryTests
         ["put"] = kv => kv.PutAsync("k", "v"),
         ["empty put"] = kv => kv.PutAsync("k", ""),
         ["delete"] = kv => kv.DeleteAsync("k"),
+        ["increment"] = kv => kv.IncrementAsync("k"),
         ["put if absent"] = kv => kv.TryPutAsync("k", "v", KvCondition.Absent),
         ["delete if present"] = kv => kv.TryDeleteAsync("k", KvCondition.Present),
     };

@@ -4,7 +4,7 @@ using Akka.Kv.Client.Transport.Nodes;
 namespace Akka.Kv.Client.Transport.Calls;
 
 /// <summary>The attempts of one call: which node is next, and when.</summary>
-/// <param name="first">The index of the node that wins a tie. It turns from call to call.</param>
+/// <param name="first">The index of the node that wins a tie.</param>
 internal sealed class Attempts(Node[] nodes, int first)
 {
     private readonly (int Failures, TimeSpan NotBefore)[] _tried = new (int, TimeSpan)[nodes.Length];
@@ -31,6 +31,13 @@ internal sealed class Attempts(Node[] nodes, int first)
         tried.NotBefore = failure.Kind == FailureKind.Untrusted
             ? TimeSpan.MaxValue
             : now + pause + (failure.RetryAfter ?? TimeSpan.Zero);
+    }
+
+    /// <returns>False if no other node is left.</returns>
+    public bool TryPassOver(Node node)
+    {
+        _tried[Array.IndexOf(nodes, node)].NotBefore = TimeSpan.MaxValue;
+        return Array.Exists(_tried, tried => tried.NotBefore != TimeSpan.MaxValue);
     }
 
     private (TimeSpan Wait, bool IsAvoided, int Failures) Rank(int index, TimeSpan now)

@@ -6,9 +6,10 @@ using Akka.Kv.Client.Transport.Nodes;
 namespace Akka.Kv.Client.Transport.Calls;
 
 /// <summary>The attempts of one call: each waits until a node is due, and then for a free place at that node.</summary>
-internal sealed class Call(Ring ring, Deadline deadline, CancellationToken cancellationToken)
+/// <param name="affinityKey">See <see cref="NodePool.Begin"/>.</param>
+internal sealed class Call(Ring ring, Deadline deadline, string? affinityKey, CancellationToken cancellationToken)
 {
-    private readonly Attempts _attempts = ring.Pool.Begin();
+    private readonly Attempts _attempts = ring.Pool.Begin(affinityKey);
     private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
     private TimeSpan _endsAt = deadline.At;
     private int _missedQuorums;
@@ -49,8 +50,11 @@ internal sealed class Call(Ring ring, Deadline deadline, CancellationToken cance
                 return null;
             try
             {
-                if (IsStillBest(node))
-                    return (node, await SendAsync(node, requestFor(node), read).ConfigureAwait(false));
+                if (!IsStillBest(node))
+                    continue;
+                var attempt = await SendAsync(node, requestFor(node), read).ConfigureAwait(false);
+                if (attempt.Failure is not { IsOutdated: true } || !_attempts.TryPassOver(node))
+                    return (node, attempt);
             }
             finally
             {

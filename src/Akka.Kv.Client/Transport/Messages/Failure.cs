@@ -15,6 +15,9 @@ internal sealed record Failure(FailureKind Kind, string Text)
 
     public Exception? Cause { get; init; }
 
+    /// <summary>The node's release does not know the operation. During an upgrade, another node's may.</summary>
+    public bool IsOutdated { get; init; }
+
     /// <param name="problem">Null if the answer is not a node's. A proxy may have forwarded the request.</param>
     public static Failure OfAnswer(Node node, HttpStatusCode status, Problem? problem)
     {
@@ -34,7 +37,10 @@ internal sealed record Failure(FailureKind Kind, string Text)
         var text = problem is null
             ? $"{node} answered {(int)status}, but not as an Akka.Kv node does. Check the URL and any proxy."
             : $"{node} answered {(int)status} {problem.Name}: {problem.Detail?.TrimEnd('.')}.";
-        return new(kind, text) { Status = status, ProblemType = problem?.Name };
+        var isOutdated = problem is { Name: "method-not-allowed" } or { Name: "bad-batch", Member: "op" };
+        if (isOutdated)
+            text += " The node runs a release without this operation: upgrade it.";
+        return new(kind, text) { Status = status, ProblemType = problem?.Name, IsOutdated = isOutdated };
     }
 
     public static Failure OfPossibleRepeat(Node node, HttpStatusCode status)
@@ -60,7 +66,7 @@ internal sealed record Failure(FailureKind Kind, string Text)
 
 internal enum FailureKind
 {
-    /// <summary>Nothing was written, and every node would answer the same.</summary>
+    /// <summary>Nothing was written, and every node of that release would answer the same.</summary>
     Refused,
 
     /// <summary>Nothing was written, and another try may succeed.</summary>

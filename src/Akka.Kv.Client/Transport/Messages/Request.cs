@@ -17,6 +17,9 @@ internal sealed record Request(HttpMethod Method, string Target)
 
     public KvCondition? Condition { get; init; }
 
+    /// <summary>See <see cref="NodePool.Begin"/>.</summary>
+    public string? AffinityKey { get; init; }
+
     public string? LastEventId { get; init; }
 
     /// <summary>When a batch expires, in Unix milliseconds.</summary>

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -14,6 +15,11 @@ internal sealed partial class Wire : JsonSerializerContext
 {
     public static KvVersion VersionOf(string? text) =>
         KvVersion.TryParse(text, out var version) ? version : throw new InvalidDataException("It has no version");
+
+    public static long CounterOf(ReadOnlySpan<byte> text) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var counter)
+            ? counter
+            : throw new InvalidDataException("The answer to an increment is not a number");
 }
 
 internal sealed record WireEntry(string Key, string? Version = null, byte[]? Value = null, long? ExpiresAt = null)

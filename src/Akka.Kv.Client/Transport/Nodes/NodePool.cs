@@ -1,5 +1,7 @@
+using System.Buffers.Binary;
 using System.Net;
 using System.Security.Cryptography;
+using System.Text;
 using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.Http;
 using Akka.Kv.Client.Transport.Messages;
@@ -14,6 +16,7 @@ namespace Akka.Kv.Client.Transport.Nodes;
 internal sealed class NodePool(
     Node[] nodes, HttpSender sender, TimeSpan attemptTimeout, ILogger log, Clock clock, CancellationToken closed)
 {
+    private readonly Node[] _sorted = [.. nodes.OrderBy(node => node.ToString(), StringComparer.Ordinal)];
     private uint _turn = (uint)RandomNumberGenerator.GetInt32(nodes.Length);
 
     public IReadOnlyList<Node> Nodes => nodes;
@@ -21,7 +24,11 @@ internal sealed class NodePool(
     /// <summary>Whether every node has been failing for longer than a hiccup lasts.</summary>
     public bool IsDown => Array.TrueForAll(nodes, node => node.FailingSince <= clock.Now - (attemptTimeout / 5));
 
-    public Attempts Begin()
+    /// <param name="affinityKey">
+    /// The key of a write that needs a ballot; null to take the nodes in turn. Ballots from different nodes outbid each
+    /// other, while one node queues them. So for such a key, all clients with the same URLs try them in one order.
+    /// </param>
+    public Attempts Begin(string? affinityKey)
     {
         foreach (var node in nodes)
         {
@@ -29,7 +36,9 @@ internal sealed class NodePool(
                 ProbeIfDue(node);
         }
 
-        return new(nodes, (int)(Interlocked.Increment(ref _turn) % nodes.Length));
+        return affinityKey is null
+            ? new(nodes, (int)(Interlocked.Increment(ref _turn) % nodes.Length))
+            : new(_sorted, (int)(StableHashOf(affinityKey) % nodes.Length));
     }
 
     public void ProbeIfDue(Node node)
@@ -58,6 +67,10 @@ internal sealed class NodePool(
         Report(node, isUnrouted ? null : failure);
         return failure;
     }
+
+    /// <summary>A string's own hash code differs from process to process.</summary>
+    private static uint StableHashOf(string key) =>
+        BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
 
     private async Task ProbeInBackgroundAsync(Node node)
     {

@@ -22,13 +22,13 @@ internal sealed class SendObserver : IObserver<DiagnosticListener>, IObserver<Ke
     public void OnNext(DiagnosticListener value)
     {
         if (value.Name == "HttpHandlerDiagnosticListener")
-            value.Subscribe(this, name => name == Sending && Exchange.Current?.Write is { IsCopied: true });
+            value.Subscribe(this, name => name == Sending && Exchange.Current?.Write is { NeedsCheckpoint: true });
     }
 
     public void OnNext(KeyValuePair<string, object?> value)
     {
         if (value.Key == Sending && RequestIn(value.Value) is { } request)
-            Exchange.Current?.TicketOf(request)?.Pass(Checkpoint.Observer, request.Content);
+            Exchange.Current?.TicketOf(request)?.Pass(Checkpoint.Observer, request);
     }
 
     public void OnCompleted()

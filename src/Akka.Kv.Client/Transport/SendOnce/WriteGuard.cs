@@ -8,7 +8,7 @@ internal sealed class WriteGuard : DelegatingHandler
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        Exchange.Current?.TicketOf(request)?.Pass(Checkpoint.Guard, request.Content);
+        Exchange.Current?.TicketOf(request)?.Pass(Checkpoint.Guard, request);
         return base.SendAsync(request, cancellationToken);
     }
 }
