@@ -120,7 +120,8 @@ internal static class CommandLine
     public static Command Create() => new(Name, "A leaderless, replicated key-value store over HTTP")
     {
         new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
-        GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), ListCommand.Create(), WatchCommand.Create(),
+        GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), WriteCommands.Increment(),
+        ListCommand.Create(), WatchCommand.Create(),
         ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
     };
 
@@ -128,8 +129,8 @@ internal static class CommandLine
     public static ParseResult Parse(string[] arguments)
     {
         var root = Create();
-        if (arguments is not
-            ["get" or "put" or "delete" or "list" or "watch" or "export" or "import" or SnapshotCommand.Name, ..])
+        if (arguments.FirstOrDefault() is not ("get" or "put" or "delete" or "increment" or "list" or "watch"
+            or "export" or "import" or SnapshotCommand.Name))
         {
             return root.Parse(
                 arguments, arguments is [SecureCommand.Name, ..] ? new() { ResponseFileTokenReplacer = null } : null);

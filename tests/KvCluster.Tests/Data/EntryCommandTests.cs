@@ -3,7 +3,7 @@ using KvCluster.Tests.Conditions;
 
 namespace KvCluster.Tests.Data;
 
-/// <summary>get, put, delete and list, as a script uses them.</summary>
+/// <summary>get, put, delete, increment and list, as a script uses them.</summary>
 [Collection(nameof(SharedRing))]
 public sealed class EntryCommandTests(SharedRing ring) : IDisposable
 {
@@ -31,6 +31,20 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
         akka-kv put exact/empty '' < bytes && akka-kv get exact/empty | wc -c
         printf ab | akka-kv put exact/ab --file -; { akka-kv get exact/ab; akka-kv get exact/ab; } > twice; cat twice
         """));
+
+    [Fact]
+    public async Task A_counter_takes_negative_amounts_and_a_weak_tag_names_its_version() => Assert.Equal(
+        """
+        -12
+        {"key":"@n","value":"-11"}
+        not-a-counter
+        """,
+        await _shell.Run(
+            """
+            akka-kv increment @n -12 --ttl 1h; akka-kv increment @n --json
+            akka-kv put @n text --if-version W/\"$(akka-kv get @n --json | grep expiresAt | cut -d '"' -f 12)\"
+            akka-kv increment @n +1 2>&1 | grep -o not-a-counter
+            """));
 
     [Fact]
     public async Task Json_has_the_version_and_the_expiry_and_binary_values_in_Base64()

@@ -19,6 +19,8 @@ public sealed class ExitCodeTests : IDisposable
     [InlineData("put k v --if-absent --if-version 0000000000000001", 2, "not both")]
     [InlineData(@"put $'\xff' v", 2, "not UTF-8")]
     [InlineData("delete k --if-version ''", 2, "16 hexadecimal digits")]
+    [InlineData("increment k ''", 2, "must be a whole number")]
+    [InlineData("increment k -9223372036854775809", 2, "must be a whole number")]
     [InlineData("get ''", 2, "The key is empty")]
     [InlineData("get $(printf %01025d 0)", 2, "1025 bytes")]
     [InlineData(@"get k $'\e[2J'", 2, @"'\x1b[2J'")]
@@ -42,6 +44,7 @@ public sealed class ExitCodeTests : IDisposable
 
         Assert.Matches("may or may not be applied.*\n7$", await _shell.Run(
             $"akka-kv put k v --url {server.Url}; echo $?"));
+        Assert.EndsWith("could count twice.\n7", await _shell.Run($"akka-kv increment k --url {server.Url}; echo $?"));
     }
 
     [Fact]

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace KvNode.Commands.Data;
 
-/// <summary>What get, put, delete, list and watch add to a <see cref="CommandRunner"/>.</summary>
+/// <summary>What get, put, delete, increment, list and watch add to a <see cref="CommandRunner"/>.</summary>
 internal static class DataCommand
 {
     private static readonly CommandRunner Runner = new(TimeSpan.FromSeconds(10), "how long to try, such as 500ms or 1m")

@@ -1,11 +1,15 @@
 using System.CommandLine;
+using System.Globalization;
+using System.Text;
 using Akka.Kv.Client;
 
 namespace KvNode.Commands.Data;
 
-/// <summary><c>akka-kv put</c> and <c>akka-kv delete</c>.</summary>
+/// <summary><c>akka-kv put</c>, <c>delete</c> and <c>increment</c>.</summary>
 internal static class WriteCommands
 {
+    private static readonly TimeSpan LongestTtl = TimeSpan.FromDays(36_500);
+
     private static readonly Argument<string> Key = Operands.Key();
 
     private static readonly Argument<string?> Value = new("value")
@@ -18,7 +22,16 @@ internal static class WriteCommands
         new("--file") { Description = "file with the value; - is standard input", HelpName = "FILE" };
 
     private static readonly Option<TimeSpan?> Ttl = Duration.Option(
-        "--ttl", "time until the value expires, such as 90s, 12h or 7d [default: never]", TimeSpan.FromDays(36_500));
+        "--ttl", "time until the value expires, such as 90s, 12h or 7d [default: never]", LongestTtl);
+
+    private static readonly Argument<string?> Amount = new("amount")
+    {
+        Description = "a whole number; negative to subtract [default: 1]",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private static readonly Option<TimeSpan?> CounterTtl = Duration.Option(
+        "--ttl", "time until a new counter expires; an existing one keeps its expiry [default: never]", LongestTtl);
 
     private static readonly Option<bool> IfAbsent = DataCommand.Flag("--if-absent", "only if the key has no value");
 
@@ -31,6 +44,10 @@ internal static class WriteCommands
     public static Command Delete() =>
         new Command("delete", "Deletes a key; succeeds even if the key has no value") { Key, IfVersion }
             .Running(DeleteAsync);
+
+    public static Command Increment() =>
+        new Command("increment", "Adds to a counter atomically, and prints its new value") { Key, Amount, CounterTtl }
+            .Running(IncrementAsync);
 
     private static async Task PutAsync(ParseResult parsed, KvClient client)
     {
@@ -54,6 +71,30 @@ internal static class WriteCommands
         Finish(parsed, key, condition, result);
     }
 
+    private static async Task IncrementAsync(ParseResult parsed, KvClient client)
+    {
+        var (key, amount) = (Operands.CheckKey(parsed.GetRequiredValue(Key)), parsed.GetValue(Amount) ?? "1");
+        if (!long.TryParse(amount, NumberStyles.Integer, CultureInfo.InvariantCulture, out var by))
+        {
+            throw CommandFailure.Usage(
+                $"The amount is '{amount}', but must be a whole number from {long.MinValue} to {long.MaxValue}.");
+        }
+
+        try
+        {
+            var sum = await client.IncrementAsync(key, by, parsed.GetValue(CounterTtl));
+            var text = sum.ToString(CultureInfo.InvariantCulture);
+            PrintApplied(parsed.GetValue(DataCommand.Json)
+                ? new Row(key, Value: Encoding.UTF8.GetBytes(text)).ToLine(asJson: true)
+                : text);
+        }
+        catch (KvOutcomeUnknownException e)
+        {
+            // The usual advice is to read the key, but a counter does not show whose increments it has.
+            throw new CommandFailure(ExitCode.OutcomeUnknown, $"{e.Message} Repeating it could count twice.", e);
+        }
+    }
+
     private static KvCondition? ConditionOf(ParseResult parsed) =>
         (parsed.GetValue(IfVersion), parsed.GetValue(IfAbsent)) switch
         {
@@ -75,12 +116,16 @@ internal static class WriteCommands
                 ExitCode.ConditionFailed, $"Nothing was written: the key '{key}' {found}; expected {expected}.");
         }
 
-        if (!parsed.GetValue(DataCommand.Json))
-            return;
+        if (parsed.GetValue(DataCommand.Json))
+            PrintApplied(new Row(key, result.Version).ToLine(asJson: true));
+    }
+
+    private static void PrintApplied(string line)
+    {
         try
         {
             using var output = new Output();
-            output.WriteLine(new Row(key, result.Version).ToLine(asJson: true));
+            output.WriteLine(line);
         }
         catch (CommandFailure e)
         {
