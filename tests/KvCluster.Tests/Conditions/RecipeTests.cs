@@ -9,14 +9,16 @@ namespace KvCluster.Tests.Conditions;
 public sealed class RecipeTests(SharedRing ring)
 {
     /// <summary>
-    /// The next PUT gets a 504: with <c>fault=answer</c> after it has applied, with <c>fault=request</c> without.
+    /// The next write gets a 504: with <c>fault=answer</c> after it has applied, with <c>fault=request</c> without.
+    /// Or its client pauses just before sending it, while the commands in <c>meanwhile</c> run.
     /// </summary>
     private const string Faults =
         """
         eval "real_$(declare -f kv)"
         sleep() { :; }
         kv() {
-          [[ $1 = PUT && $fault ]] || { real_kv "$@"; return; }
+          if [[ $1 = PUT && $meanwhile ]]; then (other=$meanwhile meanwhile=; eval "$other"); meanwhile=; fi
+          [[ $1 = P* && $fault ]] || { real_kv "$@"; return; }
           [[ $fault = request ]] || real_kv "$@"
           fault= status=504 etag= body='{"outcome":"unknown"}'
         }
@@ -44,17 +46,44 @@ public sealed class RecipeTests(SharedRing ring)
     [Theory]
     [InlineData("fault=answer; append a x; append a y; kv GET a; echo $body", "x y")]
     [InlineData("append b x; fault=request; append b y; kv GET b; echo $body", "x y")]
-    [InlineData("fault=answer; increment c || kv GET c; echo $body", "1")]
+    [InlineData("fault=answer; allow c 5 60000 || kv GET c; echo $body", "1")]
+    [InlineData("fault=answer; reserve g me && ! reserve g you && echo $body", "me")]
+    [InlineData("fault=request; reserve h me && kv GET h && echo $body", "me")]
+    [InlineData("take i 60000; fence j; fault=answer; store j x || fence j; echo $data", "x")]
     [InlineData("fault=answer; take d 60000 && fault=answer && renew d 60000 && release d; echo $status", "202")]
     [InlineData("take e 60000; fault=request; renew e 60000 || echo failed", "failed")]
     [InlineData("take f 60000; fault=answer; take f 60000 || echo failed", "failed")]
-    public async Task A_recipe_stays_right_after_an_unknown_outcome(string script, string printed)
+    public async Task A_recipe_stays_right_after_an_unknown_outcome(string script, string printed) =>
+        Assert.Equal(printed + "\n", await RunWithFunctions(script));
+
+    [Theory]
+    [InlineData("for i in {1..12}; do allow crowd 3 600000 && echo in & done; wait", "in\nin\nin")]
+    [InlineData("allow window 1 300; until allow window 1 300; do :; done; echo $body", "1")]
+    [InlineData("for i in {1..6}; do reserve wanted $i && echo mine & done; wait", "mine")]
+    public async Task A_recipe_admits_as_many_as_it_should(string script, string printed) =>
+        Assert.Equal(printed + "\n", await RunWithFunctions(script));
+
+    [Theory]
+    [InlineData("before-fence", "(successor); fence $key")]
+    [InlineData("in-fence", "meanwhile=successor; fence $key")]
+    [InlineData("in-store", "fence $key; meanwhile=successor; store $key stale")]
+    public async Task A_paused_holder_cannot_write_once_its_successor_has_read(string pause, string holder) =>
+        Assert.Equal("refused\nuntouched\n", await RunWithFunctions(
+            $$"""
+            key={{pause}}
+            successor() { until take $key.lock 60000; do :; done; fence $key; kv PUT $key.read -d "$guard"; }
+            take $key.lock 100
+            {{holder}} || echo refused
+            kv GET $key.read; kv GET $key -H "${body:?}"; [[ $status = 200 ]] && echo untouched
+            """));
+
+    private Task<string> RunWithFunctions(string script)
     {
         var functions = Blocks.Index()
             .Where(block => block.Item[0] == "bash" && Blocks.ElementAtOrDefault(block.Index + 1)?[0] != "text")
             .Select(block => block.Item[1]);
 
-        Assert.Equal(printed + "\n", await Run(string.Concat(functions) + Faults + script));
+        return Run(string.Concat(functions) + Faults + script);
     }
 
     /// <returns>What it has printed, errors included.</returns>
