@@ -10,52 +10,67 @@ public sealed class CounterTests(SharedRing ring, ITestOutputHelper output)
     private const int Step = 10;
 
     [Fact]
-    public async Task Sixteen_clients_lose_and_double_no_increment_while_nodes_are_killed_and_paused()
+    public async Task Compare_and_set_and_increments_lose_and_double_nothing_while_nodes_are_killed_and_paused()
     {
         var (replicas, clock) = (await ring.Cluster.ReplicasOf(CounterLoad.Key), Stopwatch.StartNew());
         var length = TimeSpan.FromSeconds(Variable.Number("KV_COUNTER_SECONDS", 0));
+        var key = await KeyOn(replicas[0], replicas[1]);
         await using var load = new CounterLoad(ring.Clients, clients: 16);
-        await load.WaitForProgress(Step);
+        await using var increments = new IncrementLoad(ring, key, clients: 16);
+        await Progress();
 
         var rounds = 0;
         for (; rounds == 0 || clock.Elapsed < length; rounds++)
         {
-            await Pause(replicas[rounds % replicas.Count], load);
-            await Kill(replicas[(rounds + 1) % replicas.Count], load);
+            await Pause(replicas[rounds % replicas.Count], Progress);
+            await Kill(replicas[(rounds + 1) % replicas.Count], Progress);
         }
 
         var count = await load.StopAndCheck();
         output.WriteLine($"{rounds} pauses and kills in {clock.Elapsed.TotalSeconds:F0} s; count {count}; {load}");
+        await increments.StopAndCheck();
+        output.WriteLine($"increments: {increments}");
         await ring.WaitUntilServing();
+
+        Task Progress() => Task.WhenAll(load.WaitForProgress(Step), increments.WaitForProgress(5 * Step));
     }
 
-    private static async Task Pause(Node node, CounterLoad load)
+    private async Task<string> KeyOn(params Node[] nodes)
+    {
+        for (var i = 0; ; i++)
+        {
+            if (!nodes.Except(await ring.Cluster.ReplicasOf($"sum{i}")).Any())
+                return $"sum{i}";
+        }
+    }
+
+    private static async Task Pause(Node node, Func<Task> progress)
     {
         node.Pause();
         try
         {
-            await load.WaitForProgress(Step);
+            await progress();
         }
         finally
         {
             node.Resume();
         }
 
-        await load.WaitForProgress(Step);
+        await progress();
     }
 
-    private async Task Kill(Node node, CounterLoad load)
+    private async Task Kill(Node node, Func<Task> progress)
     {
         await node.Kill();
         try
         {
-            await load.WaitForProgress(Step);
+            await progress();
         }
         finally
         {
             await ring.Cluster.Restart(node);
         }
 
-        await load.WaitForProgress(Step);
+        await progress();
     }
 }

@@ -26,6 +26,7 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
         await Tour(clientOf: _released.Node, today.Cluster.Nodes);
         await Tour(clientOf: KvNodeBinary.Path, [mixed[0], mixed[1]]);
         await MixedRingExpiry.Check(upgraded: mixed[2], former: mixed[0]);
+        await MixedRingIncrements.Check(upgraded: mixed[2], former: mixed[0]);
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
