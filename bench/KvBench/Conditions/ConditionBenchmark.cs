@@ -1,3 +1,5 @@
+using System.Globalization;
+using Akka.Kv.Client;
 using Calibration;
 using ConsoleTables;
 
@@ -9,7 +11,7 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
     private const int Separate = 64;
     private const int Contending = 16;
 
-    public static readonly string[] Topics = ["plain", "own", "hot"];
+    public static readonly string[] Topics = ["plain", "own", "hot", "counter"];
 
     private readonly ConsoleTable _table = Markdown.Table(
         "load", "clients", "writes/s", "of plain PUT", "us of processor time", "ballots a write", "412s", "errors",
@@ -48,6 +50,8 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
             await OnSeparateKeys(ring.Nodes);
         if (only is null or "hot")
             await OnOneKey(ring.Nodes);
+        if (only is null or "counter")
+            await OnOneCounter(ring.Nodes);
     }
 
     /// <summary>The first conditional write raises the ring's level. Plain requests are measured after that.</summary>
@@ -69,8 +73,8 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
         Writer[] writers = [.. Enumerable.Range(0, Separate).Select(i => new Writer(nodes[0].Url, $"own{i}"))];
         await Compare(
             warmUp: TimeSpan.FromSeconds(15),
-            ("own keys, plain PUT", new WriteLoad(nodes, writers, writer => writer.Put())),
-            ("own keys, If-Match", new WriteLoad(nodes, writers, writer => writer.PutIfUnchanged())));
+            ("own keys, plain PUT", WriteLoad.Of(nodes, writers, writer => writer.Put())),
+            ("own keys, If-Match", WriteLoad.Of(nodes, writers, writer => writer.PutIfUnchanged())));
         Array.ForEach(writers, writer => writer.Dispose());
     }
 
@@ -82,10 +86,40 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
         var (writers, counters) = (On("hot"), On("counter"));
         await Compare(
             warmUp: TimeSpan.FromSeconds(4),
-            ("one key, plain PUT", new WriteLoad(nodes, writers, writer => writer.Put())),
-            ("one key, GET and If-Match", new WriteLoad(nodes, counters, writer => writer.Increment())),
-            ("one key, If-Match: *", new WriteLoad(nodes, writers, writer => writer.PutIfPresent())));
+            ("one key, plain PUT", WriteLoad.Of(nodes, writers, writer => writer.Put())),
+            ("one key, GET and If-Match", WriteLoad.Of(nodes, counters, writer => writer.Increment())),
+            ("one key, If-Match: *", WriteLoad.Of(nodes, writers, writer => writer.PutIfPresent())));
         Array.ForEach([.. writers, .. counters], writer => writer.Dispose());
+    }
+
+    /// <summary>Each client is a .NET client of its own that knows all nodes, as in separate processes.</summary>
+    private async Task OnOneCounter(IReadOnlyList<Server> nodes)
+    {
+        string[] urls = [.. nodes.Select(node => node.Url.AbsoluteUri)];
+        KvClient[] clients = [.. Enumerable.Range(0, Contending).Select(_ => new KvClient(urls))];
+        await Compare(
+            warmUp: TimeSpan.FromSeconds(12),
+            ("one key, PutAsync", Load(kv => kv.PutAsync("put", "1"))),
+            ("one key, UpdateAsync", Load(kv => kv.UpdateTextAsync("updated", Successor))),
+            ("one key, IncrementAsync", Load(kv => kv.IncrementAsync("incremented"))));
+        Array.ForEach(clients, kv => kv.Dispose());
+
+        WriteLoad Load(Func<KvClient, Task> write) => WriteLoad.Of(nodes, clients, kv => StatusOf(write(kv)));
+
+        static string Successor(string? count) => $"{long.Parse(count ?? "0", CultureInfo.InvariantCulture) + 1}";
+    }
+
+    private static async ValueTask<int> StatusOf(Task write)
+    {
+        try
+        {
+            await write;
+            return 201;
+        }
+        catch (KvException e) when (e is not KvRefusedException)
+        {
+            return 504;
+        }
     }
 
     /// <param name="loads">The first is the plain one.</param>

@@ -24,7 +24,7 @@ internal static class ConditionCommand
     /// <param name="report">Takes the result.</param>
     public static Command Create(Option output, Func<string> root, Func<ParseResult, string, Task> report)
     {
-        var command = new Command("conditions", "conditional writes on separate keys and on one, beside plain ones")
+        var command = new Command("conditions", "conditional writes and increments, beside plain writes")
         {
             Seconds, Rounds, Baseline, Only, output,
         };

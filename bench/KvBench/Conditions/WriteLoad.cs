@@ -4,8 +4,8 @@ namespace KvBench.Conditions;
 
 /// <summary>Clients that write in one way, in a closed loop. It joins the windows in which it runs.</summary>
 /// <param name="nodes">Their processor time and their ballots are counted.</param>
-internal sealed class WriteLoad(
-    IReadOnlyList<Server> nodes, IReadOnlyList<Writer> writers, Func<Writer, ValueTask<int>> write)
+/// <param name="writers">Each makes one write of its client, and returns the status.</param>
+internal sealed class WriteLoad(IReadOnlyList<Server> nodes, IReadOnlyList<Func<ValueTask<int>>> writers)
 {
     private readonly Tally[] _tallies = [.. writers.Select(_ => new Tally())];
     private TimeSpan _length;
@@ -32,6 +32,9 @@ internal sealed class WriteLoad(
     /// <summary>The longest time that a client has tried without a success, also across windows.</summary>
     public TimeSpan LongestWait => _tallies.Max(tally => tally.LongestWait);
 
+    public static WriteLoad Of<T>(IReadOnlyList<Server> nodes, T[] clients, Func<T, ValueTask<int>> write) =>
+        new(nodes, Array.ConvertAll<T, Func<ValueTask<int>>>(clients, client => () => write(client)));
+
     /// <summary>Runs without counting.</summary>
     public Task WarmUp(TimeSpan length) => Task.WhenAll(writers.Select(writer => Run(writer, new Tally(), length)));
 
@@ -45,10 +48,10 @@ internal sealed class WriteLoad(
         _ballots += await Ballots() - ballots;
     }
 
-    private async Task Run(Writer writer, Tally tally, TimeSpan length)
+    private static async Task Run(Func<ValueTask<int>> write, Tally tally, TimeSpan length)
     {
         for (var clock = Stopwatch.StartNew(); clock.Elapsed is var began && began < length;)
-            tally.Count(await write(writer), clock.Elapsed - began);
+            tally.Count(await write(), clock.Elapsed - began);
     }
 
     private async Task<double> Ballots() =>
