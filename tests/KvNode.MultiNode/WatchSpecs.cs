@@ -63,7 +63,7 @@ public sealed class WatchSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_move_resets_a_stream_which_then_follows_the_new_owner()
+    public async Task A_move_of_the_only_copy_resets_a_stream_which_then_follows_the_new_owner()
     {
         const string OneCopy = "kv.replication.default-from=1";
         await Start(1, OneCopy);
@@ -78,16 +78,22 @@ public sealed class WatchSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_that_has_lost_its_data_resets_the_streams_of_the_others()
+    public async Task Neither_a_lost_disk_nor_a_move_resets_a_stream()
     {
         await Start(3);
         await _cluster[2].Stop();
         _cluster[2].Empty();
 
         await _cluster[2].Join(First, Settings);
+        await Put("w/b", "2");
+        await _watcher.Reaches("w/a=1 w/b=2");
 
-        await _watcher.Until("reset");
-        Assert.Equal("w/a=1", await _watcher.Synced());
+        await _cluster.Add().Join(First, Settings);
+        await Repairs.AreTheRing([.. _cluster.Nodes]);
+        Assert.True((await First.Client.Delete("w/a")).IsSuccess);
+        await _watcher.Reaches("w/b=2");
+
+        Assert.Equal(1, _watcher.Copy.Resets);
     }
 
     [Fact]

@@ -64,8 +64,7 @@ internal sealed class EventStream(
 
         _writer.Write(batch.Events);
         var bytes = batch.Events.OfType<WatchPut>().Sum(put => (long)put.Entry.Value.Length);
-        using var transfer = watch.BeginTransfer(bytes, context);
-        return await TryFlushAsync() ? batch.Stream : null;
+        return await TryFlushAsync(bytes) ? batch.Stream : null;
     }
 
     private async Task EndAsync(ClientReply reply)
@@ -83,9 +82,12 @@ internal sealed class EventStream(
     private Unavailable? Interruption() =>
         stopping.IsCancellationRequested ? new Unavailable(OpenWatch.Stopping, settings.RetryAfter) : null;
 
-    private async Task<bool> TryFlushAsync()
+    /// <param name="valueBytes">Large values may take longer while memory is short.</param>
+    private async Task<bool> TryFlushAsync(long valueBytes = 0)
     {
         var flush = context.Response.BodyWriter.FlushAsync().AsTask();
+        // However small its values, a stream that is stuck holds events and keys.
+        using var transfer = flush.IsCompleted ? null : watch.GiveWayIfSlow(valueBytes, context);
         try
         {
             var flushed = await flush.WaitAsync(settings.RangeIdleTimeout, settings.TimeProvider, stopping);

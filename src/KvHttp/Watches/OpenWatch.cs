@@ -37,10 +37,12 @@ internal sealed class OpenWatch(
         AskAsync(stream, NextEvents.Instance, settings.WatchHeartbeat + Request.Timeout);
 
     /// <summary>Until the result is disposed, a slow reader of large values gives way when memory is short.</summary>
-    public IDisposable? BeginTransfer(long bytes, HttpContext context)
+    public IDisposable? BeginTransfer(long bytes, HttpContext context) =>
+        bytes <= MemoryBudget.SmallValue ? null : GiveWayIfSlow(bytes, context);
+
+    /// <summary>Likewise, whatever the size.</summary>
+    public IDisposable GiveWayIfSlow(long bytes, HttpContext context)
     {
-        if (bytes <= MemoryBudget.SmallValue)
-            return null;
         var transfer = new SlowTransfer(memory, settings, bytes);
         return new Transfer(transfer, transfer.CutOff.Register(context.Abort));
     }

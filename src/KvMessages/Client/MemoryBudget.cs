@@ -41,5 +41,8 @@ public sealed class MemoryBudget(long limit)
         return false;
     }
 
+    /// <summary>Makes slow clients give way as a refusal does.</summary>
+    internal void ReportShortage() => Interlocked.Increment(ref _refusals);
+
     internal void Add(long bytes) => Interlocked.Add(ref _used, bytes);
 }

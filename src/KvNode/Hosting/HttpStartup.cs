@@ -9,6 +9,7 @@ using KvNode.Access;
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Lifecycle;
+using KvNode.Membership;
 using KvNode.Remoting.Sockets;
 using KvNode.Requests;
 using KvNode.Settings;
@@ -42,12 +43,17 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         SlowTransfer = settings.Memory.SlowTransfer,
     };
 
-    public IActorRef StartFront(Coordinators coordinators)
+    public IActorRef StartFront(Coordinators coordinators, RingGrace grace)
     {
+        var watches = new WatchLimits(settings.Watch, settings.Range, settings.Replication)
+        {
+            Grace = () => grace.Shortest,
+            IsDurable = settings.Storage.Fsync,
+        };
         var limits = new HttpFrontSettings(settings.Http.MaxInFlight, settings.Range.MaxOpen, settings.Http.RetryAfter)
         {
             WhyRefused = node.Status.WhyRefused,
-            Watches = WatchStartup.Start(node, replication, new(settings.Watch, settings.Range, settings.Replication)),
+            Watches = WatchStartup.Start(node, replication, watches),
         };
         var front = node.System.ActorOf(HttpFront.Props(limits, coordinators), "front");
         node.Stop.Add(StopPhase.EndRequests, "front", FrontTimeout, () => End().WaitAsync(FrontTimeout, node.Time));

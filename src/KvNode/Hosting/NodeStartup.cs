@@ -117,7 +117,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
 
         var http = new HttpStartup(node, settings, context.Shared);
         var coordinators = new Coordinators(services.Ballots, services.Ranges);
-        var front = http.StartFront(coordinators);
+        var front = http.StartFront(coordinators, identity.Folder.Grace);
         var listener = await http.ListenAsync(front, services.Reporter, traffic);
 
         var backup = new LiveBackup(node, settings, store.Table);

@@ -6,9 +6,14 @@ namespace KvNode.Watches;
 /// <summary>How far this node has read one member's change log. One poll is open at a time.</summary>
 internal sealed class ChangeFeed(RingMember member)
 {
+    private long _polledAt;
+
     public RingMember Member => member;
 
     public ChangeCursor Cursor { get; private set; }
+
+    /// <summary>The cursor before the last page.</summary>
+    public ChangeCursor PageStart { get; private set; }
 
     /// <summary>While this number stays the same, no change has been missed.</summary>
     public int Gaps { get; private set; }
@@ -21,20 +26,27 @@ internal sealed class ChangeFeed(RingMember member)
     /// <summary>The number of the last poll.</summary>
     public long Polled { get; private set; }
 
+    /// <summary>The number of the last poll that did not fail.</summary>
+    public long Answered { get; private set; }
+
     /// <summary>The number of the last poll that reached the log's end.</summary>
     public long CaughtUp { get; private set; }
 
-    public void Begin(long poll) => (Polled, IsPolling) = (poll, true);
+    /// <summary>The ring's time when that poll began.</summary>
+    public long CaughtUpAt { get; private set; }
+
+    public void Begin(long poll, long ringTime) => (Polled, _polledAt, IsPolling) = (poll, ringTime, true);
 
     /// <returns>Whether this concerns every watch: there is a gap, or the member is back.</returns>
     public bool Take(Changes page)
     {
         var isNews = page.IsGap || Fault is not null;
-        (Cursor, Fault, IsPolling) = (page.Next, null, false);
+        (PageStart, Cursor) = (Cursor, page.Next);
+        (Answered, Fault, IsPolling) = (Polled, null, false);
         if (page.IsGap)
             Gaps++;
         if (!page.HasMore)
-            CaughtUp = Polled;
+            (CaughtUp, CaughtUpAt) = (Polled, _polledAt);
         return isNews;
     }
 

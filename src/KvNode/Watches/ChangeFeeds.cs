@@ -20,15 +20,13 @@ internal sealed class ChangeFeeds(HashRing ring, Quorum quorum)
     /// <summary>Has each member polled once more without waiting for the interval.</summary>
     public void Hurry() => _hurriedAt = Polls;
 
-    /// <summary>Begins a poll of the feed, if one is due.</summary>
-    public bool TryPoll(ChangeFeed feed, bool hasIntervalPassed)
+    public bool IsPollDue(ChangeFeed feed, bool hasIntervalPassed)
     {
         var isBehind = feed.Fault is null && feed.CaughtUp < feed.Polled;
-        if (feed.IsPolling || !(hasIntervalPassed || isBehind || feed.Polled <= _hurriedAt))
-            return false;
-        feed.Begin(++Polls);
-        return true;
+        return !feed.IsPolling && (hasIntervalPassed || isBehind || feed.Polled <= _hurriedAt);
     }
+
+    public void BeginPoll(ChangeFeed feed, long ringTime) => feed.Begin(++Polls, ringTime);
 
     public bool Owns(int node, Key key)
     {

@@ -23,7 +23,7 @@ internal sealed class DirtyKey(Key key)
     public TimeSpan? FailingSince { get; set; }
 
     /// <summary>Stands for whatever a node may hold: only its own answer settles that.</summary>
-    public static Change Unknown(Key key) => new(key, new Version(ulong.MaxValue), IsTombstone: true);
+    public static Change Unknown(Key key) => new(key, new Version(ulong.MaxValue - 1), IsTombstone: true);
 
     public void Add(int node, Change change)
     {
@@ -34,6 +34,8 @@ internal sealed class DirtyKey(Key key)
             _reports[at] = (node, change);
     }
 
+    public void Add(DirtyKey other) => other._reports.ForEach(report => Add(report.Node, report.Change));
+
     public bool IsSettledBy(Change? read) =>
         _reports.Count > 0 && !_reports.Exists(report => report.Change.Supersedes(read));
 
@@ -42,14 +44,14 @@ internal sealed class DirtyKey(Key key)
         (int? Node, Change? Change) newest = default;
         foreach (var report in _reports)
         {
-            if (Binds(report.Node, sources) && report.Change.Supersedes(newest.Change))
+            if (Binds(report, sources) && report.Change.Supersedes(newest.Change))
                 newest = report;
         }
 
         return new DirectedRead(key, newest.Node, Insists: newest.Node is not null && newest.Node == _bypassed);
     }
 
-    /// <summary>Takes a read that began after all reports. A node that cannot be read loses its cursor.</summary>
+    /// <summary>Takes a read that began after all reports. A report whose node cannot be read is missed.</summary>
     /// <returns>False if the key must be read again.</returns>
     public bool Settle(DirectedRead read, ReadOutcome outcome, WatchSources sources)
     {
@@ -61,11 +63,16 @@ internal sealed class DirtyKey(Key key)
         }
 
         if (read is { Insists: true, First: { } node } && outcome.Reply is not Unavailable
-            && !outcome.Heard.Contains(node) && _reports.Exists(report => report.Node == node))
-            sources.LeaveOut(node, "has not answered a read");
-        return hasSucceeded && !_reports.Exists(report => Binds(report.Node, sources));
+            && !outcome.Heard.Contains(node))
+        {
+            foreach (var report in _reports.Where(report => report.Node == node))
+                sources.OwnerOf(key, node)?.Miss(report.Change.Version, "has not answered a read");
+        }
+
+        return hasSucceeded && !_reports.Exists(report => Binds(report, sources));
     }
 
     /// <summary>A read cannot ask a former owner; it hands the key over from a majority of them instead.</summary>
-    private bool Binds(int node, WatchSources sources) => sources.Follows(node) && sources.Feeds.Owns(node, key);
+    private bool Binds((int Node, Change Change) report, WatchSources sources) =>
+        sources.OwnerOf(key, report.Node)?.Needs(report.Change) == true;
 }

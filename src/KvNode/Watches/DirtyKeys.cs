@@ -12,27 +12,44 @@ internal sealed class DirtyKeys
     /// <summary>The bytes that a key takes besides its text, roughly.</summary>
     private const int Overhead = 320;
 
-    private Dictionary<Key, DirtyKey> _waiting = [];
+    private KeySet _waiting = new();
+    private KeySet _found = new();
     private Queue<DirtyKey> _round = [];
+    private long _roundBytes;
 
-    public int Waiting => _waiting.Count;
+    public int Waiting => _waiting.Keys.Count;
+
+    public long WaitingBytes => _waiting.Bytes;
+
+    public long FoundBytes => _found.Bytes;
+
+    public long Bytes => WaitingBytes + FoundBytes + _roundBytes;
+
+    public bool IsEmpty => Bytes == 0;
 
     public int Reading { get; private set; }
 
     public bool IsRoundOver => _round.Count == 0 && Reading == 0;
 
-    public long Bytes { get; private set; }
+    public DirtyKey Add(Key key) => _waiting.Add(key);
 
-    public DirtyKey Add(Key key)
-    {
-        if (_waiting.TryGetValue(key, out var dirty))
-            return dirty;
-        Bytes += SizeOf(key);
-        return _waiting[key] = new DirtyKey(key);
-    }
+    /// <summary>Adds a key of a <see cref="Backfill"/>, which <see cref="DropWaiting"/> leaves alone.</summary>
+    public DirtyKey AddFound(Key key) => _found.Add(key);
+
+    public void DropWaiting() => _waiting = new KeySet();
 
     /// <summary>Only once the last round is over.</summary>
-    public void BeginRound() => (_round, _waiting) = (new Queue<DirtyKey>(_waiting.Values), []);
+    public void BeginRound(bool takesWaiting)
+    {
+        if (takesWaiting)
+        {
+            foreach (var (key, dirty) in _waiting.Keys)
+                _found.Add(key).Add(dirty);
+            DropWaiting();
+        }
+
+        (_round, _roundBytes, _found) = (new Queue<DirtyKey>(_found.Keys.Values), _found.Bytes, new KeySet());
+    }
 
     /// <summary>The next key of the round, which must come back through <see cref="Return"/>; null = none.</summary>
     public DirtyKey? Take()
@@ -47,7 +64,7 @@ internal sealed class DirtyKeys
     {
         Reading--;
         if (isSettled)
-            Bytes -= SizeOf(dirty.Key);
+            _roundBytes -= SizeOf(dirty.Key);
         else
             _round.Enqueue(dirty);
     }
@@ -55,9 +72,30 @@ internal sealed class DirtyKeys
     /// <summary>Spares the next round a key whose other replicas have only reported what was just delivered.</summary>
     public void Drop(Change delivered)
     {
-        if (_waiting.GetValueOrDefault(delivered.Key)?.IsSettledBy(delivered) == true && _waiting.Remove(delivered.Key))
-            Bytes -= SizeOf(delivered.Key);
+        _waiting.Drop(delivered);
+        _found.Drop(delivered);
     }
 
     private static int SizeOf(Key key) => key.Utf8.Length + Overhead;
+
+    private sealed class KeySet
+    {
+        public Dictionary<Key, DirtyKey> Keys { get; } = [];
+
+        public long Bytes { get; private set; }
+
+        public DirtyKey Add(Key key)
+        {
+            if (Keys.TryGetValue(key, out var dirty))
+                return dirty;
+            Bytes += SizeOf(key);
+            return Keys[key] = new DirtyKey(key);
+        }
+
+        public void Drop(Change delivered)
+        {
+            if (Keys.GetValueOrDefault(delivered.Key)?.IsSettledBy(delivered) == true && Keys.Remove(delivered.Key))
+                Bytes -= SizeOf(delivered.Key);
+        }
+    }
 }

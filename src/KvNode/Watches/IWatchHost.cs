@@ -23,6 +23,9 @@ internal interface IWatchHost
     /// <summary>Is replaced when the keys' owners change, or one has lost its data.</summary>
     ChangeFeeds Feeds { get; }
 
+    /// <inheritdoc cref="StreamMemory.Allowance"/>
+    long Allowance { get; }
+
     void Read(DirectedRead read, Action<ReadOutcome> then);
 
     /// <summary>Asks several nodes at once. One that gives no answer has a <see cref="ReplicaFailed"/>.</summary>
@@ -30,6 +33,9 @@ internal interface IWatchHost
 
     /// <summary>Sets the bytes that the watch holds. False if the memory budget has no room for them.</summary>
     bool TryCharge(long bytes);
+
+    /// <summary>Likewise, for bytes that the <see cref="Allowance"/> bounds, or that had room before.</summary>
+    void Charge(long bytes);
 
     void Send(IReadOnlyList<WatchEvent> events);
 
@@ -39,5 +45,11 @@ internal interface IWatchHost
 
 internal sealed record WatchLimits(WatchSettings Watch, RangeSettings Range, ReplicationSettings Replication)
 {
+    /// <summary>The shortest <c>kv.tombstones.gc-grace</c> in the ring; null = tombstones stay.</summary>
+    public required Func<TimeSpan?> Grace { get; init; }
+
+    /// <summary>Whether a commit survives a crash of its machine.</summary>
+    public required bool IsDurable { get; init; }
+
     public Unavailable Refusal(string reason) => new(reason, Replication.RetryAfter);
 }

@@ -8,75 +8,140 @@ using KvNode.Ring;
 namespace KvNode.Watches;
 
 /// <summary>
-/// Lists a prefix after a reset. Unlike a range, it does not let the newest entry decide: a tombstone that only a
-/// minority holds may never take effect. It skips only keys whose deletion a majority of their owners holds.
+/// Lists a prefix on the members that are up, and finds the keys whose newest entry the client may lack. It skips those
+/// that have a <em>guarantor</em>: an owner that holds that entry, and of which the stream knows it.
 /// </summary>
-internal sealed class ListingBackfill(KeyPrefix prefix, WatchSources sources, WatchLimits limits) : IBackfill
+internal sealed class ListingBackfill
 {
-    private const int PageEntries = 256;
+    private const int MinPage = 256;
+    private const int MaxPage = 2048;
 
-    private HashRing _ring = sources.Feeds.Ring;
+    private readonly BackfillContext _stream;
+    private readonly WatchSources _sources;
+
+    /// <summary>The highest version that was skipped on each member's word.</summary>
+    private readonly Dictionary<WatchSource, Version> _vouched = [];
+
+    private HashRing _ring;
     private Key? _after;
+    private int _pageEntries = MinPage;
+
+    /// <param name="isFirst">The client's copy is empty.</param>
+    public ListingBackfill(BackfillContext stream, bool isFirst)
+    {
+        (_stream, _sources, _ring, IsFirst) = (stream, stream.Sources, stream.Host.Ring, isFirst);
+        foreach (var source in _sources.Up)
+            source.BeginListing(isFirst);
+    }
+
+    public bool IsFirst { get; }
 
     public bool IsDone { get; private set; }
 
+    public IEnumerable<WatchSource> Guarantors => _vouched.Keys;
+
+    /// <summary>False once no member would gain by it, or a guarantor has lost a report that it relies on.</summary>
+    public bool IsUseful => _sources.All.Any(static source => source.ListedBelow > source.KnownBelow)
+        && _vouched.All(static guarantor => guarantor.Value < guarantor.Key.KnownBelow);
+
     /// <summary>While new owners catch up, some keys are only on the former ones.</summary>
-    public Dictionary<RingMember, ReplicaRequest> NextPage(HashRing ring)
+    public Dictionary<RingMember, ReplicaRequest> NextPage()
     {
-        _ring = ring;
+        _ring = _stream.Host.Ring;
+        var (prefix, bytes) = (_stream.Prefix, _stream.Limits.Range.ChunkSize);
         ReplicaRequest page = new ScanPage(
-            _after ?? prefix.Start, _after is not null, prefix.End, LiveAt: null, PageEntries, limits.Range.ChunkSize)
+            _after ?? prefix.Start, _after is not null, prefix.End, LiveAt: null, _pageEntries, bytes)
         {
             KeysOnly = true,
         };
-        return sources.Followed.Select(feed => feed.Member).Union(ring.Former?.Members ?? [])
+        return _sources.All.Where(IsListed).Select(source => source.Feed.Member).Union(_ring.Former?.Members ?? [])
             .ToDictionary(member => member, _ => page);
     }
 
-    public NotEnoughReplicas? Take(Dictionary<RingMember, ReplicaReply> replies, DirtyKeys keys)
+    /// <summary>Adds the page's keys. A member that has not sent its part leaves the listing.</summary>
+    /// <returns>Why the listing cannot go on; null = it can.</returns>
+    public NotEnoughReplicas? Take(Dictionary<RingMember, ReplicaReply> replies)
     {
-        // Beyond the end of the shortest page, some node has not been heard yet.
-        _after = replies.Values.OfType<ScannedPage>().Min(page => page.Next);
-        IsDone = _after is null;
-        var rows = new List<(int Node, Change Change)>();
-        foreach (var (member, reply) in replies)
+        foreach (var source in _sources.All.Where(IsListed))
         {
-            if (reply is ScannedPage page)
-                rows.AddRange(page.Entries.Select(entry => (member.Ordinal, Change.Of(entry))));
-            else
-                sources.LeaveOut(member.Ordinal, ((ReplicaFailed)reply).Reason);
+            if (replies[source.Feed.Member] is ReplicaFailed failed)
+                source.LeaveListing(failed.Reason);
         }
 
-        foreach (var copies in rows.GroupBy(row => row.Change.Key).OrderBy(copies => copies.Key))
-        {
-            if ((!IsDone && copies.Key.CompareTo(_after) > 0) || IsDeleted(copies))
-                continue;
-            foreach (var (node, change) in copies)
-                keys.Add(change.Key).Add(node, change);
-        }
-
-        return LackOfFormerOwners(replies);
+        var failure = _sources.HaveMajority(IsListed) ? LackOfFormerOwners(replies) : _sources.Explain(IsListed);
+        if (failure is null)
+            AddKeys(replies);
+        return failure;
     }
 
-    private bool IsDeleted(IGrouping<Key, (int Node, Change Change)> copies)
+    public void Accept()
     {
-        var deletion = new Change(copies.Key, copies.Max(copy => copy.Change.Version), IsTombstone: true);
-        return copies.Count(copy => copy.Change == deletion && sources.Feeds.Owns(copy.Node, copies.Key))
-            >= sources.Feeds.Quorum.Ack;
+        foreach (var source in _sources.All)
+            source.AcceptListing();
+    }
+
+    private static bool IsListed(WatchSource source) => source.IsListed;
+
+    private void AddKeys(Dictionary<RingMember, ReplicaReply> replies)
+    {
+        // Beyond the end of the shortest page, some node has not been heard yet.
+        var end = replies.Values.OfType<ScannedPage>().Min(page => page.Next);
+        var rows = replies.SelectMany(
+            reply => (reply.Value as ScannedPage)?.Entries ?? [], (reply, entry) => new Row(reply.Key.Ordinal, entry));
+        var keys = rows.GroupBy(row => row.Entry.Key).Where(copies => end is null || copies.Key.CompareTo(end) <= 0);
+        var (now, found) = (_stream.Host.RingTime, 0);
+        foreach (var copies in keys.OrderBy(copies => copies.Key).Where(copies => !TrySkip(copies, now)))
+        {
+            found++;
+            foreach (var copy in copies)
+                _stream.Keys.AddFound(copies.Key).Add(copy.Node, copy.Change);
+            if (_stream.IsFull)
+            {
+                (_after, _pageEntries) = (copies.Key, MinPage);
+                return;
+            }
+        }
+
+        (_after, IsDone) = (end, end is null);
+        _pageEntries = 2 * found > MinPage ? MinPage : Math.Min(2 * _pageEntries, MaxPage);
+    }
+
+    private bool TrySkip(IGrouping<Key, Row> copies, long now)
+    {
+        var newest = copies.Aggregate((best, copy) => copy.Change.Supersedes(best.Change) ? copy : best).Entry;
+        var holders = copies.Where(copy => copy.Change == Change.Of(newest))
+            .Select(copy => _sources.OwnerOf(copies.Key, copy.Node)).OfType<WatchSource>();
+        // Unlike in a range, the newest entry does not decide: a minority's tombstone may never take effect.
+        if (IsFirst)
+            return newest.IsTombstone && holders.Count() >= _sources.Feeds.Quorum.Ack;
+        // The other owners may have swept and collected an expired value, which they would never report.
+        if (newest.ExpiresAt <= now)
+            return false;
+        var guarantor = holders.Where(holder => newest.Version < holder.KnownBelow).MaxBy(_vouched.ContainsKey);
+        if (guarantor is null)
+            return false;
+        if (newest.Version >= _vouched.GetValueOrDefault(guarantor))
+            _vouched[guarantor] = newest.Version;
+        return true;
     }
 
     private NotEnoughReplicas? LackOfFormerOwners(Dictionary<RingMember, ReplicaReply> replies)
     {
         if (_ring.Former is not { } former)
             return null;
-        var quorum = sources.Feeds.Quorum;
+        var quorum = _sources.Feeds.Quorum;
         var lacking = RangeCoverage.Lacking(
-            former, partition => FormerQuorums.Of(_ring, partition, quorum, limits.Replication),
+            former, partition => FormerQuorums.Of(_ring, partition, quorum, _stream.Limits.Replication),
             member => replies[member] is ScannedPage);
         var faults = replies.Where(reply => reply.Value is ReplicaFailed)
             .Select(reply => $"{reply.Key}: {((ReplicaFailed)reply.Value).Reason}");
         return lacking is not { Scanned: var scanned } ? null : new NotEnoughReplicas(
             quorum.Ack, scanned, quorum.From, OutcomeUnknown: false,
             $"keys are moving, and too few of their former owners can be listed: {string.Join("; ", faults)}");
+    }
+
+    private readonly record struct Row(int Node, Entry Entry)
+    {
+        public Change Change => Change.Of(Entry);
     }
 }

@@ -1,58 +1,74 @@
-using KvMessages;
-using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Ring;
 
 namespace KvNode.Watches;
 
-/// <summary>Resumes a stream: reads each node's log from the token's cursor up to that of the shared feed.</summary>
-internal sealed class LogBackfill : IBackfill
+/// <summary>Reads the next page of each member's <see cref="WatchSource.Backlog"/>.</summary>
+internal sealed class LogBackfill(BackfillContext stream)
 {
-    private const string Gap = "the token's position is no longer in the change log";
+    private readonly List<(WatchSource Source, LogSpan Span)> _asked =
+        [.. stream.Sources.Up.Where(source => source.Backlog is not null).Select(source => (source, source.Backlog!))];
 
-    private readonly KeyPrefix _prefix;
-    private readonly WatchSources _sources;
-    private readonly Dictionary<RingMember, (ChangeCursor After, long UpTo)> _unread = [];
+    public Dictionary<RingMember, ReplicaRequest> Requests => _asked.ToDictionary(
+        log => log.Source.Feed.Member,
+        ReplicaRequest (log) => new ReadChanges(ChangeFilter.Of(stream.Prefix), log.Span.After));
 
-    public LogBackfill(KeyPrefix prefix, WatchSources sources, Dictionary<int, ChangeCursor> token)
+    /// <returns>False if a member has not answered. It keeps its backlog.</returns>
+    public bool Take(Dictionary<RingMember, ReplicaReply> replies)
     {
-        (_prefix, _sources) = (prefix, sources);
-        foreach (var feed in sources.Followed)
+        var pages = new List<Page>();
+        foreach (var (source, span) in _asked.Where(log => log.Source.Backlog == log.Span))
         {
-            var after = token.GetValueOrDefault(feed.Member.Ordinal);
-            if (after.Log != feed.Cursor.Log || after.Position > feed.Cursor.Position)
-                sources.LeaveOut(feed.Member.Ordinal, Gap);
-            else if (after != feed.Cursor)
-                _unread[feed.Member] = (after, feed.Cursor.Position);
+            var reply = replies[source.Feed.Member];
+            if (reply is Changes { IsGap: false } page)
+            {
+                pages.Add(new Page(source, span, page));
+            }
+            else if (reply is Changes)
+            {
+                source.Miss(span.Lowest, WatchSource.Gap);
+                source.EndBacklog();
+            }
         }
+
+        Merge(pages);
+        return replies.Values.All(reply => reply is Changes);
     }
 
-    public bool IsDone => _unread.Count == 0;
-
-    public Dictionary<RingMember, ReplicaRequest> NextPage(HashRing ring) => _unread.ToDictionary(
-        log => log.Key, ReplicaRequest (log) => new ReadChanges(ChangeFilter.Of(_prefix), log.Value.After));
-
-    public NotEnoughReplicas? Take(Dictionary<RingMember, ReplicaReply> replies, DirtyKeys keys)
+    /// <summary>Keeps the logs level by their versions, so that the reports of one write meet in one read.</summary>
+    private void Merge(List<Page> pages)
     {
-        foreach (var (member, reply) in replies)
+        var needsNextPage = false;
+        while (pages.MinBy(page => page.Head?.Version ?? Version.None) is { } lowest)
         {
-            _unread.Remove(member, out var log);
-            if (reply is not Changes { IsGap: false } page)
+            var (source, span, page) = lowest;
+            if (lowest.Head is { } change)
             {
-                _sources.LeaveOut(member.Ordinal, (reply as ReplicaFailed)?.Reason ?? Gap);
+                if (needsNextPage || stream.IsFull)
+                    return;
+                span.Taken++;
+                Add(source.Node, change);
                 continue;
             }
 
-            foreach (var change in page.Entries)
-            {
-                if (_prefix.Matches(change.Key) && _sources.Feeds.Owns(member.Ordinal, change.Key))
-                    keys.Add(change.Key).Add(member.Ordinal, change);
-            }
-
-            if (page.Next.Position < log.UpTo)
-                _unread[member] = (page.Next, log.UpTo);
+            pages.Remove(lowest);
+            (span.After, span.Taken) = (page.Next, 0);
+            if (page.Next.Position < span.UpTo)
+                needsNextPage = true;
+            else
+                source.EndBacklog();
         }
+    }
 
-        return null;
+    private void Add(int node, Change change)
+    {
+        var key = change.Key;
+        if (stream.Prefix.Matches(key) && stream.Sources.Feeds.Owns(node, key) && stream.Recent.IsNews(change))
+            stream.Keys.AddFound(key).Add(node, change);
+    }
+
+    private sealed record Page(WatchSource Source, LogSpan Span, Changes Changes)
+    {
+        public Change? Head => Span.Taken < Changes.Entries.Count ? Changes.Entries[Span.Taken] : null;
     }
 }

@@ -29,21 +29,30 @@ internal sealed class LongPoll : Watch
     /// <summary>Any owner may hold a write from before its cursor that has yet to reach a majority.</summary>
     protected override void Start()
     {
-        foreach (var feed in Sources.Followed)
-            Keys.Add(_request.Key).Add(feed.Member.Ordinal, DirtyKey.Unknown(_request.Key));
+        foreach (var source in Sources.Up)
+        {
+            source.Follow();
+            Add(source, DirtyKey.Unknown(_request.Key));
+        }
     }
 
     protected override void Work()
     {
-        var isCovered = Cover();
+        if (HasStarted && !Sources.IsCovered && Sources.IsMajorityUp)
+        {
+            CountFailure(Sources.Explain(static source => source.IsFollowed));
+            StartOver(cursors: null);
+        }
+
+        var isCovered = AwaitMajority();
         WatchExpiry();
         if (Keys.IsRoundOver)
-            Keys.BeginRound();
+            Keys.BeginRound(takesWaiting: true);
         if (isCovered && Keys.IsRoundOver)
             MarkRecovered();
 
         if (_hasRead && HasCome(_until))
-            End(Sources.CanBeCovered || _request.Wait == TimeSpan.Zero ? new Unchanged() : Sources.Explain());
+            End(Sources.IsMajorityDown && _request.Wait > TimeSpan.Zero ? Sources.Explain() : new Unchanged());
         else if (HasCome(_until + _request.Timeout))
             End(Limits.Refusal("the key could not be read in time"));
         ReadRound(window: 1);

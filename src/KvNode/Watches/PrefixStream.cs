@@ -7,22 +7,29 @@ namespace KvNode.Watches;
 
 /// <summary>
 /// Keeps a client's copy of a prefix up to date. It lists and reads only while the client waits for events; meanwhile
-/// it only notes which keys have changed.
+/// it only notes which keys have changed, or, if they are many, where the logs have them.
 /// </summary>
 internal sealed class PrefixStream : Watch
 {
+    /// <summary>A client that takes longer over its events may be gone, so its stream holds few keys.</summary>
+    private static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(1);
+
     private readonly Outbox _outbox;
     private RecentReads _recent = new();
-    private ResumeToken _tokens;
 
-    /// <summary>The cursors of the client's token, until the stream starts over.</summary>
-    private Dictionary<int, ChangeCursor>? _resume;
+    /// <summary>Null while a reset is due.</summary>
+    private ClientCopy? _copy;
 
-    /// <summary>The cursors from when this round began; null = its end will not complete the client's copy.</summary>
-    private Dictionary<int, ChangeCursor>? _checkpoint;
+    /// <summary>Null until the stream has started.</summary>
+    private Backfill? _backfill;
 
-    private IBackfill? _backfill;
-    private bool _isFetching;
+    private ResumeToken? _tokens;
+    private HashSet<ulong> _logsInToken = [];
+
+    /// <summary>From when this round began; null = its end will not complete the client's copy.</summary>
+    private Checkpoint? _checkpoint;
+
+    private TimeSpan _sentAt;
 
     /// <summary>When the client must get a reply; or, while it is reading one, must ask again.</summary>
     private TimeSpan _turnEnds;
@@ -32,10 +39,13 @@ internal sealed class PrefixStream : Watch
     {
         Prefix = KeyPrefix.Of(request.Prefix);
         _outbox = new Outbox(limits.Range.ChunkSize);
-        _tokens = new ResumeToken(host.Feeds, Prefix);
-        _resume = _tokens.Read(request.Resume);
         _turnEnds = host.Now + request.Timeout;
-        host.Feeds.Hurry();
+        var token = new ResumeToken(host.Feeds, Prefix).Read(request.Resume, host.Ring);
+        // Without the logs, mending a copy also sends every tombstone. After a long absence a reset is cheaper.
+        if (host.RingTime - token?.At > (limits.Watch.Linger + limits.Watch.Heartbeat).TotalMilliseconds)
+            token = token! with { At = null };
+        _copy = token is null ? null : new ClientCopy(token, host, limits);
+        Resume(token?.Cursors);
     }
 
     public override KeyPrefix Prefix { get; }
@@ -51,52 +61,58 @@ internal sealed class PrefixStream : Watch
         _turnEnds = Host.Now + (heartbeat > 2 * interval ? heartbeat - interval : heartbeat / 2);
     }
 
-    protected override bool IsNews(Change change) => change.Supersedes(_recent.Of(change.Key)?.Newest);
+    protected override bool IsNews(Change change) => _recent.IsNews(change);
+
+    protected override void Add(WatchSource source, Change change)
+    {
+        base.Add(source, change);
+        source.NoteWaiting(change);
+        FitMemory();
+    }
+
+    protected override void EnterEra() => Resume(_copy?.CursorsInNewEra());
+
+    /// <summary>A stream that lacks memory outlasts the stalled readers that hold it.</summary>
+    protected override TimeSpan PatienceWith(ClientReply failure) =>
+        base.PatienceWith(failure) + (failure is Unavailable ? Limits.Range.IdleTimeout : TimeSpan.Zero);
 
     protected override void Start()
     {
-        _backfill = _resume is null
-            ? new ListingBackfill(Prefix, Sources, Limits)
-            : new LogBackfill(Prefix, Sources, _resume);
-        if (_resume is null && _outbox.LastMark is not WatchReset)
+        var isCopyEmpty = _copy is null;
+        if (isCopyEmpty && _outbox.LastMark is not WatchReset)
             _outbox.Add(new WatchReset());
-    }
-
-    protected override void StartOver()
-    {
-        base.StartOver();
-        (_resume, _checkpoint, _backfill, _isFetching) = (null, null, null, false);
-        (_recent, _tokens) = (new RecentReads(), new ResumeToken(Host.Feeds, Prefix));
+        _copy ??= new ClientCopy(new Checkpoint([], Host.RingTime), Host, Limits);
+        var context = new BackfillContext(Prefix, Sources, Keys, Host, Limits)
+        {
+            HasCome = HasCome,
+            CountFailure = CountFailure,
+            Charge = FitMemory,
+            Recent = _recent,
+        };
+        (_backfill, _tokens) = (new Backfill(context, _copy, isCopyEmpty), new ResumeToken(Sources.Feeds, Prefix));
     }
 
     protected override void Work()
     {
-        if (Keys.Waiting > Limits.Watch.MaxWaitingKeys)
-            StartOver();
-        // A stream that has started over holds nothing until its client is back.
-        if (!(_outbox.IsAsked || Sources.HasStarted) || !Cover() || !_outbox.IsAsked)
+        if (!AwaitMajority() || !_outbox.IsAsked)
             return;
-        if (Keys.IsRoundOver && !_isFetching)
+        var backfill = _backfill!;
+        if (Keys.IsRoundOver)
+            NextRound(backfill);
+        backfill.Advance();
+        if (backfill.MustReset)
         {
-            if (_backfill is { IsDone: false })
-                Fetch(_backfill);
-            else
-                NextRound();
+            Resume(cursors: null);
+            AwaitMajority();
         }
-
-        if (!_outbox.IsFull)
+        else if (!_outbox.IsFull)
+        {
             ReadRound(_outbox.Window);
+        }
     }
 
     protected override void Answer()
     {
-        if (!Host.TryCharge(Bytes))
-        {
-            _recent = new RecentReads();
-            if (!Host.TryCharge(Bytes))
-                End(Limits.Refusal(MemoryLease.Refusal));
-        }
-
         if (_outbox.IsAsked && Last is not null)
         {
             Host.Close(Last);
@@ -106,9 +122,10 @@ internal sealed class PrefixStream : Watch
         if (_outbox.IsAsked && (!_outbox.IsEmpty || HasCome(_turnEnds)))
         {
             Host.Send(_outbox.Take());
-            _turnEnds = Host.Now + Limits.Range.IdleTimeout;
+            (_sentAt, _turnEnds) = (Host.Now, Host.Now + Limits.Range.IdleTimeout);
         }
 
+        FitMemory();
         if (!_outbox.IsAsked && HasCome(_turnEnds))
             Host.Close(last: null);
     }
@@ -121,56 +138,69 @@ internal sealed class PrefixStream : Watch
             WatchEvent item = value is null ? new WatchDelete(key) : new WatchPut(value);
             if (_outbox.IsFull)
                 return Delivery.ClientBusy;
-            if (!Host.TryCharge(Bytes + 2L * Outbox.SizeOf(item)))
-                return Delivery.NoMemory;
+            // A few small events always have room, so that the stream goes on however short memory is.
+            var more = 2L * Outbox.SizeOf(item);
+            if (_outbox.Bytes + more > MemoryBudget.SmallValue && !Host.TryCharge(Bytes + more))
+                return _outbox.Bytes > 0 ? Delivery.ClientBusy : Delivery.NoMemory;
             _outbox.Add(item);
+            if (value is not null)
+                _copy!.Add(value);
         }
 
         _recent.Add(key, outcome.Newest, value?.Tag);
         return Delivery.Done;
     }
 
-    private void Fetch(IBackfill backfill)
+    /// <param name="cursors">Null = with a reset.</param>
+    private void Resume(Dictionary<int, ChangeCursor>? cursors)
     {
-        _isFetching = true;
-        Host.Fetch(backfill.NextPage(Host.Ring), replies =>
-        {
-            if (backfill != _backfill || Last is not null)
-                return;
-            _isFetching = false;
-            if (backfill.Take(replies, Keys) is { } failure)
-            {
-                Recover(failure);
-                return;
-            }
+        StartOver(cursors);
+        (_checkpoint, _backfill, _recent) = (null, null, new RecentReads());
+        _copy = cursors is null ? null : _copy;
+        Host.Feeds.Hurry();
+    }
 
-            Keys.BeginRound();
-            if (!backfill.IsDone)
-                return;
-            // A moving key may have reached its new owners after their pages, and left the former ones before theirs.
-            Sources.RaiseBarrier();
-            Sources.Feeds.Hurry();
-        });
+    private void FitMemory()
+    {
+        var isStalled = !_outbox.IsAsked && HasCome(_sentAt + StalledAfter);
+        var allowance = isStalled ? StreamMemory.MinAllowance : Host.Allowance;
+        while (_recent.Bytes > allowance)
+            _recent.Age();
+        if (Keys.WaitingBytes > allowance || Keys.Waiting > Limits.Watch.MaxWaitingKeys)
+        {
+            Keys.DropWaiting();
+            foreach (var source in Sources.All)
+                source.DeferWaiting();
+        }
+
+        Host.Charge(Bytes);
     }
 
     /// <summary>Every change up to the checkpoint is delivered, and up to the present cursors if none waits.</summary>
-    private void NextRound()
+    private void NextRound(Backfill backfill)
     {
-        var present = Sources.IsCurrent ? Sources.Cursors() : null;
-        var delivered = Keys.Waiting == 0 ? present : _checkpoint;
-        if (delivered is not null && delivered.Keys.All(Sources.Follows))
-            Sync(delivered);
-        (_checkpoint, AwaitsPoll) = (present, present is null);
-        Keys.BeginRound();
+        backfill.BetweenRounds();
+        var takesWaiting = !backfill.GoesFirst;
+        var present = takesWaiting ? Sources.Present() : null;
+        if (((Keys.IsEmpty ? present : null) ?? _checkpoint) is { } reached && Sources.HaveMissedNothingOf(reached))
+            Sync(reached);
+        (_checkpoint, AwaitsPoll) = (Keys.IsEmpty ? null : present, present is null || backfill.AwaitsPoll);
+        Keys.BeginRound(takesWaiting);
+        foreach (var source in takesWaiting ? Sources.All : [])
+            source.BeginRound();
     }
 
-    private void Sync(Dictionary<int, ChangeCursor> cursors)
+    private void Sync(Checkpoint reached)
     {
         MarkRecovered();
+        var token = _copy!.Sync(reached);
+        var logs = token.Cursors.Values.Select(static cursor => cursor.Log);
         if (HasCome(_turnEnds))
             _recent.Age();
-        else if (_outbox.LastMark is WatchSynced)
+        // A member that is followed again must be in the client's token before the next one restarts.
+        else if (_outbox.LastMark is WatchSynced && _logsInToken.IsSupersetOf(logs))
             return;
-        _outbox.Add(new WatchSynced(_tokens.Write(cursors)));
+        _logsInToken = [.. logs];
+        _outbox.Add(new WatchSynced(_tokens!.Write(token, Host.Ring)));
     }
 }

@@ -23,6 +23,8 @@ internal sealed class RecentReads
     public (Change? Newest, Version? Tag)? Of(Key key) =>
         _young.TryGetValue(key, out var read) || _old.TryGetValue(key, out read) ? read : null;
 
+    public bool IsNews(Change change) => change.Supersedes(Of(change.Key)?.Newest);
+
     public void Add(Key key, Change? newest, Version? tag)
     {
         if (_youngBytes >= GenerationBytes)

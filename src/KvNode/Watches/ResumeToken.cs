@@ -3,6 +3,8 @@ using System.Buffers.Text;
 using System.Text;
 using KvMessages;
 using KvMessages.Replica;
+using KvNode.Replica.Journaling;
+using KvNode.Ring;
 using static System.Buffers.Binary.BinaryPrimitives;
 
 namespace KvNode.Watches;
@@ -19,10 +21,38 @@ internal sealed class ResumeToken(ChangeFeeds feeds, KeyPrefix prefix)
     private const int PositionAt = LogAt + sizeof(ulong);
     private const int Row = PositionAt + sizeof(long);
 
+    /// <summary>The ordinal of a last row, which holds the rest of the <see cref="Checkpoint"/>.</summary>
+    private const int Date = ushort.MaxValue;
+
     private readonly ulong _scope = XxHash64.Hash(Encoding.UTF8.GetBytes(
         $"{feeds.Ring.Id} {feeds.Ring.Era} {feeds.Quorum} {string.Join(',', feeds.Ring.Members)} {prefix}"));
 
-    public string Write(IReadOnlyDictionary<int, ChangeCursor> cursors)
+    public string Write(Checkpoint checkpoint, HashRing ring)
+    {
+        var rows = new Dictionary<int, ChangeCursor>(checkpoint.Cursors);
+        // An earlier release ignores an unknown ordinal, but refuses more rows than the ring has members.
+        var hasRoom = rows.Count < feeds.All.Count || !rows.Values.Any(row => ChangeLog.IsOfEarlierRelease(row.Log));
+        if (hasRoom && checkpoint.At is { } at)
+            rows[Date] = new ChangeCursor((ulong)at, ((long)checkpoint.LongestTtl << 32) | OriginOf(ring));
+        return Encode(rows);
+    }
+
+    /// <returns>Null unless the text is such a token.</returns>
+    public Checkpoint? Read(string? text, HashRing ring)
+    {
+        if (Decode(text) is not { } rows)
+            return null;
+        if (!rows.Remove(Date, out var date))
+            return new Checkpoint(rows, At: null, LongestTtl: int.MaxValue);
+        var isSameRing = (uint)date.Position == OriginOf(ring);
+        return new Checkpoint(rows, isSameRing ? (long)date.Log : null, (int)(date.Position >> 32));
+    }
+
+    /// <summary>Tells the ring from an earlier one on the same addresses, even before it has an identity.</summary>
+    private static uint OriginOf(HashRing ring) =>
+        (uint)(ring.State?.Nodes.Take(ring.State.Founders).Sum(static node => node.First) ?? 0);
+
+    private string Encode(Dictionary<int, ChangeCursor> cursors)
     {
         var bytes = new byte[Head + Row * cursors.Count];
         var row = bytes.AsSpan(Head);
@@ -38,10 +68,9 @@ internal sealed class ResumeToken(ChangeFeeds feeds, KeyPrefix prefix)
         return Base64Url.EncodeToString(bytes);
     }
 
-    /// <returns>Null unless the text is such a token.</returns>
-    public Dictionary<int, ChangeCursor>? Read(string? text)
+    private Dictionary<int, ChangeCursor>? Decode(string? text)
     {
-        var bytes = new byte[Head + Row * feeds.All.Count].AsSpan();
+        var bytes = new byte[Head + Row * (feeds.All.Count + 1)].AsSpan();
         var status = Base64Url.DecodeFromChars(text, bytes, out _, out var length);
         bytes = bytes[..length];
         if (status != OperationStatus.Done || length % Row != Head

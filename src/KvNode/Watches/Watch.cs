@@ -7,15 +7,17 @@ namespace KvNode.Watches;
 
 /// <summary>
 /// What a <see cref="LongPoll"/> and a <see cref="PrefixStream"/> share: take cursors first, then read each key that
-/// is reported, and start over when the followed nodes are too few. docs/design/watching.md says why that
-/// misses nothing.
+/// is reported. docs/design/watching.md says why that misses nothing.
 /// </summary>
 /// <param name="only">The key of a long poll.</param>
 /// <param name="timeout">How long the watch goes on without a majority.</param>
 internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, TimeSpan timeout)
 {
-    private TimeSpan? _uncoveredSince;
-    private TimeSpan? _restartingSince;
+    /// <summary>Fewer failures may be unrelated faults, however far apart they are.</summary>
+    private const int MinFailures = 3;
+
+    private TimeSpan? _waitingSince;
+    private (int Count, TimeSpan Since) _failures;
     private TimeSpan _pausedUntil;
 
     public abstract KeyPrefix Prefix { get; }
@@ -37,13 +39,17 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     /// <summary>The client's last reply, once it is known.</summary>
     protected ClientReply? Last { get; private set; }
 
+    protected bool HasStarted { get; private set; }
+
     /// <summary>Takes a change of a key with the prefix, from one of its owners.</summary>
     /// <returns>Whether there is more to do now.</returns>
     public bool Report(int node, Change change)
     {
-        if (Last is not null || !Sources.Follows(node) || !IsNews(change))
+        if (Last is not null || Sources.OwnerOf(change.Key, node) is not { } source)
             return false;
-        Keys.Add(change.Key).Add(node, change);
+        if (!source.Needs(change) || !IsNews(change))
+            return false;
+        Add(source, change);
         return true;
     }
 
@@ -52,7 +58,8 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     {
         (Due, AwaitsPoll) = (TimeSpan.MaxValue, false);
         if (Sources.Feeds != host.Feeds)
-            StartOver();
+            EnterEra();
+        Sources.Refresh();
         if (Last is null)
             Work();
         Answer();
@@ -72,35 +79,45 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     /// <summary>Takes the result of a quorum read.</summary>
     protected abstract Delivery Deliver(Key key, ReadOutcome outcome);
 
-    protected virtual void StartOver() =>
-        (Sources, Keys, _uncoveredSince) = (new WatchSources(host.Feeds, only), new DirtyKeys(), null);
+    protected virtual void Add(WatchSource source, Change change) => Keys.Add(change.Key).Add(source.Node, change);
 
-    /// <summary>Starts over, unless that has been of no use for too long.</summary>
-    protected void Recover(ClientReply failure)
+    /// <summary>The keys' owners have changed, or one has lost its data.</summary>
+    protected virtual void EnterEra() => StartOver(cursors: null);
+
+    /// <summary>How long a key's reads may fail in this way before the watch ends.</summary>
+    protected virtual TimeSpan PatienceWith(ClientReply failure) => timeout;
+
+    protected void StartOver(Dictionary<int, ChangeCursor>? cursors)
     {
-        if (host.Now - (_restartingSince ??= host.Now) >= timeout)
-            End(failure);
-        else
-            StartOver();
+        (Sources, Keys) = (new WatchSources(host.Feeds, only, cursors), new DirtyKeys());
+        (HasStarted, _waitingSince) = (false, null);
     }
 
-    protected void MarkRecovered() => _restartingSince = null;
-
-    /// <summary>Starts, starts over or ends the watch, as its sources require.</summary>
-    /// <returns>Whether it hears of every quorum write now.</returns>
-    protected bool Cover()
+    /// <summary>Ends the watch if trying again has been of no use for too long.</summary>
+    protected void CountFailure(ClientReply failure)
     {
-        if (!Sources.HasStarted && Sources.TryStart())
-            Start();
-        if (Sources.IsCovered)
+        _failures = (_failures.Count + 1, _failures.Count == 0 ? host.Now : _failures.Since);
+        if (_failures.Count >= MinFailures && host.Now - _failures.Since >= timeout)
+            End(failure);
+    }
+
+    protected void MarkRecovered() => _failures = default;
+
+    /// <summary>Starts the watch once a majority answers polls, and ends it if none does for too long.</summary>
+    /// <returns>Whether it has started, and has that majority.</returns>
+    protected bool AwaitMajority()
+    {
+        var since = _waitingSince ??= host.Now;
+        // To start without a member costs more work later, but a slow one must not use up the timeout.
+        if (Sources.IsMajorityUp && (HasStarted || Sources.IsEachUpOrDown || HasCome(since + timeout / 2)))
         {
-            _uncoveredSince = null;
+            if (!HasStarted)
+                Start();
+            (HasStarted, _waitingSince) = (true, null);
             return true;
         }
 
-        if (Sources.HasStarted && Sources.CanBeCovered)
-            Recover(Sources.Explain());
-        if (HasCome((_uncoveredSince ??= host.Now) + timeout))
+        if (HasCome(since + timeout))
             End(Sources.Explain());
         AwaitsPoll = true;
         return false;
@@ -145,7 +162,9 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
             default:
                 failure ??= limits.Refusal(MemoryLease.Refusal);
                 _pausedUntil = host.Now + limits.Watch.Interval;
-                if (host.Now - (dirty.FailingSince ??= began) >= timeout)
+                // Any time beyond the read's deadline was spent in the node's queue.
+                var sent = host.Now - limits.Replication.Deadline;
+                if (host.Now - (dirty.FailingSince ??= began > sent ? began : sent) >= PatienceWith(failure))
                     End(failure);
                 return dirty.Settle(read, outcome with { Reply = failure }, Sources);
         }

@@ -26,6 +26,7 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     {
         (_status, Shared, _limits, Metrics) = (node.Status, shared, limits, metrics);
         _calls = new ReplicaCalls(Context, shared, node.ClientMemory);
+        Memory = new StreamMemory(node.ClientMemory);
         Poller = new WatchPoller(shared, _calls, limits, metrics, Context.GetLogger());
     }
 
@@ -34,6 +35,8 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     public Replication Shared { get; }
 
     public WatchMetrics Metrics { get; }
+
+    public StreamMemory Memory { get; }
 
     public WatchPoller Poller { get; }
 

@@ -9,5 +9,6 @@ internal static class WatchLogEvents
 {
     [LogEvent(2901, "peer", "changes")]
     public const string LogOverrun =
-        "the change log of {0} overflowed with {1} changes unread, so streams may reset; raise kv.watch.log-size there";
+        "the change log of {0} overflowed with {1} changes unread, so streams list their prefixes again; "
+        + "raise kv.watch.log-size there";
 }

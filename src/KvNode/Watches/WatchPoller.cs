@@ -18,7 +18,7 @@ internal sealed class WatchPoller
     public WatchPoller(
         Replication shared, ReplicaCalls calls, WatchLimits limits, WatchMetrics metrics, ILoggingAdapter log)
     {
-        (_shared, _calls, _log) = (shared, calls, log);
+        (_shared, _calls, _log, Ring) = (shared, calls, log, shared.Ring);
         Pages = new(limits.Watch.MaxListings, (page, then) => Fetch(page, limits.Range.PageTimeout, then));
         Reads = new(limits.Watch.MaxReads, (read, then) =>
         {
@@ -33,12 +33,16 @@ internal sealed class WatchPoller
 
     public CallQueue<PageCall, Dictionary<RingMember, ReplicaReply>> Pages { get; }
 
-    public ChangeFeeds Feeds => _feeds ??= FeedsOf(_shared.Ring);
+    /// <summary>As of the present message, and so with the same replicas as the <see cref="Feeds"/>.</summary>
+    public HashRing Ring { get; private set; }
 
-    /// <summary>Makes all watches start over if the replicas' earlier answers no longer count.</summary>
+    public ChangeFeeds Feeds => _feeds ??= FeedsOf(Ring);
+
+    /// <summary>Gives all watches new feeds if the replicas' earlier answers no longer count.</summary>
     public void FollowRing()
     {
-        if (_feeds is null || _shared.Settings.HasSameReplicas(_shared.Ring, _feeds.Ring))
+        Ring = _shared.Ring;
+        if (_feeds is null || _shared.Settings.HasSameReplicas(Ring, _feeds.Ring))
             return;
         _feeds = null;
         Watches.WakeAll();
@@ -52,8 +56,9 @@ internal sealed class WatchPoller
         var feeds = Feeds;
         foreach (var feed in feeds.All)
         {
-            if (!feeds.TryPoll(feed, hasIntervalPassed))
+            if (!feeds.IsPollDue(feed, hasIntervalPassed))
                 continue;
+            feeds.BeginPoll(feed, _shared.Clock.Expiry.Now);
             var poll = new ReadChanges(Watches.Filter, feed.Cursor);
             _calls.Ask(feeds.Ring, feed.Member, poll, _shared.Settings.Deadline, reply => Take(feeds, feed, reply));
         }
@@ -84,6 +89,13 @@ internal sealed class WatchPoller
         }
     }
 
+    /// <summary>Streams of one prefix all list it when a node returns, and share the pages that are equal.</summary>
     /// <param name="Ring">The ring from which the nodes were chosen.</param>
-    internal sealed record PageCall(HashRing Ring, Dictionary<RingMember, ReplicaRequest> Requests);
+    internal sealed record PageCall(HashRing Ring, Dictionary<RingMember, ReplicaRequest> Requests)
+    {
+        public bool Equals(PageCall? other) => other is not null && Ring == other.Ring
+            && Requests.Keys.SequenceEqual(other.Requests.Keys) && Requests.Values.SequenceEqual(other.Requests.Values);
+
+        public override int GetHashCode() => Requests.Values.First().Key.GetHashCode();
+    }
 }

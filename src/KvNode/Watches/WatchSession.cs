@@ -15,6 +15,7 @@ internal sealed class WatchSession : IWatchHost
     private IActorRef _client;
     private IActorRef? _port;
     private bool _isOpen = true;
+    private long _charged;
 
     public WatchSession(WatchRequest request, IActorRef client, WatchHub hub, WatchLimits limits)
     {
@@ -30,9 +31,11 @@ internal sealed class WatchSession : IWatchHost
 
     public long RingTime => _hub.Shared.Clock.Expiry.Now;
 
-    public HashRing Ring => _hub.Shared.Ring;
+    public HashRing Ring => _hub.Poller.Ring;
 
     public ChangeFeeds Feeds => _hub.Poller.Feeds;
+
+    public long Allowance => _hub.Memory.Allowance;
 
     public void Ask(IActorRef client)
     {
@@ -50,12 +53,19 @@ internal sealed class WatchSession : IWatchHost
 
     public bool TryCharge(long bytes)
     {
+        if ((_request is WatchPrefix && !_hub.Memory.AskForRoom(_charged)) || _lease?.TryGrowTo(bytes) == false)
+            return false;
+        Charge(bytes);
+        return true;
+    }
+
+    public void Charge(long bytes)
+    {
         // The limit on open watches bounds small amounts.
         bytes = bytes <= MemoryBudget.SmallValue ? 0 : bytes;
-        if (_lease?.TryGrowTo(bytes) == false)
-            return false;
+        _hub.Memory.Add(bytes - _charged);
+        _charged = bytes;
         _lease?.Resize(bytes);
-        return true;
     }
 
     public void Send(IReadOnlyList<WatchEvent> events)
@@ -71,6 +81,7 @@ internal sealed class WatchSession : IWatchHost
     {
         _isOpen = false;
         _hub.Remove(_request);
+        _hub.Memory.Add(-_charged);
         _lease?.Dispose();
         _port?.Tell(PoisonPill.Instance);
         if (last is not null)

@@ -9,7 +9,7 @@ internal sealed record WatchSettings
 
     public required int MaxOpen { get; init; }
 
-    public required TimeSpan DefaultWait { get; init; }
+    public required TimeSpan DefaultWait { get => field < MaxWait ? field : MaxWait; init; }
 
     public required TimeSpan MaxWait { get; init; }
 

@@ -6,83 +6,108 @@ using KvNode.Ranges;
 namespace KvNode.Watches;
 
 /// <summary>
-/// The members that one watch follows: it has missed none of their changes. While those that answer include a majority
-/// of each key's owners, one of them reports every quorum write. Nodes are named by their ordinals.
+/// The members as one watch sees them. While the followed ones that answer include a majority of each key's owners,
+/// one of them reports every quorum write. Nodes are named by their ordinals.
 /// </summary>
-/// <param name="only">The key of a long poll; null = all partitions count.</param>
-internal sealed class WatchSources(ChangeFeeds feeds, Key? only)
+internal sealed class WatchSources
 {
-    private readonly IReadOnlyList<ChangeFeed> _candidates =
-        [.. feeds.All.Where(feed => only is null || feeds.Owns(feed.Member.Ordinal, only))];
+    private readonly Dictionary<int, WatchSource> _sources = [];
+    private readonly Key? _only;
 
-    private readonly Dictionary<int, (ChangeFeed Feed, int Gaps)> _followed = [];
-    private readonly Dictionary<int, string> _leftOut = [];
+    /// <summary>Polls up to this number may not name the watch's prefix.</summary>
+    private readonly long _opened;
 
-    /// <summary>Polls up to this number began too early: they may not even name the watch's prefix.</summary>
-    private long _barrier = feeds.Polls;
+    private long _barrier;
 
-    public ChangeFeeds Feeds => feeds;
-
-    public bool HasStarted { get; private set; }
-
-    public IEnumerable<ChangeFeed> Followed => _candidates.Where(feed => Follows(feed.Member.Ordinal));
-
-    public bool IsCovered => Lacking(IsReporting) is null;
-
-    /// <summary>Whether a watch that started over would be covered.</summary>
-    public bool CanBeCovered => Lacking(static feed => feed.Fault is null) is null;
-
-    /// <summary>Whether every quorum write from before the barrier has been reported.</summary>
-    public bool IsCurrent => Lacking(feed => IsReporting(feed) && IsFresh(feed)) is null;
-
-    /// <summary>Takes the cursors, once each member has answered a new poll or is down.</summary>
-    public bool TryStart()
+    /// <param name="only">The key of a long poll; null = all partitions count.</param>
+    /// <param name="resumed">The cursors of a token.</param>
+    public WatchSources(ChangeFeeds feeds, Key? only, Dictionary<int, ChangeCursor>? resumed = null)
     {
-        if (_candidates.Any(feed => feed.Fault is null && !IsFresh(feed)) || !CanBeCovered)
-            return false;
-        foreach (var feed in _candidates.Where(static feed => feed.Fault is null))
-            _followed[feed.Member.Ordinal] = (feed, feed.Gaps);
-        return HasStarted = true;
+        (Feeds, _only, _opened, _barrier) = (feeds, only, feeds.Polls, feeds.Polls);
+        foreach (var feed in feeds.All.Where(feed => only is null || feeds.Owns(feed.Member.Ordinal, only)))
+        {
+            var node = feed.Member.Ordinal;
+            _sources[node] = new WatchSource(feed, resumed?.TryGetValue(node, out var cursor) == true ? cursor : null);
+        }
     }
 
-    public void RaiseBarrier() => _barrier = feeds.Polls;
+    public ChangeFeeds Feeds { get; }
 
-    public bool Follows(int node) => _followed.TryGetValue(node, out var source) && source.Gaps == source.Feed.Gaps;
+    public IEnumerable<WatchSource> All => _sources.Values;
 
-    public void LeaveOut(int node, string reason)
+    public IEnumerable<WatchSource> Up => All.Where(IsUp);
+
+    public bool IsEachUpOrDown => All.All(source => IsUp(source) || source.Feed.Fault is not null);
+
+    public bool IsMajorityUp => HaveMajority(IsUp);
+
+    public bool IsMajorityDown => !HaveMajority(static source => source.Feed.Fault is null);
+
+    public bool IsCovered => HaveMajority(source => source.IsFollowed && IsUp(source));
+
+    /// <returns>Null unless the node owns the key.</returns>
+    public WatchSource? OwnerOf(Key key, int node) => Feeds.Owns(node, key) ? _sources.GetValueOrDefault(node) : null;
+
+    public bool IsUp(WatchSource source) => source.Feed.Fault is null && source.Feed.Answered > _opened;
+
+    /// <summary>Whether the watch has been given the member's reports from before the barrier.</summary>
+    public bool IsDrained(WatchSource source) =>
+        IsUp(source) && source.Backlog is null && source.Feed.CaughtUp > _barrier;
+
+    public bool HaveMajority(Func<WatchSource, bool> counts) => Lacking(counts, Feeds.Quorum) is null;
+
+    public bool HaveAnOwner(Func<WatchSource, bool> counts) => Lacking(counts, new(1, Feeds.Quorum.From)) is null;
+
+    public void Refresh()
     {
-        _followed.Remove(node);
-        _leftOut[node] = reason;
+        foreach (var source in _sources.Values)
+            source.Refresh(IsUp(source));
     }
 
-    public Dictionary<int, ChangeCursor> Cursors() =>
-        Followed.ToDictionary(static feed => feed.Member.Ordinal, static feed => feed.Cursor);
-
-    public NotEnoughReplicas Explain()
+    public void RaiseBarrier()
     {
-        var faults = _candidates.Where(feed => FaultOf(feed) is not null)
-            .Select(feed => $"{feed.Member}: {FaultOf(feed)}");
+        _barrier = Feeds.Polls;
+        Feeds.Hurry();
+    }
+
+    /// <returns>Null unless every quorum write from before the barrier has been reported.</returns>
+    public Checkpoint? Present()
+    {
+        if (!HaveMajority(IsCurrent))
+            return null;
+        var cursors = All.Where(static source => source.Cursor is not null)
+            .ToDictionary(static source => source.Node, static source => source.Cursor!.Value);
+        return new Checkpoint(cursors, All.Where(IsCurrent).Min(static source => source.Feed.CaughtUpAt));
+
+        bool IsCurrent(WatchSource source) => source.IsFollowed && IsDrained(source);
+    }
+
+    public bool HaveMissedNothingOf(Checkpoint checkpoint) =>
+        checkpoint.Cursors.Keys.All(node => _sources[node].Cursor is not null);
+
+    /// <param name="counts">Which of the members that are up are of use; null = all.</param>
+    public NotEnoughReplicas Explain(Func<WatchSource, bool>? counts = null)
+    {
+        var faults = All.Where(source => !Counts(source)).Select(source => $"{source.Feed.Member}: {FaultOf(source)}");
         return new NotEnoughReplicas(
-            feeds.Quorum.Ack, Lacking(feed => FaultOf(feed) is null) ?? 0, feeds.Quorum.From, OutcomeUnknown: false,
+            Feeds.Quorum.Ack, Lacking(Counts, Feeds.Quorum) ?? 0, Feeds.Quorum.From, OutcomeUnknown: false,
             $"too few replicas report their changes: {string.Join("; ", faults)}");
+
+        bool Counts(WatchSource source) => IsUp(source) && counts?.Invoke(source) != false;
     }
 
-    private string? FaultOf(ChangeFeed feed) => feed.Fault ?? _leftOut.GetValueOrDefault(feed.Member.Ordinal)
-        ?? (HasStarted && !IsReporting(feed) ? "gap in the change log" : IsFresh(feed) ? null : "has not answered yet");
-
-    private bool IsFresh(ChangeFeed feed) => feed.CaughtUp > _barrier;
-
-    private bool IsReporting(ChangeFeed feed) => feed.Fault is null && Follows(feed.Member.Ordinal);
+    private string FaultOf(WatchSource source) =>
+        source.Feed.Fault ?? (IsUp(source) ? source.Fault ?? WatchSource.Gap : "has not answered yet");
 
     /// <returns>How many owners count in a partition that has too few; null if there is no such partition.</returns>
-    private int? Lacking(Func<ChangeFeed, bool> counts)
+    private int? Lacking(Func<WatchSource, bool> counts, Quorum needed)
     {
-        var count = _candidates.Count(counts);
-        if (_candidates.Count - count <= feeds.Quorum.From - feeds.Quorum.Ack)
+        var count = All.Count(counts);
+        if (_sources.Count - count <= needed.From - needed.Ack)
             return null;
-        if (only is not null)
+        if (_only is not null)
             return count;
-        var nodes = _candidates.Where(counts).Select(static feed => feed.Member.Ordinal).ToHashSet();
-        return RangeCoverage.Lacking(feeds.Ring, feeds.Quorum, member => nodes.Contains(member.Ordinal))?.Scanned;
+        var nodes = All.Where(counts).Select(static source => source.Node).ToHashSet();
+        return RangeCoverage.Lacking(Feeds.Ring, needed, member => nodes.Contains(member.Ordinal))?.Scanned;
     }
 }

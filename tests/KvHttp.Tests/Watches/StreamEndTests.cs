@@ -1,3 +1,4 @@
+using KvMessages;
 using KvMessages.Client;
 
 namespace KvHttp.Tests.Watches;
@@ -38,13 +39,17 @@ public sealed class StreamEndTests
         Assert.Contains("did not read its events", Assert.Single(listener.Log.Lines));
     }
 
-    [Fact]
-    public async Task A_slow_reader_gives_way_when_memory_is_short()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_slow_reader_gives_way_when_memory_is_short(bool hasValues)
     {
+        WatchEvent[] deletes = [.. Enumerable.Repeat(new WatchDelete(Key.Of(new string('k', 1000))), 200)];
+        var stream = hasValues ? _endless : new ScriptedRange(Enumerable.Repeat(deletes, int.MaxValue));
         var budget = new MemoryBudget(4 << 20);
         await using var listener = await Listener.StartAsync(
             Listener.Settings with { SlowTransfer = Short }, node => node with { Memory = budget });
-        using var client = await OpenAsync(listener, _endless);
+        using var client = await OpenAsync(listener, stream);
         using var other = budget.Lease();
 
         Assert.False(other.TryGrowTo(2 << 20));

@@ -13,8 +13,6 @@ internal sealed class ModelHost : IWatchHost
 {
     public static readonly NodeSettings Defaults = NodeSettings.Read(ConfigLayers.Reference);
 
-    private static readonly HashRing Three = HashRing.Of("a:1", "b:1", "c:1");
-
     private readonly ModelRing _ring;
     private readonly WatchTable _table = new();
     private readonly Queue<Action> _calls = [];
@@ -22,10 +20,14 @@ internal sealed class ModelHost : IWatchHost
     private readonly Watch _watch;
     private bool _mustAsk;
 
-    public ModelHost(ModelRing ring, WatchRequest request)
+    public ModelHost(ModelRing ring, WatchRequest request, TimeSpan now = default)
     {
-        _ring = ring;
-        var limits = new WatchLimits(Defaults.Watch with { MaxWaitingKeys = 10 }, Defaults.Range, Defaults.Replication);
+        (_ring, Now, Feeds) = (ring, now, new ChangeFeeds(ring.Ring, Quorum.Majority(3)));
+        var limits = new WatchLimits(Defaults.Watch with { MaxWaitingKeys = 10 }, Defaults.Range, Defaults.Replication)
+        {
+            Grace = () => ring.Grace,
+            IsDurable = ring.IsDurable,
+        };
         _table.Add(_watch = request is WatchKey key
             ? new LongPoll(key, this, limits)
             : new PrefixStream((WatchPrefix)request, this, limits));
@@ -35,9 +37,11 @@ internal sealed class ModelHost : IWatchHost
 
     public long RingTime => (long)Now.TotalMilliseconds;
 
-    public HashRing Ring => Three;
+    public HashRing Ring => _ring.Ring;
 
-    public ChangeFeeds Feeds { get; private set; } = new(Three, Quorum.Majority(3));
+    public ChangeFeeds Feeds { get; private set; }
+
+    public long Allowance { get; set; } = 1 << 20;
 
     public bool IsReading { get; set; } = true;
 
@@ -56,6 +60,10 @@ internal sealed class ModelHost : IWatchHost
 
     public ClientReply? Last { get; private set; }
 
+    /// <summary>Opens a stream of the prefix <c>k</c>.</summary>
+    public static ModelHost Stream(ModelRing ring, string? token = null, TimeSpan now = default) =>
+        new(ring, new WatchPrefix(Key.Of("k"), token, Defaults.Watch.Timeout), now);
+
     /// <returns>The events of that time, as <c>reset k=1 -k synced</c>.</returns>
     public string Run(double seconds = 0.5)
     {
@@ -73,13 +81,16 @@ internal sealed class ModelHost : IWatchHost
 
     public void Poll()
     {
-        foreach (var feed in Feeds.All.Where(feed => Feeds.TryPoll(feed, hasIntervalPassed: true)))
+        foreach (var feed in Feeds.All)
+        {
+            Feeds.BeginPoll(feed, RingTime);
             _table.Take(Feeds, feed, _ring.Ask(feed.Member.Ordinal, new ReadChanges(_table.Filter, feed.Cursor)));
+        }
     }
 
-    public void SwitchOwners()
+    public void EnterEra()
     {
-        Feeds = new ChangeFeeds(Three, Feeds.Quorum);
+        Feeds = new ChangeFeeds(Ring, Feeds.Quorum);
         _table.WakeAll();
         _table.Advance();
     }
@@ -93,9 +104,11 @@ internal sealed class ModelHost : IWatchHost
     public bool TryCharge(long bytes)
     {
         if (bytes <= Budget)
-            (Charged, MaxCharged) = (bytes, Math.Max(bytes, MaxCharged));
+            Charge(bytes);
         return bytes <= Budget;
     }
+
+    public void Charge(long bytes) => (Charged, MaxCharged) = (bytes, Math.Max(bytes, MaxCharged));
 
     public void Send(IReadOnlyList<WatchEvent> events)
     {

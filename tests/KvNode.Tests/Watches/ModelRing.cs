@@ -3,19 +3,35 @@ using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Requests;
+using KvNode.Ring;
 
 namespace KvNode.Tests.Watches;
 
-/// <summary>Three replicas of every key, as dictionaries with change logs. Reads prefer the nodes 0 and 1.</summary>
+/// <summary>Three replicas of every key, as dictionaries with change logs. Reads prefer the lower ordinals.</summary>
 internal sealed class ModelRing
 {
-    private static readonly int[] Nodes = [0, 1, 2];
-
-    private readonly SortedDictionary<Key, Entry>[] _rows = [[], [], []];
-    private readonly ChangeLog[] _logs = new ChangeLog[3];
+    private readonly SortedDictionary<Key, Entry>[] _rows;
+    private readonly ChangeLog[] _logs;
+    private readonly int _logSize;
     private ulong _lastLog;
 
-    public ModelRing() => Array.ForEach(Nodes, Restart);
+    public ModelRing(int nodes = 3, int logSize = 1 << 20)
+    {
+        (_rows, _logs, _logSize) = (new SortedDictionary<Key, Entry>[nodes], new ChangeLog[nodes], logSize);
+        var state = RingState.Of(Enumerable.Range('a', nodes).Select(name => $"{(char)name}:1"));
+        Ring = HashRing.Of(state.WithEach(node => node.Renew(1)));
+        for (var node = 0; node < nodes; node++)
+        {
+            _rows[node] = [];
+            Restart(node);
+        }
+    }
+
+    public HashRing Ring { get; private set; }
+
+    public TimeSpan? Grace { get; set; } = TimeSpan.FromDays(10);
+
+    public bool IsDurable { get; set; } = true;
 
     public Dictionary<int, ReplicaFailed> Down { get; } = [];
 
@@ -27,12 +43,25 @@ internal sealed class ModelRing
 
     public int Reads { get; private set; }
 
-    public void Restart(int node) => _logs[node] = new ChangeLog(++_lastLog, 1 << 20);
+    public int Pages { get; private set; }
 
-    /// <param name="nodes">None = all.</param>
+    public int[] OwnersOf(Key key) =>
+        [.. Ring.Replicas(key, 3).AsSpan().ToArray().Select(owner => owner.Ordinal).Order()];
+
+    public void Restart(int node) => _logs[node] = new ChangeLog(ChangeLog.IdOf(++_lastLog), _logSize);
+
+    public void LoseDisk(int node)
+    {
+        _rows[node].Clear();
+        Restart(node);
+        var record = Ring.State!.Nodes[node];
+        Ring = HashRing.Of(Ring.State.With(record.Renew(record.Incarnation + 1)), Ring);
+    }
+
+    /// <param name="nodes">None = all owners.</param>
     public void Commit(Entry entry, params int[] nodes)
     {
-        foreach (var node in nodes.Length > 0 ? nodes : Nodes)
+        foreach (var node in nodes.Length > 0 ? nodes : OwnersOf(entry.Key))
         {
             if (!entry.Supersedes(_rows[node].GetValueOrDefault(entry.Key)))
                 continue;
@@ -54,7 +83,7 @@ internal sealed class ModelRing
     public ReadOutcome Read(DirectedRead read, long now)
     {
         Reads++;
-        var heard = Nodes.Except(Down.Keys).Except(Unreadable)
+        var heard = OwnersOf(read.Key).Except(Down.Keys).Except(Unreadable)
             .OrderBy(node => node == Slow && !read.Insists).ThenBy(node => node != read.First).Take(2).ToArray();
         if (heard.Length < 2)
             return new(new NotEnoughReplicas(2, heard.Length, 3, false, "no majority"), null, heard);
@@ -66,6 +95,7 @@ internal sealed class ModelRing
 
     private ScannedPage Scan(int node, ScanPage scan)
     {
+        Pages++;
         var page = _rows[node].Values.Where(row => row.Key.CompareTo(scan.Start) >= (scan.AfterStart ? 1 : 0))
             .Where(row => scan.End is null || row.Key.CompareTo(scan.End) < 0).Take(scan.MaxEntries).ToList();
         return new ScannedPage(page, page.Count == scan.MaxEntries ? page[^1].Key : null);

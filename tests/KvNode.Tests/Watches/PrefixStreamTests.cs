@@ -62,7 +62,7 @@ public sealed class PrefixStreamTests
     }
 
     [Fact]
-    public void A_node_whose_report_cannot_be_read_no_longer_counts()
+    public void A_report_that_could_not_be_read_is_found_by_a_listing()
     {
         var host = Synced();
         _ring.Unreadable.Add(2);
@@ -71,7 +71,7 @@ public sealed class PrefixStreamTests
         _ring.Unreadable.Clear();
         _ring.Commit(Put("k", 1), 0);
         _ring.Down[0] = new("is down");
-        Assert.Equal("reset k=1 synced", host.Run());
+        Assert.Equal("k=1 synced", host.Run());
     }
 
     [Fact]
@@ -85,30 +85,6 @@ public sealed class PrefixStreamTests
         _ring.Commit(lifted.Expire());
         _ring.Commit(Purge("k", 2));
         Assert.Equal("-k synced", host.Run());
-    }
-
-    [Theory]
-    [InlineData(0, "k=1 synced")]
-    [InlineData(1, "k=1 synced")]
-    [InlineData(2, "reset k=1 synced")]
-    public void Gaps_reset_only_if_they_leave_no_majority(int restarts, string events)
-    {
-        var host = Synced();
-        _ring.Commit(Put("k", 1), 0, 1);
-        for (var node = 0; node < restarts; node++)
-            _ring.Restart(node);
-        Assert.Equal(events, Open(host.Tokens[^1]).Run());
-        Assert.Equal(events, host.Run());
-    }
-
-    [Fact]
-    public void A_token_whose_changes_have_left_the_logs_resets()
-    {
-        var token = Synced().Tokens[^1];
-        _ring.Commit(Put("k", 1));
-        for (var version = 1; version < 1100; version++)
-            _ring.Commit(Put(new string('x', 1000), version));
-        Assert.Equal("reset k=1 synced", Open(token).Run());
     }
 
     [Fact]
@@ -127,7 +103,7 @@ public sealed class PrefixStreamTests
     }
 
     [Fact]
-    public void A_switch_of_the_owners_resets_and_discards_the_open_reads()
+    public void A_new_era_discards_the_open_reads()
     {
         var host = Synced();
         _ring.Commit(Put("k", 1));
@@ -135,9 +111,9 @@ public sealed class PrefixStreamTests
         {
             host.Meanwhile = () => { };
             _ring.Commit(Put("k", 2));
-            host.SwitchOwners();
+            host.EnterEra();
         };
-        Assert.Equal("reset k=2 synced", host.Run());
+        Assert.Equal("k=2 synced", host.Run());
     }
 
     [Fact]
@@ -165,34 +141,31 @@ public sealed class PrefixStreamTests
         Assert.All([reading.Last, listing.Last], last => Assert.IsType<NotEnoughReplicas>(last));
     }
 
-    [Theory]
-    [InlineData(10, false)]
-    [InlineData(11, true)]
-    public void Changes_merge_for_a_slow_reader_until_too_many_keys_wait(int keys, bool resets)
+    [Fact]
+    public void A_reader_that_stalls_holds_few_keys_and_later_gets_each_change_from_the_logs()
     {
-        var host = Synced();
+        var (host, padding) = (Synced(), new string('x', 1000));
         host.IsReading = false;
-        host.Run(5);
-        for (var i = 0; i < 3 * keys; i++)
-        {
-            _ring.Commit(Put($"k{i % keys}", i + 1));
-            host.Run(0.05);
-        }
+        host.Run(7);
+        for (var i = 1; i <= 500; i++)
+            _ring.Commit(Put($"k{i}{padding}", i));
+        host.Run(2);
+        Assert.InRange(host.MaxCharged, 0, MemoryBudget.SmallValue);
 
         host.IsReading = true;
-        Assert.Equal(resets, host.Run().StartsWith("reset", StringComparison.Ordinal));
-        Assert.Equal(keys, _ring.Reads);
+        Assert.Equal([.. Enumerable.Range(1, 500).Select(i => $"k{i}{padding}={i}"), "synced"], host.Run().Split());
+        Assert.Equal(3, _ring.Pages);
     }
 
     [Fact]
-    public void A_reader_that_stops_is_dropped_after_the_idle_timeout()
+    public void Small_values_flow_while_others_hold_all_memory()
     {
-        var host = Open();
-        host.IsReading = false;
-        host.Run(59);
-        Assert.False(host.IsClosed);
-        host.Run(2);
-        Assert.True(host.IsClosed);
+        var host = Synced();
+        (host.Budget, host.Allowance) = (0, MemoryBudget.SmallValue);
+        for (var i = 1; i <= 3000; i++)
+            _ring.Commit(Put($"k{i}", i));
+        Assert.Equal(3000, host.Run().Split().Distinct().Count(item => item[0] == 'k'));
+        Assert.InRange(host.MaxCharged, 0, 5 * MemoryBudget.SmallValue);
     }
 
     [Fact]
@@ -206,9 +179,9 @@ public sealed class PrefixStreamTests
     }
 
     [Theory]
-    [InlineData(1, "k=1 synced")]
-    [InlineData(6, "")]
-    public void A_value_without_memory_is_retried_until_the_timeout(double seconds, string events)
+    [InlineData(65, "k=1 synced")]
+    [InlineData(65.05, "")]
+    public void A_value_without_memory_is_retried_until_stalled_readers_must_have_gone(double seconds, string events)
     {
         var host = Synced();
         host.Budget = 10_000;
@@ -219,8 +192,7 @@ public sealed class PrefixStreamTests
         Assert.Equal(events == "", host.Last is Unavailable);
     }
 
-    private ModelHost Open(string? token = null) =>
-        new(_ring, new WatchPrefix(Key.Of("k"), token, TimeSpan.FromSeconds(5)));
+    private ModelHost Open(string? token = null) => ModelHost.Stream(_ring, token);
 
     private ModelHost Synced()
     {

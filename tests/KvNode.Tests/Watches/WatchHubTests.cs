@@ -35,7 +35,11 @@ public sealed class WatchHubTests : ActorTest
         _node = TestNode.In(Sys);
         _hub = WatchStartup.Start(
             _node, stage.Shared,
-            new(WatchSettings.Default with { MaxOpen = 1 }, ModelHost.Defaults.Range, stage.Shared.Settings));
+            new(WatchSettings.Default with { MaxOpen = 1 }, ModelHost.Defaults.Range, stage.Shared.Settings)
+            {
+                Grace = () => null,
+                IsDurable = true,
+            });
     }
 
     [Fact]

@@ -26,6 +26,11 @@ internal sealed class ChangeLog(ulong id, int capacity)
 
     public long Bytes { get; private set; }
 
+    /// <summary>Ids are even. The release whose tokens carry no time made odd ones.</summary>
+    public static ulong IdOf(ulong hash) => (hash << 2) | 2;
+
+    public static bool IsOfEarlierRelease(ulong log) => ulong.IsOddInteger(log);
+
     public void Append(IReadOnlyList<Entry> committed)
     {
         // Neither changes the result of a read: a purge removes a tombstone, or a row that its node does not own.

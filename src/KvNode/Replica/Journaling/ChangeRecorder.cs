@@ -50,6 +50,6 @@ internal sealed class ChangeRecorder
 
     public void Resume() => _isSuspended = false;
 
-    private ulong NewId() => 1 | XxHash64.Hash(Encoding.UTF8.GetBytes(
-        $"{_node.Remoting.Address} {_node.Remoting.Run} {_node.Time.GetUtcNow().UtcTicks} {++_logs}"));
+    private ulong NewId() => ChangeLog.IdOf(XxHash64.Hash(Encoding.UTF8.GetBytes(
+        $"{_node.Remoting.Address} {_node.Remoting.Run} {_node.Time.GetUtcNow().UtcTicks} {++_logs}")));
 }

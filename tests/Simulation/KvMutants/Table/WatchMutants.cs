@@ -10,7 +10,7 @@ internal static class WatchMutants
         new(
             "read-before-the-cursor",
             "A long poll relies on a read from before it had its cursors",
-            new Edit(Folder + "LongPoll.cs", "in Sources.Followed)", "in Sources.Followed.Take(0))"))
+            new Edit(Folder + "LongPoll.cs", "Add(source, DirtyKey.Unknown(_request.Key));", ""))
         {
             HasWatches = true,
             Options = "--nodes 3 --faults none --clients 4 --rate 2",
@@ -22,7 +22,7 @@ internal static class WatchMutants
             new Edit(
                 Folder + "PrefixStream.cs",
                 "IsNews(Change change) =>",
-                "IsNews(Change change) => _backfill is not ListingBackfill { IsDone: false } &&"))
+                "IsNews(Change change) => _backfill is not { GoesFirst: true } &&"))
         {
             HasWatches = true,
             Options = "--nodes 3 --faults none --set kv.range.scan-limit=5",
@@ -31,7 +31,7 @@ internal static class WatchMutants
         new(
             "read-without-the-reporter",
             "A watch reads a reported key from any majority, which may not have the write yet",
-            new Edit(Folder + "DirtyKey.cs", "sources.Follows(node) && sources.Feeds.Owns(node, key)", "false"))
+            new Edit(Folder + "DirtyKey.cs", "?.Needs(report.Change) == true", " is { Node: < 0 }"))
         {
             // Too rare for the simulation: the read must come between two replicas' commits, and the second replica
             // must have lost its cursor.

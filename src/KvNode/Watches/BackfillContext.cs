@@ -1,0 +1,31 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Ring;
+
+namespace KvNode.Watches;
+
+/// <summary>What a <see cref="Backfill"/> needs of its stream.</summary>
+internal sealed record BackfillContext(
+    KeyPrefix Prefix, WatchSources Sources, DirtyKeys Keys, IWatchHost Host, WatchLimits Limits)
+{
+    public required Func<TimeSpan, bool> HasCome { get; init; }
+
+    public required Action<ClientReply> CountFailure { get; init; }
+
+    public required Action Charge { get; init; }
+
+    public required RecentReads Recent { get; init; }
+
+    /// <summary>Whether the rest of a page has to be fetched again later.</summary>
+    public bool IsFull => Keys.FoundBytes >= Host.Allowance;
+
+    /// <summary>Charges the keys at once, since many streams may share the page.</summary>
+    public void Fetch(
+        Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then) =>
+        Host.Fetch(requests, replies =>
+        {
+            then(replies);
+            Charge();
+        });
+}
