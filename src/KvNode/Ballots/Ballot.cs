@@ -21,6 +21,9 @@ internal sealed class Ballot(int number, BallotQuorum quorum, HashRing ring, IBa
     /// <summary>The request's entry, if this ballot has sent it.</summary>
     public Entry? Written => quorum.Lifted is null ? _sent : null;
 
+    /// <summary>When its last requests were sent.</summary>
+    public TimeSpan AskedAt { get; private set; }
+
     private int PrepareRound => 2 * number;
 
     private int AcceptRound => 2 * number + 1;
@@ -49,5 +52,9 @@ internal sealed class Ballot(int number, BallotQuorum quorum, HashRing ring, IBa
             plan.Hint(_sent, ring.Owners(_sent.Key.Partition, quorum.Acceptors.Owners.From), quorum.Missed);
     }
 
-    private void AskAll(int round, ReplicaRequest request) => host.AskAll(this, round, request);
+    private void AskAll(int round, ReplicaRequest request)
+    {
+        AskedAt = host.Now;
+        host.AskAll(this, round, request);
+    }
 }

@@ -34,6 +34,12 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     public KeyTurns Turns => Node.Turns;
 
+    public TimeSpan WriteTime
+    {
+        get => Node.WriteTime;
+        set => Node.WriteTime = value;
+    }
+
     public bool IsContended => Node.IsContended(Request.Key);
 
     /// <summary>A deletion whose condition never holds, so that its ballots only lift.</summary>

@@ -58,6 +58,16 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         return null;
     }
 
+    /// <inheritdoc cref="Ballot.TryCount"/>
+    public bool TryCount(ReplicaAnswer answer)
+    {
+        if (Last is not { Quorum.IsAccepted: var wasAccepted } || !Last.TryCount(answer))
+            return false;
+        if (!wasAccepted && Last.Quorum.IsAccepted)
+            plan.WriteTime = host.Now - Last.AskedAt;
+        return true;
+    }
+
     public BallotStep Next()
     {
         var step = Last!.Quorum.Next(clock.ExpiryTime);
@@ -70,7 +80,9 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
 
         if (step == BallotStep.Write && Leader is not null)
         {
-            _group = new IncrementGroup(plan.Turns, Leader, Last.Quorum.Live, host.Now);
+            // Either time alone may be too long: the one is old, and the other includes waits for claims.
+            var expected = TimeSpan.FromTicks(Math.Min(plan.WriteTime.Ticks, (host.Now - Last.AskedAt).Ticks));
+            _group = new IncrementGroup(plan.Turns, Leader, Last.Quorum.Live, host.Now + expected);
             step = _group.Put is null ? Last.Quorum.Decline() : step;
         }
 
@@ -100,9 +112,16 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
             : BallotPause.After(Last!.Quorum.Ballot, earlier, plan.Settings.MaxPause);
     }
 
-    /// <inheritdoc cref="IncrementGroup.Settle"/>
-    public ClientReply? Settle(ClientReply outcome, long arrivals) =>
-        _group is null ? outcome : _group.Settle(outcome, arrivals);
+    /// <summary>Answers the group, if there is one, and returns the request's own answer.</summary>
+    public ClientReply Settle(ClientReply outcome, long arrivals)
+    {
+        if (_group is null)
+            return outcome;
+        if (_group.Settle(outcome, arrivals) is { } own)
+            return own;
+        var reason = $"too little of the timeout of {plan.Request.Timeout.TotalMilliseconds} ms was left for the write";
+        return Failure(reason) with { OutcomeUnknown = false };
+    }
 
     public Written Acknowledgement() =>
         new(_attempt.Tag, Last!.Quorum.Acks, Last.Quorum.Acceptors.Owners.From) { ExpiresAt = _attempt.ExpiresAt };

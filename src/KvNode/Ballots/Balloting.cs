@@ -16,12 +16,21 @@ internal sealed record Balloting(
     Replication Shared, BallotSettings Settings, BallotMetrics Metrics, IEntryState State, OpenPromises Promises,
     IActorRef RingGossiper)
 {
+    private long _writeTicks;
+
     public KeyTurns Turns { get; } = new();
 
     public required Claims Claims { get; init; }
 
     /// <summary>False while this node has lost a partition's data, and with it the promises.</summary>
     public required Func<HashRing, int, bool> IsWhole { get; init; }
+
+    /// <summary>How long a majority took to store the entry of this node's last successful ballot.</summary>
+    public TimeSpan WriteTime
+    {
+        get => TimeSpan.FromTicks(Volatile.Read(ref _writeTicks));
+        set => Volatile.Write(ref _writeTicks, value.Ticks);
+    }
 
     public string? WhyDown(RingMember node) => Shared.Peers[node].Condition is (HealthState.Open, var reason, _)
         ? $"{node.Address}: {reason ?? "the node is down"}"

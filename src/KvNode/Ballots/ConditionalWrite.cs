@@ -95,7 +95,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     {
         if (answer.Reply is Superseded newer)
             clock.Observe(newer.Version);
-        if (_ballots.Last?.TryCount(answer) != true)
+        if (!_ballots.TryCount(answer))
             return;
         switch (Stage)
         {
@@ -261,7 +261,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     {
         var reply = _ballots.Settle(outcome, _arrivals);
         if (_clientWaits)
-            Tell(reply ?? _ballots.Withdraw(ConditionalStage.Queueing));
+            Tell(reply);
         Stage = _ballots.IsComplete ? ConditionalStage.Done : ConditionalStage.Answered;
         host.LeaveQueue();
     }

@@ -25,6 +25,9 @@ internal interface IBallotPlan
 
     KeyTurns Turns { get; }
 
+    /// <inheritdoc cref="Balloting.WriteTime"/>
+    TimeSpan WriteTime { get; set; }
+
     /// <inheritdoc cref="Balloting.IsContended"/>
     bool IsContended { get; }
 

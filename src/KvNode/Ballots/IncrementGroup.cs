@@ -15,9 +15,11 @@ internal sealed class IncrementGroup
     private readonly Sums _sums;
 
     /// <param name="live">The value of the ballot's firm basis; null = none.</param>
-    public IncrementGroup(KeyTurns turns, Turn leader, Entry? live, TimeSpan now)
+    /// <param name="doneAt">When the write will probably end. An increment with an earlier deadline is left out, since
+    /// its client can repeat one that was not applied, but not one with an unknown outcome.</param>
+    public IncrementGroup(KeyTurns turns, Turn leader, Entry? live, TimeSpan doneAt)
     {
-        (_turns, _leader, _members) = (turns, leader, turns.TakeIncrements(leader, now));
+        (_turns, _leader, _members) = (turns, leader, turns.TakeIncrements(leader, doneAt));
         _sums = new Sums(live, [.. _members.Select(member => (AddEntity)member.Request)]);
     }
 
@@ -33,7 +35,7 @@ internal sealed class IncrementGroup
     /// <summary>Gives the members their answers.</summary>
     /// <param name="arrivals">See <see cref="Sighting.Arrivals"/>. A group that writes nothing has not shown that its
     /// basis was still current when later members arrived, so those stay in the queue.</param>
-    /// <returns>The leader's answer; null if its deadline had passed when the group was formed.</returns>
+    /// <returns>The leader's answer; null if it was left out.</returns>
     public ClientReply? Settle(ClientReply outcome, long arrivals)
     {
         if (Put is null)

@@ -62,12 +62,12 @@ internal sealed class KeyTurns
             return IncrementsWith(leader).Append(leader).Max(turn => turn.Until);
     }
 
-    /// <summary>Takes the key's waiting increments, in order. They keep their places in the queue.</summary>
-    public IReadOnlyList<Turn> TakeIncrements(Turn leader, TimeSpan now)
+    /// <summary>Takes the key's increments that can wait so long, in order. They stay in the queue.</summary>
+    public IReadOnlyList<Turn> TakeIncrements(Turn leader, TimeSpan doneAt)
     {
         lock (_lock)
         {
-            var taken = IncrementsWith(leader).Where(turn => turn.Until > now).ToList();
+            var taken = IncrementsWith(leader).Where(turn => turn.Until > doneAt).ToList();
             taken.ForEach(turn => turn.IsTaken = true);
             return taken;
         }

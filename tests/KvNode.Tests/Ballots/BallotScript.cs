@@ -78,6 +78,8 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     public Version Abandoned { get; private set; }
 
+    public TimeSpan WriteTime { get; set; }
+
     public int Ballots { get; private set; }
 
     private Dictionary<string, Action> Events => new()
@@ -100,6 +102,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["taken"] = () => Turns.TakeIncrements(_turn!, Now),
         ["served"] = () => Write.OnReply(new Added(7, null, 2, 3)),
         ["relieved"] = () => _isRelieved = true,
+        ["last-second"] = () => Now = Stage.Deadline - TimeSpan.FromSeconds(1),
         ["slow"] = () => Now += TimeSpan.FromMilliseconds(300),
         ["contended"] = () => IsContended = true,
         ["unlikely"] = () => _isUnlikely = true,

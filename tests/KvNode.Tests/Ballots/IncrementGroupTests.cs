@@ -58,5 +58,18 @@ public sealed class IncrementGroupTests
     public void A_member_is_answered_once_and_never_leads_after_it_was_taken(string events, string expected) =>
         Assert.Equal(expected, Play(events));
 
+    [Theory]
+    [InlineData(900, "turn last-second", "+2 sum 8 tag 10, sum 6")]
+    [InlineData(1100, "turn last-second", "+2 sum 7 tag 10, not applied")]
+    [InlineData(1100, "last-second turn", "+2 sum 8 tag 10, sum 6")]
+    public void An_increment_is_left_out_if_the_write_would_outlast_it(int lastWrite, string events, string expected)
+    {
+        var script = new BallotScript { Request = Add(1), WriteTime = TimeSpan.FromMilliseconds(lastWrite) };
+
+        Assert.Equal($"prepare 10, write, {expected}", script.Play($"+2 {events} ab:five slow ab:ok"));
+
+        Assert.Equal(TimeSpan.FromMilliseconds(300), script.WriteTime);
+    }
+
     private static string Play(string events) => new BallotScript { Request = Add(1) }.Play(events);
 }
