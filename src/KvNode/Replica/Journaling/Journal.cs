@@ -143,7 +143,7 @@ internal sealed class Journal(
 
     private void Trim(long flushed)
     {
-        if (_rules.OnFlushed(flushed, promises.All) is not { } plan)
+        if (_rules.OnFlushed(flushed, promises.All, _groups.Pending) is not { } plan)
         {
             Sender.Tell(LogTrimmed.Instance, Self);
             return;

@@ -90,8 +90,10 @@ internal sealed class JournalRules(long flushAfter, double headStart)
     /// The state holds the events up to this one durably. Only the log has the open promises, so the trim stops before
     /// them. They are journaled again, and the next trim takes their old events.
     /// </summary>
+    /// <param name="pending">Not committed yet. Repeated behind the entry that closes it, a promise would be open
+    /// again.</param>
     /// <returns>Null if the trim is left to the next flush.</returns>
-    public TrimPlan? OnFlushed(long sequenceNr, IEnumerable<OpenPromise> promises)
+    public TrimPlan? OnFlushed(long sequenceNr, IEnumerable<OpenPromise> promises, IEnumerable<Entry> pending)
     {
         if (Refusal is not null || _isTrimStale)
         {
@@ -100,9 +102,13 @@ internal sealed class JournalRules(long flushAfter, double headStart)
         }
 
         var kept = promises.Where(promise => promise.SequenceNr <= sequenceNr).ToList();
+        if (kept.Count == 0)
+            return new TrimPlan(sequenceNr, []);
+        var coming = pending.ToLookup(entry => entry.Key, entry => entry.Version);
+        var staying = kept.Where(promise => coming[promise.Key].All(version => version < promise.Ballot));
         return new TrimPlan(
-            kept.Count == 0 ? sequenceNr : kept.Min(promise => promise.SequenceNr) - 1,
-            kept.ConvertAll(promise => Entry.Promise(promise.Key, promise.Ballot)));
+            kept.Min(promise => promise.SequenceNr) - 1,
+            [.. staying.Select(promise => Entry.Promise(promise.Key, promise.Ballot))]);
     }
 }
 

@@ -41,6 +41,10 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     /// </summary>
     public bool MayGrow => _event is null && _former >= Many && _waiting.Count < _former;
 
+    /// <summary>The entries that are being committed or waiting.</summary>
+    public IEnumerable<Entry> Pending =>
+        _committing.Concat(_waiting.Select(waiting => waiting.Write)).Select(write => write.Entry);
+
     public void Add(JournalWrite write)
     {
         var (size, isLarge) = (SizeOf(write.Entry), write.Entry.Value.Length >= Large);

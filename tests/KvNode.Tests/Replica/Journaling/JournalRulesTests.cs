@@ -69,7 +69,7 @@ public sealed class JournalRulesTests
     [InlineData("replaced recovered flushed", true)]
     [InlineData("replaced flushed recovered", true)]
     public void A_log_is_trimmed_only_while_open_and_by_its_own_event_numbers(string events, bool isTrimmed) =>
-        Assert.Equal(isTrimmed, After(events).OnFlushed(10, []) is not null);
+        Assert.Equal(isTrimmed, After(events).OnFlushed(10, [], []) is not null);
 
     [Theory]
     [InlineData(new int[0], 10, new int[0])]
@@ -81,10 +81,24 @@ public sealed class JournalRulesTests
         var ballot = new Version(5);
         var promises = promisedAt.Select(at => new OpenPromise(Key.Of($"k{at}"), ballot, new Version(1), at));
 
-        var plan = After("recovered").OnFlushed(10, promises)!;
+        var plan = After("recovered").OnFlushed(10, promises, [])!;
 
         Assert.Equal(upTo, plan.UpTo);
         Assert.Equal(repeated.Select(at => Entry.Promise(Key.Of($"k{at}"), ballot)), plan.Promises);
+    }
+
+    [Theory]
+    [InlineData("k", 4, 1)]
+    [InlineData("k", 5, 0)]
+    [InlineData("other", 5, 1)]
+    public void A_promise_is_kept_but_not_repeated_behind_the_entry_that_closes_it(string key, int version, int repeats)
+    {
+        var promise = new OpenPromise(Key.Of("k"), new Version(5), new Version(5), SequenceNr: 7);
+        var pending = Entry.Tombstone(Key.Of(key), new Version((ulong)version));
+
+        var plan = After("recovered").OnFlushed(10, [promise], [pending])!;
+
+        Assert.Equal((6L, repeats), (plan.UpTo, plan.Promises.Count));
     }
 
     private static JournalRules After(string events)
@@ -95,7 +109,7 @@ public sealed class JournalRulesTests
             ["recovered"] = () => rules.OnRecovered(),
             ["written"] = () => rules.OnWritten(),
             ["replaced"] = rules.OnReplaced,
-            ["flushed"] = () => rules.OnFlushed(1, []),
+            ["flushed"] = () => rules.OnFlushed(1, [], []),
             ["failed"] = () => rules.OnFailed("disk full", rules.Stage == JournalStage.Opening, isStateStopped: false),
             ["stopped"] = () => rules.OnFailed("disk full", rules.Stage == JournalStage.Opening, isStateStopped: true),
         };
