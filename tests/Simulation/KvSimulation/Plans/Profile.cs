@@ -54,7 +54,7 @@ internal static class Profile
             Timeout = Draw(chance, Timeouts),
             ShortTimeout = Draw(chance, ShortTimeouts),
             Conditions = DrawConditions(new SimulationRandom(seed, "use of conditions")),
-            Increments = new SimulationRandom(seed, "use of increments").Chance(0),
+            Increments = new SimulationRandom(seed, "use of increments").Chance(0.6),
             Watches = new SimulationRandom(seed, "use of watches").Chance(0.4),
             Settings =
             [
