@@ -37,6 +37,7 @@ public sealed class MemberChangeTests
             Faults = FaultKinds.None,
             Conditions = ConditionUse.Mixed,
             Watches = true,
+            LongGrace = false,
             Length = pause * (Tour.Length + 3),
             Set = ["kv.repair { move-rate = 32MiB, interval = 900ms }", "akka.simulation.longest-sync = 2ms"],
         });

@@ -28,7 +28,9 @@ public sealed class SeedTests
         "answer: Unsupported", "version asked first", "refused as overwritten",
         "watch: put", "watch: delete", "watch: poll 200", "watch: poll 404", "watch: poll 304 past the timeout",
         "watch: synced past the timeout", "watch: slow reader synced", "watch: resumed elsewhere",
-        "watch: reset on resume", "watch: reset midway", "watch ended: no majority", "watch ended: node died",
+        "watch: reset on resume", "watch ended: no majority", "watch ended: node died",
+        "increment: applied", "increment: applied in a group", "increment: no number", "increment: overflow",
+        "increment: not applied", "increment: unknown",
     ];
 
     [SimulatedFact]

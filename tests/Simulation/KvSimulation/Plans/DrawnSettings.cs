@@ -37,6 +37,8 @@ internal static class DrawnSettings
 
     public static IReadOnlyList<string> ThreeCopies { get; } = ["kv.replication.default-from = 3"];
 
+    public static IReadOnlyList<string> LongGrace { get; } = ["kv.tombstones.gc-grace = 10d"];
+
     /// <summary>Other runs shorten these to less than a slow sync or round trip.</summary>
     public static IReadOnlyList<string> OnSlowHardware { get; } =
         ["kv.clock.max-drift = 10s", "kv.clock.ceiling-window = 3s", "kv.repair.timeout = 10s"];
@@ -51,22 +53,19 @@ internal static class DrawnSettings
     ];
 
     /// <summary>Small logs and a short linger make gaps. A longer interval keeps a run cheap.</summary>
-    /// <param name="isCalm">Then no limit is so small that it excuses a reset.</param>
-    public static IReadOnlyList<string> OfWatches(ulong seed, bool isCalm)
+    public static IReadOnlyList<string> OfWatches(ulong seed)
     {
         var chance = new SimulationRandom(seed, "watch settings");
         return
         [
             "kv.watch.heartbeat = 1s",
             Draw("interval", "50ms", "150ms", "300ms", "300ms", "300ms"),
-            Limit("linger", "1s", "60s", "60s"),
-            Limit("log-size", "2KiB", "8KiB", "16MiB"),
-            Limit("max-waiting-keys", "8", "10000", "10000"),
+            Draw("linger", "1s", "60s", "60s"),
+            Draw("log-size", "2KiB", "8KiB", "16MiB"),
+            Draw("max-waiting-keys", "8", "10000", "10000"),
             Draw("max-listings", "1", "2"),
             Draw("max-reads", "4", "64"),
         ];
-
-        string Limit(string key, params string[] values) => Draw(key, isCalm ? values[^1..] : values);
 
         string Draw(string key, params string[] values) => $"kv.watch.{key} = {values[chance.Next(values.Length)]}";
     }

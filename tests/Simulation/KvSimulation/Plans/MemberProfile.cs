@@ -39,6 +39,7 @@ internal static class MemberProfile
             FaultInterval = TimeSpan.FromSeconds(2),
             Nodes = nodes ?? (members.Fewest == 1 ? Draw(1, 1, 3) : Draw(3, 3, 3, 5)),
             ColdKeys = 16,
+            LongGrace = new SimulationRandom(seed, "grace").Chance(0.5),
             Settings =
             [
                 .. plain.Settings,

@@ -49,6 +49,11 @@ internal sealed record RunOptions
     /// <inheritdoc cref="HasConditions"/>
     public bool HasWatches => Watches && Members is not { DefaultShare: 0 };
 
+    public bool LongGrace { get; init; }
+
+    /// <summary>Only where no tombstone is collected can a stream get through a move without a reset.</summary>
+    public bool KeepsTombstones => LongGrace && HasWatches;
+
     public FaultKinds Faults { get; init; } = FaultKinds.All;
 
     /// <summary>Keys that many clients use at the same time.</summary>
@@ -85,7 +90,8 @@ internal sealed record RunOptions
         .. Settings,
         .. DrawnSettings.Of(Seed),
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
-        .. HasWatches ? DrawnSettings.OfWatches(Seed, IsCalm) : [],
+        .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
+        .. KeepsTombstones ? DrawnSettings.LongGrace : [],
         .. Latencies.IsSlow ? DrawnSettings.OnSlowHardware : [],
         // Conditional writes and watches use the ring's copies, and must meet the requests that give their own number.
         .. (HasConditions || HasWatches) && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],

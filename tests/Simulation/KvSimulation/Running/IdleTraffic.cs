@@ -11,8 +11,8 @@ namespace KvSimulation.Running;
 /// </summary>
 internal sealed class IdleTraffic(SimulationWorld world, Cluster cluster, RunOptions options)
 {
-    /// <summary>In a second, from one node to another: digests of the ring, and their answers.</summary>
-    private const int Gossip = 4;
+    /// <summary>In a second, from one node to another: three probes, a digest of the ring, and the answers.</summary>
+    private const int IdleRate = 8;
 
     private readonly TimeSpan _window = TimeSpan.FromSeconds(1.5) + (2 * options.Latencies.Round);
 
@@ -20,7 +20,10 @@ internal sealed class IdleTraffic(SimulationWorld world, Cluster cluster, RunOpt
     private readonly TimeSpan _patience = 4 * options.Latencies.Recovery;
 
     private readonly Queue<TimeSpan> _others = [];
+    private readonly List<string> _objections = [];
     private (TimeSpan At, object? Request) _last;
+
+    public IReadOnlyList<string> Objections => _objections;
 
     /// <summary>A message of one node to another, in a parcel or not.</summary>
     public void Sent(object message)
@@ -35,18 +38,17 @@ internal sealed class IdleTraffic(SimulationWorld world, Cluster cluster, RunOpt
             _others.Dequeue();
     }
 
-    /// <exception cref="SimulationException">The ring stays busy.</exception>
     public void Await()
     {
         var nodes = cluster.InUse.Count();
-        var probes = 2 * Math.Ceiling(_window / cluster.Members.First().ProbeInterval);
-        var most = (int)(nodes * (nodes - 1) * (probes + (Gossip * _window.TotalSeconds)));
+        var most = (int)(nodes * (nodes - 1) * IdleRate * _window.TotalSeconds);
         for (var end = world.Now + _patience; _last.At > world.Now - _window || Others() > most;)
         {
             if (world.Now > end)
             {
-                throw new SimulationException($"the ring is not idle after {_patience} without clients: at {_last.At} "
+                _objections.Add($"the ring is not idle after {_patience} without clients: at {_last.At} "
                     + $"a node sent {_last.Request}; other messages within {_window}: {Others()}, of at most {most}");
+                return;
             }
 
             world.RunFor(_window / 10);

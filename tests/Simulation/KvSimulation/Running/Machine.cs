@@ -74,9 +74,6 @@ internal sealed class Machine
     /// <summary>Of its last start.</summary>
     public WatchSettings Watch { get; private set; } = null!;
 
-    /// <summary>Of its last start.</summary>
-    public TimeSpan ProbeInterval { get; private set; }
-
     /// <summary>When its node last began to serve.</summary>
     public TimeSpan ServesSince { get; private set; }
 
@@ -107,7 +104,7 @@ internal sealed class Machine
         (_open, StartedWith) = (0, Config);
         // Each start reads its configuration anew: the incarnation is in it.
         var settings = Config.Of(Hardware);
-        (MaxDrift, Watch, ProbeInterval) = (settings.Clock.MaxDrift, settings.Watch, settings.Peers.ProbeInterval);
+        (MaxDrift, Watch) = (settings.Clock.MaxDrift, settings.Watch);
         var start =
             process.Begin(() => NodeHost.StartAsync(settings, _loggers, Hardware.TimeProvider));
         Then(start, _ => OnStarted(process, start));

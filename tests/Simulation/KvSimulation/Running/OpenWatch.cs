@@ -92,7 +92,7 @@ internal sealed class OpenWatch(
                 Note("poll 304", NoticeKind.Unchanged, DueAt(world.Now));
                 break;
             case NotEnoughReplicas or Unavailable:
-                Interrupted(reply.ToString());
+                cluster.WatchProgress.Ended(_planned, machine, reply);
                 End(reply is Unavailable ? "unavailable" : "no majority");
                 break;
             default:
@@ -106,7 +106,10 @@ internal sealed class OpenWatch(
         {
             case WatchReset:
                 var cause = _syncedAt is not null ? "midway" : watcher.Token is null ? "without a token" : "on resume";
-                Interrupted("reset");
+                if (_syncedAt is not null)
+                    cluster.WatchProgress.Reset(_planned, machine);
+                else
+                    NoteResume(isReset: true);
                 watcher.Token = null;
                 Note($"reset {cause}", NoticeKind.Reset, _start);
                 break;
@@ -117,22 +120,25 @@ internal sealed class OpenWatch(
                 Note("delete", NoticeKind.Change, _start, delete.Key);
                 break;
             case WatchSynced synced:
-                if (_syncedAt is null && watcher.Token is { } token)
-                    cluster.Reached.Add(token.Node == machine.Number ? "watch: resumed" : "watch: resumed elsewhere");
+                if (_syncedAt is null)
+                    NoteResume(isReset: false);
                 if (machine.Node?.Replication.Ring.IsMoving == true)
                     cluster.Reached.Add("watch: synced during a move");
                 cluster.WatchProgress.Synced(_planned, machine, _start);
                 var since = DueAt(_syncedAt ?? _start);
-                (watcher.Token, _syncedAt) = ((synced.Token, machine.Number), _askedAt);
+                (watcher.Token, _syncedAt) = ((synced.Token, machine.Number, _askedAt), _askedAt);
                 Note(watcher.Planned.Pause > TimeSpan.Zero ? "slow reader synced" : "synced", NoticeKind.Synced, since);
                 break;
         }
     }
 
-    private void Interrupted(string how)
+    private void NoteResume(bool isReset)
     {
-        if (_syncedAt is not null)
-            cluster.WatchProgress.Interrupted(_planned, machine, how);
+        if (watcher.Token is not { } token)
+            return;
+        cluster.WatchProgress.Resumed(_planned, machine, token.At, isReset);
+        if (!isReset)
+            cluster.Reached.Add(token.Node == machine.Number ? "watch: resumed" : "watch: resumed elsewhere");
     }
 
     /// <summary>

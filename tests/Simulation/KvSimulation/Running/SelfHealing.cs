@@ -17,6 +17,8 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
 
     private HashRing? _ring;
 
+    public required bool CollectsTombstones { get; init; }
+
     /// <summary>In the ring that the moves have ended with.</summary>
     public IReadOnlyList<int> OwnersOf(string key) => cluster.ReplicasOf(key, playbook.Copies.Wanted, _ring);
 
@@ -70,7 +72,8 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
     private IEnumerable<string> Leftovers()
     {
         var held = Snapshots();
-        var tombstones = held.SelectMany(snapshot => snapshot.Entries.Where(entry => entry.Value.Value is null)
+        var tombstones = held.SelectMany(snapshot => snapshot.Entries
+            .Where(entry => CollectsTombstones && entry.Value.Value is null)
             .Select(entry => $"{entry.Key}: n{snapshot.Node} still has its {entry.Value}"));
         return [.. Convergence.Objections(held, OwnersOf), .. Copies.Objections(held, OwnersOf), .. tombstones];
     }

@@ -49,7 +49,10 @@ internal sealed class SimulationRun
         _disks = new DiskInspector(world, _cluster);
         _reached = _cluster.Reached;
         _operator = plan.Options.Members is null ? null : new RingOperator(world, _cluster, plan.Options, _history);
-        _healing = _operator is null ? null : new SelfHealing(world, _cluster, _disks, _operator.Playbook);
+        _healing = _operator is null ? null : new SelfHealing(world, _cluster, _disks, _operator.Playbook)
+        {
+            CollectsTombstones = !plan.Options.KeepsTombstones,
+        };
         _idle = new IdleTraffic(world, _cluster, plan.Options);
         var messages = new MessageTally(_reached, _idle.Sent, _cluster.Progress.Sent);
         world.Network.Sent = messages.Sent;
@@ -118,7 +121,6 @@ internal sealed class SimulationRun
             [
                 .. Judge(replicas), .. WatchCopies.Objections(_history.Entries.OfType<WatchNotice>(), replicas),
                 .. answers.Objections, .. answers.AtRest(_cluster.Machines),
-                .. _cluster.Progress.Judge(), .. _cluster.WatchProgress.Objections,
             ],
             replicas);
     }
@@ -155,7 +157,11 @@ internal sealed class SimulationRun
             CountHints(hints);
         var events = _history.Entries.OfType<Event>();
         _reached.Add("start", events.Count(happened => happened.What.EndsWith("serves", StringComparison.Ordinal)));
-        objections = [.. _operator?.Fleet.Objections ?? [], .. objections];
+        objections =
+        [
+            .. _operator?.Fleet.Objections ?? [], .. objections, .. _idle.Objections, .. _cluster.Progress.Judge(),
+            .. _cluster.WatchProgress.Objections,
+        ];
         return new RunResult(
             _history, _world.Digest, objections, replicas, _disks.Snapshots, _reached, _world.Now, _world.Steps);
     }

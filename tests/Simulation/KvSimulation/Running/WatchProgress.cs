@@ -1,11 +1,12 @@
+using KvMessages.Client;
 using Simulator;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;
 
 /// <summary>
-/// A stream whose client reads promptly is neither reset nor ended while its node and a majority are healthy. Only calm
-/// runs are judged: the others have logs so small that they overflow.
+/// While its node and a majority are healthy, a stream whose client reads promptly is neither reset nor ended, and
+/// resumes from a recent token.
 /// </summary>
 internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunOptions options)
 {
@@ -18,7 +19,7 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
     /// <param name="openedAt">When the stream began.</param>
     public void Synced(PlannedWatch watch, Machine machine, TimeSpan openedAt)
     {
-        if (!IsDue(watch, machine, out var faulty))
+        if (!IsDue(watch, machine, world.Now, out var faulty))
             return;
         var hasSeenRestart = cluster.Machines.Any(one => one.ServesSince > openedAt && !faulty.Contains(one.Number));
         cluster.Reached.Add(faulty.Count == 0 ? "progress: synced"
@@ -26,19 +27,36 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
             : "progress: synced beside a fault");
     }
 
-    /// <summary>A stream that had been synced was reset or ended.</summary>
-    public void Interrupted(PlannedWatch watch, Machine machine, string how)
+    /// <param name="syncedAt">When the client got its token.</param>
+    public void Resumed(PlannedWatch watch, Machine machine, TimeSpan syncedAt, bool isReset)
     {
-        if (IsDue(watch, machine, out var faulty))
-        {
-            _objections.Add($"a prompt watcher was interrupted (faulty nodes: [{string.Join(", ", faulty)}]): "
-                + $"{world.Now.TotalMilliseconds:F3} ms c{watch.Client} n{machine.Number} {how}");
-        }
+        // A token dates from the start of its round, which is at most a timeout earlier.
+        if (world.Now - syncedAt + watch.Timeout >= machine.Watch.Linger || !IsDue(watch, machine, syncedAt, out _))
+            return;
+        cluster.Reached.Add("progress: resumed");
+        if (isReset)
+            Object(watch, machine, "reset on resume");
     }
 
-    private bool IsDue(PlannedWatch watch, Machine machine, out IReadOnlyList<int> faulty)
+    public void Reset(PlannedWatch watch, Machine machine)
     {
-        faulty = cluster.Health.FaultySince(world.Now - options.Latencies.Deadline(rounds: 1, hasFault: false));
-        return options.IsCalm && watch.Pause <= Prompt && cluster.Health.ServesAllKeys(machine.Number, faulty);
+        if (IsDue(watch, machine, world.Now - options.Latencies.Round, out _))
+            Object(watch, machine, "reset");
     }
+
+    public void Ended(PlannedWatch watch, Machine machine, ClientReply reason)
+    {
+        if (IsDue(watch, machine, world.Now - watch.Timeout, out var faulty)
+            && watch.Timeout >= options.Latencies.Deadline(Latencies.PlainRounds, faulty.Count > 0))
+            Object(watch, machine, $"ended by {reason}");
+    }
+
+    private bool IsDue(PlannedWatch watch, Machine machine, TimeSpan since, out IReadOnlyList<int> faulty)
+    {
+        faulty = cluster.Health.FaultySince(since);
+        return watch.Pause <= Prompt && cluster.Health.ServesAllKeys(machine.Number, faulty);
+    }
+
+    private void Object(PlannedWatch watch, Machine machine, string how) => _objections.Add(
+        $"{world.Now.TotalMilliseconds:F3} ms c{watch.Client} n{machine.Number}: a prompt watcher was {how}");
 }

@@ -22,8 +22,8 @@ internal sealed class Watcher(SimulationWorld world, Cluster cluster, History hi
 
     public PlannedWatch Planned { get; private set; } = first;
 
-    /// <summary>Of the last <c>synced</c>, and the node that sent it.</summary>
-    public (string Text, int Node)? Token { get; set; }
+    /// <summary>Of the last <c>synced</c>, the node that sent it, and when.</summary>
+    public (string Text, int Node, TimeSpan At)? Token { get; set; }
 
     public bool HasLeft => _open is null && _retry is null;
 
