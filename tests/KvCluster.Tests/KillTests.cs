@@ -16,7 +16,7 @@ public class KillTests
         {
             await node.Kill();
             await load.WaitForProgress(100, Limit);
-            await cluster.Restart(node);
+            await load.LightenDuring(cluster.Restart(node));
             await load.WaitForProgress(100, Limit);
         }
 

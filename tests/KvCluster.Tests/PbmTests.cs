@@ -65,10 +65,11 @@ public sealed class PbmTests
         Assert.Contains("replica-255", await Run(cluster[0], "actor", "hierarchy"), StringComparison.Ordinal);
     }
 
+    /// <summary>Each look starts a process, which takes time from the nodes.</summary>
     private static Task<string> Shows(Node node, string command, params string[] parts) => Eventually.Holds(
         () => Run(node, command.Split(' ')),
         said => parts.All(part => said.Contains(part, StringComparison.Ordinal)),
-        $"{node.Name} shows {string.Join(" and ", parts)}", Limit);
+        $"{node.Name} shows {string.Join(" and ", parts)}", Limit, everyMs: 500);
 
     /// <summary>Empty when the command fails: a cluster may not be there yet.</summary>
     private static async Task<string> Run(Node node, params string[] command)

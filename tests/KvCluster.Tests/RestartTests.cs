@@ -39,7 +39,7 @@ public class RestartTests
             var stopped = Clock.Now;
             await cluster[node].Stop();
             await load.WaitForProgress(100, limit);
-            await cluster.Restart(cluster[node]);
+            await load.LightenDuring(cluster.Restart(cluster[node]));
             absences.Add(new Absence(node, stopped, Clock.Now));
         }
 

@@ -20,6 +20,7 @@ public sealed class LoadDriver : IAsyncDisposable
     private readonly Task[] _workers;
     private readonly (int Ack, int From)? _quorum;
     private readonly int _keysPerWorker;
+    private volatile Task _lightUntil = Task.CompletedTask;
 
     /// <param name="quorum">Null: the default of the nodes, a majority, is recorded as 2/3.</param>
     public LoadDriver(
@@ -35,6 +36,9 @@ public sealed class LoadDriver : IAsyncDisposable
 
     /// <summary>Each client pauses after every answer, which leaves the processors to other work.</summary>
     public bool IsLight { get; init; }
+
+    /// <summary>Keeps the load light during work that needs the processors, such as the start of a node.</summary>
+    public Task LightenDuring(Task work) => _lightUntil = work;
 
     /// <summary>Ends the load and waits for the operations in flight.</summary>
     public async Task Stop()
@@ -97,7 +101,7 @@ public sealed class LoadDriver : IAsyncDisposable
                 _ => await Read(worker, key, node),
             };
             refusals = answer.IsRefused ? refusals + 1 : 0;
-            if (answer.IsRefused || IsLight)
+            if (answer.IsRefused || IsLight || !_lightUntil.IsCompleted)
                 await Task.Delay(Retry * (1 << Math.Clamp(refusals - 1, 0, Doublings)));
         }
     }
