@@ -23,8 +23,10 @@ public sealed record NodeParts
     /// <summary>The node's meter; the listener adds its request metrics.</summary>
     public required Meter Meter { get; init; }
 
-    /// <summary>Bounds the bodies and responses in flight; beyond it, requests get 503.</summary>
+    /// <summary>Bounds the bodies and responses in flight; beyond it, requests wait and then get 503.</summary>
     public MemoryBudget Memory { get; init; } = new(long.MaxValue);
+
+    internal JournalBacklog Journal { get; init; } = new();
 
     /// <summary>
     /// Queues the writing of an entity's response. That never blocks, and the connection's next request goes on in the

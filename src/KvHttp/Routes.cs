@@ -25,13 +25,16 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
     {
         application.UseRouting();
         var grants = settings.Secure is { } secure ? UseAccessControl(secure, httpsPort) : GrantCheck.AllowAll;
-        var (gate, discards) = (new EntityGate(settings, node.Front, log), new DiscardPace(settings));
-        var entity = new EntityRoute(settings, grants, gate, node.Memory, discards, node.QueueResponse);
-        var batch = new BatchRoute(settings, grants, gate, node.Memory, discards, node.Meter, log);
-        var range = new RangeRoute(settings, grants, node.Front, node.Memory, log);
-        var keys = new KeysRoute(settings, grants, node.Front, node.Memory, log);
+        var admission = new Admission(settings, node.Memory, node.Journal, stopping);
+        node.Meter.CreateObservableUpDownCounter(
+            "kv.requests.waiting", () => admission.Waiting, "{request}", "Requests waiting for admission.");
+        var (gate, discards) = (new EntityGate(settings, admission, node.Front, log), new DiscardPace(settings));
+        var entity = new EntityRoute(settings, grants, gate, admission, discards, node.QueueResponse);
+        var batch = new BatchRoute(settings, grants, gate, admission, discards, node.Meter, log);
+        var range = new RangeRoute(settings, grants, node.Front, admission, log);
+        var keys = new KeysRoute(settings, grants, node.Front, admission, log);
         var admin = new AdminRoute(settings, grants, node.Reporter, node.Health, log);
-        var watch = new WatchRoute(settings, grants, node.Front, node.Memory, log, stopping);
+        var watch = new WatchRoute(settings, grants, node.Front, admission, log, stopping);
         var health = new HealthRoute(settings, node.Health);
         var metrics = new MetricsRoute(application.Services.GetRequiredService<MeterReader>());
         var limited = LimitOfClients();

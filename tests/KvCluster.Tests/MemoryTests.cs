@@ -16,7 +16,7 @@ public sealed class MemoryTests(ITestOutputHelper output) : IDisposable
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
 
     [Fact]
-    public async Task Many_clients_with_large_values_get_503_and_the_nodes_stay_within_their_limit()
+    public async Task A_burst_of_large_values_waits_a_flood_gets_503_and_the_nodes_stay_within_their_limit()
     {
         foreach (var node in _cluster.Nodes)
         {
@@ -31,6 +31,9 @@ public sealed class MemoryTests(ITestOutputHelper output) : IDisposable
         await Eventually.Holds(
             () => Send(0, "read&ack=3&from=3", Value), status => status == 201, "a write", TimeSpan.FromSeconds(30));
 
+        // Twice what one node's budget holds.
+        var burst = await Task.WhenAll(Enumerable.Range(0, 24).Select(client => Send(0, $"k{client}", Value)));
+        Assert.Equal([201], burst.Distinct());
         Assert.Equal([201, 503], await Load(client => Send(client, $"k{client}", Value)));
         await AllIsReturned();
         Assert.Equal([200], (await Load(client => Send(client, "read", null))).Except([503]));

@@ -1,49 +1,169 @@
 using KvHttp.Load;
+using KvMessages.Client;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests;
 
 public sealed class AdmissionTests
 {
-    [Fact]
-    public void Requests_are_admitted_up_to_the_limit_and_then_as_others_leave()
-    {
-        var admission = new Admission(2);
+    private const int Mebibyte = 1 << 20;
 
-        Assert.True(admission.TryEnter());
-        Assert.True(admission.TryEnter());
-        Assert.False(admission.TryEnter());
-        Assert.False(admission.TryEnter());
-        admission.Leave();
-        Assert.True(admission.TryEnter());
-        Assert.False(admission.TryEnter());
-        Assert.Equal(2, admission.Inside);
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    private readonly FakeTimeProvider _time = new();
+    private readonly Lane _lane = new(3, "full");
+    private readonly Admission _admission;
+
+    /// <summary>Large requests are admitted up to 11 MiB.</summary>
+    private readonly MemoryBudget _budget = new(16 * Mebibyte);
+
+    public AdmissionTests() => _admission =
+        new Admission(Listener.Settings with { TimeProvider = _time }, _budget, new(), CancellationToken.None);
+
+    [Fact]
+    public async Task A_cheap_request_does_not_overtake_a_costly_one_and_the_wait_counts_against_the_timeout()
+    {
+        var first = await Enter(new(_lane, 1));
+        var (costly, cheap) = (Enter(new(_lane, 3)), Enter(new(_lane, 1)));
+        _time.Advance(Second / 2);
+
+        first.Dispose();
+
+        Assert.Equal((1.5 * Second, 1), ((await costly).LeftOf(2 * Second), _admission.Waiting));
+        (await costly).Dispose();
+        Assert.Null((await cheap).Refusal);
     }
 
     [Fact]
-    public void Concurrent_threads_never_exceed_the_limit()
+    public async Task After_half_its_timeout_a_request_is_refused_and_the_next_one_moves_up()
     {
-        var admission = new Admission(3);
-        var inside = 0;
-        var most = 0;
-        Parallel.For(0, 20_000, _ =>
+        await Enter(Memory(8));
+        var (large, smaller) = (Enter(Memory(4)), Enter(Memory(1), seconds: 60));
+        Assert.Equal((2, 0, true), (_admission.Waiting, _budget.Refusals, _budget.IsShort));
+
+        _time.Advance(Second);
+
+        Assert.Equal(MemoryLease.Refusal, (await large).Refusal);
+        Assert.Null((await smaller).Refusal);
+        Assert.Equal((9 * Mebibyte, 1, false), (_budget.Used, _budget.Refusals, _budget.IsShort));
+    }
+
+    [Fact]
+    public async Task Once_a_request_has_waited_in_vain_waits_are_short_until_the_queue_is_empty()
+    {
+        var running = await Enter(new(_lane, 3));
+        var (expired, patient) = (Enter(new(_lane, 3)), Enter(new(_lane, 3), seconds: 60));
+        _time.Advance(Second);
+        await expired;
+
+        var shed = Enter(new(_lane, 1));
+        _time.Advance(Second / 4);
+        Assert.Equal("full", (await shed).Refusal);
+
+        running.Dispose();
+        var later = Enter(new(_lane, 1));
+        _time.Advance(Second / 2);
+        (await patient).Dispose();
+        Assert.Null((await later).Refusal);
+    }
+
+    [Fact]
+    public async Task Small_requests_overtake_a_large_one_only_within_their_quarter()
+    {
+        var held = Memory(8);
+        await Enter(held);
+        var large = Enter(Memory(7));
+
+        var small = Enumerable.Range(0, 100).Select(_ => Enter(Memory(1 / 16.0))).ToList();
+
+        Assert.Equal(64, small.Count(request => request.IsCompleted));
+        held.Lease!.Dispose();
+        Assert.All(await Task.WhenAll([large, .. small]), pass => Assert.Null(pass.Refusal));
+    }
+
+    [Fact]
+    public async Task A_crowd_in_one_lane_takes_turns_with_another_lane()
+    {
+        var held = Memory(10);
+        await Enter(held);
+        for (var i = 0; i < 20; i++)
+            _ = Enter(Memory(5) with { Lane = _admission.Lanes.WokenPolls });
+        var put = Enter(Memory(5));
+
+        held.Lease!.Dispose();
+
+        Assert.Null((await put).Refusal);
+        Assert.Equal(19, _admission.Waiting);
+    }
+
+    [Fact]
+    public async Task A_request_holds_neither_places_nor_memory_while_it_lacks_the_other()
+    {
+        var running = await Enter(Memory(8) with { Lane = _lane, Places = 3 });
+        _ = Enter(Memory(2) with { Lane = _lane, Places = 1 });
+        Assert.Equal((8 * Mebibyte, false), (_budget.Used, _budget.IsShort));
+
+        await Enter(Memory(3));
+        running.Dispose();
+
+        Assert.Equal((0, true), (_lane.Taken, _budget.IsShort));
+    }
+
+    [Fact]
+    public async Task A_response_that_is_underway_passes_the_requests_that_wait_for_its_memory()
+    {
+        var range = Memory(5) with { Lane = _lane, Places = 1 };
+        (await Enter(range)).Dispose();
+        var newcomer = Enter(Memory(10) with { Lane = _lane, Places = 1 });
+
+        Assert.Null((await Enter(range with { Bytes = 6 * Mebibyte, IsUnderway = true })).Refusal);
+
+        range.Lease!.Dispose();
+        Assert.Null((await newcomer).Refusal);
+    }
+
+    [Fact]
+    public async Task Only_a_lease_that_cannot_wait_grows_past_the_queue()
+    {
+        await Enter(Memory(8));
+        _ = Enter(Memory(4));
+        using MemoryLease read = _budget.Lease(), stream = _budget.Lease();
+        read.CanWait = true;
+
+        Assert.Equal((false, true), (read.TryGrowTo(Mebibyte), stream.TryGrowTo(4 * Mebibyte)));
+        Assert.Equal((Mebibyte, 0), (read.Lacked, _budget.Refusals));
+    }
+
+    [Fact]
+    public async Task Waiting_bodies_add_up_to_at_most_one_budget()
+    {
+        await Enter(Memory(10));
+
+        var uploads = Enumerable.Range(0, 17).Select(_ => Enter(Memory(4) with { Unread = Mebibyte })).ToList();
+
+        Assert.Equal((MemoryLease.Refusal, 16), ((await uploads[^1]).Refusal, _admission.Waiting));
+        Assert.Null((await Enter(Memory(0.01))).Refusal);
+    }
+
+    [Fact]
+    public async Task Concurrent_requests_never_exceed_a_limit_and_none_is_forgotten()
+    {
+        await Parallel.ForAsync(0, 20_000, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (i, _) =>
         {
-            if (!admission.TryEnter())
-                return;
-            var now = Interlocked.Increment(ref inside);
-            InterlockedMax(ref most, now);
-            Interlocked.Decrement(ref inside);
-            admission.Leave();
+            var cost = Memory(i % 7) with { Lane = _lane, Places = 1 + i % 2 };
+            using var lease = cost.Lease;
+            using var pass = await Enter(cost);
+            await Task.Yield();
+            Assert.InRange(_lane.Taken, 1, 3);
+            Assert.InRange(_budget.Used, cost.Bytes, 11 * Mebibyte);
         });
 
-        Assert.InRange(most, 1, 3);
-        Assert.Equal(0, admission.Inside);
+        Assert.Equal((0, 0, 0), (_lane.Taken, _budget.Used, _admission.Waiting));
     }
 
-    private static void InterlockedMax(ref int target, int value)
-    {
-        for (var seen = Volatile.Read(ref target); value > seen;)
-            seen = Interlocked.CompareExchange(ref target, value, seen) is var before && before == seen
-                ? value
-                : before;
-    }
+    private Cost Memory(double mebibytes) =>
+        new(_admission.Lanes.Bodies, Places: 0, _budget.Lease(), (long)(mebibytes * Mebibyte));
+
+    private Task<Admission.Pass> Enter(Cost cost, int seconds = 2) =>
+        _admission.EnterAsync(cost, seconds * Second).AsTask().WaitAsync(Eventually.Patience);
 }

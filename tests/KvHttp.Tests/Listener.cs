@@ -97,6 +97,10 @@ internal sealed class Listener : IAsyncDisposable
         return $"{method} {target} HTTP/1.1\r\nHost: kv\r\n{length}{lines}\r\n{body}";
     }
 
+    public Task WaitingAsync(int count) => Eventually.Holds(
+        async () => ExposedMetrics.Parse((await SendAsync("GET", "/metrics")).Text).Samples["kv_requests_waiting"],
+        waiting => waiting == count, $"{count} requests wait for admission", Eventually.Patience);
+
     /// <summary>Asserts that the front received exactly one request, and returns it.</summary>
     public T OnlyRequest<T>()
         where T : ClientRequest => Assert.IsType<T>(Assert.Single(Front.Requests));

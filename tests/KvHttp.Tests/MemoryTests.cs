@@ -6,16 +6,18 @@ namespace KvHttp.Tests;
 public class MemoryTests
 {
     private const int Size = 1 << 20;
+    private const int Start = MemoryBudget.SmallValue + 1;
     private const string Target = "/v0/entity?id=k";
 
     private static readonly string Value = new('v', Size);
-    private static readonly string Head = Listener.Request("PUT", Target, null, $"Content-Length: {Size}");
+    private static readonly string Head =
+        Listener.Request("PUT", Target + "&timeout=100", null, $"Content-Length: {Size}") + Value[..Start];
 
     /// <summary>Room for one such value and its copies.</summary>
     private readonly MemoryBudget _budget = new(8 * Size);
 
     [Fact]
-    public async Task A_large_body_is_refused_before_it_is_sent_and_the_connection_still_serves_small_ones()
+    public async Task A_large_body_is_refused_at_its_start_and_the_connection_still_serves_small_ones()
     {
         await using var listener = await StartAsync();
         using var taken = Fill();
@@ -23,7 +25,7 @@ public class MemoryTests
 
         await client.SendAsync(Head);
         var refused = await client.ReadAsync();
-        await client.SendAsync(Value + Listener.Request("PUT", Target, "small"));
+        await client.SendAsync(Value[Start..] + Listener.Request("PUT", Target, "small"));
 
         Assert.Equal((503, "1"), (refused.Status, refused["Retry-After"]));
         Assert.Equal("not-applied", refused.Problem().GetProperty("outcome").GetString());
@@ -77,7 +79,12 @@ public class MemoryTests
     }
 
     private Task<Listener> StartAsync() => Listener.StartAsync(
-        Listener.Settings with { SlowTransfer = TimeSpan.FromMilliseconds(20), MinDataRate = 0 },
+        Listener.Settings with
+        {
+            SlowTransfer = TimeSpan.FromMilliseconds(20),
+            RangePageTimeout = TimeSpan.FromMilliseconds(100),
+            MinDataRate = 0,
+        },
         node => node with { Memory = _budget });
 
     private MemoryLease Fill()

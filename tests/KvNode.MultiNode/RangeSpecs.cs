@@ -142,7 +142,7 @@ public sealed class RangeSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task More_ranges_than_allowed_are_refused_until_one_ends()
+    public async Task A_range_whose_client_does_not_read_keeps_no_other_from_being_read()
     {
         await _node.Start([], "kv.range.max-open=1", "kv.range.chunk-size=1KiB");
         await Fill(0, 20_000, new string('v', 1000));
@@ -150,12 +150,10 @@ public sealed class RangeSpecs : IAsyncLifetime
         var first = client.Stream("start=key").GetAsyncEnumerator();
         Assert.True(await first.MoveNextAsync());
 
-        Assert.Equal(HttpStatusCode.ServiceUnavailable, await client.Status("start=key"));
+        Assert.Equal(Enumerable.Range(0, 100).Select(KeyOf), Keys(await client.Read("start=key&limit=100")));
         Assert.True((await _node.Client.Get(KeyOf(1))).IsSuccess);
 
         await first.DisposeAsync();
-        await Eventually.Holds(
-            () => client.Status("start=key&limit=1"), status => status == HttpStatusCode.OK, "there is room", Patience);
     }
 
     private static string[] Keys(List<(string Key, string Value)> entries) =>

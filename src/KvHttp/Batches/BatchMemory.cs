@@ -6,7 +6,8 @@ namespace KvHttp.Batches;
 
 /// <summary>
 /// One batch's part of the memory budget. Its puts are paid for with the body, so admitted batches cannot starve each
-/// other's writes; its gets pay as their values arrive. Thread-safe once the body is read.
+/// other's writes; its gets pay as their values arrive. They never wait for memory, since batches with half of their
+/// results would wait for each other. Thread-safe once the body is read.
 /// </summary>
 internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : IDisposable
 {

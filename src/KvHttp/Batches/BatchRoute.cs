@@ -7,7 +7,6 @@ using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
-using KvMessages.Client;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -19,33 +18,29 @@ namespace KvHttp.Batches;
 /// </summary>
 internal sealed class BatchRoute
 {
-    public const string Stopping = "the node is stopping: use another node";
-
     /// <summary>Results are sent after so many bytes, so their text is never in memory all at once.</summary>
     private const int FlushSize = 16 * 1024;
 
     private readonly HttpSettings _settings;
     private readonly GrantCheck _grants;
     private readonly EntityGate _gate;
-    private readonly MemoryBudget _budget;
+    private readonly Admission _admission;
     private readonly DiscardPace _discards;
     private readonly ILogger _log;
     private readonly BatchCheck _check;
     private readonly BodyReader _bodies;
-    private readonly Admission _open;
-    private readonly ProblemDocument _full;
+    private int _open;
     private long _operations;
 
     public BatchRoute(
-        HttpSettings settings, GrantCheck grants, EntityGate gate, MemoryBudget budget, DiscardPace discards,
+        HttpSettings settings, GrantCheck grants, EntityGate gate, Admission admission, DiscardPace discards,
         Meter meter, ILogger log)
     {
-        (_settings, _grants, _gate, _budget, _discards, _log) = (settings, grants, gate, budget, discards, log);
+        (_settings, _grants, _gate, _admission, _discards, _log) = (settings, grants, gate, admission, discards, log);
         _check = new BatchCheck(settings);
-        _bodies = new BodyReader(settings, budget, _check.MaxBodySize, _check.TooLarge);
-        _open = new Admission(settings.Batch.MaxOpen);
-        _full = Unavailable($"the node has reached its limit of {_open.Limit} running batches (kv.batch.max-open)");
-        meter.CreateObservableUpDownCounter("kv.batches.open", () => _open.Inside, "{batch}", "Running batches.");
+        _bodies = new BodyReader(settings, admission, _check.MaxBodySize, _check.TooLarge);
+        meter.CreateObservableUpDownCounter(
+            "kv.batches.open", () => Volatile.Read(ref _open), "{batch}", "Running batches.");
         meter.CreateObservableCounter(
             "kv.batch.operations", () => Volatile.Read(ref _operations), "{operation}",
             "Operations in accepted batches.");
@@ -57,16 +52,17 @@ internal sealed class BatchRoute
             return context.RefuseAsync(problem);
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
-        return exchange.IsDraining ? context.RefuseAsync(Unavailable(Stopping))
-            : _open.Inside >= _open.Limit ? _discards.RefuseAsync(context, _full)
+        return exchange.IsDraining
+            ? context.RefuseAsync(Unavailable(Admission.Stopping))
             : AnswerAsync(context, common, charset);
     }
 
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions common, Encoding charset)
     {
-        using var memory = new BatchMemory(_settings, _budget);
+        using var memory = new BatchMemory(_settings, _admission.Memory);
         // One copy more than a PUT: the JSON itself.
-        var (body, unread) = await _bodies.ReadAsync(context.Request, memory.Body, common.Copies + 1);
+        var (body, left, unread) =
+            await _bodies.ReadAsync(context.Request, memory.Body, common.Copies + 1, common.Timeout);
         if (unread is not null)
         {
             memory.Body.Resize(0);
@@ -76,10 +72,8 @@ internal sealed class BatchRoute
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)
             await context.RefuseAsync(refusal);
-        else if (await TryRunAsync(context, operations, memory) is { } results)
-            await SendAsync(context, results, memory.ResultSize);
         else
-            await context.RefuseAsync(_full);
+            await RunAsync(context, operations, memory, left);
     }
 
     private ProblemDocument? CheckGrants(HttpContext context, IReadOnlyList<BatchOperation> operations)
@@ -93,27 +87,38 @@ internal sealed class BatchRoute
         return null;
     }
 
-    /// <returns>Null when too many batches are open.</returns>
-    private async Task<BatchResult[]?> TryRunAsync(
-        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory)
+    private async Task RunAsync(
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
-        if (!_open.TryEnter())
-            return null;
+        var cost = new Cost(_admission.Lanes.Batches, Math.Min(operations.Count, _settings.Batch.Concurrency));
+        var pass = await _admission.EnterAsync(cost, left, context);
+        if (pass.Refusal is { } reason)
+        {
+            await context.RefuseAsync(Unavailable(reason));
+            return;
+        }
+
+        BatchResult[] results;
+        Interlocked.Increment(ref _open);
         try
         {
             Interlocked.Add(ref _operations, operations.Count);
             var (exchange, expiry) = (Exchange.Of(context), BatchExpiry.In(context.Request.Headers)!.Value);
-            return await new BatchRun(_settings, _gate, exchange, memory, expiry, _log).RunAsync(operations);
+            var run = new BatchRun(_settings, _gate, exchange, memory, expiry, _log) { TimeLeft = pass.LeftOf(left) };
+            results = await run.RunAsync(operations);
         }
         finally
         {
-            _open.Leave();
+            Interlocked.Decrement(ref _open);
+            pass.Dispose();
         }
+
+        await SendAsync(context, results, memory.ResultSize);
     }
 
     private async Task SendAsync(HttpContext context, BatchResult[] results, long size)
     {
-        using var transfer = new SlowTransfer(_budget, _settings, size);
+        using var transfer = new SlowTransfer(_admission.Memory, _settings, size);
         await using var cutOff = transfer.CutOff.Register(context.Abort);
         context.Response.ContentType = "application/json";
         BatchExpiry.TellTime(context.Response, _settings.TimeProvider);

@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using KvHttp.Load;
 using KvHttp.Logging;
 using KvHttp.Requests;
 using KvHttp.Responses;
@@ -16,6 +17,9 @@ internal sealed class BatchRun(
 {
     private readonly long _beganAt = settings.TimeProvider.GetTimestamp();
 
+    /// <summary>The time in which operations may start: the timeout, less the wait for admission.</summary>
+    public required TimeSpan TimeLeft { get; init; }
+
     public async Task<BatchResult[]> RunAsync(IReadOnlyList<BatchOperation> operations)
     {
         var (results, last) = (new BatchResult[operations.Count], -1);
@@ -28,7 +32,9 @@ internal sealed class BatchRun(
             while (Interlocked.Increment(ref last) is var index && index < results.Length)
             {
                 var (operation, beganAt) = (operations[index], exchange.Meter.BeginOperation());
-                results[index] = WhySkipped(operation.Options, beganAt) is { } problem
+                var left = TimeLeft - settings.TimeProvider.GetElapsedTime(_beganAt, beganAt);
+                using var pass = await gate.AdmitValueAsync(operation.Value.Length, left, client: null);
+                results[index] = WhySkipped(operation.Options, pass.Refusal, left - pass.Waited) is { } problem
                     ? BatchResult.Of(operation.Options.Key, problem)
                     : await AskAsync(operation);
                 exchange.Meter.EndOperation(operation.Options.Operation, results[index].Status, beganAt);
@@ -40,12 +46,14 @@ internal sealed class BatchRun(
     private static void QueueInPool(IThreadPoolWorkItem reply) =>
         ThreadPool.UnsafeQueueUserWorkItem(reply, preferLocal: false);
 
-    private ProblemDocument? WhySkipped(in EntityOptions options, long now)
+    private ProblemDocument? WhySkipped(in EntityOptions options, string? refusal, TimeSpan left)
     {
         var isWrite = options.Operation != Operation.Get;
+        if (refusal is not null)
+            return Problems.Unavailable(refusal, settings.RetryAfter, isWrite);
         // A batch that outlasted the drain would lose the results of all its operations.
         if (exchange.IsDraining)
-            return Problems.Unavailable(BatchRoute.Stopping, settings.RetryAfter, isWrite);
+            return Problems.Unavailable(Admission.Stopping, settings.RetryAfter, isWrite);
         if (settings.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds() - expiry is > 0 and var late)
         {
             return Problems.Unavailable(
@@ -53,7 +61,7 @@ internal sealed class BatchRun(
                 isWrite);
         }
 
-        if (settings.TimeProvider.GetElapsedTime(_beganAt, now) < options.Timeout)
+        if (left > TimeSpan.Zero)
             return isWrite ? null : memory.WhyFull;
         return Problems.Unavailable(
             $"the operation did not start within the timeout of {(long)options.Timeout.TotalMilliseconds} ms",

@@ -4,9 +4,8 @@ using KvMessages.Client;
 namespace KvHttp.Front;
 
 /// <summary>
-/// Admits requests: starts one coordinator per request while fewer than <c>MaxInFlight</c> are running, and refuses the
-/// rest at once, so nothing queues here. The coordinator replies directly to the sender. Ranges are long-lived and have
-/// a separate limit, so that they leave room for other requests.
+/// Starts one coordinator per request, which replies directly to the sender. Nothing queues here: the listener has
+/// admitted the request. But coordinators may outlive their replies, so the front bounds their number itself.
 /// </summary>
 public sealed class HttpFront : UntypedActor
 {

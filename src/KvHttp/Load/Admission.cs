@@ -1,23 +1,139 @@
+using KvHttp.Connections;
+using KvHttp.Settings;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Http;
+
 namespace KvHttp.Load;
 
-/// <summary>Bounds the requests that wait for the front: a request enters, or is turned away at once.</summary>
-internal sealed class Admission(int limit)
+/// <summary>
+/// Admits the requests of all routes by their <see cref="Cost"/>. One that does not fit waits in the
+/// <see cref="WaitingRoom"/>, and is refused only when its time is up. While none waits, no lock is taken.
+/// System.Threading.RateLimiting does not fit: its leases cannot grow, shrink or be split as memory is, and the limit
+/// of its ConcurrencyLimiter is fixed.
+/// </summary>
+internal sealed class Admission
 {
-    private int _inside;
+    public const string Stopping = "the node is stopping: use another node";
 
-    /// <summary>Lowering the limit does not evict admitted requests.</summary>
-    public int Limit { get; set; } = limit;
+    private readonly Lock _lock = new();
+    private readonly HttpSettings _settings;
+    private readonly WaitingRoom _room;
+    private readonly CancellationToken _stopping;
+    private volatile int _waiting;
 
-    public int Inside => Volatile.Read(ref _inside);
-
-    /// <summary>True: the caller must <see cref="Leave"/>.</summary>
-    public bool TryEnter()
+    public Admission(HttpSettings settings, MemoryBudget memory, JournalBacklog journal, CancellationToken stopping)
     {
-        if (Interlocked.Increment(ref _inside) <= Limit)
-            return true;
-        Leave();
-        return false;
+        (_settings, Memory, _stopping) = (settings, memory, stopping);
+        _room = new WaitingRoom(memory);
+        Lanes = new Lanes(settings, journal);
+        memory.Returned += OnFreed;
+        journal.Drained += OnFreed;
     }
 
-    public void Leave() => Interlocked.Decrement(ref _inside);
+    public Lanes Lanes { get; }
+
+    public MemoryBudget Memory { get; }
+
+    public int Waiting => _waiting;
+
+    /// <param name="timeout">
+    /// The request's remaining time. It waits for half of it: a write that started later might end with an unknown
+    /// outcome, where a refusal is safe to retry.
+    /// </param>
+    /// <param name="client">The wait ends when it closes its connection; null = the request runs without it.</param>
+    public ValueTask<Pass> EnterAsync(in Cost cost, TimeSpan timeout, HttpContext? client = null)
+    {
+        if ((_waiting == 0 || !cost.Lane.HasQueue) && cost.Take() == Shortage.None)
+            return new(new Pass(this, cost.Lane, cost.Places));
+        return cost.Lane.HasQueue ? Enqueue(cost, timeout / 2, client) : new(Refuse(cost, Shortage.Places));
+    }
+
+    public Pass RefuseMemory()
+    {
+        Memory.CountRefusal();
+        return new Pass { Refusal = MemoryLease.Refusal };
+    }
+
+    private ValueTask<Pass> Enqueue(in Cost cost, TimeSpan patience, HttpContext? client)
+    {
+        var began = _settings.TimeProvider.GetTimestamp();
+        WaitingRoom.Waiter waiter;
+        lock (_lock)
+        {
+            if (!_room.HasRoomFor(cost))
+                return new(Refuse(cost, Shortage.Memory));
+            waiter = _room.Add(cost);
+            // A full fence: whoever frees something either sees the waiter, or has freed it before Admit looks.
+            Interlocked.Increment(ref _waiting);
+            Admit();
+            if (waiter.Line.IsOverloaded && _settings.OverloadWait / 2 is { } brief && brief < patience)
+                patience = brief;
+        }
+
+        return waiter.Task.IsCompleted
+            ? new(new Pass(this, cost.Lane, cost.Places))
+            : WaitAsync(waiter, began, patience, client?.Features.Get<ConnectionSlot>()?.InputClosed ?? default);
+    }
+
+    private async ValueTask<Pass> WaitAsync(
+        WaitingRoom.Waiter waiter, long began, TimeSpan patience, CancellationToken gone)
+    {
+        var (cost, time) = (waiter.Cost, _settings.TimeProvider);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(gone, cost.IsUnderway ? default : _stopping);
+        // However the wait ends, only the waiter's state under the lock says whether it was admitted.
+        await waiter.Task.WaitAsync(patience > TimeSpan.Zero ? patience : TimeSpan.Zero, time, end.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        var waited = time.GetElapsedTime(began);
+        lock (_lock)
+        {
+            if (waiter.Task.IsCompleted)
+                return new Pass(this, cost.Lane, cost.Places) { Waited = waited };
+            var refusal = Refuse(cost, waiter.Line.Shortage);
+            waiter.Line.IsOverloaded |= waited >= _settings.OverloadWait && !end.IsCancellationRequested;
+            _room.Remove(waiter);
+            Admit();
+            return refusal;
+        }
+    }
+
+    private Pass Refuse(in Cost cost, Shortage shortage) =>
+        _stopping.IsCancellationRequested ? new Pass { Refusal = Stopping }
+        : shortage == Shortage.Places ? new Pass { Refusal = cost.Lane.WhyFull }
+        : RefuseMemory();
+
+    private void OnFreed()
+    {
+        if (_waiting == 0)
+            return;
+        lock (_lock)
+            Admit();
+    }
+
+    private void Admit()
+    {
+        _room.Admit();
+        _waiting = _room.Count;
+    }
+
+    /// <summary>Holds a request's places until it is disposed. The memory stays with its lease.</summary>
+    internal readonly struct Pass(Admission admission, Lane lane, long places) : IDisposable
+    {
+        /// <summary>Null = the request is admitted.</summary>
+        public string? Refusal { get; init; }
+
+        public TimeSpan Waited { get; init; }
+
+        /// <summary>What the wait has left of a timeout: whole milliseconds, and at least one.</summary>
+        public TimeSpan LeftOf(TimeSpan timeout) =>
+            TimeSpan.FromMilliseconds(Math.Max(1, (timeout - Waited).Ticks / TimeSpan.TicksPerMillisecond));
+
+        public void Dispose()
+        {
+            if (places == 0)
+                return;
+            lane.Return(places);
+            if (lane.HasQueue)
+                admission.OnFreed();
+        }
+    }
 }

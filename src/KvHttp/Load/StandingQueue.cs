@@ -4,34 +4,49 @@ namespace KvHttp.Load;
 /// Computes the concurrency limit. It stays at its maximum until a standing queue forms, that is, until even the
 /// quickest answer is late (the signal of CoDel, Nichols and Jacobson 2012). It then drops to the number of requests
 /// answered per interval, which keeps waits near one interval (Little's law). Once nothing is refused, it only doubles
-/// each interval, because the refused clients may all retry at once.
+/// each interval, because the refused clients may all retry at once. The <see cref="Baseline"/> is no part of a wait.
 /// </summary>
 /// <param name="MaxLimit">The limit while the node keeps up.</param>
-/// <param name="TooLong">The node is overloaded when the quickest request of an interval takes longer.</param>
+/// <param name="TooLong">The node is overloaded when the quickest request of an interval waits longer.</param>
 internal readonly record struct StandingQueue(int MaxLimit, TimeSpan TooLong)
 {
-    /// <summary>
-    /// The lowest limit: enough to keep a node busy. When the latency comes from a distant replica and not from a
-    /// queue, a lower limit would only reduce throughput.
-    /// </summary>
+    /// <summary>The lowest limit: enough to keep a node busy, and too few to form a queue.</summary>
     public const int MinLimit = 64;
 
     /// <summary>How often the limit is recomputed.</summary>
     public TimeSpan Interval => TooLong / 2;
 
+    /// <summary>What slow links and disks add to every request; zero if that is less than an interval.</summary>
+    public TimeSpan Baseline { get; init; }
+
+    /// <summary>
+    /// A stall looks like slow hardware, and a full lane gives no new sample. So the baseline is capped, and fades
+    /// while requests both queue and are refused.
+    /// </summary>
+    public StandingQueue Learn(in LoadInterval seen)
+    {
+        var baseline = seen.Unloaded ?? (seen.Refused > 0 && HasQueue(seen) ? Baseline * 0.8 : Baseline);
+        var cap = 2 * TooLong;
+        return this with { Baseline = baseline < Interval ? TimeSpan.Zero : baseline < cap ? baseline : cap };
+    }
+
     /// <summary>The limit for the next interval.</summary>
     /// <param name="limit">The limit of the interval that has just ended.</param>
     public int Next(int limit, in LoadInterval seen)
     {
-        var answered = seen.Answered * (Interval / seen.Length);
-        if (seen.Answered > 0 && seen.Quickest > TooLong)
+        var answered = seen.Answered * ((Baseline + Interval) / seen.Length);
+        if (seen.Answered > 0 && seen.Quickest > Baseline + TooLong)
             return Within(answered);
         if (limit >= MaxLimit)
             return MaxLimit;
         if (seen.Refused == 0)
             return Within(limit * Math.Pow(2, seen.Length / Interval));
-        return seen.Answered == 0 ? limit : Within(answered);
+        // Slow hardware answers in waves, and an interval between two says nothing about the throughput.
+        var isUncertain = seen.Answered == 0 || (Baseline > TimeSpan.Zero && !HasQueue(seen));
+        return Within(isUncertain ? Math.Max(limit, answered) : answered);
     }
+
+    private bool HasQueue(in LoadInterval seen) => seen.Quickest > Baseline + Interval / 2;
 
     private int Within(double limit) => (int)Math.Clamp(limit, Math.Min(MinLimit, MaxLimit), MaxLimit);
 }

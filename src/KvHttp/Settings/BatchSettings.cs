@@ -11,7 +11,7 @@ public sealed record BatchSettings
     /// <summary>Bytes of values after which a batch's further reads get 413.</summary>
     public int MaxResultSize { get; init; } = 4 << 20;
 
-    /// <summary>Batches that run at once; further ones get 503.</summary>
+    /// <summary>Batches that run at once at full <see cref="Concurrency"/>; smaller ones count in part.</summary>
     public int MaxOpen { get; init; } = 32;
 
     /// <summary>Operations of one batch that run at once.</summary>

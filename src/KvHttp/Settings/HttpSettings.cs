@@ -40,8 +40,8 @@ public sealed record HttpSettings
     public int MaxInFlight { get; init; } = 8192;
 
     /// <summary>
-    /// The node is overloaded when even the quickest recent request took longer than this. It then admits only as many
-    /// requests as it answers in half this time; the rest get 503. Null turns the detection off.
+    /// The node is overloaded when even the quickest recent request queued for longer than this. It then keeps waits
+    /// near half this time; the other requests get 503. Null turns the detection off.
     /// </summary>
     public TimeSpan? OverloadWait { get; init; } = TimeSpan.FromMilliseconds(500);
 
@@ -58,6 +58,12 @@ public sealed record HttpSettings
 
     /// <summary>How long a client may take for a chunk of a range; one that takes longer is cut off.</summary>
     public TimeSpan RangeIdleTimeout { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>The bytes after which the node ends a chunk of a range.</summary>
+    internal int RangeChunkSize { get; init; } = 256 << 10;
+
+    /// <summary>Chunks of ranges that are read at once, and likewise full pages of listings.</summary>
+    internal int MaxScans { get; init; } = 16;
 
     /// <summary>Greatest <c>limit</c> of a listing's page.</summary>
     public int MaxListingLimit { get; init; } = 1000;
@@ -100,7 +106,7 @@ public sealed record HttpSettings
     /// <summary>How long a client may stay below <see cref="MinDataRate"/>; more than a second.</summary>
     public TimeSpan MinDataRateGrace { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a client may take per MiB of a value while others are refused for lack of memory.</summary>
+    /// <summary>How long a client may take per MiB of a value while others lack memory.</summary>
     public TimeSpan SlowTransfer { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>Bytes per second at which the bodies of refused requests are discarded.</summary>

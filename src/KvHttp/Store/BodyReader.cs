@@ -11,69 +11,98 @@ using Microsoft.AspNetCore.Http;
 namespace KvHttp.Store;
 
 /// <summary>Reads a body of bounded length into an array of its exact size, which the store keeps.</summary>
-internal sealed class BodyReader(HttpSettings settings, MemoryBudget budget, int maxSize, ProblemDocument tooLarge)
+internal sealed class BodyReader(HttpSettings settings, Admission admission, int maxSize, ProblemDocument tooLarge)
 {
-    private readonly Body _tooLarge = new([], tooLarge);
-    private readonly Body _noMemory = Unavailable(MemoryLease.Refusal, settings);
-    private readonly Body _tooSlow = Unavailable("the body arrived too slowly while memory was low", settings);
+    private readonly Body _tooLarge = new([], Problem: tooLarge);
 
     /// <summary>
-    /// Charges a large body before reading it, a chunked one as it arrives, and a small one once it is complete. Until
-    /// then the body stays in the reader's pooled memory, so a large Content-Length alone allocates nothing.
+    /// Charges a small body once it is complete, and a large one once its start has arrived, so a large Content-Length
+    /// alone takes nothing from others. Until it is complete, a body stays in the reader's pooled memory.
     /// </summary>
     /// <param name="copies">How many times each byte is charged to <paramref name="lease"/>.</param>
     /// <exception cref="BadHttpRequestException">The body is malformed, too slow, or ended too early.</exception>
-    public ValueTask<Body> ReadAsync(HttpRequest request, MemoryLease lease, int copies) =>
+    public ValueTask<Body> ReadAsync(HttpRequest request, MemoryLease lease, int copies, TimeSpan timeout) =>
         request.Headers.ContentLength switch
         {
             // Otherwise an Upgrade header would make the connection's next bytes this request's body.
-            0 => new(new Body([])),
-            <= MemoryBudget.SmallValue => ReadAllAsync(request.BodyReader, lease, copies, CancellationToken.None),
-            { } length when !lease.TryGrowTo(length * copies) => new(_noMemory),
-            _ => ReadLargeAsync(request, lease, copies),
+            0 => new(new Body([], timeout)),
+            // Reading would invite the body.
+            > MemoryBudget.SmallValue when request.Headers.Expect.Count > 0 =>
+                ReadLargeAsync(request, lease, copies, timeout),
+            _ => ReadStartAsync(request, lease, copies, timeout),
         };
 
-    private static Body Unavailable(string reason, HttpSettings settings) =>
-        new([], Problems.Unavailable(reason, settings.RetryAfter, isWrite: true));
-
-    private async ValueTask<Body> ReadLargeAsync(HttpRequest request, MemoryLease lease, int copies)
+    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
+    private async ValueTask<Body> ReadStartAsync(HttpRequest request, MemoryLease lease, int copies, TimeSpan timeout)
     {
-        using var transfer = new SlowTransfer(budget, settings, request.ContentLength ?? maxSize);
-        using var cutOff = transfer.CutOff.Register(request.BodyReader.CancelPendingRead);
-        var body = await ReadAllAsync(request.BodyReader, lease, copies, transfer.CutOff);
-        if (transfer.CutOff.IsCancellationRequested)
-            request.HttpContext.CloseAfterwards();
-        return body;
+        var reader = request.BodyReader;
+        var result = await NextAsync(reader);
+        while (!result.IsCompleted && result.Buffer.Length <= Math.Min(maxSize, MemoryBudget.SmallValue))
+        {
+            reader.AdvanceTo(result.Buffer.Start, result.Buffer.End);
+            result = await NextAsync(reader);
+        }
+
+        var buffer = result.Buffer;
+        if (buffer.Length > maxSize)
+            return Consume(reader, buffer, _tooLarge);
+        if (!result.IsCompleted)
+        {
+            reader.AdvanceTo(buffer.Start, buffer.End);
+            return await ReadLargeAsync(request, lease, copies, timeout);
+        }
+
+        var cost = new Cost(admission.Lanes.Bodies, Places: 0, lease, buffer.Length * copies);
+        using var pass = await admission.EnterAsync(cost, timeout, request.HttpContext);
+        return Consume(
+            reader, buffer, pass.Refusal is { } reason ? Refused(reason) : new(Copy(buffer), pass.LeftOf(timeout)));
     }
 
-    [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    private async ValueTask<Body> ReadAllAsync(
-        PipeReader reader, MemoryLease lease, int copies, CancellationToken cutOff)
+    /// <summary>A chunked body counts as the largest: growing ones could all wait for each other's memory.</summary>
+    private async ValueTask<Body> ReadLargeAsync(HttpRequest request, MemoryLease lease, int copies, TimeSpan timeout)
+    {
+        var size = request.ContentLength ?? maxSize;
+        var cost = new Cost(admission.Lanes.Bodies, Places: 0, lease, size * copies)
+        {
+            Unread = request.ContentLength ?? MemoryBudget.SmallLease,
+        };
+        using var pass = await admission.EnterAsync(cost, timeout, request.HttpContext);
+        if (pass.Refusal is { } reason)
+            return Refused(reason);
+
+        using var transfer = new SlowTransfer(admission.Memory, settings, size, isUpload: true);
+        using var cutOff = transfer.CutOff.Register(request.BodyReader.CancelPendingRead);
+        var body = await ReadRestAsync(request.BodyReader, transfer);
+        if (transfer.CutOff.IsCancellationRequested)
+            request.HttpContext.CloseAfterwards();
+        lease.Resize((long)body.Value.Length * copies);
+        return body with { TimeLeft = pass.LeftOf(timeout) };
+    }
+
+    private async ValueTask<Body> ReadRestAsync(PipeReader reader, SlowTransfer transfer)
     {
         while (true)
         {
             var result = await NextAsync(reader);
             var buffer = result.Buffer;
-            var isCharged = result.IsCompleted || buffer.Length > MemoryBudget.SmallValue;
-            var refused = buffer.Length > maxSize ? _tooLarge
-                : cutOff.IsCancellationRequested ? _tooSlow
-                : isCharged && !lease.TryGrowTo(buffer.Length * copies) ? _noMemory
-                : default;
-            if (refused.Problem is not null)
-            {
-                reader.AdvanceTo(buffer.End);
-                return refused;
-            }
-
+            if (buffer.Length > maxSize)
+                return Consume(reader, buffer, _tooLarge);
+            if (transfer.CutOff.IsCancellationRequested)
+                return Consume(reader, buffer, Refused("the body arrived too slowly while memory was low"));
             if (result.IsCompleted)
-            {
-                var value = Copy(buffer);
-                reader.AdvanceTo(buffer.End);
-                return new Body(value);
-            }
-
+                return Consume(reader, buffer, new Body(Copy(buffer)));
+            transfer.Progress();
             reader.AdvanceTo(buffer.Start, buffer.End);
         }
+    }
+
+    private Body Refused(string reason) =>
+        new([], Problem: Problems.Unavailable(reason, settings.RetryAfter, isWrite: true));
+
+    private static Body Consume(PipeReader reader, in ReadOnlySequence<byte> buffer, Body body)
+    {
+        reader.AdvanceTo(buffer.End);
+        return body;
     }
 
     /// <summary>
@@ -101,6 +130,7 @@ internal sealed class BodyReader(HttpSettings settings, MemoryBudget budget, int
         return value;
     }
 
+    /// <param name="TimeLeft">The timeout, less the wait for memory.</param>
     /// <param name="Problem">Why the body was refused; null = it was read.</param>
-    internal readonly record struct Body(byte[] Value, ProblemDocument? Problem = null);
+    internal readonly record struct Body(byte[] Value, TimeSpan TimeLeft = default, ProblemDocument? Problem = null);
 }

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvHttp.Load;
 using KvHttp.Logging;
 using KvHttp.Settings;
 using KvMessages.Client;
@@ -15,11 +16,10 @@ internal sealed class ChunkReader(HttpSettings settings, IActorRef front, ILogge
     /// <summary>A range holds its chunk, the chunk's text, and a page from each node that it reads.</summary>
     public static long ChargeOf(RangeEntities request, long chunkSize) => chunkSize * (2 + request.Quorum.From);
 
-    /// <param name="expectedSize">Charged to the request's lease, since the real size is not known yet.</param>
-    public async ValueTask<ClientReply> FirstAsync(RangeEntities request, long expectedSize) =>
-        request.Memory!.TryGrowTo(ChargeOf(request, expectedSize))
-            ? await AskAsync(front, request, request)
-            : new Unavailable(MemoryLease.Refusal, settings.RetryAfter);
+    /// <summary>Asks the front, unless the pass is a refusal.</summary>
+    public ValueTask<ClientReply> FirstAsync(RangeEntities request, in Admission.Pass pass) => pass.Refusal is { } why
+        ? new(new Unavailable(why, settings.RetryAfter))
+        : AskAsync(front, request with { FirstTimeout = pass.LeftOf(request.Timeout) }, request);
 
     public ValueTask<ClientReply> NextAsync(RangeEntities request, RangeChunk previous) =>
         AskAsync(previous.Stream, NextChunk.Instance, request);

@@ -17,13 +17,16 @@ namespace KvHttp.Store;
 /// </summary>
 /// <param name="queue">Queues the writing of a response.</param>
 internal sealed class EntityRoute(
-    HttpSettings settings, GrantCheck grants, EntityGate gate, MemoryBudget memory, DiscardPace discards,
+    HttpSettings settings, GrantCheck grants, EntityGate gate, Admission admission, DiscardPace discards,
     Action<IThreadPoolWorkItem> queue)
 {
+    /// <summary>How often a request may start over for lack of memory.</summary>
+    private const int Restarts = 3;
+
     private readonly TimeProvider _time = settings.TimeProvider;
     private readonly EntityCheck _check = new(settings);
     private readonly BodyReader _bodies =
-        new(settings, memory, settings.MaxValueSize, Problems.TooLarge(settings.MaxValueSize));
+        new(settings, admission, settings.MaxValueSize, Problems.TooLarge(settings.MaxValueSize));
 
     public ValueTask HandleAsync(HttpContext context) =>
         (_check.Check(context, out var options) ?? grants.Check(context, options.Key, options.IsWrite)) is { } problem
@@ -33,10 +36,10 @@ internal sealed class EntityRoute(
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions options)
     {
-        using var lease = memory.Lease();
-        var (value, problem) = options.Operation == Operation.Put
-            ? await _bodies.ReadAsync(context.Request, lease, options.Copies)
-            : new BodyReader.Body([]);
+        using var lease = admission.Memory.Lease();
+        var (value, left, problem) = options.Operation == Operation.Put
+            ? await _bodies.ReadAsync(context.Request, lease, options.Copies, options.Timeout)
+            : new BodyReader.Body([], options.Timeout);
         // A slow upload must not outlast its API key.
         problem ??= grants.Check(context, options.Key, options.IsWrite);
         if (problem is not null)
@@ -46,21 +49,58 @@ internal sealed class EntityRoute(
             return;
         }
 
-        var request = options.ToRequest(value, lease);
-        if (Spans.AreWanted)
-            request = request with { Span = Exchange.Of(context).Span };
-        var reply = await gate.AskAsync(request, queue);
-        if (reply is null)
-            await context.RefuseAsync(gate.RefusalOf(request));
-        else if (reply is Found { Entry.Value.Length: > MemoryBudget.SmallValue } large)
-            await SendLargeAsync(context, request, large);
-        else
-            await EntityReply.WriteAsync(context, request, reply, _time);
+        // A request must not wait for more memory while it holds a large value.
+        lease.CanWait = value.Length <= MemoryBudget.SmallValue;
+        ClientRequest request;
+        ClientReply? reply;
+        using (var pass = await gate.AdmitValueAsync(value.Length, left, context))
+        {
+            request = (options with { Timeout = pass.LeftOf(left) }).ToRequest(value, lease);
+            if (Spans.AreWanted)
+                request = request with { Span = Exchange.Of(context).Span };
+            reply = RefusalIn(pass) ?? await gate.AskAsync(request, queue);
+        }
+
+        await (lease.MustRestart(reply)
+            ? RestartAsync(context, request, options.Timeout)
+            : RespondAsync(context, request, reply));
     }
+
+    /// <summary>Each attempt has a new lease, since the last coordinator may still be using its own.</summary>
+    private async ValueTask RestartAsync(HttpContext context, ClientRequest request, TimeSpan timeout)
+    {
+        for (var restart = 1; ; restart++)
+        {
+            var lacked = request.Memory!.Lacked;
+            var bytes = lacked == MemoryLease.UnknownSize ? 2L * settings.MaxValueSize : lacked;
+            var left = timeout - _time.GetElapsedTime(Exchange.Of(context).BeganAt);
+            using var lease = admission.Memory.Lease();
+            lease.CanWait = restart < Restarts;
+            using var pass = left > timeout / 2
+                ? await admission.EnterAsync(new(admission.Lanes.StoredValues, Places: 0, lease, bytes), left, context)
+                : admission.RefuseMemory();
+            request = request with { Memory = lease, Timeout = pass.LeftOf(left) };
+            var reply = RefusalIn(pass) ?? await gate.AskAsync(request, queue);
+            if (lease.MustRestart(reply))
+                continue;
+            await RespondAsync(context, request, reply);
+            return;
+        }
+    }
+
+    private ValueTask RespondAsync(HttpContext context, ClientRequest request, ClientReply? reply) => reply switch
+    {
+        null => context.RefuseAsync(gate.RefusalOf(request)),
+        Found { Entry.Value.Length: > MemoryBudget.SmallValue } large => SendLargeAsync(context, request, large),
+        _ => EntityReply.WriteAsync(context, request, reply, _time),
+    };
+
+    private Unavailable? RefusalIn(in Admission.Pass pass) =>
+        pass.Refusal is { } reason ? new Unavailable(reason, settings.RetryAfter) : null;
 
     private async ValueTask SendLargeAsync(HttpContext context, ClientRequest request, Found found)
     {
-        using var transfer = new SlowTransfer(memory, settings, found.Entry.Value.Length);
+        using var transfer = new SlowTransfer(admission.Memory, settings, found.Entry.Value.Length);
         await using var cutOff = transfer.CutOff.Register(context.Abort);
         await EntityReply.WriteAsync(context, request, found, _time);
     }

@@ -18,7 +18,7 @@ namespace KvHttp.Store;
 /// is sent, so every failure has a status, and a slow client keeps no range open.
 /// </summary>
 internal sealed class KeysRoute(
-    HttpSettings settings, GrantCheck grants, IActorRef front, MemoryBudget memory, ILogger log)
+    HttpSettings settings, GrantCheck grants, IActorRef front, Admission admission, ILogger log)
 {
     private readonly ChunkReader _chunks = new(settings, front, log);
 
@@ -54,7 +54,7 @@ internal sealed class KeysRoute(
 
     private async ValueTask AnswerAsync(HttpContext context, RangeEntities request)
     {
-        using var lease = memory.Lease();
+        using var lease = admission.Memory.Lease();
         var body = new ArrayBufferWriter<byte>();
         if (await ReadPageAsync(context, request with { Memory = lease }, body) is { } failure)
         {
@@ -64,7 +64,7 @@ internal sealed class KeysRoute(
 
         // Kestrel keeps a copy until the client has read it.
         lease.Resize((long)body.Capacity + body.WrittenCount);
-        using var transfer = new SlowTransfer(memory, settings, body.WrittenCount);
+        using var transfer = new SlowTransfer(admission.Memory, settings, body.WrittenCount);
         await using var cutOff = transfer.CutOff.Register(context.Abort);
         await context.SendAsync(200, "application/json", body.WrittenMemory);
     }
@@ -73,10 +73,11 @@ internal sealed class KeysRoute(
     private async ValueTask<ClientReply?> ReadPageAsync(
         HttpContext context, RangeEntities request, ArrayBufferWriter<byte> body)
     {
+        using var pass = await admission.EnterAsync(CostOf(request), request.Timeout, context);
         await using var json = new Utf8JsonWriter(body, EntryJson.Options);
         json.WriteStartObject();
         json.WriteStartArray("entries"u8);
-        var reply = await _chunks.FirstAsync(request, ExpectedSizeOf(request));
+        var reply = await _chunks.FirstAsync(request, pass);
         while (reply is RangeChunk chunk)
         {
             foreach (var entry in chunk.Entries)
@@ -96,9 +97,15 @@ internal sealed class KeysRoute(
         return reply;
     }
 
-    private long ExpectedSizeOf(RangeEntities request) => request.Listing!.KeysOnly
-        ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
-        : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
+    /// <summary>The page's real size is not known yet, so it counts as the largest possible.</summary>
+    private Cost CostOf(RangeEntities request)
+    {
+        var size = request.Listing!.KeysOnly
+            ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
+            : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
+        var places = Math.Clamp(Lanes.FullScan * size / settings.ListingPageSize, 1, Lanes.FullScan);
+        return new Cost(admission.Lanes.Listings, places, request.Memory, ChunkReader.ChargeOf(request, size));
+    }
 
     private static void WriteEnd(Utf8JsonWriter json, Key? next)
     {

@@ -1,12 +1,14 @@
 using System.Net.Sockets;
 using Akka.Actor;
 using KvHttp.Access;
+using KvHttp.Load;
 using KvHttp.Logging;
 using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvMessages.Access;
 using KvMessages.Client;
+using KvMessages.Replica;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -20,7 +22,7 @@ namespace KvHttp.Store;
 /// so that a partial range never looks complete.
 /// </summary>
 internal sealed class RangeRoute(
-    HttpSettings settings, GrantCheck grants, IActorRef front, MemoryBudget memory, ILogger log)
+    HttpSettings settings, GrantCheck grants, IActorRef front, Admission admission, ILogger log)
 {
     private readonly RangeCheck _check = new(settings);
     private readonly ChunkReader _chunks = new(settings, front, log);
@@ -41,9 +43,9 @@ internal sealed class RangeRoute(
     {
         using var permit = grants.Follow(context, MayRead(request));
         await using var cutOff = permit?.Revoked.Register(context.Abort) ?? default;
-        using var lease = memory.Lease();
+        using var lease = admission.Memory.Lease();
         request = request with { Memory = lease };
-        var reply = await _chunks.FirstAsync(request, settings.MaxValueSize);
+        var reply = await FirstAsync(context, request);
         if (reply is not RangeChunk first)
         {
             await EntityReply.WriteAsync(context, request, reply, settings.TimeProvider);
@@ -66,6 +68,26 @@ internal sealed class RangeRoute(
                 first.Stream.Tell(EndRange.Instance, ActorRefs.NoSender);
         }
     }
+
+    private async ValueTask<ClientReply> FirstAsync(HttpContext context, RangeEntities request)
+    {
+        using var pass = await admission.EnterAsync(CostOfChunk(request), request.Timeout, context);
+        return await _chunks.FirstAsync(request, pass);
+    }
+
+    private async ValueTask<ClientReply> NextAsync(RangeEntities request, RangeChunk first)
+    {
+        using var pass =
+            await admission.EnterAsync(CostOfChunk(request) with { IsUnderway = true }, settings.RangeIdleTimeout);
+        return pass.Refusal is { } reason
+            ? new Unavailable(reason, settings.RetryAfter)
+            : await _chunks.NextAsync(request, first);
+    }
+
+    /// <summary>Until it is read, a chunk counts as the largest possible.</summary>
+    private Cost CostOfChunk(RangeEntities request) => new(
+        admission.Lanes.Ranges, Lanes.FullScan, request.Memory,
+        ChunkReader.ChargeOf(request, Math.Max(settings.RangeChunkSize, settings.MaxValueSize)));
 
     private async ValueTask SendAsync(HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
     {
@@ -104,14 +126,25 @@ internal sealed class RangeRoute(
     {
         var writer = new RangeWriter(context.Response.BodyWriter, form);
         using var patience = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
+        // Unused time carries over to the next chunk: a client may pause, but not be slow all along.
+        var spare = settings.SlowTransfer;
         for (var chunk = first; ;)
         {
-            request.Memory!.Resize(ChunkReader.ChargeOf(request, chunk.Entries.Sum(entry => (long)entry.Value.Length)));
-            if (!await TrySendAsync(context, chunk, writer, patience))
-                return false;
+            var size = chunk.Entries.Sum(entry => (long)ScannedPage.SizeOf(entry));
+            request.Memory!.Resize(ChunkReader.ChargeOf(request, size));
+            var earned = SlowTransfer.TimeFor(Math.Max(size, settings.RangeChunkSize), settings);
+            var allowed = Math.Max(earned.Ticks, Math.Min((spare + earned).Ticks, settings.SlowTransfer.Ticks));
+            using (var transfer = new SlowTransfer(admission.Memory, settings, TimeSpan.FromTicks(allowed)))
+            {
+                await using var cutOff = transfer.CutOff.Register(context.Abort);
+                if (!await TrySendAsync(context, chunk, writer, patience))
+                    return false;
+                spare = transfer.Left;
+            }
+
             if (chunk.IsLast)
                 return true;
-            var reply = await _chunks.NextAsync(request, first);
+            var reply = await NextAsync(request, first);
             if (reply is not RangeChunk next)
             {
                 HttpLog.RangeCutOff(log, context.Request.QueryString.Value!, ReasonOf(reply));

@@ -14,39 +14,33 @@ using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Watches;
 
-/// <summary>
-/// <c>/v0/watch</c>: a long poll on a key, or a stream of a prefix's changes. Watches bypass the
-/// <see cref="LoadGate"/>, which would mistake their waiting for overload.
-/// </summary>
+/// <summary><c>/v0/watch</c>: a long poll on a key, or a stream of a prefix's changes.</summary>
 internal sealed class WatchRoute(
-    HttpSettings settings, GrantCheck grants, IActorRef front, MemoryBudget memory, ILogger log,
+    HttpSettings settings, GrantCheck grants, IActorRef front, Admission admission, ILogger log,
     CancellationToken stopping)
 {
     private static readonly ParameterError BadSeen =
         new("seen", "seen must be the version that you have (its ETag: 16 hexadecimal digits), or none");
 
-    /// <summary>A watch's connection is never idle, so watches alone could lock all other clients out.</summary>
-    private readonly Admission _connections = new(settings.MaxConnections / 2);
-
     public async ValueTask HandleAsync(HttpContext context)
     {
         var problem = Check(context.Request, out var query, out var seen)
-            ?? grants.Check(context, MayRead(query.Key)) ?? Admit();
+            ?? grants.Check(context, MayRead(query.Key)) ?? WhyUnavailable();
         if (problem is not null)
         {
             await context.RefuseAsync(problem);
             return;
         }
 
-        try
+        using var pass = await admission.EnterAsync(new(admission.Lanes.Watches, Places: 1), settings.WatchTimeout);
+        if (pass.Refusal is { } reason)
         {
-            using var permit = grants.Follow(context, MayRead(query.Key));
-            await (query.IsStream ? StreamAsync(context, query, permit) : PollAsync(context, query, seen, permit));
+            await context.RefuseAsync(Unavailable(reason));
+            return;
         }
-        finally
-        {
-            _connections.Leave();
-        }
+
+        using var permit = grants.Follow(context, MayRead(query.Key));
+        await (query.IsStream ? StreamAsync(context, query, permit) : PollAsync(context, query, seen, permit));
     }
 
     /// <summary>A key and a prefix of the same text need the same grant. A resume token selects no keys.</summary>
@@ -63,31 +57,44 @@ internal sealed class WatchRoute(
         return seen is null ? Problems.BadParameter(BadSeen) : null;
     }
 
-    /// <returns>Null if the watch has entered <see cref="_connections"/>.</returns>
-    private ProblemDocument? Admit()
+    private ProblemDocument? WhyUnavailable()
     {
         if (settings.NodesInRing() < 1)
             return Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter);
-        if (stopping.IsCancellationRequested)
-            return Problems.Unavailable(OpenWatch.Stopping, settings.RetryAfter, isWrite: false);
-        return _connections.TryEnter() ? null : Problems.Unavailable(
-            $"the node has reached its limit of {_connections.Limit} open watches, half of its connection limit",
-            settings.RetryAfter, isWrite: false);
+        return stopping.IsCancellationRequested ? Unavailable(OpenWatch.Stopping) : null;
     }
 
+    private ProblemDocument Unavailable(string reason) =>
+        Problems.Unavailable(reason, settings.RetryAfter, isWrite: false);
+
+    /// <summary>
+    /// Reads the key once more if its value did not fit, after waiting for the memory. Likewise if the client has
+    /// closed its side: it has most likely gone, but it may still read, so it gets a true answer.
+    /// </summary>
     private async Task PollAsync(HttpContext context, WatchQuery query, Version? seen, ReadPermit? permit)
     {
         var poll = new WatchKey(query.Key!, seen, query.Wait ?? settings.DefaultWatchWait, settings.WatchTimeout);
-        // A client that has closed its side has most likely gone. But it may still read, so it gets a true answer.
-        if (!await TryAnswerAsync(context, poll, permit, Exchange.Of(context).Slot.InputClosed))
-            await TryAnswerAsync(context, poll with { Wait = TimeSpan.Zero }, permit, CancellationToken.None);
+        var (timeout, giveUp, lacked) = (poll.Wait + poll.Timeout, Exchange.Of(context).Slot.InputClosed, 0L);
+        while (true)
+        {
+            using var watch = new OpenWatch(poll, front, admission.Memory, settings, log, permit, stopping, giveUp);
+            var lease = watch.Request.Memory!;
+            var left = timeout - settings.TimeProvider.GetElapsedTime(Exchange.Of(context).BeganAt);
+            lease.CanWait = left > TimeSpan.Zero;
+            using var pass = lacked == 0
+                ? default
+                : await admission.EnterAsync(new(admission.Lanes.WokenPolls, Places: 0, lease, lacked), left, context);
+            var reply = pass.Refusal is { } reason
+                ? new Unavailable(reason, settings.RetryAfter)
+                : await watch.FirstAsync(poll.Wait + poll.Timeout);
+            if (!lease.MustRestart(reply) && await TryAnswerAsync(context, poll, watch, reply))
+                return;
+            (poll, giveUp, lacked) = (poll with { Wait = TimeSpan.Zero }, CancellationToken.None, lease.Lacked);
+        }
     }
 
-    private async Task<bool> TryAnswerAsync(
-        HttpContext context, WatchKey poll, ReadPermit? permit, CancellationToken giveUp)
+    private async Task<bool> TryAnswerAsync(HttpContext context, WatchKey poll, OpenWatch watch, ClientReply? reply)
     {
-        using var watch = new OpenWatch(poll, front, memory, settings, log, permit, stopping, giveUp);
-        var reply = await watch.FirstAsync(poll.Wait + poll.Timeout);
         if (watch.Refusal is { } refusal)
         {
             await context.RefuseAsync(refusal);
@@ -114,8 +121,8 @@ internal sealed class WatchRoute(
         // EventSource keeps its URL when it reconnects, so the header has the newer token.
         var resume = ServerEvents.LastId(context.Request) ?? query.Resume;
         using var watch = new OpenWatch(
-            new WatchPrefix(query.Key, resume, settings.WatchTimeout), front, memory, settings, log, permit, stopping,
-            Exchange.Of(context).Slot.InputClosed);
+            new WatchPrefix(query.Key, resume, settings.WatchTimeout), front, admission.Memory, settings, log, permit,
+            stopping, Exchange.Of(context).Slot.InputClosed);
         await new EventStream(context, watch, query, settings, log, stopping).RunAsync();
     }
 }

@@ -2,7 +2,7 @@ namespace KvMessages.Client;
 
 /// <summary>
 /// Bounds the bytes that requests hold in memory, each through a <see cref="MemoryLease"/>. The last quarter is for
-/// small leases, so that small requests go on while large ones are refused. Thread-safe.
+/// small leases, so that small requests go on while large ones wait. Thread-safe.
 /// </summary>
 public sealed class MemoryBudget(long limit)
 {
@@ -13,36 +13,80 @@ public sealed class MemoryBudget(long limit)
     public const int SmallValue = 8 * 1024;
 
     private long _used;
+    private long _usedByLarge;
     private long _refusals;
+    private long _reported;
+
+    /// <summary>Raised on the thread that has returned bytes.</summary>
+    internal event Action? Returned;
 
     public long Limit => limit;
 
     public long Used => Volatile.Read(ref _used);
 
-    /// <summary>How often a lease could not grow.</summary>
+    /// <summary>How often a request was refused for lack of memory.</summary>
     public long Refusals => Volatile.Read(ref _refusals);
 
     /// <summary>No lease is charged more, so a value of any size fits when it is nearly alone.</summary>
     internal long MaxLease => limit / 8 * 5;
 
+    /// <summary>Grows with each refusal and each <see cref="ReportShortage"/>.</summary>
+    internal long Shortages => Refusals + Volatile.Read(ref _reported);
+
+    /// <summary>Requests are waiting for memory.</summary>
+    internal bool IsShort
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>Small leases hold less than their quarter.</summary>
+    internal bool HasSmallShare => Used - Volatile.Read(ref _usedByLarge) < limit / 4;
+
     /// <summary>Begins an empty lease, which the caller must dispose.</summary>
     public MemoryLease Lease() => new(this);
 
-    internal bool TryAdd(long bytes, bool isSmall)
+    /// <param name="leavesRoom">
+    /// Keeps a sixteenth free, enough to read the largest value. Waiting requests would otherwise take each returned
+    /// byte, and leave none to the running ones that cannot wait.
+    /// </param>
+    internal bool TryGrow(long from, long to, bool isSmall, bool leavesRoom)
     {
-        var ceiling = isSmall ? limit : limit / 4 * 3;
-        for (var used = Used; used + bytes <= ceiling; used = Used)
+        var (more, ceiling) = (to - from, isSmall ? limit : limit / 4 * 3 - (leavesRoom ? limit / 16 : 0));
+        for (var used = Used; used + more <= ceiling; used = Used)
         {
-            if (Interlocked.CompareExchange(ref _used, used + bytes, used) == used)
-                return true;
+            if (Interlocked.CompareExchange(ref _used, used + more, used) != used)
+                continue;
+            CountLarge(from, to);
+            return true;
         }
 
-        Interlocked.Increment(ref _refusals);
         return false;
     }
 
-    /// <summary>Makes slow clients give way as a refusal does.</summary>
-    internal void ReportShortage() => Interlocked.Increment(ref _refusals);
+    internal void Resize(long from, long to)
+    {
+        CountLarge(from, to);
+        Interlocked.Add(ref _used, to - from);
+        if (to < from)
+            Returned?.Invoke();
+    }
 
-    internal void Add(long bytes) => Interlocked.Add(ref _used, bytes);
+    internal void Split(long whole, long part)
+    {
+        CountLarge(whole, whole - part);
+        CountLarge(0, part);
+    }
+
+    internal void CountRefusal() => Interlocked.Increment(ref _refusals);
+
+    /// <summary>Makes slow clients give way as a refusal does.</summary>
+    internal void ReportShortage() => Interlocked.Increment(ref _reported);
+
+    private void CountLarge(long from, long to)
+    {
+        var change = (to > SmallLease ? to : 0) - (from > SmallLease ? from : 0);
+        if (change != 0)
+            Interlocked.Add(ref _usedByLarge, change);
+    }
 }

@@ -16,6 +16,9 @@ public sealed record RangeEntities(Key Start, Key? End, long Limit, bool IsClust
 {
     /// <summary>Null = the range runs to its end or its limit.</summary>
     public ListingPage? Listing { get; init; }
+
+    /// <summary>What the wait for admission has left of the first chunk's timeout; null = all of it.</summary>
+    internal TimeSpan? FirstTimeout { get; init; }
 }
 
 /// <summary>Makes a range one page of a listing, which may end early: see <see cref="RangeChunk.Next"/>.</summary>

@@ -31,6 +31,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         DefaultTimeout = settings.Replication.Deadline,
         RangePageTimeout = settings.Range.PageTimeout,
         RangeIdleTimeout = settings.Range.IdleTimeout,
+        RangeChunkSize = settings.Range.ChunkSize,
+        MaxScans = settings.Range.MaxOpen,
         MaxListingLimit = settings.Range.Listing.MaxLimit,
         ListingPageSize = settings.Range.Listing.PageSize,
         ReportTimeout = settings.Admin.ReportTimeout,
@@ -50,7 +52,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Grace = () => grace.Shortest,
             IsDurable = settings.Storage.Fsync,
         };
-        var limits = new HttpFrontSettings(settings.Http.MaxInFlight, settings.Range.MaxOpen, settings.Http.RetryAfter)
+        // The listener admits ranges chunk by chunk.
+        var limits = new HttpFrontSettings(settings.Http.MaxInFlight, MaxRanges: int.MaxValue, settings.Http.RetryAfter)
         {
             WhyRefused = node.Status.WhyRefused,
             Watches = WatchStartup.Start(node, replication, watches),
@@ -80,6 +83,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Traffic = traffic,
             Meter = node.Meter,
             Memory = node.ClientMemory,
+            Journal = node.Backlog,
             QueueResponse = static response => ReaderThread.Queue(response),
         };
         var server = await KvHttpServer.StartAsync(ServerSettings(), parts, node.Loggers);

@@ -15,6 +15,8 @@ internal sealed record NodeContext(
     /// <summary>A part registers its shutdown steps here.</summary>
     public NodeStop Stop => NodeStop.Of(System);
 
+    public JournalBacklog Backlog { get; } = new();
+
     /// <summary>Bounds the values of the requests that this node coordinates.</summary>
     public MemoryBudget ClientMemory { get; init; } = new(long.MaxValue);
 

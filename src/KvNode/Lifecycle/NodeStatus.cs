@@ -23,13 +23,6 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public DateTimeOffset StartedAt => startedAt;
 
-    /// <summary>While set, large PUTs are refused: they would only wait until their deadline.</summary>
-    public bool IsJournalBehind
-    {
-        get => Volatile.Read(ref field);
-        set => Volatile.Write(ref field, value);
-    }
-
     public ITraffic Traffic => traffic;
 
     /// <summary><c>starting</c>, <c>ready</c>, <c>not-ready</c> or <c>stopping</c>.</summary>
@@ -95,8 +88,6 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
         if (_putRefusal is { } refusal && request is PutEntity or AddEntity)
             return refusal;
         var refusals = Refusals;
-        if (IsJournalBehind && request is PutEntity { Value.Length: > MemoryBudget.SmallValue })
-            return "values arrive faster than this node's journal can write them";
         if (refusals.Count == 0)
             return null;
         var isWrite = request is PutEntity or DeleteEntity or AddEntity;

@@ -132,15 +132,15 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void AskForPages()
     {
-        _round++;
-        _pagesUntil = Context.System.Scheduler.MonotonicClock + _request.Timeout;
+        var timeout = ++_round == 1 ? _request.FirstTimeout ?? _request.Timeout : _request.Timeout;
+        _pagesUntil = Context.System.Scheduler.MonotonicClock + timeout;
         for (var source = 0; source < _targets.Length; source++)
         {
             if (_merge.IsDry(source))
                 Ask(source);
         }
 
-        _timer = new RequestTimer(Context.System.Scheduler, _request.Timeout, Self, new PageLate(_round));
+        _timer = new RequestTimer(Context.System.Scheduler, timeout, Self, new PageLate(_round));
     }
 
     private void Ask(int source)

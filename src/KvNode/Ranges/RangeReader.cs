@@ -7,8 +7,8 @@ using KvNode.Storage;
 namespace KvNode.Ranges;
 
 /// <summary>
-/// Reads this node's part of a range, one page at a time. Consecutive pages share a snapshot until it is too old. The
-/// actor blocks its thread while it reads.
+/// Reads this node's part of a range, one page at a time. Consecutive pages share a snapshot until it is too old,
+/// unless too many other ranges keep one. The actor blocks its thread while it reads.
 /// </summary>
 internal sealed class RangeReader : UntypedActor, IWithTimers
 {
@@ -21,6 +21,7 @@ internal sealed class RangeReader : UntypedActor, IWithTimers
 
     private IEntryReader? _reader;
     private SnapshotScan? _scan;
+    private bool _isPinned;
 
     /// <summary>The key after which the scan continues, and the end of its range.</summary>
     private (Key? Next, Key? End) _position;
@@ -115,7 +116,7 @@ internal sealed class RangeReader : UntypedActor, IWithTimers
             _current = null;
             asker.Tell(scanned, Self);
             _position = (scanned.Next, page.End);
-            if (!_keepsSnapshot || _scan.IsUsedUp)
+            if (!_keepsSnapshot || _scan.IsUsedUp || !TryPin())
                 Release();
         }
         catch (EntryTableException e)
@@ -123,6 +124,8 @@ internal sealed class RangeReader : UntypedActor, IWithTimers
             Fail(e);
         }
     }
+
+    private bool TryPin() => _isPinned = _isPinned || _source.Readers.TryPin(_source.Settings.MaxOpen);
 
     private void Fail(EntryTableException error)
     {
@@ -144,6 +147,9 @@ internal sealed class RangeReader : UntypedActor, IWithTimers
     private void Release()
     {
         Timers.Cancel(nameof(TooOld));
+        if (_isPinned)
+            _source.Readers.Unpin();
+        _isPinned = false;
         _scan?.Dispose();
         _scan = null;
         if (_reader is not null)

@@ -4,7 +4,7 @@ using KvNode.Remoting;
 namespace KvNode.Settings;
 
 /// <summary>The section <c>kv.range</c>.</summary>
-/// <param name="MaxOpen">Ranges that may be open at the same time.</param>
+/// <param name="MaxOpen">Ranges that may read a chunk, or keep a snapshot, at the same time.</param>
 /// <param name="ChunkSize">Bytes that are read, merged and written at a time, roughly.</param>
 /// <param name="ScanLimit">Entries that are looked at for a chunk.</param>
 /// <param name="SnapshotAge">How long a range reads from one snapshot.</param>

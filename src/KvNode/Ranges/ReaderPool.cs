@@ -10,6 +10,7 @@ internal sealed class ReaderPool(IEntryTable table, int capacity) : IDisposable
 {
     private readonly ConcurrentStack<IEntryReader> _idle = [];
     private volatile bool _disposed;
+    private int _pinned;
 
     /// <exception cref="EntryTableException">No reader is idle, and opening one fails.</exception>
     public IEntryReader Rent() => _idle.TryPop(out var reader) ? reader : table.OpenScanner();
@@ -22,6 +23,17 @@ internal sealed class ReaderPool(IEntryTable table, int capacity) : IDisposable
         else
             _idle.Push(reader);
     }
+
+    /// <summary>Asks to keep a reader and its snapshot between pages. On true, <see cref="Unpin"/> later.</summary>
+    public bool TryPin(int limit)
+    {
+        if (Interlocked.Increment(ref _pinned) <= limit)
+            return true;
+        Unpin();
+        return false;
+    }
+
+    public void Unpin() => Interlocked.Decrement(ref _pinned);
 
     public void Dispose()
     {

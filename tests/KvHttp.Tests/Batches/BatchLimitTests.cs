@@ -30,22 +30,22 @@ public sealed class BatchLimitTests
     }
 
     [Fact]
-    public async Task Only_running_batches_count_as_open_and_one_more_is_refused_before_its_body()
+    public async Task Only_running_batches_take_places_each_by_its_size_and_one_more_waits()
     {
-        await using var listener = await StartAsync(new() { MaxOpen = 1 });
+        await using var listener = await StartAsync(new() { MaxOpen = 2, Concurrency = 2 });
         using var slow = await listener.ConnectAsync();
-        await slow.SendAsync(Head("Content-Length: 10000"));
+        await slow.SendAsync(Head("Content-Length: 10000") + new string(' ', 9000));
         await Eventually.Holds(() => _budget.Used > 0, "the upload is charged");
         var release = Hold(listener);
-        var running = listener.PostAsync(Batch.Puts(1));
-        await StartedAsync(listener, 1);
+        var running = Task.WhenAll(new[] { 3, 1, 1 }.Select(count => listener.PostAsync(Batch.Puts(count))));
+        await StartedAsync(listener, 4);
 
-        Assert.Equal(503, (await listener.PostAsync(null, "", Batch.Json + "\r\nContent-Length: 99")).Status);
-        await slow.SendAsync("""{"operations":[]}""".PadRight(10_000));
-        Assert.Equal(503, (await slow.ReadAsync()).Status);
+        var waiting = listener.PostAsync(Batch.Puts(1));
+        await listener.WaitingAsync(1);
         release();
-        Assert.Equal("201", (await running).Outcomes());
-        Assert.Equal("201", (await listener.PostAsync(Batch.Puts(1))).Outcomes());
+
+        Assert.Equal(["201, 201, 201", "201", "201"], (await running).Select(batch => batch.Outcomes()));
+        Assert.Equal("201", (await waiting).Outcomes());
     }
 
     [Fact]
@@ -149,7 +149,8 @@ public sealed class BatchLimitTests
         one.Resize(6 * Mebibyte);
         other.Resize(6 * Mebibyte);
 
-        Assert.Equal(503, (await listener.PostAsync(null, "", Batch.Json + "\r\nContent-Length: 99999")).Status);
+        var headers = Batch.Json + "\r\nContent-Length: 99999\r\nExpect: 100-continue";
+        Assert.Equal(503, (await listener.PostAsync(null, "?timeout=1", headers)).Status);
         Assert.Equal("200, 200, 200, 200, 503", (await listener.PostAsync(Batch.Gets(5))).Outcomes());
     }
 

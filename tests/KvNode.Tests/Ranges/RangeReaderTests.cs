@@ -13,11 +13,10 @@ public sealed class RangeReaderTests : ActorTest
     private static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
 
     private readonly MemoryTable _table = new();
+    private readonly ReaderPool _readers;
 
     public RangeReaderTests()
-        : base(TestConfig.Local)
-    {
-    }
+        : base(TestConfig.Local) => _readers = new ReaderPool(_table, 2);
 
     [Fact]
     public void Pages_of_one_range_come_from_one_snapshot()
@@ -52,6 +51,25 @@ public sealed class RangeReaderTests : ActorTest
         var second = Ask(reader, Page(100) with { Start = first.Next!, AfterStart = true });
 
         Assert.Equal(Keys(3, 12), second.Entries.Select(entry => entry.Key.ToString()));
+    }
+
+    [Fact]
+    public void A_range_beyond_the_limit_keeps_no_snapshot_until_another_has_ended()
+    {
+        _table.Put(Rows(0, 10));
+        var (first, second) = (Reader(keepsSnapshot: true), Reader(keepsSnapshot: true));
+        var begun = Next(first, Ask(first, Page(1)), 1);
+
+        var page = Next(second, Ask(second, Page(1)), 1);
+        AwaitAssert(() => Assert.Equal((3, 1), (_table.Scans, _table.Cursors)));
+
+        Next(first, begun, 100);
+        AwaitCondition(() => _table.Cursors == 0);
+        Next(second, Next(second, page, 1), 1);
+        Assert.Equal(4, _table.Scans);
+
+        ScannedPage Next(IActorRef reader, ScannedPage last, int entries) =>
+            Ask(reader, Page(entries) with { Start = last.Next!, AfterStart = true });
     }
 
     [Fact]
@@ -139,7 +157,7 @@ public sealed class RangeReaderTests : ActorTest
             new RangeSource
             {
                 Late = new LateRequests(Sys.Scheduler),
-                Readers = new ReaderPool(_table, 2),
+                Readers = _readers,
                 Settings = new RangeSettings(1, 1 << 20, 1000, snapshotAge ?? Long, Long, Long, Threads: 1),
             },
             keepsSnapshot));

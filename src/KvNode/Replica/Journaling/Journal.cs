@@ -90,7 +90,7 @@ internal sealed class Journal(
                 break;
         }
 
-        node.Status.IsJournalBehind = _groups.Backlog >= settings.MemtableSize;
+        node.Backlog.IsFull = _groups.Backlog >= settings.MemtableSize;
     }
 
     private void OnNews(JournalMessage news)

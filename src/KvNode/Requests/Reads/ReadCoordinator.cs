@@ -158,7 +158,12 @@ internal sealed class ReadCoordinator : UntypedActor
     private void Answer(ClientReply reply)
     {
         _reply.MarkAnswered();
-        reply = _peerLacksMemory && reply is NotEnoughReplicas ? NoMemory : reply;
+        if (_peerLacksMemory && reply is NotEnoughReplicas)
+        {
+            _plan.Request.Memory?.Lacked = MemoryLease.UnknownSize;
+            reply = NoMemory;
+        }
+
         _plan.ReplyTo.Tell(_plan.Directed is null ? reply : OutcomeOf(reply), Self);
         if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
             && _shared.Extra.TryCompare(others, _shared.Peers.Self.ReadMedian))

@@ -1,0 +1,38 @@
+namespace KvHttp.Load;
+
+/// <summary>The places for one kind of work, so that too much of it holds up no other kind. Thread-safe.</summary>
+/// <param name="whyFull">The reason for a request that gets no place.</param>
+internal sealed class Lane(long limit, string whyFull)
+{
+    private long _taken;
+
+    /// <summary>Lowering the limit does not evict admitted requests.</summary>
+    public long Limit { get; set; } = limit;
+
+    public long Taken => Volatile.Read(ref _taken);
+
+    public string WhyFull => whyFull;
+
+    /// <summary>False if a burst fits into the lane itself, so that a request beyond it would wait in vain.</summary>
+    public bool HasQueue { get; init; } = true;
+
+    /// <summary>While true, no place is given out.</summary>
+    public Func<bool>? IsPaused { get; init; }
+
+    public bool TryTake(long places)
+    {
+        if (places == 0)
+            return true;
+        if (IsPaused?.Invoke() == true)
+            return false;
+        for (var taken = Taken; taken + places <= Limit; taken = Taken)
+        {
+            if (Interlocked.CompareExchange(ref _taken, taken + places, taken) == taken)
+                return true;
+        }
+
+        return false;
+    }
+
+    public void Return(long places) => Interlocked.Add(ref _taken, -places);
+}

@@ -1,0 +1,61 @@
+using KvHttp.Settings;
+using KvMessages.Client;
+
+namespace KvHttp.Load;
+
+/// <summary>
+/// All limits of <see cref="Admission"/>. A request that needs several lanes enters them in the order below, and waits
+/// for memory only while it has no place that others wait for. So requests never wait for each other in a circle.
+/// </summary>
+internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
+{
+    public const string Overloaded = "the node is overloaded and cannot answer more requests in time";
+
+    /// <summary>The places of a scan that may return a full page. The smallest scan takes one.</summary>
+    public const int FullScan = 8;
+
+    /// <summary>Keeps a journal busy; more would only use up its deadline at the replicas.</summary>
+    private const long UnansweredBytes = 32 << 20;
+
+    /// <summary>A watch's connection is never idle, so watches alone could lock all other clients out.</summary>
+    public Lane Watches { get; } = WithoutQueue(
+        settings.MaxConnections / 2,
+        $"the node has reached its limit of {settings.MaxConnections / 2} open watches, half of its connection limit");
+
+    public Lane Bodies { get; } = OnlyMemory();
+
+    /// <summary>Requests for a key whose value has turned out to be large.</summary>
+    public Lane StoredValues { get; } = OnlyMemory();
+
+    public Lane WokenPolls { get; } = OnlyMemory();
+
+    public Lane Listings { get; } = new(
+        (long)FullScan * settings.MaxScans, "listings arrive faster than the node can read them (kv.range.max-open)");
+
+    /// <summary>A range has its places only while it reads a chunk, not while its client does.</summary>
+    public Lane Ranges { get; } = new(
+        (long)FullScan * settings.MaxScans, "ranges arrive faster than the node can read them (kv.range.max-open)");
+
+    /// <summary>One place for each operation that a batch runs at once.</summary>
+    public Lane Batches { get; } = new(
+        (long)settings.Batch.MaxOpen * settings.Batch.Concurrency,
+        "batches arrive faster than the node can run them (kv.batch.max-open)");
+
+    /// <summary>One place for each byte of a large value, until its write is answered.</summary>
+    public Lane LargeWrites { get; } = new(
+        Math.Max(UnansweredBytes, 8L * settings.MaxValueSize), "values arrive faster than the journals can write them")
+    {
+        IsPaused = () => journal.IsFull,
+    };
+
+    public Lane Reads { get; } = WithoutQueue(settings.MaxInFlight, Overloaded);
+
+    public Lane Writes { get; } = WithoutQueue(settings.MaxInFlight, Overloaded);
+
+    /// <summary>Conditional writes and increments behind another of their key: slow, but not from load.</summary>
+    public Lane HotKeys { get; } = WithoutQueue(settings.MaxInFlight / 2, Overloaded);
+
+    private static Lane OnlyMemory() => new(0, MemoryLease.Refusal);
+
+    private static Lane WithoutQueue(int limit, string whyFull) => new(limit, whyFull) { HasQueue = false };
+}

@@ -1,0 +1,183 @@
+using Akka.Actor;
+using KvHttp.Tests.Batches;
+using KvMessages;
+using KvMessages.Client;
+using Microsoft.Extensions.Time.Testing;
+
+namespace KvHttp.Tests;
+
+/// <summary>Each route's use of admission. The clock stands still, so no wait ends by itself.</summary>
+public sealed class BurstTests : IAsyncLifetime
+{
+    private const int Mebibyte = 1 << 20;
+    private const string Entity = "/v0/entity?id=k";
+
+    private static readonly Written Done = new(new Version(1), 2, 3);
+    private static readonly string Large = new('v', 20_000);
+
+    private readonly MemoryBudget _budget = new(64 * Mebibyte);
+    private readonly FakeTimeProvider _time = new();
+    private Listener _listener = null!;
+
+    public async Task InitializeAsync() => _listener = await Listener.StartAsync(
+        Listener.Settings with { TimeProvider = _time, MinDataRate = 0, MaxScans = 1 },
+        node => node with { Memory = _budget });
+
+    public async Task DisposeAsync() => await _listener.DisposeAsync();
+
+    [Theory]
+    [InlineData("/v0/keys?prefix=a")]
+    [InlineData("/v0/keys?values=1")]
+    [InlineData("/v0/entities?start=a")]
+    [InlineData("/v0/watch?id=k&seen=none")]
+    [InlineData(Entity)]
+    public async Task A_crowd_of_readers_waits_for_memory_and_is_served(string target)
+    {
+        _listener.Front.Answer = request => request is RangeEntities ? ScriptedRange.Of()
+            : request.Memory!.TryGrowTo(2 * Mebibyte) ? new Found(ScriptedRange.Entry("k", "v"), 2, 3)
+            : (object)new Unavailable(MemoryLease.Refusal, TimeSpan.Zero);
+        var free = Fill();
+        var crowd = Task.WhenAll(Enumerable.Range(0, 100).Select(_ => _listener.SendAsync("GET", target)));
+        await _listener.WaitingAsync(100);
+
+        free();
+
+        Assert.All(await crowd, answer => Assert.Equal(200, answer.Status));
+        Assert.Equal(0, _budget.Refusals);
+        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned");
+    }
+
+    [Fact]
+    public async Task A_read_that_the_replicas_keep_refusing_starts_over_only_a_few_times()
+    {
+        _listener.Front.Answer = request =>
+        {
+            request.Memory!.Lacked = MemoryLease.UnknownSize;
+            return new Unavailable(MemoryLease.Refusal, TimeSpan.Zero);
+        };
+
+        Assert.Equal((503, 4), ((await _listener.SendAsync("GET", Entity)).Status, _listener.Front.Requests.Count));
+    }
+
+    [Fact]
+    public async Task A_large_value_waits_for_memory_and_for_the_journal_while_small_ones_pass()
+    {
+        var free = Fill();
+        _listener.Node.Journal.IsFull = true;
+        var put = _listener.SendAsync("PUT", Entity, Large);
+        await _listener.WaitingAsync(1);
+        Assert.Equal(201, (await _listener.SendAsync("PUT", Entity, "v")).Status);
+        _time.Advance(TimeSpan.FromMilliseconds(300));
+        free();
+        await _listener.WaitingAsync(1);
+
+        _listener.Node.Journal.IsFull = false;
+
+        Assert.Equal(201, (await put).Status);
+        Assert.Equal(1700, _listener.Front.Requests.Last().Timeout.TotalMilliseconds);
+    }
+
+    [Fact]
+    public async Task An_operation_that_has_waited_does_not_start_after_its_client_has_given_up()
+    {
+        _listener.Node.Journal.IsFull = true;
+        var headers = $"{Batch.Json}\r\nKv-Not-After: {_time.GetUtcNow().ToUnixTimeMilliseconds()}";
+        var batch = _listener.PostAsync(Batch.Puts(1, 9000), "", headers);
+        await _listener.WaitingAsync(1);
+
+        _time.Advance(TimeSpan.FromMilliseconds(1));
+        _listener.Node.Journal.IsFull = false;
+
+        Assert.Equal("503 not-applied", (await batch).Outcomes());
+    }
+
+    [Fact]
+    public async Task A_wait_ends_when_the_client_leaves_or_the_node_stops()
+    {
+        Fill();
+        using var leaving = await _listener.ConnectAsync();
+        await leaving.SendAsync(Listener.Request("GET", "/v0/keys"));
+        var staying = _listener.SendAsync("GET", "/v0/keys");
+        await _listener.WaitingAsync(2);
+
+        leaving.Reset();
+        await _listener.WaitingAsync(1);
+        await _listener.Server.StopAsync(Eventually.Patience).WaitAsync(Eventually.Patience);
+
+        Assert.Contains("the node is stopping", (await staying).Text);
+        Assert.Empty(_listener.Front.Requests);
+    }
+
+    [Fact]
+    public async Task A_stalled_range_takes_no_place_and_loses_its_memory_once_others_wait()
+    {
+        Entry[] chunk = [Entry.Put(Key.Of("k"), new(1), new byte[Mebibyte])];
+        var endless = new ScriptedRange(Enumerable.Repeat(chunk, int.MaxValue));
+        _listener.Front.Answer = request => $"{request.Key}" == "z" ? endless : ScriptedRange.Of();
+        using var stalled = await _listener.ConnectAsync();
+        await stalled.SendAsync(Listener.Request("GET", "/v0/entities?start=z"));
+        await stalled.ReadAsync();
+        _time.Advance(TimeSpan.FromSeconds(10));
+        Assert.Equal(200, (await _listener.SendAsync("GET", "/v0/entities?start=a")).Status);
+        Assert.False(endless.Ended.Task.IsCompleted);
+
+        _budget.Lease().Resize(38 * Mebibyte);
+        var put = _listener.SendAsync("PUT", Entity + "&timeout=30000", new string('v', Mebibyte));
+        _listener.Front.Answer = _ => Done;
+        await _listener.WaitingAsync(1);
+        _time.Advance(TimeSpan.FromSeconds(4));
+
+        Assert.Equal(201, (await put).Status);
+        await endless.Ended.Task.WaitAsync(Eventually.Patience);
+    }
+
+    [Fact]
+    public async Task A_stalled_sender_gives_way_before_a_waiting_request_is_refused()
+    {
+        _budget.Lease().Resize(40 * Mebibyte);
+        using var stalled = await _listener.ConnectAsync();
+        await stalled.SendAsync(
+            Listener.Request("PUT", Entity, null, $"Content-Length: {Mebibyte}", "Expect: 100-continue"));
+        Assert.Equal(100, (await stalled.ReadAsync(toHead: true)).Status);
+        var put = _listener.SendAsync("PUT", Entity, Large);
+        await _listener.WaitingAsync(1);
+
+        _time.Advance(TimeSpan.FromMilliseconds(600));
+
+        Assert.Equal((503, 201), ((await stalled.ReadAsync()).Status, (await put).Status));
+    }
+
+    [Theory]
+    [InlineData(false, true, 503)]
+    [InlineData(true, true, 201)]
+    [InlineData(false, false, 201)]
+    public async Task Late_answers_mean_overload_unless_they_are_of_one_key_and_failures_do_not_count(
+        bool isOneKey, bool isServed, int status)
+    {
+        var (front, writes) = (_listener.Front, new List<Task<RawResponse>>());
+        front.Answer = request => request.Condition is null ? Done : null;
+        while (writes.Count < 70)
+        {
+            writes.Add(_listener.SendAsync("PUT", Entity + (isOneKey ? 0 : writes.Count), "v", "If-Match: *"));
+            await Eventually.Holds(() => front.Requests.Count == writes.Count, "the write is in flight");
+        }
+
+        _time.Advance(TimeSpan.FromSeconds(1));
+        front.Askers.Last().Tell(isServed ? Done : new NotEnoughReplicas(2, 1, 3, true, "late"));
+        await writes[^1];
+        _time.Advance(TimeSpan.FromMilliseconds(300));
+
+        Assert.Equal(status, (await _listener.SendAsync("PUT", Entity, "v")).Status);
+        foreach (var asker in front.Askers)
+            asker.Tell(Done);
+        await Task.WhenAll(writes);
+    }
+
+    /// <summary>Takes all memory for large requests, until the returned action is called.</summary>
+    private Action Fill()
+    {
+        MemoryLease[] leases = [_budget.Lease(), _budget.Lease()];
+        Array.ForEach(leases, lease => lease.Resize(24 * Mebibyte));
+        return () => Array.ForEach(leases, lease => lease.Dispose());
+    }
+}
