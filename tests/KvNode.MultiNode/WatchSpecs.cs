@@ -80,7 +80,7 @@ public sealed class WatchSpecs : IAsyncLifetime
     [Fact]
     public async Task Neither_a_lost_disk_nor_a_move_resets_a_stream()
     {
-        await Start(3);
+        await Start(3, "kv.storage.durability=fsync");
         await _cluster[2].Stop();
         _cluster[2].Empty();
 

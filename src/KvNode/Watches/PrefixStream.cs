@@ -72,7 +72,7 @@ internal sealed class PrefixStream : Watch
 
     protected override void EnterEra() => Resume(_copy?.CursorsInNewEra());
 
-    /// <summary>A stream that lacks memory outlasts the stalled readers that hold it.</summary>
+    /// <summary>A stream whose reads lack memory outlasts the stalled readers that hold it.</summary>
     protected override TimeSpan PatienceWith(ClientReply failure) =>
         base.PatienceWith(failure) + (failure is Unavailable ? Limits.Range.IdleTimeout : TimeSpan.Zero);
 

@@ -150,24 +150,24 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     private bool Settle(DirtyKey dirty, DirectedRead read, ReadOutcome outcome, TimeSpan began)
     {
         var failure = outcome.Reply is Found or NotFound ? null : outcome.Reply;
-        switch (failure is null ? Deliver(dirty.Key, outcome) : (Delivery?)null)
+        var delivery = failure is null ? Deliver(dirty.Key, outcome) : (Delivery?)null;
+        if (delivery is null or Delivery.NoMemory)
+            _pausedUntil = host.Now + limits.Watch.Interval;
+        if (failure is not null)
         {
-            case Delivery.Done:
-                dirty.FailingSince = null;
-                if (outcome.Newest is { } delivered)
-                    Keys.Drop(delivered);
-                return dirty.Settle(read, outcome, Sources);
-            case Delivery.ClientBusy:
-                return false;
-            default:
-                failure ??= limits.Refusal(MemoryLease.Refusal);
-                _pausedUntil = host.Now + limits.Watch.Interval;
-                // Any time beyond the read's deadline was spent in the node's queue.
-                var sent = host.Now - limits.Replication.Deadline;
-                if (host.Now - (dirty.FailingSince ??= began > sent ? began : sent) >= PatienceWith(failure))
-                    End(failure);
-                return dirty.Settle(read, outcome with { Reply = failure }, Sources);
+            // Any time beyond the read's deadline was spent in the node's queue.
+            var sent = host.Now - limits.Replication.Deadline;
+            if (host.Now - (dirty.FailingSince ??= began > sent ? began : sent) >= PatienceWith(failure))
+                End(failure);
+            return dirty.Settle(read, outcome, Sources);
         }
+
+        dirty.FailingSince = null;
+        if (delivery != Delivery.Done)
+            return false;
+        if (outcome.Newest is { } delivered)
+            Keys.Drop(delivered);
+        return dirty.Settle(read, outcome, Sources);
     }
 
     /// <summary>Unless a result is delivered, it is dropped and its key is read again.</summary>

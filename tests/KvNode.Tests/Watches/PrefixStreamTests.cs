@@ -1,4 +1,3 @@
-using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using static KvNode.Tests.Storage.Samples;
@@ -178,18 +177,15 @@ public sealed class PrefixStreamTests
         Assert.InRange(host.MaxCharged, 600_000, 1_300_000);
     }
 
-    [Theory]
-    [InlineData(65, "k=1 synced")]
-    [InlineData(65.05, "")]
-    public void A_value_without_memory_is_retried_until_stalled_readers_must_have_gone(double seconds, string events)
+    [Fact]
+    public void A_value_without_memory_waits_however_many_stalled_readers_have_to_go()
     {
         var host = Synced();
         host.Budget = 10_000;
         _ring.Commit(Put("k", 1, size: 10_000));
-        Assert.Equal("", host.Run(seconds));
+        Assert.Equal("", host.Run(300));
         host.Budget = long.MaxValue;
-        Assert.Equal(events, host.Run());
-        Assert.Equal(events == "", host.Last is Unavailable);
+        Assert.Equal("k=1 synced", host.Run());
     }
 
     private ModelHost Open(string? token = null) => ModelHost.Stream(_ring, token);
