@@ -17,6 +17,8 @@ internal sealed class ProvisionalSpans(int node, ImmutableArray<ProvisionalSpan>
     /// <summary>Some entries still have to be restamped.</summary>
     public bool IsPending { get; } = spans.Any(span => span.Stage == ProvisionalStage.Settled);
 
+    public bool HasOpen { get; } = spans.Any(span => span.Stage == ProvisionalStage.Open);
+
     /// <summary>Like <see cref="IsPending"/>, for the spans that began before this time in milliseconds.</summary>
     public bool IsPendingBefore(long from) =>
         spans.Any(span => span.Stage == ProvisionalStage.Settled && span.From < from);

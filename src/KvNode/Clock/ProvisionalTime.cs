@@ -11,7 +11,7 @@ internal sealed class ProvisionalTime
     private readonly ILoneStore _store;
     private volatile ProvisionalSpans _spans;
 
-    /// <summary>The spans as last saved with settled shifts. Only these may be visible to other nodes.</summary>
+    /// <summary>The spans as last saved. Only their settled shifts may be visible to other nodes.</summary>
     private volatile ProvisionalSpans _known;
 
     private long _from;
@@ -30,8 +30,11 @@ internal sealed class ProvisionalTime
 
     public bool IsBegun => Volatile.Read(ref _from) > 0;
 
-    /// <summary>Some entries still have to be restamped.</summary>
-    public bool IsPending => _spans.IsPending;
+    /// <summary>
+    /// Some entries still have to be restamped, or the end of a span has to be saved. The next run would extend a span
+    /// that is left open to its ceiling, and restamp ordinary writes.
+    /// </summary>
+    public bool IsPending => _spans.IsPending || (_known.HasOpen && !_spans.HasOpen);
 
     /// <summary>Entries of earlier runs have to be restamped too, and their keys are unknown.</summary>
     public bool HasFormer => _spans.IsPendingBefore(IsBegun ? _from : ProvisionalSpan.NoEnd);
@@ -56,7 +59,7 @@ internal sealed class ProvisionalTime
         var from = Math.Max(1, last == 0 ? wall / 2 : last + 1);
         var spans = _spans.Begin(from, wall - from);
         _store.Save(spans.ToString());
-        _spans = spans;
+        _known = _spans = spans;
         (_begunAt, _wallAtBegin) = (steady, wall);
         Volatile.Write(ref _from, from);
     }

@@ -83,6 +83,25 @@ public sealed class ProvisionalClockTests : IDisposable
     }
 
     [Fact]
+    public void A_span_that_needs_no_restamping_does_not_take_in_later_versions()
+    {
+        Next();
+        Assert.True(_clock.TryObserve(Version.Of(_time.Milliseconds + 500, 0, 2)));
+        _clock.Comparison = ClockComparison.Alone;
+        Assert.True(_clock.IsApart);
+        _clock.Provisional.Finish();
+        Assert.False(_clock.IsApart);
+        Version[] ordinary = [Next(), Next()];
+
+        _time.Milliseconds += 2 * Hour;
+        _clock = Start();
+        _clock.Comparison = ClockComparison.Alone;
+        _clock.Provisional.Save();
+
+        Assert.All(ordinary, version => Assert.Null(_clock.Provisional.TimeOf(version)));
+    }
+
+    [Fact]
     public void No_version_comes_twice_over_runs_that_end_at_any_point()
     {
         var seen = new HashSet<Version>();
