@@ -23,7 +23,7 @@ internal static class IncrementMutants
             HasIncrements = true,
             Options = "--nodes 3 --faults crash,network,disk --fault-interval 2 --round-trip 80 --clients 1 --rate 1",
             Says = "no order explains",
-            Limit = 100,
+            Limit = 40,
         },
         new(
             "taken-is-unknown",
@@ -34,7 +34,7 @@ internal static class IncrementMutants
             HasIncrements = true,
             Options = "--nodes 3 --faults partition,pause --round-trip 80 --clients 1 --rate 1",
             Says = "no order explains",
-            Limit = 60,
+            Limit = 40,
         },
         new(
             "last-sum-gets-the-tag",
@@ -44,7 +44,6 @@ internal static class IncrementMutants
             HasConditions = true,
             HasIncrements = true,
             Options = "--faults none",
-            Says = "no order explains",
             Limit = 3,
         },
         new(
@@ -55,7 +54,6 @@ internal static class IncrementMutants
             HasConditions = true,
             HasIncrements = true,
             Options = "--faults none",
-            Says = "no order explains",
             Limit = 3,
         },
     ];

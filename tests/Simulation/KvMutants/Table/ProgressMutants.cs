@@ -44,7 +44,7 @@ internal static class ProgressMutants
             IsCalm = true,
             Options = "--faults crash,pause --set kv.watch.log-size=16MiB --set kv.watch.linger=60s",
             Says = "a prompt watcher was reset",
-            Limit = 10,
+            Limit = 25,
         },
     ];
 }

@@ -55,5 +55,39 @@ internal static class WatchMutants
             Options = "--nodes 3 --faults none --set kv.watch.log-size=2KiB",
             Limit = 10,
         },
+        new(
+            "guarantor-not-awaited",
+            "A listing counts although the owner that vouches for it has not reported",
+            new Edit(
+                Folder + "Backfill.cs",
+                "_listing.IsUseful && _drained.IsSupersetOf(_listing.Guarantors)",
+                "true"))
+        {
+            Test = "BackfillTests.A_listing_is_void_if_its_guarantor_restarts_before_it_has_reported",
+        },
+        new(
+            "collected-tombstone-overlooked",
+            "A stream catches up by a listing although a deletion may have left no trace",
+            new Edit(
+                Folder + "ClientCopy.cs",
+                "_synced.At - 1000L * _longestTtl > collectedBelow",
+                "_synced.At is not null"))
+        {
+            Test = "BackfillTests.A_collected_tombstone_is_reported_by_one_owner_or_resets",
+        },
+        new(
+            "dropped-keys-forgotten",
+            "A stream with too many waiting keys drops them for good",
+            new Edit(Folder + "PrefixStream.cs", "source.DeferWaiting();", "source.BeginRound();"))
+        {
+            Test = "WatchEdgeTests.Too_many_waiting_keys_are_left_in_the_logs",
+        },
+        new(
+            "lost-majority-overlooked",
+            "A stream goes on without a reset after a majority has lost its data",
+            new Edit(Folder + "ClientCopy.cs", "Harmed().Count() >", "Harmed().Count() - 99 >"))
+        {
+            Test = "BackfillTests.Lost_disks_reset_only_if_they_are_a_majority",
+        },
     ];
 }
