@@ -29,6 +29,25 @@ public sealed class StandingQueueTests
         Assert.Equal(next, Queue.Next(limit, seen));
     }
 
+    [Theory]
+    [InlineData(0, 249, 0, 249, 0)]
+    [InlineData(0, 600, 0, 600, 600)]
+    [InlineData(0, 1800, 0, 1800, 1000)]
+    [InlineData(600, 5, 0, 5, 0)]
+    [InlineData(600, null, 0, 100, 600)]
+    [InlineData(600, null, 9, 100, 0)]
+    [InlineData(0, 600, 9, 100, 0)]
+    [InlineData(600, null, 9, 650, 600)]
+    [InlineData(600, null, 9, 850, 480)]
+    public void The_baseline_follows_an_unloaded_lane_and_is_doubted_while_requests_are_refused(
+        int baseline, int? unloaded, int refused, int quickest, int next)
+    {
+        var millisecond = TimeSpan.FromMilliseconds(1);
+        var seen = new LoadInterval(100, refused, quickest * millisecond, Queue.Interval, unloaded * millisecond);
+
+        Assert.Equal(next * millisecond, (Queue with { Baseline = baseline * millisecond }).Learn(seen).Baseline);
+    }
+
     [Fact]
     public void The_count_of_a_long_interval_is_scaled_down()
     {

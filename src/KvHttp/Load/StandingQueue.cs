@@ -20,12 +20,14 @@ internal readonly record struct StandingQueue(int MaxLimit, TimeSpan TooLong)
     public TimeSpan Baseline { get; init; }
 
     /// <summary>
-    /// A stall looks like slow hardware, and a full lane gives no new sample. So the baseline is capped, and fades
-    /// while requests both queue and are refused.
+    /// A stall looks like slow hardware, and a full lane gives no new sample. So the baseline is capped. While
+    /// requests are refused, a quicker answer lowers it, and it fades if they queue.
     /// </summary>
     public StandingQueue Learn(in LoadInterval seen)
     {
         var baseline = seen.Unloaded ?? (seen.Refused > 0 && HasQueue(seen) ? Baseline * 0.8 : Baseline);
+        if (seen is { Refused: > 0, Answered: > 0 } && seen.Quickest < baseline)
+            baseline = seen.Quickest;
         var cap = 2 * TooLong;
         return this with { Baseline = baseline < Interval ? TimeSpan.Zero : baseline < cap ? baseline : cap };
     }
