@@ -74,6 +74,16 @@ public sealed class Peer
         }
     }
 
+    /// <inheritdoc cref="ReplicaHealth.AwaitsProbe"/>
+    internal bool AwaitsProbe
+    {
+        get
+        {
+            lock (_lock)
+                return _health.AwaitsProbe;
+        }
+    }
+
     /// <summary>A consistent snapshot: the breaker's state, why it is not closed, and the open requests.</summary>
     internal (HealthState State, string? Reason, int InFlight) Condition
     {

@@ -185,7 +185,7 @@ internal sealed class PeerMonitor(
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
-            if (schedule.IsDue(Now, peer.Silence, peer.State, witness.OwnFor(peer.Member.Address)))
+            if (schedule.IsDue(Now, peer.Silence, peer.AwaitsProbe, witness.OwnFor(peer.Member.Address)))
                 Probe(peer);
         }
 

@@ -1,5 +1,4 @@
 using KvMessages.Peer;
-using KvNode.Peers.Health;
 using KvNode.Settings;
 
 namespace KvNode.Peers;
@@ -16,12 +15,12 @@ internal sealed class ProbeSchedule(PeerSettings settings)
     private FolderProgress? _reported;
 
     /// <param name="progress">What a probe would tell the peer of this node's commits.</param>
-    public bool IsDue(TimeSpan now, TimeSpan silence, HealthState state, FolderProgress? progress)
+    public bool IsDue(TimeSpan now, TimeSpan silence, bool awaitsProbe, FolderProgress? progress)
     {
         var isQuiet = silence >= settings.SilentAfter / 3;
         // Only a probe reads the peer's clock.
         var isClockDue = _lastProbe is not { } last || now - last >= settings.SilentAfter / 2;
-        return state != HealthState.Closed || isQuiet || isClockDue || progress != _reported;
+        return awaitsProbe || isQuiet || isClockDue || progress != _reported;
     }
 
     public void Sent(TimeSpan now, TimeSpan silence, FolderProgress? progress)

@@ -1,6 +1,5 @@
 using KvMessages.Peer;
 using KvNode.Peers;
-using KvNode.Peers.Health;
 using KvNode.Settings;
 
 namespace KvNode.Tests.Peers;
@@ -24,21 +23,19 @@ public sealed class ProbeScheduleTests
     public void An_unanswered_probe_is_repeated_at_every_poll() =>
         Assert.Equal([0, 400, 500, 600, 700], ProbesUntil(700, heardAt: (_, _) => 0));
 
-    [Theory]
-    [InlineData(HealthState.Open)]
-    [InlineData(HealthState.HalfOpen)]
-    public void A_peer_that_is_not_healthy_is_probed_at_every_poll(HealthState state)
+    [Fact]
+    public void A_peer_that_takes_no_requests_is_probed_at_every_poll()
     {
         _schedule.Sent(Ms(0), Ms(0), Progress);
-        Assert.True(_schedule.IsDue(Ms(100), Ms(0), state, Progress));
+        Assert.True(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: true, Progress));
     }
 
     [Fact]
     public void A_commit_is_reported_at_the_next_poll()
     {
         _schedule.Sent(Ms(0), Ms(0), Progress);
-        Assert.False(_schedule.IsDue(Ms(100), Ms(0), HealthState.Closed, Progress));
-        Assert.True(_schedule.IsDue(Ms(100), Ms(0), HealthState.Closed, Progress with { Event = 2 }));
+        Assert.False(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: false, Progress));
+        Assert.True(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: false, Progress with { Event = 2 }));
     }
 
     [Fact]
@@ -69,7 +66,7 @@ public sealed class ProbeScheduleTests
         for (var now = 0; now <= end; now += 100)
         {
             var silence = Ms(now - heardAt(now, probes.LastOrDefault()));
-            if (!_schedule.IsDue(Ms(now), silence, HealthState.Closed, Progress))
+            if (!_schedule.IsDue(Ms(now), silence, awaitsProbe: false, Progress))
                 continue;
             _schedule.Sent(Ms(now), silence, Progress);
             probes.Add(now);

@@ -27,6 +27,9 @@ public sealed class ReplicaHealth(HealthSettings settings)
 
     public LatencyEstimate Reads => _reads;
 
+    /// <summary>No request may go out until a probe is answered.</summary>
+    internal bool AwaitsProbe => State == HealthState.Open || (State == HealthState.HalfOpen && !_mayTry);
+
     /// <summary>
     /// Admits a request, which the caller must finish with <see cref="End"/>. On false, <paramref name="refusal"/>
     /// says why the peer must not be asked.
@@ -106,9 +109,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
 
     private string? Refusal(int bytes)
     {
-        if (State == HealthState.Open)
-            return Reason;
-        if (State == HealthState.HalfOpen && !_mayTry)
+        if (AwaitsProbe)
             return Reason;
         if (InFlight >= settings.MaxInFlight)
             return $"too many requests in flight (limit {settings.MaxInFlight})";

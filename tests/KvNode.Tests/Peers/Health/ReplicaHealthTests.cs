@@ -37,6 +37,17 @@ public sealed class ReplicaHealthTests
     }
 
     [Fact]
+    public void A_half_open_breaker_awaits_a_probe_only_when_its_trial_is_used()
+    {
+        var health = After("TTTP");
+        Assert.False(health.AwaitsProbe);
+
+        Assert.True(health.TryBegin(out _));
+
+        Assert.True(health.AwaitsProbe);
+    }
+
+    [Fact]
     public void An_open_breaker_refuses_and_says_why()
     {
         Assert.False(After("L").TryBegin(out var refusal));
