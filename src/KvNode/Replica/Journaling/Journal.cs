@@ -173,7 +173,8 @@ internal sealed class Journal(
 
     private void OnCommitted(long sequenceNr)
     {
-        _metrics.Commits.Record(node.Time.GetElapsedTime(_committingSince).TotalSeconds);
+        _groups.CommitTime = node.Time.GetElapsedTime(_committingSince);
+        _metrics.Commits.Record(_groups.CommitTime.TotalSeconds);
         var (writes, group) = _groups.Committed();
         // The next commit waits for the disk while this one is applied.
         Commit();

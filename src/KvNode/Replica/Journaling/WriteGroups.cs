@@ -8,7 +8,7 @@ namespace KvNode.Replica.Journaling;
 /// Batches writes for group commit: one group is committed while the next one gathers. Under load, groups are large and
 /// many writes share the cost of a commit; a single write does not wait.
 /// </summary>
-/// <param name="maxGroup">The size limit of a group, in bytes; a single entry may exceed it.</param>
+/// <param name="maxGroup">The size limit of a group on a quick disk, in bytes; a single entry may exceed it.</param>
 /// <param name="maxWaiting">The size limit of the queue, in bytes.</param>
 internal sealed class WriteGroups(long maxGroup, long maxWaiting)
 {
@@ -17,6 +17,11 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
 
     /// <summary>In bytes. Smaller values cost less to journal than to search for.</summary>
     private const int Large = 32 << 10;
+
+    /// <summary>A disk that syncs three times a second would otherwise take only three large values a second.</summary>
+    private const int SlowDiskFactor = 8;
+
+    private static readonly TimeSpan SlowCommit = TimeSpan.FromMilliseconds(100);
 
     private readonly Queue<(JournalWrite Write, int Backlog)> _waiting = [];
     private List<JournalWrite> _committing = [];
@@ -28,6 +33,9 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
 
     /// <summary>The number of writes in the group just committed; <see cref="Next"/> resets it to 0.</summary>
     private int _former;
+
+    /// <summary>How long the last commit took.</summary>
+    public TimeSpan CommitTime { get; set; }
 
     /// <summary>The waiting bytes, where large values that overwrite each other in a row count once.</summary>
     public long Backlog { get; private set; }
@@ -64,12 +72,13 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
         if (_waiting.Count == 0)
             return null;
         var (entries, size) = (new List<Entry>(), 0L);
+        var limit = CommitTime < SlowCommit ? maxGroup : SlowDiskFactor * maxGroup;
         while (_waiting.TryPeek(out var next))
         {
             var entry = next.Write.Entry;
             var overwritten = Overwritten(entries, entry);
             var others = size - (overwritten < 0 ? 0 : SizeOf(entries[overwritten]));
-            if (others > 0 && others + SizeOf(entry) > maxGroup)
+            if (others > 0 && others + SizeOf(entry) > limit)
                 break;
             if (overwritten >= 0)
                 entries.RemoveAt(overwritten);

@@ -31,6 +31,18 @@ public sealed class WriteGroupsTests
         Assert.Equal(["b", "c"], Next());
     }
 
+    [Theory]
+    [InlineData(99, 1)]
+    [InlineData(100, 4)]
+    public void Large_values_share_a_commit_on_a_slow_disk(int milliseconds, int values)
+    {
+        var groups = new WriteGroups(512 << 10, long.MaxValue) { CommitTime = TimeSpan.FromMilliseconds(milliseconds) };
+        for (var i = 0; i < 8; i++)
+            groups.Add(TestStore.Write(Samples.Put($"k{i}", 1, size: 1_000_000), ActorRefs.Nobody));
+
+        Assert.Equal(values, groups.Next()!.Entries.Count);
+    }
+
     [Fact]
     public void After_a_group_of_many_the_next_one_may_grow_until_it_is_as_large()
     {
