@@ -17,6 +17,11 @@ internal sealed record ProvisionalSpan(long From, long To, long Shift, Provision
     /// <summary>Milliseconds by which the wall clock was behind when it set the expiries of this span.</summary>
     public long Lag { get; init; }
 
+    /// <summary>False if an earlier release began it, which could end a span and leave it open in the file.</summary>
+    public bool SavesEnd { get; init; }
+
+    public bool MayHaveEnded => Stage == ProvisionalStage.Open && !SavesEnd;
+
     public bool Has(Version version) =>
         version.Milliseconds >= From && version.Milliseconds < To && int.IsOddInteger(version.Counter);
 

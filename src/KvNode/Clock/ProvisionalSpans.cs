@@ -36,7 +36,8 @@ internal sealed class ProvisionalSpans(int node, ImmutableArray<ProvisionalSpan>
         ]);
 
     public override string ToString() => string.Concat(spans.Select(span => string.Create(
-        CultureInfo.InvariantCulture, $"{span.From} {span.To} {span.Shift} {span.Stage} {span.Lag}\n")));
+        CultureInfo.InvariantCulture,
+        $"{span.From} {span.To} {span.Shift} {span.Stage} {span.Lag}{(span.SavesEnd ? " saves-end" : "")}\n")));
 
     /// <summary>The final version for a provisional one; null = the version is in no settled span.</summary>
     public Version? TimeOf(Version version) => SettledSpanOf(version)?.Timed(version);
@@ -49,13 +50,33 @@ internal sealed class ProvisionalSpans(int node, ImmutableArray<ProvisionalSpan>
     public ProvisionalSpans Close(long ceiling) => With(spans.Select(span =>
         span.To == ProvisionalSpan.NoEnd ? span with { To = Math.Max(span.From, ceiling) + 1 } : span));
 
+    /// <summary>
+    /// Drops the open spans that an earlier release ended without saving that. An ordinary version of this node, with
+    /// its even counter, shows that the spans before it are over.
+    /// </summary>
+    /// <param name="stored">Is read only if there may be such a span.</param>
+    public ProvisionalSpans WithoutEnded(IEnumerable<Version> stored)
+    {
+        if (spans.LastOrDefault(span => span.MayHaveEnded) is not { } last)
+            return this;
+        var newest = 0L;
+        foreach (var version in stored.Where(version => version.Node == node && int.IsEvenInteger(version.Counter)))
+        {
+            newest = Math.Max(newest, version.Milliseconds);
+            if (newest >= last.From)
+                break;
+        }
+
+        return With(spans.Where(span => !span.MayHaveEnded || span.From > newest));
+    }
+
     /// <param name="shift">The shift according to the local wall clock.</param>
     public ProvisionalSpans Begin(long from, long shift)
     {
         var kept = spans;
         while (kept.Length >= Capacity)
             kept = kept.Remove(kept.FirstOrDefault(span => span.Stage == ProvisionalStage.Done) ?? kept[0]);
-        var open = new ProvisionalSpan(from, ProvisionalSpan.NoEnd, shift, ProvisionalStage.Open);
+        var open = new ProvisionalSpan(from, ProvisionalSpan.NoEnd, shift, ProvisionalStage.Open) { SavesEnd = true };
         return new ProvisionalSpans(node, kept.Add(open));
     }
 
@@ -97,11 +118,12 @@ internal sealed class ProvisionalSpans(int node, ImmutableArray<ProvisionalSpan>
     private ProvisionalSpan? SettledSpanOf(Version version) => version.Node != node ? null
         : spans.LastOrDefault(span => span.Stage != ProvisionalStage.Open && span.Has(version));
 
-    /// <summary>Earlier releases write no lag, and skip it when they read.</summary>
+    /// <summary>Earlier releases write fewer fields, and skip the others when they read.</summary>
     private static ProvisionalSpan SpanOf(string[] field) =>
         new(Number(field[0]), Number(field[1]), Number(field[2]), Enum.Parse<ProvisionalStage>(field[3]))
         {
             Lag = field.Length > 4 ? Number(field[4]) : 0,
+            SavesEnd = field.Length > 5,
         };
 
     private static long Number(string text) => long.Parse(text, CultureInfo.InvariantCulture);

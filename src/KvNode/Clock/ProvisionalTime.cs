@@ -48,6 +48,9 @@ internal sealed class ProvisionalTime
     /// <summary>What the wall clock would show if it had not been set since the first version; null before.</summary>
     public long? WallClock(long steady) => IsBegun ? _wallAtBegin + steady - _begunAt : null;
 
+    /// <summary>See <see cref="ProvisionalSpans.WithoutEnded"/>. Call it before any write or peer is served.</summary>
+    public void DropEnded(IEnumerable<Version> stored) => _spans = _spans.WithoutEnded(stored);
+
     /// <summary>Begins a span before the first version is stamped. Returns once the span is saved.</summary>
     /// <param name="last">Milliseconds of the newest version that is known; 0 = there is none.</param>
     /// <param name="wall">The wall clock. With no known version the span starts at half of it, which is safely in the

@@ -81,6 +81,7 @@ internal static class ReplicaStartup
                 ReplicaEvents.EntriesAhead, DateTimeOffset.FromUnixTimeMilliseconds(highest.Milliseconds));
         }
 
+        clock.Provisional.DropEnded(TableScan.Of(table).Select(entry => entry.Version));
         var partitions = new IActorRef?[Key.Partitions];
         Action<int, IActorRef> publish = (partition, replica) => Volatile.Write(ref partitions[partition], replica);
         var parent = system.ActorOf(Props.Create(() => new Replicas(clock, store, watermarks, publish)), Replicas.Name);

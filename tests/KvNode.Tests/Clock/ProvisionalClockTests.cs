@@ -101,6 +101,21 @@ public sealed class ProvisionalClockTests : IDisposable
         Assert.All(ordinary, version => Assert.Null(_clock.Provisional.TimeOf(version)));
     }
 
+    [Theory]
+    [InlineData("", 1000, 0, 1, false)]
+    [InlineData("", 999, 0, 1, true)]
+    [InlineData("", 1000, 1, 1, true)]
+    [InlineData("", 1000, 0, 2, true)]
+    [InlineData(" 0 saves-end", 1000, 0, 1, true)]
+    public void An_earlier_releases_open_span_has_ended_if_the_node_made_an_ordinary_version_since(
+        string newerFields, long milliseconds, int counter, int node, bool staysOpen)
+    {
+        var spans = ProvisionalSpans.Parse(1, $"1000 {ProvisionalSpan.NoEnd} 50 Open{newerFields}\n");
+        var saved = ProvisionalSpans.Parse(1, spans.ToString());
+
+        Assert.Equal(staysOpen, saved.WithoutEnded([Version.Of(milliseconds, counter, node)]).HasOpen);
+    }
+
     [Fact]
     public void No_version_comes_twice_over_runs_that_end_at_any_point()
     {
