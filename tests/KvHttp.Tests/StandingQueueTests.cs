@@ -48,6 +48,29 @@ public sealed class StandingQueueTests
         Assert.Equal(next * millisecond, (Queue with { Baseline = baseline * millisecond }).Learn(seen).Baseline);
     }
 
+    [Theory]
+    [InlineData(250, 0)]
+    [InlineData(5000, 600)]
+    public void A_slow_answer_soon_after_a_quick_one_is_not_taken_for_slow_hardware(int after, int baseline)
+    {
+        var millisecond = TimeSpan.FromMilliseconds(1);
+        var quick = new LoadInterval(100, 0, millisecond, Queue.Interval);
+        var slow = new LoadInterval(100, 0, 600 * millisecond, after * millisecond, 600 * millisecond);
+
+        Assert.Equal(baseline * millisecond, Queue.Learn(quick).Learn(slow).Baseline);
+    }
+
+    [Theory]
+    [InlineData(0, 500, StandingQueue.MinLimit)]
+    [InlineData(0, 5, MaxLimit)]
+    [InlineData(1, 500, MaxLimit)]
+    public void Many_timeouts_and_no_answer_are_a_standing_queue(int answered, int timedOut, int next)
+    {
+        var seen = new LoadInterval(answered, 0, TimeSpan.Zero, Queue.Interval, TimedOut: timedOut);
+
+        Assert.Equal(next, Queue.Next(MaxLimit, seen));
+    }
+
     [Fact]
     public void The_count_of_a_long_interval_is_scaled_down()
     {

@@ -15,6 +15,7 @@ internal sealed class AdaptiveLimit(Lane lane, TimeSpan? tooLong)
     private long _intervalBegan;
     private int _answered;
     private int _refused;
+    private int _timedOut;
     private long _quickest = None;
     private long _unloaded = None;
 
@@ -23,6 +24,7 @@ internal sealed class AdaptiveLimit(Lane lane, TimeSpan? tooLong)
     /// <summary>A request that enters now shows how long links and disks take without a queue.</summary>
     public bool IsUnloaded => lane.Taken <= StandingQueue.MinLimit;
 
+    /// <summary>Call it when a request arrives: an interval of answers alone would seem to refuse nobody.</summary>
     /// <param name="now">Since any fixed moment.</param>
     public void Advance(TimeSpan now)
     {
@@ -36,10 +38,16 @@ internal sealed class AdaptiveLimit(Lane lane, TimeSpan? tooLong)
 
     public void CountRefused() => Interlocked.Increment(ref _refused);
 
+    /// <summary>A quick failure says nothing about the load.</summary>
+    public void CountFailed(TimeSpan took)
+    {
+        if (took > tooLong)
+            Interlocked.Increment(ref _timedOut);
+    }
+
     /// <param name="wasUnloaded"><see cref="IsUnloaded"/> when the request had entered.</param>
     public void CountServed(TimeSpan began, TimeSpan now, bool wasUnloaded)
     {
-        Advance(now);
         Interlocked.Increment(ref _answered);
         if (wasUnloaded)
             Lower(ref _unloaded, (now - began).Ticks);
@@ -63,7 +71,8 @@ internal sealed class AdaptiveLimit(Lane lane, TimeSpan? tooLong)
             // A request that leaves at this moment may count as answered here, and its time in the next interval.
             Reset(ref _quickest) ?? TimeSpan.Zero,
             length,
-            Reset(ref _unloaded));
+            Reset(ref _unloaded),
+            Interlocked.Exchange(ref _timedOut, 0));
         _queue = _queue.Learn(seen);
         lane.Limit = _queue.Next((int)lane.Limit, seen);
     }

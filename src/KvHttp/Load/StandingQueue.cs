@@ -13,23 +13,35 @@ internal readonly record struct StandingQueue(int MaxLimit, TimeSpan TooLong)
     /// <summary>The lowest limit: enough to keep a node busy, and too few to form a queue.</summary>
     public const int MinLimit = 64;
 
+    private const int QuickIntervals = 20;
+
     /// <summary>How often the limit is recomputed.</summary>
     public TimeSpan Interval => TooLong / 2;
 
     /// <summary>What slow links and disks add to every request; zero if that is less than an interval.</summary>
     public TimeSpan Baseline { get; init; }
 
+    /// <summary>For so long yet, a quick answer proves that the hardware is not slow.</summary>
+    private TimeSpan KnownQuick { get; init; }
+
     /// <summary>
-    /// A stall looks like slow hardware, and a full lane gives no new sample. So the baseline is capped. While
-    /// requests are refused, a quicker answer lowers it, and it fades if they queue.
+    /// Stalls and overloaded replicas look like slow hardware, and a full lane gives no new sample. So the baseline is
+    /// capped, and stays zero for a while after a quick answer under load. While requests are refused, a quicker answer
+    /// lowers it, and it fades if they queue.
     /// </summary>
     public StandingQueue Learn(in LoadInterval seen)
     {
+        var isQuick = Baseline == TimeSpan.Zero && seen.Answered >= MinLimit && seen.Quickest < Interval;
+        var knownQuick = (isQuick ? QuickIntervals * Interval : KnownQuick) - seen.Length;
+        if (knownQuick > TimeSpan.Zero)
+            return this with { KnownQuick = knownQuick };
+
         var baseline = seen.Unloaded ?? (seen.Refused > 0 && HasQueue(seen) ? Baseline * 0.8 : Baseline);
         if (seen is { Refused: > 0, Answered: > 0 } && seen.Quickest < baseline)
             baseline = seen.Quickest;
         var cap = 2 * TooLong;
-        return this with { Baseline = baseline < Interval ? TimeSpan.Zero : baseline < cap ? baseline : cap };
+        baseline = baseline < Interval ? TimeSpan.Zero : baseline < cap ? baseline : cap;
+        return this with { Baseline = baseline, KnownQuick = TimeSpan.Zero };
     }
 
     /// <summary>The limit for the next interval.</summary>
@@ -37,7 +49,8 @@ internal readonly record struct StandingQueue(int MaxLimit, TimeSpan TooLong)
     public int Next(int limit, in LoadInterval seen)
     {
         var answered = seen.Answered * ((Baseline + Interval) / seen.Length);
-        if (seen.Answered > 0 && seen.Quickest > Baseline + TooLong)
+        // A queue that has outgrown the deadline yields no answers at all.
+        if (seen.Answered > 0 ? seen.Quickest > Baseline + TooLong : seen.TimedOut >= MinLimit)
             return Within(answered);
         if (limit >= MaxLimit)
             return MaxLimit;

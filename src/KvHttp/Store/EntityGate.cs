@@ -52,12 +52,15 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
 
             var wasUnloaded = limit is { IsUnloaded: true };
             var reply = await new PendingReply(front, _time, queue).AskAsync(request, request.Timeout + Grace);
-            if (reply is not (NotEnoughReplicas or Unavailable or Unsupported))
+            if (reply is NotEnoughReplicas)
+                limit?.CountFailed(_time.GetElapsedTime(0) - began);
+            else if (reply is not (Unavailable or Unsupported))
                 limit?.CountServed(began, _time.GetElapsedTime(0), wasUnloaded);
             return reply;
         }
         catch (TimeoutException)
         {
+            limit?.CountFailed(request.Timeout + Grace);
             return Unanswered(request);
         }
         finally
