@@ -17,13 +17,19 @@ internal sealed class StreamMemory(MemoryBudget budget)
 
     public void Add(long bytes) => _held += bytes;
 
-    /// <summary>Whether a stream may take one more value, of any size. If not, stalled readers give way.</summary>
+    /// <summary>
+    /// Whether a stream may take one more value. When the share is full, stalled readers give way, but a crowd of them
+    /// does so only a few at a time. So a further twelfth is kept for modest values and for proven readers.
+    /// </summary>
     /// <param name="own">What that stream holds.</param>
-    public bool AskForRoom(long own)
+    /// <param name="more">The value's charge.</param>
+    /// <param name="proven">The largest charge of a value that the stream's client has read.</param>
+    public bool AskForRoom(long own, long more, long proven)
     {
-        if (_held - own < budget.Limit / 3)
+        var others = _held - own;
+        if (others < budget.Limit / 3)
             return true;
         budget.ReportShortage();
-        return false;
+        return more <= proven + budget.Limit / 256 && others < budget.Limit / 12 * 5;
     }
 }

@@ -17,6 +17,9 @@ internal sealed class WatchSession : IWatchHost
     private bool _isOpen = true;
     private long _charged;
 
+    /// <summary>The largest charge of an event that was sent, and of one that the client has read.</summary>
+    private (long Sent, long Read) _largest;
+
     public WatchSession(WatchRequest request, IActorRef client, WatchHub hub, WatchLimits limits)
     {
         (_request, _client, _hub, _lease) = (request, client, hub, request.Memory?.Share());
@@ -39,7 +42,7 @@ internal sealed class WatchSession : IWatchHost
 
     public void Ask(IActorRef client)
     {
-        _client = client;
+        (_client, _largest.Read) = (client, _largest.Sent);
         ((PrefixStream)Watch).Ask();
         _hub.Poller.Watches.Wake(Watch);
     }
@@ -53,7 +56,9 @@ internal sealed class WatchSession : IWatchHost
 
     public bool TryCharge(long bytes)
     {
-        if ((_request is WatchPrefix && !_hub.Memory.AskForRoom(_charged)) || _lease?.TryGrowTo(bytes) == false)
+        if (_request is WatchPrefix && !_hub.Memory.AskForRoom(_charged, bytes - _charged, _largest.Read))
+            return false;
+        if (_lease?.TryGrowTo(bytes) == false)
             return false;
         Charge(bytes);
         return true;
@@ -71,7 +76,11 @@ internal sealed class WatchSession : IWatchHost
     public void Send(IReadOnlyList<WatchEvent> events)
     {
         foreach (var sent in events)
+        {
             _hub.Metrics.Count(sent);
+            _largest.Sent = Math.Max(_largest.Sent, 2L * Outbox.SizeOf(sent));
+        }
+
         _port ??= _hub.Ports.Spawn(StreamPort.Props(_request));
         _client.Tell(new WatchEvents(events, _port), _port);
         _client = ActorRefs.Nobody;

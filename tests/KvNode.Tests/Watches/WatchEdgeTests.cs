@@ -106,7 +106,23 @@ public sealed class WatchEdgeTests
     {
         var memory = new StreamMemory(new MemoryBudget(1_200_000));
         memory.Add(held);
-        Assert.Equal((allowance, hasRoom), (memory.Allowance, memory.AskForRoom(own: 0)));
+        Assert.Equal((allowance, hasRoom), (memory.Allowance, memory.AskForRoom(own: 0, more: 50_000, proven: 0)));
+    }
+
+    [Theory]
+    [InlineData(499_999, 4_000, 0, true)]
+    [InlineData(499_999, 50_000, 50_000, true)]
+    [InlineData(499_999, 50_000, 4_000, false)]
+    [InlineData(500_000, 4_000, 50_000, false)]
+    public void Modest_values_and_proven_readers_go_on_while_stalled_streams_give_way(
+        long held, long more, long proven, bool hasRoom)
+    {
+        var budget = new MemoryBudget(1_200_000);
+        var memory = new StreamMemory(budget);
+        memory.Add(held);
+
+        Assert.Equal(hasRoom, memory.AskForRoom(own: 0, more, proven));
+        Assert.Equal(1, budget.Shortages);
     }
 
     private static void AssertClosesAfter(double seconds, ModelHost host)
