@@ -5,7 +5,8 @@ internal sealed record ParameterError(string Parameter, string Detail)
 {
     public static ParameterError Twice(string name) => new(
         name,
-        $"{name} is given twice (replicas stands for ack and from)");
+        $"{name} is given twice"
+        + (name is "ack" or "from" or "replicas" ? " (replicas stands for ack and from)" : ""));
 
     public static ParameterError Undecodable(string name, PercentDecoder.Outcome outcome) => new(
         name,

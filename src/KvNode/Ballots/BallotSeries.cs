@@ -151,6 +151,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         return stage switch
         {
             _ when _conflicts > 0 => $"{silence}: conflicted with other writes to the key {_conflicts} times",
+            ConditionalStage.Voting when plan.IsContended =>
+                $"{silence}: waited for another node's write to the key. Send a busy key's writes to one node",
             ConditionalStage.Voting => Last!.Quorum.Explain(silence),
             ConditionalStage.Reading => $"{silence}: too few replicas have answered the read of the key",
             _ when Leader is { IsTaken: true } => $"{silence}: too few replicas have confirmed the sum",
