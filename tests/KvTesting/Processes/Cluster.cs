@@ -116,6 +116,8 @@ public sealed class Cluster : IDisposable
     private Node NewNode(int number)
     {
         var node = new Node($"node{number}", Path.Combine(_folder.Path, $"node{number}"));
+        if (_options.Zones is { Count: > 0 } zones)
+            node.Zone = zones[(number - 1) % zones.Count];
         _syncs?.AddTo(node.Variables);
         return node;
     }

@@ -30,6 +30,9 @@ public sealed class Node(string name, string dataFolder) : IDisposable
     /// <summary>The build that the next launch runs.</summary>
     public string Binary { get; set; } = KvNodeBinary.Path;
 
+    /// <summary>The zone that the next launch names; null = none.</summary>
+    public string? Zone { get; set; }
+
     /// <summary>Added to the environment at each launch.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
@@ -47,13 +50,14 @@ public sealed class Node(string name, string dataFolder) : IDisposable
         if (IsRunning)
             throw new InvalidOperationException($"{Name} runs already");
         _process?.Dispose();
+        string[] zone = Zone is null ? [] : ["--zone", Zone];
         _process = new ChildProcess(
         [
             Binary, "run",
             "--http-port", HttpPort.ToString(CultureInfo.InvariantCulture),
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
-            "--data", DataFolder, "--peers", peers, .. BusyMachine.Arguments, .. more,
+            "--data", DataFolder, "--peers", peers, .. zone, .. BusyMachine.Arguments, .. more,
         ], Variables);
     }
 

@@ -13,6 +13,9 @@ public sealed record RingOptions
     /// <summary>Null leaves the node's default, a copy on every node.</summary>
     public int? Copies { get; init; } = 3;
 
+    /// <summary>The nodes take these zones in turn, as <see cref="Node.Zone"/>; empty = they name none.</summary>
+    public IReadOnlyList<string> Zones { get; init; } = [];
+
     /// <summary>Each as <c>key=value</c>, for every launch of every node.</summary>
     public IReadOnlyList<string> Settings { get; init; } = [];
 
