@@ -8,6 +8,9 @@ public sealed record ClusterReport(string Node, long Time, RingReport Ring, IRea
 {
     /// <summary>The members are changing, or a node that has answered has a refill or a cleanup left.</summary>
     public bool Moving { get; init; }
+
+    /// <summary>What an operator should know about the ring's zones and copies; null = nothing.</summary>
+    public IReadOnlyList<string>? Warnings { get; init; }
 }
 
 /// <summary>Where the keys are.</summary>
@@ -41,4 +44,13 @@ public sealed record MemberReport(
     /// <c>departing</c>, <c>dead</c> or <c>left</c>.
     /// </summary>
     public string? Place { get; init; }
+
+    /// <summary>The applied zone, which for a joining node is its future one; null without zones.</summary>
+    public string? Zone { get; init; }
+
+    /// <summary>The zone that a move is about to give it; null if that is <see cref="Zone"/>.</summary>
+    public string? NextZone { get; init; }
+
+    /// <summary>Why a joining node has no zone in the ring yet, and what to do; null for other nodes.</summary>
+    public string? WaitsFor { get; init; }
 }

@@ -20,4 +20,7 @@ public sealed record ReplicaReport(
 {
     /// <summary>The <c>ETag</c> of an entry that a ballot has lifted; null = the <c>ETag</c> is the version.</summary>
     public string? Tag { get; init; }
+
+    /// <summary>The node's applied zone; null without zones.</summary>
+    public string? Zone { get; init; }
 }

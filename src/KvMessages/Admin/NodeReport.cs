@@ -35,6 +35,9 @@ public sealed record NodeReport
     /// <summary>The node's <c>kv.replication.default-from</c>; null = all.</summary>
     public int? DefaultFrom { get; init; }
 
+    /// <summary>The node's <c>kv.node.zone</c>; the ring may have applied another, or none.</summary>
+    public string? Zone { get; init; }
+
     public required StorageReport Storage { get; init; }
 
     public required TrafficReport Traffic { get; init; }
