@@ -21,6 +21,9 @@ public abstract record RingMessage(string Node)
 
     /// <summary>The sender has yet to merge the backups of a restored ring.</summary>
     internal bool IsRestoring { get; init; }
+
+    /// <summary>The sender's <c>kv.node.zone</c>; null = it has none, or its data is not open yet.</summary>
+    internal string? Zone { get; init; }
 }
 
 /// <summary>

@@ -109,6 +109,7 @@ internal static class FromProto
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,
+        Zone = proto.Zone.Length > 0 ? proto.Zone : null,
     };
 
     public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer)
@@ -118,6 +119,7 @@ internal static class FromProto
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,
+        Zone = proto.Zone.Length > 0 ? proto.Zone : null,
     };
 
     public static HintsDelivered Map(Proto.HintsDelivered proto) =>

@@ -217,6 +217,7 @@ internal static class ToProto
         DefaultFrom = (uint)digest.DefaultFrom,
         GraceS = uint.CreateSaturating(digest.Grace?.TotalSeconds ?? 0),
         IsRestoring = digest.IsRestoring,
+        Zone = digest.Zone ?? "",
     };
 
     private static Proto.RingNews Map(RingNews news) => new()
@@ -229,5 +230,6 @@ internal static class ToProto
         DefaultFrom = (uint)news.DefaultFrom,
         GraceS = uint.CreateSaturating(news.Grace?.TotalSeconds ?? 0),
         IsRestoring = news.IsRestoring,
+        Zone = news.Zone ?? "",
     };
 }

@@ -38,12 +38,15 @@ internal sealed record BackupManifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int DeadNodes { get; init; }
 
-    /// <summary>This and the next three are the <see cref="BackupShare"/>; all are null if it is not known.</summary>
+    /// <summary>This and the next four are the <see cref="BackupShare"/>; all are null if it is not known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Members { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? NewMembers { get; init; }
+
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<ZonePlace>? Places { get; init; }
 
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Copies { get; init; }
@@ -55,7 +58,7 @@ internal sealed record BackupManifest(
     [JsonIgnore]
     public RestoredBackup Source => new(
         NodeAddress.Canonical(Node), RingIdentity ?? 0,
-        Members is null ? null : new BackupShare(Members, Copies!.Value, Partitions!, NewMembers));
+        Members is null ? null : new BackupShare(Members, Copies!.Value, Partitions!, NewMembers) { Places = Places });
 
     /// <summary>The ring that the entries belong to, and until when they have followed it.</summary>
     [JsonIgnore]
@@ -127,11 +130,15 @@ internal sealed record BackupManifest(
             throw new IOException($"{path} is damaged: it does not list the files of a backup");
         if (Node is null || !HasValidShare())
             throw new IOException($"{path} is damaged: its node, members, copies or partitions are missing or invalid");
+        if (Places is not null && (Places.Count != Members?.Count || !Places.All(IsPlace)))
+            throw new IOException($"{path} is damaged: its places do not give each member a zone and a name");
     }
 
     private bool HasValidShare() => (Members, Copies, Partitions) is (null, null, null)
         || (AreMembers(Members) && AreMembers(NewMembers ?? Members) && Copies is > 0 and <= RingCopies.All
             && Partitions is { Count: <= Key.Partitions } && Partitions.All(one => one is >= 0 and < Key.Partitions));
+
+    private static bool IsPlace(ZonePlace? place) => place is { Zone: not null, Name: not null };
 
     private static bool AreMembers(IReadOnlyList<string?>? nodes) => nodes is { Count: > 0 and <= HashRing.MaxMembers }
         && nodes.OfType<string>().DistinctBy(NodeAddress.Canonical).Count() == nodes.Count;

@@ -56,6 +56,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
                 DeadNodes = lineage?.Dead ?? 0,
                 Members = share?.Members,
                 NewMembers = share?.NewMembers,
+                Places = share?.Places,
                 Copies = share?.Copies,
                 Partitions = share?.Partitions,
             };

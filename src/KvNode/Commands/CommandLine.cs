@@ -73,6 +73,9 @@ internal static class CommandLine
         HelpName = "host:remote-port,...",
     };
 
+    private static readonly Option<string> Zone =
+        new("--zone") { Description = "rack or availability zone of this node [default: off]" };
+
     private static readonly Option<string> Restore = new("--restore")
     {
         Description = "restore this backup before starting; the data folder must be empty",
@@ -144,7 +147,7 @@ internal static class CommandLine
     {
         var command = new Command("run", "Runs one node")
         {
-            Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Restore, Stdin,
+            Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Zone, Restore, Stdin,
             BindHost, BindPort, ClusterPort, ClusterBindPort, SecureFiles, PrintConfig,
         };
         command.SetAction(parsed =>
@@ -214,5 +217,7 @@ internal static class CommandLine
             yield return $"kv.ring.nodes={ConfigLayers.Quote(peers)}";
         if (parsed.CommandResult.Command.Options.Contains(Join) && parsed.GetValue(Join) is { } join)
             yield return $"kv.ring.join={ConfigLayers.Quote(join)}";
+        if (parsed.GetValue(Zone) is { } zone)
+            yield return $"{RingSettings.ZoneKey}={ConfigLayers.Quote(zone)}";
     }
 }

@@ -75,6 +75,9 @@ public sealed record NodeSettings
     /// <summary>This node's name in the ring, unless <see cref="RemotePort"/> is 0.</summary>
     public string Address => $"{Host}:{RemotePort}";
 
+    /// <inheritdoc cref="RingSettings.Zone"/>
+    internal string? Zone => RingKeeping.Zone;
+
     internal BindSettings Bind { get; init; } = new();
 
     internal AccessSettings Access { get; init; } = AccessSettings.Default;

@@ -55,6 +55,9 @@ internal sealed class GossipRules(string address, RingState initial, RingGate ga
     /// <inheritdoc cref="RingGate.Apply"/>
     public void AddAgreed(int defaultFrom, ulong identity) => Known = gate.Apply(Known, defaultFrom, identity);
 
+    /// <summary>Keeps this node's zone in the ring in step with its configuration, for as long as it joins.</summary>
+    public void NameZone(string? configured) => Known = RingZones.Name(Known, address, configured);
+
     /// <returns>Null if the level is now known. It still has to be saved: see <see cref="WhyUnusable"/>.</returns>
     public LevelRefused? Raise(RingLevel level)
     {
@@ -71,9 +74,14 @@ internal sealed class GossipRules(string address, RingState initial, RingGate ga
 
     /// <summary>The ring after a change. Unlike news, it is forgotten unless it can be saved at once.</summary>
     /// <inheritdoc cref="RingChange.ApplyTo"/>
-    public RingState Propose(RingChange change, long now) => Known.Find(address) is { IsDead: false } self
-        ? change.ApplyTo(Known, self, now)
-        : throw new InvalidOperationException($"{address} has left the ring");
+    public RingState Propose(RingChange change, long now)
+    {
+        if (Known.Find(address) is not { IsDead: false } self)
+            throw new InvalidOperationException($"{address} has left the ring");
+        return gate.WhyNot(Known, change.Level) is { } refusal
+            ? throw new InvalidOperationException(refusal.Reason)
+            : change.ApplyTo(Known, self, now);
+    }
 
     /// <param name="ring">Either <see cref="Known"/>, or the result of <see cref="Propose"/>.</param>
     public void OnSaved(RingState ring)

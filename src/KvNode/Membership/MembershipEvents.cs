@@ -69,9 +69,25 @@ internal static class MembershipEvents
 
     [LogEvent(2216, "peer")]
     public const string PeerLacksTags =
-        "the storage class of {0} cannot keep the tags that this ring's conditional writes need, so that node cannot "
-        + "take part. Give it another storage class, or remove it from the ring";
+        "the storage class of {0} cannot keep the tags that this ring's conditional writes or zones need, so that "
+        + "node cannot take part. Give it another storage class, or remove it from the ring";
 
     [LogEvent(2217, "peer", "reason")]
     public const string LevelUnsupported = "this node cannot take part in the ring of {0}: {1}";
+
+    [LogEvent(2218, "configured", "applied")]
+    public const string ZoneConfiguredOtherwise =
+        "kv.node.zone is {0}, but the ring places this node in {1}. Correct the setting, or check 'pbm kv zones' and "
+        + "run 'pbm kv zones --apply'";
+
+    [LogEvent(2219, "reason")]
+    public const string JoinAwaitsZone = "this ring has zones: {0}";
+
+    [LogEvent(2220, "load")]
+    public const string ZonesUneven = "{0}. Check 'pbm kv zones' for a mistyped zone, or add nodes to that zone";
+
+    [LogEvent(2221, "members")]
+    public const string CopiesOnAll =
+        "each of the {0} members holds every key, so more nodes add no capacity. To spread the keys, run "
+        + "'pbm kv copies 3' and set kv.replication.default-from = 3";
 }

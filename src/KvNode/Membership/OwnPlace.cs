@@ -5,7 +5,8 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>The part of the <see cref="RingGossiper"/> that acts on this node's own place in the ring.</summary>
-internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdapter log)
+/// <param name="zone">The configured one.</param>
+internal sealed class OwnPlace(NodeContext node, RingStartup start, string? zone, ILoggingAdapter log)
 {
     private readonly RingMember _self = start.Self;
 
@@ -25,7 +26,8 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, ILoggingAdap
         {
             null => "this node has left the ring",
             { IsDead: true } => "this node was declared dead, and is being removed from the ring",
-            { Status: RingStatus.Joining, IsWanted: true } => "this node is joining the ring and copying its data",
+            { IsJoiner: true } =>
+                RingZones.WhyWaiting(ring, _self.Address, zone) ?? "this node is joining the ring and copying its data",
             { Status: RingStatus.Joining } => "this node's join was cancelled",
             _ => own.Ordinal == _self.Ordinal ? null : "this node is restarting with a new ordinal in the ring",
         };

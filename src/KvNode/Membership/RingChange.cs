@@ -12,6 +12,9 @@ namespace KvNode.Membership;
 /// </summary>
 internal abstract record RingChange : INoSerializationVerificationNeeded
 {
+    /// <summary>The level to which the change raises the ring. All nodes must support it.</summary>
+    public virtual RingLevel Level => RingLevel.Initial;
+
     /// <param name="ring">The ring as this node knows it.</param>
     /// <param name="self">The node that makes the change.</param>
     /// <param name="now">Milliseconds since the Unix epoch.</param>
@@ -78,13 +81,55 @@ internal sealed record DeclareDead(string Address) : RingChange
             : Change(ring, Address, node => node with { IsDead = true });
 }
 
-/// <summary>Withdraws the joins, leaves and changes of the copies that have not switched yet.</summary>
+/// <summary>
+/// Replaces a node in one move. Until the successor names its zone, it is expected in that of the old node: the move
+/// would otherwise spread a dead node's share over the others first.
+/// </summary>
+/// <param name="IsDead">The old node is declared dead, and hands nothing over.</param>
+internal sealed record ReplaceNode(string Old, string Successor, bool IsDead) : RingChange
+{
+    public override RingState ApplyTo(RingState ring, RingNode self, long now)
+    {
+        var joined = new TakeIn(Successor).ApplyTo(ring);
+        var zone = RingZones.WantedOf(joined, Successor) ?? RingZones.WantedOf(joined, Old);
+        RingChange exit = IsDead ? new DeclareDead(Old) : new TakeOut(Old);
+        return exit.ApplyTo(RingZones.Name(joined, Successor, zone), self, now);
+    }
+}
+
+/// <summary>Places the nodes in zones, by a move.</summary>
+/// <param name="Zones">By address; both are canonical. Once a ring has zones, joining nodes may be left out.</param>
+internal sealed record ApplyZones(IReadOnlyDictionary<string, string> Zones) : RingChange
+{
+    public override RingLevel Level => RingLevel.Zones;
+
+    public override RingState ApplyTo(RingState ring, RingNode self, long now)
+    {
+        // Before that, another node may be making a joiner a member at this moment, without a zone.
+        var needsJoiners = !RingZones.AreWanted(ring);
+        var missing = ring.MembersWhere(node => !Zones.ContainsKey(node.Address)
+            && (node is { IsMember: true, IsDead: false } || (node.IsJoiner && needsJoiners)));
+        if (!missing.IsEmpty)
+        {
+            throw new InvalidOperationException(
+                $"no zone is known for {string.Join(", ", missing)}. Start every node with this release and --zone");
+        }
+
+        if (Zones.Values.FirstOrDefault(zone => ZoneName.Parse(zone) != zone) is { } invalid)
+            throw new InvalidOperationException($"'{invalid}' is not a zone; expected {ZoneName.Rule}, in lower case");
+        return ring.Allows(RingLevel.Identified)
+            ? RingZones.Apply(ring, Zones)
+            : throw new InvalidOperationException(RingGate.NoIdentity);
+    }
+}
+
+/// <summary>Withdraws the joins, leaves and changes of zones or copies that have not switched yet.</summary>
 internal sealed record CancelMove : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now)
     {
         var copies = ring.Header.Copies;
-        var changed = ring.With(ring.Header with { Copies = copies?.Want(copies.Current) })
+        var changed = RingZones.Cancel(ring).With(ring.Header with { Copies = copies?.Want(copies.Current) })
             .WithEach(node => node.IsDead || node.Status > RingStatus.Up
                 ? node
                 : node.Turn(isWanted: node.Status != RingStatus.Joining));
@@ -109,6 +154,8 @@ internal sealed record SetCopies(int Copies) : RingChange
 /// <summary>Several changes as one move.</summary>
 internal sealed record Together(IReadOnlyList<RingChange> Changes) : RingChange
 {
+    public override RingLevel Level => Changes.Select(change => change.Level).DefaultIfEmpty().Max();
+
     public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
         Changes.Aggregate(ring, (state, change) => change.ApplyTo(state, self, now));
 }

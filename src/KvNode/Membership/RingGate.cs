@@ -5,28 +5,32 @@ namespace KvNode.Membership;
 
 /// <summary>
 /// Decides the changes of the ring that need the word of every node: it raises the <see cref="RingLevel"/>, and adopts
-/// a number of copies that all members have in their configuration.
+/// a number of copies that all members have in their configuration, and the zones of a new ring.
 /// </summary>
 /// <remarks>
-/// The ring rises by itself only to <see cref="RingLevel.Identified"/>. Only the member with the lowest ordinal acts
+/// The ring rises by itself only when it draws its identity. Only the member with the lowest ordinal acts
 /// then, and only when all others have reported exactly its state. So no two nodes draw an identity for one ring, and
 /// none is drawn for a ring that some node knows to have one.
-/// <para>A higher level shuts out nodes whose table keeps no tags, so it waits until a client needs it. Nothing is
-/// drawn for it, so any member may raise it, on the last word that it has of each node.</para>
+/// <para>A level above <see cref="RingLevel.Identified"/> shuts out nodes whose table keeps no tags, so it waits until
+/// it is needed. Nothing is drawn for it, so any member may raise it, on the last word that it has of each node.</para>
 /// </remarks>
 /// <param name="self">This node's address.</param>
 /// <param name="saved">The level of the ring that this node has started with.</param>
 internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
 {
     /// <summary>Why a node does not start in its ring, or join it.</summary>
-    public const string LacksTags = $"the ring uses conditional writes, but this node's storage class {NoTags}";
+    public const string LacksTags =
+        $"the ring uses conditional writes or zones, but this node's storage class {NoTags}";
+
+    public const string NoIdentity =
+        "the ring has no identity yet; one is assigned as soon as all nodes are up together. Try again";
 
     private const string NoTags =
         "cannot keep the tags of entries. Use a table with IEntryTable.KeepsTags, such as a built-in one";
 
     private readonly Dictionary<string, Word> _words = [];
 
-    /// <summary>What each node supports, if that is known. The word of a node that is starting does not tell.</summary>
+    /// <summary>What each node is known to support at least. The word of a starting node does not tell.</summary>
     private readonly Dictionary<string, RingLevel> _levels = [];
 
     private RingLevel? _own;
@@ -34,21 +38,26 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
     /// <summary>The level that this node announces, and the highest that it adopts. It may rise once.</summary>
     public RingLevel Supported => _own ?? (saved > RingLevel.Identified ? saved : RingLevel.Identified);
 
-    /// <summary>Whether the sender runs this release, and does not know yet what its table can do.</summary>
+    /// <summary>The configured zone that this node announces once its table is open.</summary>
+    public string? Zone { get; private set; }
+
+    /// <summary>Whether the sender has levels, and does not know yet what its table can do.</summary>
     public static bool IsStarting(RingMessage message) => message is { Level: > 0, DefaultFrom: 0 };
 
     /// <summary>Notes what this node's table can do, once it is open.</summary>
-    public void Open(bool keepsTags) => _own = keepsTags ? RingHeader.Supported : RingLevel.Identified;
+    public void Open(bool keepsTags, string? zone = null) =>
+        (_own, Zone) = (keepsTags ? RingHeader.Supported : RingLevel.Identified, zone);
 
     /// <param name="version">Of the sender's ring.</param>
     public void Record(RingMessage message, ulong version)
     {
         var level = (RingLevel)message.Level;
-        _words[message.Node] = new Word(version, level, message.DefaultFrom, (RingLevel)message.CommonLevel);
+        _words[message.Node] =
+            new Word(version, level, message.DefaultFrom, (RingLevel)message.CommonLevel, ZoneName.Parse(message.Zone));
         if (!IsStarting(message))
             _levels[message.Node] = level;
         // It may have been restarted just to support more.
-        else if (_levels.GetValueOrDefault(message.Node) < RingHeader.Supported)
+        else if (_levels.GetValueOrDefault(message.Node) < RingLevel.Conditions)
             _levels.Remove(message.Node);
     }
 
@@ -61,7 +70,7 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
     /// <param name="identity">Becomes the ring's if it has none; not 0.</param>
     public RingState Apply(RingState ring, int defaultFrom, ulong identity)
     {
-        _words[self] = new Word(ring.Version, Supported, defaultFrom, RingLevel.Initial);
+        _words[self] = new Word(ring.Version, Supported, defaultFrom, RingLevel.Initial, Zone);
         var nodes = CountedIn(ring);
         Review(ring, nodes);
         if (Array.Find(nodes, node => node.Status == RingStatus.Up)?.Address != self
@@ -72,7 +81,7 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         var members = nodes.Where(node => node.Status != RingStatus.Joining);
         int[] configured = [.. members.Select(node => _words[node.Address].DefaultFrom)];
         if (ring.Header.Copies is not { } copies)
-            return ring.With(new RingHeader(RingLevel.Identified, identity, RingCopies.Of(MostCommon(configured))));
+            return Found(ring, nodes, identity, MostCommon(configured));
         copies = configured.Distinct().Count() == 1 ? copies.Configure(configured[0]) : copies;
         return ring.With(ring.Header.Merge(ring.Header with { Copies = copies }));
     }
@@ -86,21 +95,29 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         Review(ring, nodes);
         if (!Array.Exists(nodes, node => node.Address == self))
             return new(LevelRefusal.Unsettled, $"{self} is no longer a member of the ring. Use another node");
-        if (Names(nodes, its => its > RingLevel.Initial && its < level) is { } withoutTags)
-            return new(LevelRefusal.Storage, $"the storage class of {withoutTags} {NoTags}, or remove such nodes");
-        if (Names(nodes, its => its == RingLevel.Initial) is { } outdated)
+        if (Names(nodes, node => level > RingLevel.Identified && LevelOf(node) == RingLevel.Identified) is { } tagless)
+            return new(LevelRefusal.Storage, $"the storage class of {tagless} {NoTags}, or remove such nodes");
+        if (Names(nodes, node => IsOutdated(node, level)) is { } outdated)
             return new(LevelRefusal.Release, $"an earlier release runs on {outdated}. Upgrade all nodes");
-        if (Names(nodes, its => its is null) is { } unheard)
+        if (Names(nodes, node => (LevelOf(node) ?? RingLevel.Initial) < level) is { } unheard)
         {
+            var feature = level == RingLevel.Zones ? "zones" : "conditional writes";
             return new(
                 LevelRefusal.Unsettled,
-                $"{self} does not know yet whether all nodes support conditional writes: it has not heard from "
+                $"{self} does not know yet whether all nodes support {feature}: it has not heard from "
                 + $"{unheard}. Try again; start a node that is down, or remove it from the ring");
         }
 
-        return ring.Allows(RingLevel.Identified) ? null : new(
-            LevelRefusal.Unsettled,
-            "the ring has no identity yet; one is assigned as soon as all nodes are up together. Try again");
+        return ring.Allows(RingLevel.Identified) ? null : new(LevelRefusal.Unsettled, NoIdentity);
+    }
+
+    /// <summary>Identity and zones are one change, so no node sees a ring at rest between the two.</summary>
+    private RingState Found(RingState ring, RingNode[] nodes, ulong identity, int copies)
+    {
+        var founded = ring.With(new RingHeader(RingLevel.Identified, identity, RingCopies.Of(copies)));
+        return Array.TrueForAll(nodes, node => _words[node.Address].Level >= RingLevel.Zones)
+            ? ZoneFounding.Apply(founded, nodes, node => _words[node.Address].Zone)
+            : founded;
     }
 
     private static RingNode[] CountedIn(RingState ring) =>
@@ -132,14 +149,19 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
     private RingLevel? LevelOf(RingNode node) =>
         node.Address == self ? _own : _levels.TryGetValue(node.Address, out var level) ? level : null;
 
-    /// <returns>Null if no node's level is such.</returns>
-    private string? Names(RingNode[] nodes, Func<RingLevel?, bool> isSuch) =>
-        Array.FindAll(nodes, node => isSuch(LevelOf(node))) is { Length: > 0 } found
+    /// <summary>A level that a peer has vouched for, or that dates from before a restart, may be too low.</summary>
+    private bool IsOutdated(RingNode node, RingLevel level) => LevelOf(node) == RingLevel.Initial
+        || (LevelOf(node) < level && _words.GetValueOrDefault(node.Address).DefaultFrom > 0);
+
+    /// <returns>Null if no node is such.</returns>
+    private static string? Names(RingNode[] nodes, Predicate<RingNode> isSuch) =>
+        Array.FindAll(nodes, isSuch) is { Length: > 0 } found
             ? string.Join(", ", found.Select(node => node.Address))
             : null;
 
     private bool HasAgreed(RingNode node, RingState ring) =>
         _words.TryGetValue(node.Address, out var word) && word.Version == ring.Version && word.DefaultFrom > 0;
 
-    private readonly record struct Word(ulong Version, RingLevel Level, int DefaultFrom, RingLevel CommonLevel);
+    private readonly record struct Word(
+        ulong Version, RingLevel Level, int DefaultFrom, RingLevel CommonLevel, string? Zone);
 }

@@ -23,12 +23,17 @@ internal sealed class RingGossip(
 
     public RingNews News(RingState ring) => Signed(new RingNews(start.Self.Address, ring.ToString()), ring);
 
-    /// <summary>Sends the message to the next peers, round-robin.</summary>
+    /// <summary>
+    /// Sends the message to the next peers, round-robin, and to the joiners that wait for a zone. Those are not peers
+    /// yet, and may not even know that they were added.
+    /// </summary>
     public void TellNext(int count, RingMessage message)
     {
         var others = peers.Others;
         for (var i = 0; i < Math.Min(count, others.Length); i++)
             GossiperOf(others[(int)((uint)_turn++ % others.Length)].Member.Address).Tell(message, gossiper);
+        foreach (var joiner in RingZones.Waiting(peers.Ring.State!).Where(one => one.Address != start.Self.Address))
+            GossiperOf(joiner.Address).Tell(message, gossiper);
     }
 
     public void TellAll(RingMessage message) => TellNext(peers.Others.Length, message);
@@ -80,6 +85,7 @@ internal sealed class RingGossip(
             Level = (int)start.Gate.Supported,
             CommonLevel = (int)start.Gate.CommonLevel(ring),
             DefaultFrom = DefaultFrom,
+            Zone = start.Gate.Zone,
             Grace = grace.Own,
             IsRestoring = start.Restore.IsMerging(ring),
         };

@@ -25,10 +25,12 @@ internal sealed class RingGossiper(
     /// <summary>Begins with the ring in use: after an exception, that of the start would undo later changes.</summary>
     private readonly GossipRules _rules = new(start.Self.Address, peers.Ring.State!, start.Gate);
 
-    private readonly OwnPlace _place = new(node, start, Context.GetLogger());
+    private readonly OwnPlace _place = new(node, start, settings.Zone, Context.GetLogger());
     private readonly RingGossip _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
+
+    private readonly RingAdvice _advice = new(Context.GetLogger());
 
     private OwnData? _data;
 
@@ -95,7 +97,7 @@ internal sealed class RingGossiper(
     private void Open(OwnData data)
     {
         (_data, _gossip.DefaultFrom) = (data, requests.Copies);
-        start.Gate.Open(data.KeepsTags);
+        start.Gate.Open(data.KeepsTags, settings.Zone);
         Save();
         _gossip.TellAll(_gossip.Digest(_rules.Saved));
     }
@@ -192,6 +194,7 @@ internal sealed class RingGossiper(
     /// <summary>Saves what is known, together with the changes that all nodes have consented to.</summary>
     private void Save()
     {
+        _rules.NameZone(settings.Zone);
         _rules.AddAgreed(_gossip.DefaultFrom, NewIdentity);
         if (_rules.Stage != SaveStage.Due)
             return;
@@ -231,6 +234,8 @@ internal sealed class RingGossiper(
         _place.Follow(_rules.Saved);
         _warnings.ReportApart(agreement.WhyApart(_rules.Saved));
         _warnings.CheckOwnCopies(_rules.Saved);
+        _warnings.CheckOwnZone(_rules.Saved, start.Self.Address, settings.Zone);
+        _advice.Review(peers.Ring);
     }
 
     private sealed record Tick : INoSerializationVerificationNeeded;

@@ -4,6 +4,9 @@ namespace KvNode.Settings;
 /// <param name="FanOut">How many nodes it tells of a change at once.</param>
 public sealed record RingSettings(TimeSpan GossipInterval, int FanOut)
 {
+    internal const string ZoneKey = "kv.node.zone";
+    internal const string NoZone = "off";
+
     /// <summary>How often the log says again that a node belongs to another ring.</summary>
     public TimeSpan RemindInterval { get; init; } = TimeSpan.FromMinutes(10);
 
@@ -13,11 +16,29 @@ public sealed record RingSettings(TimeSpan GossipInterval, int FanOut)
     /// <summary>How long a node without a ring waits for one of <see cref="Join"/> to answer.</summary>
     public TimeSpan JoinTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
+    /// <summary>This node's configured zone, or null. Placement follows the zone that the ring has applied.</summary>
+    internal string? Zone { get; init; }
+
     internal static RingSettings Read(SettingsReader reader) => new(
         reader.Duration("kv.ring.gossip-interval", TimeSpan.FromMilliseconds(10)),
         reader.Number("kv.ring.fan-out", 1, Ring.HashRing.MaxMembers))
     {
         RemindInterval = reader.Duration("kv.ring.remind-interval", TimeSpan.FromSeconds(1)),
         JoinTimeout = reader.Duration("kv.ring.join-timeout", TimeSpan.FromMilliseconds(1)),
+        Zone = ReadZone(reader),
     };
+
+    /// <summary>An empty value is a fault: it comes from an unset variable, or from a label that is missing.</summary>
+    private static string? ReadZone(SettingsReader reader)
+    {
+        var text = reader.Text(ZoneKey);
+        var zone = Ring.ZoneName.Parse(text);
+        if (zone is null)
+        {
+            var found = text.Length == 0 ? "is empty" : $"= {text}";
+            reader.Fault(ZoneKey, $"{ZoneKey} {found}: must be {Ring.ZoneName.Rule}, or {NoZone}");
+        }
+
+        return zone == NoZone ? null : zone;
+    }
 }

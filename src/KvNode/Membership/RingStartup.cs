@@ -47,7 +47,7 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
             check(first, true);
             return stored is null
                 ? Begin(store, restore, first, address, time.GetUtcNow().ToUnixTimeMilliseconds())
-                : Begin(store, restore, first.With(stored.Header), address, stored.Nodes[0].Incarnation);
+                : Begin(store, restore, Readdressed(stored, first), address, stored.Nodes[0].Incarnation);
         }
 
         check(stored, false);
@@ -71,18 +71,24 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
         var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
         // Before the gossiper runs: a node with a wrong ring must not be ready even for a moment.
         RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
-        new OwnPlace(node, this, node.System.Log).Follow(State);
+        new OwnPlace(node, this, settings.Zone, node.System.Log).Follow(State);
+        if (settings.Zone is not null && ZoneFounding.WhyTooEarly(State) is not null)
+            node.Status.AddGate(_ => ZoneFounding.WhyTooEarly(peers.Ring.State!));
         var gossiper =
             Props.Create(() => new RingGossiper(node, settings, this, peers, agreement, grace, requests, backoff));
         return node.System.ActorOf(gossiper.WithDispatcher(StorageDispatchers.Blocking), RingGossiper.Name);
     }
 
-    /// <summary>Tells the gossiper that the data is open, and waits until a ring of one has its identity.</summary>
+    /// <summary>
+    /// Tells the gossiper that the data is open. Waits until a ring of one has its identity, and until a joiner has
+    /// named its zone: it must not copy for another one.
+    /// </summary>
     public Task OpenAsync(IActorRef gossiper, OwnData data)
     {
         gossiper.Tell(data);
+        var namesZone = RingZones.AreWanted(State) && !State.Members.Contains(Self);
         // Akka answers this after the message above, even while the gossiper ignores all others for a restart.
-        return State.Identity == 0 && State.Members.Length == 1
+        return (State.Identity == 0 && State.Members.Length == 1) || namesZone
             ? gossiper.Ask<ActorIdentity>(new Identify(null))
             : Task.CompletedTask;
     }
@@ -111,6 +117,9 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     /// <summary>A ring of one may change its address, for example by picking a free port at each start.</summary>
     private static bool IsAlone(RingState stored, RingState first) =>
         stored.Nodes.Length == 1 && first.Nodes.Length == 1 && stored.Id != first.Id;
+
+    private static RingState Readdressed(RingState stored, RingState first) =>
+        first.With(stored.Header).With(first.Nodes[0] with { Zones = stored.Nodes[0].Zones });
 
     private static IEnumerable<string> AddressesOf(RingState ring) => ring.Members.Select(member => member.Address);
 

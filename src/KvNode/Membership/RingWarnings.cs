@@ -2,6 +2,7 @@ using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Ring;
+using KvNode.Settings;
 
 namespace KvNode.Membership;
 
@@ -67,6 +68,22 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             log.Warning(MembershipEvents.CopiesConfiguredOtherwise, RingCopies.TextOf(defaultFrom), held);
     }
 
+    /// <param name="configured">This node's <c>kv.node.zone</c>.</param>
+    public void CheckOwnZone(RingState ring, string self, string? configured)
+    {
+        var wait = RingZones.WhyWaiting(ring, self, configured);
+        if (IsDue(MembershipEvents.JoinAwaitsZone, "", wait))
+            log.Warning(MembershipEvents.JoinAwaitsZone, wait);
+
+        // A ring without an identity may yet apply the zones by itself.
+        var wanted = RingZones.WantedOf(ring, self);
+        var differs = wanted != configured && ring.Identity != 0
+            && ring.Find(self) is { IsMember: true, IsDead: false };
+        var applied = wanted is null ? "no zone" : $"zone {wanted}";
+        if (IsDue(MembershipEvents.ZoneConfiguredOtherwise, "", differs ? applied : null))
+            log.Warning(MembershipEvents.ZoneConfiguredOtherwise, configured ?? RingSettings.NoZone, applied);
+    }
+
     /// <summary>Until the ring holds the number of copies, each node follows its own configuration.</summary>
     public void CheckCopiesOf(RingMessage peer, RingState ring)
     {
@@ -82,7 +99,7 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
     {
         if (RingGate.IsStarting(peer) || !IsDue(MembershipEvents.PeerOutdated, peer.Node, $"{peer.Level}"))
             return;
-        if (peer.Level == 0)
+        if (peer.Level != (int)RingLevel.Identified)
             log.Warning(MembershipEvents.PeerOutdated, peer.Node);
         else
             log.Warning(MembershipEvents.PeerLacksTags, peer.Node);

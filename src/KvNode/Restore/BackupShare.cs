@@ -11,6 +11,9 @@ namespace KvNode.Restore;
 internal sealed record BackupShare(
     IReadOnlyList<string> Members, int Copies, IReadOnlyList<int> Partitions, IReadOnlyList<string>? NewMembers)
 {
+    /// <summary>One for each of the members; null if they had no zones.</summary>
+    public IReadOnlyList<ZonePlace>? Places { get; init; }
+
     /// <summary>The number of owners of each partition.</summary>
     internal int Owners => Math.Min(Copies, Members.Count);
 
@@ -23,11 +26,19 @@ internal sealed record BackupShare(
             ? new BackupShare(
                 AddressesIn(placement), copies, [.. OwnedBy(self, placement, copies).Where(isWhole)],
                 ring.Former is null ? null : AddressesIn(ring))
+            {
+                Places = placement.IsZoned ? placement.Layout.Places : null,
+            }
             : null;
     }
 
     public static IEnumerable<int> OwnedBy(RingMember node, HashRing placement, int copies) =>
         Enumerable.Range(0, Key.Partitions).Where(partition => placement.Owners(partition, copies).Contains(node));
+
+    /// <summary>Computes where the members held their keys.</summary>
+    public HashRing Placement() => Places is null
+        ? HashRing.Of(Members)
+        : HashRing.Of(new RingLayout([.. Members.Select((node, index) => new RingMember(node, index))], [.. Places]));
 
     /// <summary>Leaves out the partitions that the node gave up while the backup ran.</summary>
     public BackupShare KeptUntil(BackupShare? later) =>

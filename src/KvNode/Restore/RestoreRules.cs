@@ -26,6 +26,8 @@ internal static class RestoreRules
         { Share: null } => ring.Members.Length <= Math.Min(copies, 3),
         // The last writes before the backup went to other owners.
         { Share.NewMembers: not null } => false,
+        // A new ring has no zones until all have merged. Even where it has the same owners, their order differs.
+        { Share.Places: not null } => false,
         // Only the same preference lists make new quorums overlap the former ones, whatever their "from".
         { Share: var share } => backup.Node == self.Address
             && share.Members.ToHashSet().SetEquals(ring.Members.Select(node => node.Address))
@@ -57,7 +59,7 @@ internal static class RestoreRules
     private static int[] WithoutMajority(RestoredBackup[] backups, BackupShare[] shares)
     {
         var widest = shares.MaxBy(share => share.Owners)!;
-        var placement = backups.Length > shares.Length ? HashRing.Of(widest.Members) : null;
+        var placement = backups.Length > shares.Length ? widest.Placement() : null;
         var covered = backups.GroupBy(backup => backup.Node)
             .SelectMany(ofNode => ofNode.SelectMany(PartitionsOf).Distinct())
             .CountBy(partition => partition).Where(count => count.Value >= Quorum.Majority(widest.Owners).Ack);

@@ -8,7 +8,7 @@ namespace KvNode.Ring;
 /// "Consistent Hashing with Bounded Loads", 2016). The hash space is cut into <see cref="Key.Partitions"/> partitions.
 /// Each has a preference list of all nodes, by clockwise distance from the partition's point, but no node takes the
 /// same position in more than its even share of the lists, rounded up. Immutable; the order of members does not matter.
-/// Read <see cref="BoundedPlacement"/> next, which fills the lists, then <see cref="RingState"/> for the membership.
+/// Read <see cref="RingLayout"/> next, which fills the lists, then <see cref="RingState"/> for the membership.
 /// </summary>
 public sealed class HashRing
 {
@@ -17,11 +17,8 @@ public sealed class HashRing
 
     private readonly RingMember[][] _lists;
 
-    private HashRing(ImmutableArray<RingMember> members, RingMember[][] lists)
-    {
-        Members = members;
-        _lists = lists;
-    }
+    private HashRing(RingLayout layout, RingMember[][] lists) =>
+        (Layout, Members, _lists) = (layout, layout.Members, lists);
 
     /// <summary>Sorted by address.</summary>
     public ImmutableArray<RingMember> Members { get; }
@@ -44,6 +41,10 @@ public sealed class HashRing
     /// <summary>The placement before the switch, while the new owners catch up.</summary>
     internal HashRing? Former { get; private init; }
 
+    internal RingLayout Layout { get; }
+
+    internal bool IsZoned => !Layout.Places.IsEmpty;
+
     internal bool IsMoving => Next is not null || Former is not null;
 
     /// <summary>The members, followed by the nodes that are joining or departing.</summary>
@@ -60,29 +61,28 @@ public sealed class HashRing
 
     /// <summary>A ring made from addresses alone, without an id or a version.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than <see cref="MaxMembers"/>.</exception>
-    public static HashRing Of(params IEnumerable<string> addresses)
-    {
-        var members = FirstMembers(addresses);
-        return new HashRing(members, Lists(members));
-    }
+    public static HashRing Of(params IEnumerable<string> addresses) => Of(new RingLayout(FirstMembers(addresses), []));
 
     /// <param name="state">Who is in the ring.</param>
-    /// <param name="former">A ring whose placement is taken over if it has the same members.</param>
+    /// <param name="former">A ring whose placement is taken over if it has the same members and zones.</param>
     public static HashRing Of(RingState state, HashRing? former = null)
     {
-        var (placed, copies) = (Place(state.Members, null, former)!, state.Header.Copies);
-        return new HashRing(placed.Members, placed._lists)
+        var (placed, copies) = (Place(RingMove.ServingLayout(state), null, former)!, state.Header.Copies);
+        return new HashRing(placed.Layout, placed._lists)
         {
             Id = state.Id,
             Version = state.Version,
             State = state,
             Era = state.Era,
             Copies = copies?.Current,
-            Next = Place(RingMove.Next(state), copies?.Wanted, former),
-            Former = Place(RingMove.Former(state), copies?.Former, former),
+            Next = Place(RingMove.NextLayout(state), copies?.Wanted, former),
+            Former = Place(RingMove.FormerLayout(state), copies?.Former, former),
             Harmed = state.Nodes.Where(node => node.IsDead || node.HasLostData).ToDictionary(node => node.Ordinal),
         };
     }
+
+    /// <summary>A placement alone, without an id or a version.</summary>
+    internal static HashRing Of(RingLayout layout) => new(layout, layout.Lists());
 
     /// <summary>Sorts the addresses, and gives each its index as its ordinal.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than <see cref="MaxMembers"/>.</exception>
@@ -120,7 +120,10 @@ public sealed class HashRing
 
     /// <summary>True when every key has the same replicas in both, and none lost its data in between.</summary>
     public bool HasPlacesOf(HashRing other) =>
-        Era == other.Era && (_lists == other._lists || Members.SequenceEqual(other.Members));
+        Era == other.Era && (_lists == other._lists || Layout.IsSameAs(other.Layout));
+
+    /// <summary>The zone by which this placement places the member; null without zones, and for other nodes.</summary>
+    internal string? ZoneOf(RingMember member) => Layout.PlaceOf(member)?.Zone;
 
     /// <summary>The first nodes of a preference list; all of them if the ring has fewer.</summary>
     internal PreferenceList Owners(int partition, int copies) =>
@@ -136,27 +139,12 @@ public sealed class HashRing
         Harmed.TryGetValue(node.Ordinal, out var harmed) && harmed.HasLostData ? harmed.Incarnation : 0;
 
     /// <param name="known">Its placements are reused, since computing one is slow.</param>
-    private static HashRing? Place(ImmutableArray<RingMember> members, int? copies, HashRing? known)
+    private static HashRing? Place(RingLayout? layout, int? copies, HashRing? known)
     {
+        if (layout is null)
+            return null;
         HashRing?[] placed = [known, known?.Next, known?.Former];
-        var same = Array.Find(placed, ring => ring?.Members.SequenceEqual(members) == true);
-        return members.IsEmpty ? null : new HashRing(members, same?._lists ?? Lists(members)) { Copies = copies };
-    }
-
-    private static RingMember[][] Lists(ImmutableArray<RingMember> members)
-    {
-        var lists = new RingMember[Key.Partitions][];
-        for (var partition = 0; partition < lists.Length; partition++)
-            lists[partition] = new RingMember[members.Length];
-
-        var placement = new BoundedPlacement(VirtualNodes.Distances(members));
-        for (var position = 0; position < members.Length; position++)
-        {
-            var nodes = placement.NextPosition();
-            for (var partition = 0; partition < lists.Length; partition++)
-                lists[partition][position] = members[nodes[partition]];
-        }
-
-        return lists;
+        var same = Array.Find(placed, ring => ring?.Layout.IsSameAs(layout) == true);
+        return new HashRing(layout, same?._lists ?? layout.Lists()) { Copies = copies };
     }
 }

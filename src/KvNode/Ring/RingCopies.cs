@@ -14,6 +14,9 @@ internal sealed record RingCopies(int Current, int Former, int Step, int Wanted,
 {
     public const int All = HashRing.MaxMembers;
 
+    /// <summary>The fewest with which a majority survives the loss of a replica.</summary>
+    public const int Usual = 3;
+
     public bool IsSwitched => Step % 2 == 1;
 
     public int Switches => (Step + 1) / 2;

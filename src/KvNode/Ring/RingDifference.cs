@@ -5,7 +5,8 @@ internal static class RingDifference
 {
     public static IEnumerable<string> Between(RingState former, RingState current) =>
         current.Nodes
-            .Select(node => Describe(former.Nodes.FirstOrDefault(before => before.Ordinal == node.Ordinal), node))
+            .Select(node => (Was: former.Nodes.FirstOrDefault(before => before.Ordinal == node.Ordinal), Is: node))
+            .SelectMany(node => new[] { Describe(node.Was, node.Is, current), DescribeZone(node.Was, node.Is) })
             .Append(former.Identity == current.Identity ? null : $"assigned identity {current.Identity:x16}")
             .Append(current.Allows(RingLevel.Conditions) && !former.Allows(RingLevel.Conditions)
                 ? "conditional writes are now enabled"
@@ -20,10 +21,10 @@ internal static class RingDifference
         : null;
 
     /// <returns>Null when nothing worth a line has happened.</returns>
-    private static string? Describe(RingNode? former, RingNode node)
+    private static string? Describe(RingNode? former, RingNode node, RingState ring)
     {
         if (node.Status != former?.Status)
-            return $"{node.Address} {Step(node)}";
+            return $"{node.Address} {Step(node, ring)}";
         if (node.IsDead != former.IsDead)
             return $"{node.Address} was declared dead";
         if (node.IsWanted != former.IsWanted)
@@ -33,8 +34,21 @@ internal static class RingDifference
             : null;
     }
 
-    private static string Step(RingNode node) => node.Status switch
+    private static string? DescribeZone(RingNode? former, RingNode node)
     {
+        var (serving, target) = (node.Zones.Serving.Name, node.Zones.Target);
+        if (serving != former?.Zones.Serving.Name)
+            return $"{node.Address} is now in zone {serving}";
+        if (target == former?.Zones.Target)
+            return null;
+        return target == serving
+            ? $"{node.Address} will not be placed in zone {former?.Zones.Target}"
+            : $"{node.Address} will be placed in zone {target}";
+    }
+
+    private static string Step(RingNode node, RingState ring) => node.Status switch
+    {
+        RingStatus.Joining when RingZones.Waiting(ring).Contains(node) => "will join once it has a zone in the ring",
         RingStatus.Joining => "is joining and copying its partitions",
         RingStatus.Arriving => "now serves its partitions and is catching up",
         RingStatus.Up => $"is now a full member, with ordinal {node.Ordinal}",

@@ -14,4 +14,7 @@ internal enum RingLevel
 
     /// <summary>Replicas make promises, and entries keep tags. The first conditional write asks for it.</summary>
     Conditions,
+
+    /// <summary>Nodes have zones in the ring. Applying zones asks for it.</summary>
+    Zones,
 }

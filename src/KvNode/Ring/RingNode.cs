@@ -26,6 +26,17 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
     /// <summary>The last incarnation for which an operator has given up what no intact copy is left of.</summary>
     internal long AcceptedLoss { get; init; }
 
+    internal NodeZones Zones { get; init; }
+
+    /// <summary>Its <see cref="ZonePlace.Name"/> as a member of a zoned ring.</summary>
+    internal string Place => Zones.Place ?? Address;
+
+    /// <summary>Whether requests use the node, dead or alive.</summary>
+    internal bool IsMember => Status is RingStatus.Arriving or RingStatus.Up;
+
+    /// <summary>Whether the node is yet to become a member.</summary>
+    internal bool IsJoiner => Status == RingStatus.Joining && IsWanted;
+
     internal RingMember Member => new(Address, Ordinal) { PlacedAs = PlacedAs };
 
     /// <summary>Merges two records of one ordinal: commutative, associative, idempotent.</summary>
@@ -43,11 +54,16 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
 
     public RingNode Turn(bool isWanted) => (Turns % 2 == 0) == isWanted ? this : this with { Turns = Turns + 1 };
 
+    internal RingNode Wanting(CountedZone zone) => this with { Zones = Zones with { Wanted = zone } };
+
+    internal ZonePlace? PlaceIn(string? zone) => zone is null ? null : new ZonePlace(zone, Place);
+
     private RingNode MergeSame(RingNode other) => this with
     {
         Turns = Math.Max(Turns, other.Turns),
         IsDead = IsDead || other.IsDead,
         AcceptedLoss = Math.Max(AcceptedLoss, other.AcceptedLoss),
+        Zones = Zones.Merge(other.Zones),
         Status = Status > other.Status ? Status : other.Status,
         First = First == 0 || other.First == 0 ? Math.Max(First, other.First) : Math.Min(First, other.First),
         Incarnation = Math.Max(Incarnation, other.Incarnation),

@@ -33,15 +33,15 @@ public sealed class RingState
     /// <summary>Whether anybody has asked to add or remove a member since the ring began.</summary>
     public bool HasChanged => MemberChanges > 0;
 
-    /// <summary>Grows with every step of a change of the members, or of the number of copies.</summary>
-    public long Changes => MemberChanges + (Header.Copies?.Step ?? 0);
+    /// <summary>Grows with every step of a change of the members, their zones, or the number of copies.</summary>
+    public long Changes => MemberChanges + Nodes.Sum(node => node.Zones.Changes) + (Header.Copies?.Step ?? 0);
 
     /// <summary>
-    /// Grows whenever replicas' earlier answers stop counting: when requests switch to other members or another
-    /// number of copies, and when a node has lost its data.
+    /// Grows whenever replicas' earlier answers stop counting: when requests switch to other members, other zones or
+    /// another number of copies, and when a node has lost its data.
     /// </summary>
     public long Era => Nodes.Where(node => node.Status != RingStatus.Joining).Sum(node =>
-        (node.Ordinal < Founders ? 0 : 1) + (node.Status > RingStatus.Up ? 1 : 0)
+        (node.Ordinal < Founders ? 0 : 1) + (node.Status > RingStatus.Up ? 1 : 0) + node.Zones.Serving.Count
         + (node.HasLostData ? node.Incarnation : 0)) + (Header.Copies?.Switches ?? 0);
 
     /// <summary>The hash of the whole state; never 0.</summary>
@@ -51,9 +51,7 @@ public sealed class RingState
     /// The nodes that serve requests, sorted by address. If all were removed, the lowest ordinal remains.
     /// </summary>
     public ImmutableArray<RingMember> Members =>
-        MembersWhere(node => node.Status is RingStatus.Arriving or RingStatus.Up) is { IsEmpty: false } members
-            ? members
-            : [Nodes[0].Member];
+        MembersWhere(node => node.IsMember) is { IsEmpty: false } members ? members : [Nodes[0].Member];
 
     internal RingHeader Header { get; }
 
@@ -119,7 +117,8 @@ public sealed class RingState
     internal RingState AtLeast(RingLevel level) => Allows(level) ? this : With(Header with { Level = level });
 
     /// <summary>A copy that a release without levels can read.</summary>
-    internal RingState AtInitialLevel() => WithEach(node => node with { AcceptedLoss = 0 }).With(RingHeader.Initial);
+    internal RingState AtInitialLevel() =>
+        WithEach(node => node with { AcceptedLoss = 0, Zones = default }).With(RingHeader.Initial);
 
     internal ImmutableArray<RingMember> MembersWhere(Func<RingNode, bool> condition) =>
     [

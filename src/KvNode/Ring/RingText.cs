@@ -7,13 +7,18 @@ namespace KvNode.Ring;
 /// A <see cref="RingState"/> as text, for gossip and for the file <c>ring</c>. Its hash is the ring's version. The
 /// first line holds the ring's id and the number of its first members. Above the initial level, two lines hold the
 /// <see cref="RingHeader"/>. Each further line is a node: ordinal, status, first and present incarnation, address. The
-/// status may be followed by <c>,turns=N</c>, <c>,accepted=N</c> and <c>,dead</c>.
+/// status may be followed by <c>,turns=N</c>, <c>,accepted=N</c>, the <see cref="NodeZones"/> as in
+/// <c>,wanted=2:b,serving=1:a,former=1:a,place=NAME</c>, and <c>,dead</c>.
 /// </summary>
 internal static class RingText
 {
     private const string Head = "ring";
     private const string Turns = "turns=";
     private const string Accepted = "accepted=";
+    private const string Wanted = "wanted=";
+    private const string Serving = "serving=";
+    private const string Former = "former=";
+    private const string Place = "place=";
     private const string Dead = "dead";
     private const int WordsOfHead = 3;
     private const int WordsOfNode = 5;
@@ -33,6 +38,7 @@ internal static class RingText
             var status = node.Status.ToString().ToLowerInvariant()
                 + (node.Turns > 0 ? FormattableString.Invariant($",{Turns}{node.Turns}") : "")
                 + (node.AcceptedLoss > 0 ? FormattableString.Invariant($",{Accepted}{node.AcceptedLoss}") : "")
+                + FlagsOf(node.Zones)
                 + (node.IsDead ? $",{Dead}" : "");
             text.Append(CultureInfo.InvariantCulture, $"{node.Ordinal} {status} {node.First} {node.Incarnation} ")
                 .Append(node.PlacedAs).Append('\n');
@@ -101,9 +107,24 @@ internal static class RingText
             PlacedAs = words[4],
             Turns = ValueOf(Turns, flags) is { } turns ? NumberIn(turns, 1, int.MaxValue) : 0,
             AcceptedLoss = ValueOf(Accepted, flags) is { } accepted ? TimeIn(accepted) : 0,
+            Zones = new NodeZones(
+                ZoneIn(Wanted, flags), ZoneIn(Serving, flags), ZoneIn(Former, flags), ValueOf(Place, flags)),
             IsDead = flags[^1] == Dead,
         };
     }
+
+    private static string FlagsOf(NodeZones zones) =>
+        FlagOf(Wanted, zones.Wanted) + FlagOf(Serving, zones.Serving) + FlagOf(Former, zones.Former)
+        + (zones.Place is null ? "" : $",{Place}{zones.Place}");
+
+    private static string FlagOf(string flag, CountedZone zone) =>
+        zone.Count > 0 ? FormattableString.Invariant($",{flag}{zone.Count}:{zone.Name}") : "";
+
+    /// <summary>What is malformed gets lost here, and then fails the round trip.</summary>
+    private static CountedZone ZoneIn(string flag, string[] flags) =>
+        ValueOf(flag, flags)?.Split(':') is [var count, var name]
+            ? new CountedZone(NumberIn(count, 1, int.MaxValue), ZoneName.Parse(name))
+            : default;
 
     private static string? ValueOf(string flag, string[] flags) =>
         Array.Find(flags, one => one.StartsWith(flag, StringComparison.Ordinal))?[flag.Length..];

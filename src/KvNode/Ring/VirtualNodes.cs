@@ -4,8 +4,8 @@ using KvMessages;
 namespace KvNode.Ring;
 
 /// <summary>
-/// Where the nodes stand on the ring: each at <see cref="PerNode"/> points, the hashes of <c>address#0</c>,
-/// <c>address#1</c>, ... A partition's point is the start of its slice of the hash space.
+/// Where nodes or zones stand on the ring: each at <see cref="PerNode"/> points, the hashes of <c>name#0</c>,
+/// <c>name#1</c>, ... A partition's point is the start of its slice of the hash space.
 /// </summary>
 internal static class VirtualNodes
 {
@@ -20,19 +20,13 @@ internal static class VirtualNodes
     /// <summary>
     /// By node, then by partition: the clockwise distance from the partition to the node's next point.
     /// </summary>
-    public static long[][] Distances(IReadOnlyList<RingMember> members)
-    {
-        var distances = new long[members.Count][];
-        for (var node = 0; node < distances.Length; node++)
-            distances[node] = Distances(Points(members[node].PlacedAs));
-        return distances;
-    }
+    public static long[][] Distances(IEnumerable<string> names) => [.. names.Select(name => Distances(Points(name)))];
 
-    private static ulong[] Points(string address)
+    private static ulong[] Points(string name)
     {
         var points = new ulong[PerNode];
         for (var i = 0; i < points.Length; i++)
-            points[i] = XxHash64.Hash(Encoding.UTF8.GetBytes($"{address}#{i}"));
+            points[i] = XxHash64.Hash(Encoding.UTF8.GetBytes($"{name}#{i}"));
         Array.Sort(points);
         return points;
     }

@@ -17,6 +17,7 @@ internal static class Variables
         ["KV_CLUSTER_PORT"] = "kv.cluster.port",
         ["KV_CLUSTER_BIND_PORT"] = "kv.cluster.bind-port",
         ["KV_DATA"] = DataKey,
+        ["KV_ZONE"] = "kv.node.zone",
         ["KV_PEERS"] = "kv.ring.nodes",
         ["KV_JOIN"] = "kv.ring.join",
         ["KV_HTTP_HOST"] = "kv.http.host",

@@ -82,7 +82,7 @@ public sealed class RaiseLevelTests : ActorTest
         Open(keepsTags: true);
         _gossiper.Tell(News(Raised), _b);
 
-        Assert.Equal((Raised.ToString(), 2), OwnNews());
+        Assert.Equal((Raised.ToString(), 3), OwnNews());
     }
 
     [Fact]
@@ -125,7 +125,7 @@ public sealed class RaiseLevelTests : ActorTest
         {
             _gossiper.Tell(join with { DefaultFrom = 0 }, _b);
             _gossiper.Tell(join, _b);
-            Assert.Equal((Raised.ToString(), 2), OwnNews());
+            Assert.Equal((Raised.ToString(), 3), OwnNews());
         });
     }
 

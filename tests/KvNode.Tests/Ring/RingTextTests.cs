@@ -45,8 +45,7 @@ public sealed class RingTextTests
         Assert.Equal(["DB-1:1", "[0:0:0:0:0:0:0:1]:1", "db-2:1"], former.Nodes.Select(node => node.PlacedAs));
         Assert.Equal("db-1:1", former.Find("Db-1:1")!.Address);
         Assert.Equal(former.ToString(), RingText.Read(former.ToString()).ToString());
-        Assert.Equal(VirtualNodes.Distances([new RingMember("DB-1:1", 0)]), VirtualNodes.Distances(
-            [HashRing.Of(former).Find("db-1:1")!]));
+        Assert.Equal("DB-1:1", HashRing.Of(former).Find("db-1:1")!.PlacedAs);
     }
 
     [Theory]

@@ -20,6 +20,7 @@ public sealed class CoreTests
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "StartChecks", "StartFacts", "Verdict",
+        "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding",
         "JournalRules", "WriteGroups", "GossipRules",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Sighting", "Counter", "Sums", "Precheck", "Claim",
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",

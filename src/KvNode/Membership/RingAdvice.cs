@@ -1,0 +1,28 @@
+using Akka.Event;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// The part of the <see cref="RingGossiper"/> that points out wasted capacity. The operator may have chosen it, so it
+/// is logged at the start and when it changes, without reminders.
+/// </summary>
+internal sealed class RingAdvice(ILoggingAdapter log)
+{
+    private HashRing? _reviewed;
+    private string? _overload;
+
+    public void Review(HashRing ring)
+    {
+        // Until the ring holds the number of copies, no command can change it.
+        if (ring == _reviewed || ring.State!.Header.Copies is not { Wanted: var copies })
+            return;
+        var members = ring.Members.Length;
+        if (copies == RingCopies.All && members > Math.Max(RingCopies.Usual, _reviewed?.Members.Length ?? 0))
+            log.Info(MembershipEvents.CopiesOnAll, members);
+        var overload = RingShares.Overload(ring.Next ?? ring, copies);
+        if (overload is not null && overload != _overload)
+            log.Warning(MembershipEvents.ZonesUneven, overload);
+        (_reviewed, _overload) = (ring, overload);
+    }
+}

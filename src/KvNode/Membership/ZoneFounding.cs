@@ -1,0 +1,35 @@
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>The rules for nodes that have a zone while their ring has no identity yet.</summary>
+internal static class ZoneFounding
+{
+    /// <summary>Applies the configured zones to a ring that is drawing its identity, if each member has one.</summary>
+    /// <param name="nodes">The live ones.</param>
+    public static RingState Apply(RingState ring, RingNode[] nodes, Func<RingNode, string?> configured)
+    {
+        var members = Array.FindAll(nodes, node => node.IsMember);
+        if (Array.Exists(members, node => configured(node) is null))
+            return ring;
+        var zoned = RingZones.Apply(ring, members.ToDictionary(node => node.Address, node => configured(node)!));
+        return nodes.Except(members)
+            .Aggregate(zoned, (state, node) => RingZones.Name(state, node.Address, configured(node)));
+    }
+
+    /// <summary>
+    /// Founders with empty folders begin with a placement without zones. If a whole zone returns like that while it is
+    /// cut off, its nodes would form quorums among themselves, and miss what the other zones hold.
+    /// </summary>
+    /// <returns>Null if a node that has a zone may coordinate requests with this ring.</returns>
+    public static string? WhyTooEarly(RingState ring)
+    {
+        if (ring.Identity != 0)
+            return null;
+        var unheard = ring.Nodes.Count(node => node is { IsMember: true, IsDead: false, Incarnation: 0 });
+        return 2 * unheard < ring.Founders
+            ? null
+            : $"this node has a new data folder, and has not heard from {unheard} of the ring's {ring.Founders} first "
+                + "members. A node with a zone serves once a majority of them has started";
+    }
+}

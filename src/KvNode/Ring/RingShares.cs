@@ -1,0 +1,36 @@
+using KvMessages;
+
+namespace KvNode.Ring;
+
+/// <summary>How a placement loads its members.</summary>
+internal static class RingShares
+{
+    /// <summary>The number of partitions that each member owns.</summary>
+    public static Dictionary<RingMember, int> Of(HashRing placement, int copies)
+    {
+        var shares = placement.Members.ToDictionary(member => member, _ => 0);
+        for (var partition = 0; partition < Key.Partitions; partition++)
+        {
+            foreach (var owner in placement.Owners(partition, copies).AsSpan())
+                shares[owner]++;
+        }
+
+        return shares;
+    }
+
+    /// <summary>Zones get equal shares whatever their size, so a mistyped one overloads its only node.</summary>
+    /// <param name="copies">A copy on every node would hide that, and is judged as the usual number.</param>
+    /// <returns>Null unless zones give some member more than twice the mean.</returns>
+    public static string? Overload(HashRing placement, int copies)
+    {
+        if (!placement.IsZoned)
+            return null;
+        var judged = copies == RingCopies.All ? RingCopies.Usual : copies;
+        var shares = Of(placement, judged);
+        var (fullest, mean) = (placement.Members.MaxBy(member => shares[member])!, shares.Values.Average());
+        return shares[fullest] > 2 * mean
+            ? $"with these zones and {judged} copies, {fullest} (zone {placement.ZoneOf(fullest)}) holds "
+                + $"{shares[fullest]} of {Key.Partitions} partitions, more than twice the mean of {mean:F0}"
+            : null;
+    }
+}
