@@ -9,6 +9,9 @@ internal sealed class Outbox(int capacity)
 {
     private const int MaxWindow = 32;
 
+    /// <summary>Each event counts twice, since the response holds its text.</summary>
+    private const long Copies = 2;
+
     private List<WatchEvent> _events = [];
     private long _waiting;
     private long _sent;
@@ -20,8 +23,7 @@ internal sealed class Outbox(int capacity)
 
     public bool IsFull => _waiting >= capacity;
 
-    /// <summary>Each event counts twice, since the response holds its text.</summary>
-    public long Bytes => 2 * (_waiting + _sent);
+    public long Bytes => Copies * (_waiting + _sent);
 
     /// <summary>How many reads will probably fit, by the size of the latest results.</summary>
     public int Window { get; private set; } = 2;
@@ -29,12 +31,8 @@ internal sealed class Outbox(int capacity)
     /// <summary>The last event that was added, if it was a reset or a sync.</summary>
     public WatchEvent? LastMark { get; private set; }
 
-    public static int SizeOf(WatchEvent item) => item switch
-    {
-        WatchPut put => ScannedPage.SizeOf(put.Entry),
-        WatchDelete delete => delete.Key.Utf8.Length + ScannedPage.Overhead,
-        _ => 0,
-    };
+    /// <summary>What the event adds to <see cref="Bytes"/>.</summary>
+    public static long ChargeOf(WatchEvent item) => Copies * SizeOf(item);
 
     public void Add(WatchEvent item)
     {
@@ -54,4 +52,11 @@ internal sealed class Outbox(int capacity)
         (_events, _sent, _waiting, IsAsked) = ([], _waiting, 0, false);
         return events;
     }
+
+    private static int SizeOf(WatchEvent item) => item switch
+    {
+        WatchPut put => ScannedPage.SizeOf(put.Entry),
+        WatchDelete delete => delete.Key.Utf8.Length + ScannedPage.Overhead,
+        _ => 0,
+    };
 }

@@ -78,7 +78,7 @@ internal sealed class WatchSession : IWatchHost
         foreach (var sent in events)
         {
             _hub.Metrics.Count(sent);
-            _largest.Sent = Math.Max(_largest.Sent, 2L * Outbox.SizeOf(sent));
+            _largest.Sent = Math.Max(_largest.Sent, Outbox.ChargeOf(sent));
         }
 
         _port ??= _hub.Ports.Spawn(StreamPort.Props(_request));
