@@ -71,7 +71,8 @@ void Test(TestRun run, DirectoryPath folder, bool inBackground)
     var (exit, output) = DotNet(
         [
             "test", assembly.FullPath, .. filter,
-            "--blame-hang-timeout", inBackground ? "15m" : "5m", "--blame-hang-dump-type", "none",
+            // On a slow machine, a background test hardly runs until the others have ended.
+            $"--blame:CollectHangDump;HangDumpType=None;TestTimeout={(inBackground ? "60m" : "5m")}",
             "--logger", $"trx;LogFileName={run.Name}.trx",
             "--results-directory", MakeAbsolute(Directory(ResultsFolder)).FullPath,
         ],

@@ -43,6 +43,8 @@ internal sealed class TestProcess
         await _process.StandardInput.FlushAsync();
         if (await _process.StandardOutput.ReadLineAsync() is not { } answer)
             Assert.Fail($"the process of the test has ended: {await _errors}");
+        else if (answer is not ("null" or ['"', ..]))
+            Assert.Fail($"the process of the test printed this instead of a result: {answer}");
         else if (JsonSerializer.Deserialize<string?>(answer) is { } failure)
             Assert.Fail(failure);
     }
