@@ -73,6 +73,36 @@ public sealed class AdaptiveLimitTests
         Assert.InRange(node.Limit.Lane.Taken, 200, 300);
     }
 
+    [Fact]
+    public void Requests_that_fail_immediately_do_not_hide_a_queue()
+    {
+        var limit = new Node(TooLong).Limit;
+        for (var request = 0; request < 100; request++)
+        {
+            limit.CountFailed(took: TimeSpan.Zero);
+            limit.CountServed(began: TimeSpan.Zero, now: 2 * TooLong, wasUnloaded: false);
+        }
+
+        limit.Advance(2 * TooLong);
+
+        Assert.Equal(StandingQueue.MinLimit, limit.Lane.Limit);
+    }
+
+    [Theory]
+    [InlineData(100, 2000, StandingQueue.MinLimit)]
+    [InlineData(100, 1, MaxLimit)]
+    [InlineData(10, 2000, MaxLimit)]
+    public void Without_answers_only_many_late_failures_lower_the_limit(int failures, int milliseconds, int expected)
+    {
+        var limit = new Node(TooLong).Limit;
+        for (var request = 0; request < failures; request++)
+            limit.CountFailed(TimeSpan.FromMilliseconds(milliseconds));
+
+        limit.Advance(Patience);
+
+        Assert.Equal(expected, limit.Lane.Limit);
+    }
+
     private sealed class Node(TimeSpan? tooLong)
     {
         private readonly Queue<(TimeSpan Came, bool WasUnloaded)> _waiting = [];

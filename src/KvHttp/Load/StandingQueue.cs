@@ -14,6 +14,7 @@ internal readonly record struct StandingQueue(int MaxLimit, TimeSpan TooLong)
     public const int MinLimit = 64;
 
     private const int QuickIntervals = 20;
+    private const double Fading = 0.8;
 
     /// <summary>How often the limit is recomputed.</summary>
     public TimeSpan Interval => TooLong / 2;
@@ -25,23 +26,17 @@ internal readonly record struct StandingQueue(int MaxLimit, TimeSpan TooLong)
     private TimeSpan KnownQuick { get; init; }
 
     /// <summary>
-    /// Stalls and overloaded replicas look like slow hardware, and a full lane gives no new sample. So the baseline is
-    /// capped, and stays zero for a while after a quick answer under load. While requests are refused, a quicker answer
-    /// lowers it, and it fades if they queue.
+    /// Updates the baseline. Stalls and overloaded replicas look like slow hardware, so it is capped, and stays zero
+    /// for a while after a quick answer under load.
     /// </summary>
     public StandingQueue Learn(in LoadInterval seen)
     {
-        var isQuick = Baseline == TimeSpan.Zero && seen.Answered >= MinLimit && seen.Quickest < Interval;
-        var knownQuick = (isQuick ? QuickIntervals * Interval : KnownQuick) - seen.Length;
+        var knownQuick = (ProvesQuickHardware(seen) ? QuickIntervals * Interval : KnownQuick) - seen.Length;
         if (knownQuick > TimeSpan.Zero)
             return this with { KnownQuick = knownQuick };
 
-        var baseline = seen.Unloaded ?? (seen.Refused > 0 && HasQueue(seen) ? Baseline * 0.8 : Baseline);
-        if (seen is { Refused: > 0, Answered: > 0 } && seen.Quickest < baseline)
-            baseline = seen.Quickest;
-        var cap = 2 * TooLong;
-        baseline = baseline < Interval ? TimeSpan.Zero : baseline < cap ? baseline : cap;
-        return this with { Baseline = baseline, KnownQuick = TimeSpan.Zero };
+        var baseline = Shorter(EstimateBaseline(seen), 2 * TooLong);
+        return this with { Baseline = baseline < Interval ? TimeSpan.Zero : baseline, KnownQuick = TimeSpan.Zero };
     }
 
     /// <summary>The limit for the next interval.</summary>
@@ -59,6 +54,20 @@ internal readonly record struct StandingQueue(int MaxLimit, TimeSpan TooLong)
         // Slow hardware answers in waves, and an interval between two says nothing about the throughput.
         var isUncertain = seen.Answered == 0 || (Baseline > TimeSpan.Zero && !HasQueue(seen));
         return Within(isUncertain ? Math.Max(limit, answered) : answered);
+    }
+
+    private static TimeSpan Shorter(TimeSpan one, TimeSpan other) => one < other ? one : other;
+
+    private bool ProvesQuickHardware(in LoadInterval seen) =>
+        Baseline == TimeSpan.Zero && seen.Answered >= MinLimit && seen.Quickest < Interval;
+
+    /// <summary>A full lane gives no new sample: a queue makes the old one fade, and answers bound it.</summary>
+    private TimeSpan EstimateBaseline(in LoadInterval seen)
+    {
+        if (seen.Refused == 0)
+            return seen.Unloaded ?? Baseline;
+        var estimate = seen.Unloaded ?? (HasQueue(seen) ? Baseline * Fading : Baseline);
+        return seen.Answered > 0 ? Shorter(estimate, seen.Quickest) : estimate;
     }
 
     private bool HasQueue(in LoadInterval seen) => seen.Quickest > Baseline + Interval / 2;
