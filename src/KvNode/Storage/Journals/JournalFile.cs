@@ -33,6 +33,10 @@ internal static class JournalFile
     /// Creates the file if necessary, checks it and sets WAL mode, which persists in the file and has no plugin
     /// setting. In WAL mode a commit takes one sync, and readers do not block writers.
     /// </summary>
+    /// <remarks>
+    /// Closing the only connection syncs and merges the log. Recovery relies on that: a killed process may have left an
+    /// unsynced commit, which a loss of power must not take after the state has applied it.
+    /// </remarks>
     /// <param name="isSynced">Whether every commit was synced. Only then does a hole in the log prove damage.</param>
     /// <exception cref="EntryTableException">It cannot be used, or is damaged.</exception>
     public static void Prepare(string path, bool isSynced)

@@ -41,6 +41,20 @@ public sealed class SqlJournalTests : ActorTest
     }
 
     [Fact]
+    public void The_log_of_a_killed_process_is_merged_before_recovery()
+    {
+        Persist(Recover(Start("live.db")), "a");
+        var (live, killed) = (Path.Combine(_folder, "live.db"), Path.Combine(_folder, "killed.db"));
+        File.Copy(live, killed);
+        File.Copy(live + "-wal", killed + "-wal");
+
+        JournalFile.Prepare(killed, isSynced: true);
+
+        Assert.False(File.Exists(killed + "-wal"));
+        Assert.Single(Rows("killed.db", "journal"));
+    }
+
+    [Fact]
     public void A_write_that_fails_halfway_leaves_no_event_and_the_next_one_succeeds()
     {
         var system = Start("journal.db");

@@ -50,6 +50,21 @@ public class JournalTests
     }
 
     [SimulatedFact]
+    public void An_unsynced_event_that_was_replayed_after_a_kill_outlives_a_loss_of_power()
+    {
+        using var world = new SimulationWorld(1);
+        var node = Node(world);
+        node.Start().ActorOf(Ledger.Props("l")).Tell(1);
+        Assert.True(world.RunUntil(() => SimulatedStore.FileOf(node.Node.Disk).Unsynced > 0, Second));
+        node.Node.Kill();
+        Assert.Equal([1], Ask<int[]>(world, node.Restart().ActorOf(Ledger.Props("l")), "all"));
+
+        node.Node.PowerOff(UnsyncedLoss.All);
+
+        Assert.Equal([1], Ask<int[]>(world, node.Restart().ActorOf(Ledger.Props("l")), "all"));
+    }
+
+    [SimulatedFact]
     public void Without_syncs_answered_events_outlive_a_kill_and_not_always_a_loss_of_power()
     {
         using var world = new SimulationWorld(1);

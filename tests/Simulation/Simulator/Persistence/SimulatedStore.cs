@@ -13,11 +13,12 @@ internal sealed class SimulatedStore : IExtension
         System = system;
         var config = system.Settings.Config;
         _node = SimulatedNode.Of(config);
+        var (file, syncs) = (FileOf(_node.Disk), config.GetBoolean("akka.simulation.fsync", true));
+        // A node syncs its SQLite journal before it replays what a killed process has left there.
+        if (syncs)
+            file.Sync();
         _commits = new GroupCommit(
-            _node,
-            FileOf(_node.Disk),
-            config.GetBoolean("akka.simulation.fsync", true),
-            config.GetTimeSpan("akka.simulation.sync-interval", TimeSpan.FromSeconds(1)));
+            _node, file, syncs, config.GetTimeSpan("akka.simulation.sync-interval", TimeSpan.FromSeconds(1)));
     }
 
     public ExtendedActorSystem System { get; }
