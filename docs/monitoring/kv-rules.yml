@@ -20,6 +20,34 @@ groups:
           summary: "{{ $labels.instance }} cannot reach {{ $labels.peer }}"
           description: "The peer is down or too slow. If it is running and healthy, check the network between the two nodes."
 
+      # The median of the nodes' views, since a node that is cut off sees all other zones as down.
+      - alert: KvZoneDown
+        expr: quantile by (ring_zone) (0.5, kv_zone_members_up{ring_zone!=""}) == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Zone {{ $labels.ring_zone }} is down"
+          description: "One more failure may block requests. Stop no other node. See docs/operate/zones.md."
+
+      - alert: KvSeveralZonesDegraded
+        expr: count(quantile by (ring_zone) (0.5, kv_zone_members - kv_zone_members_up) >= 1) > 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Nodes are down or slow in {{ $value }} zones"
+          description: "With three copies, the keys that they share have no majority. 'pbm kv status' names the nodes."
+
+      - alert: KvZoneNotApplied
+        expr: kv_zone_differs == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The configured zone of {{ $labels.instance }} is not its applied one"
+          description: "Copies of a key may share a zone. Correct its --zone, or run 'pbm kv zones --apply'."
+
       - alert: KvRequestsFail
         expr: sum by (instance) (rate(kv_requests_total{outcome="failed"}[5m])) > 0.001 * sum by (instance) (rate(kv_requests_total[5m]))
         for: 5m

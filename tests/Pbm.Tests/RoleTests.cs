@@ -16,6 +16,8 @@ public sealed class RoleTests
         (Readers, ["kv get shop/a", "kv get -k shop/a --all-replicas", "kv owners shop/a -o json"]),
         (Admins, ["kv get other", "kv get --key shop", "kv owners -- other"]),
         (Monitors, ["kv status", "kv ring", "kv hints", "kv health", "kv plan", "kv moves", "kv can-stop"]),
+        (Monitors, ["kv zones", "kv plan --zones", "kv can-stop --zone a"]),
+        (Admins, ["kv zones --apply", "kv zones --force --apply"]),
         (Monitors, ["cluster show", "cluster status", "cluster leader", "cluster keepers", "cluster tail"]),
         (Monitors, ["actor hierarchy", "remote show"]),
         (Admins, ["kv flush", "kv backup relative", "kv repair", "kv accept-loss", "kv cancel", "kv copies all"]),

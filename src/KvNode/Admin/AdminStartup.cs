@@ -24,10 +24,11 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
 
     /// <summary>Starts the reports, and makes the node's readiness depend on its data.</summary>
     /// <param name="hints">Null when the node keeps none.</param>
-    public IActorRef StartReporter(RepairContext repair, LocalReplica store, HintCounters? hints)
+    /// <param name="zone">The configured one.</param>
+    public IActorRef StartReporter(RepairContext repair, LocalReplica store, HintCounters? hints, string? zone)
     {
         node.Status.AddCheck(() => Readiness.WhyIncomplete(repair));
-        var (shared, self) = (repair.Shared, new NodeDescription(repair, store, hints));
+        var (shared, self) = (repair.Shared, new NodeDescription(repair, store, hints, zone));
         return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
     }
 
@@ -53,8 +54,9 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         var moves = new MoveSources(repair, gossiper, settings);
         Command[] more =
         [
-            .. new MemberCommands(moves).Create(), .. new MoveCommands(moves).Create(),
-            .. new SafetyCommands(moves).Create(),
+            .. new MemberCommands(moves).Create(), new ZonesCommand(moves).Create(), new PlanCommand(moves).Create(),
+            .. new MoveCommands(moves).Create(), new CanStopCommand(moves).Create(),
+            new AcceptLossCommand(moves).Create(),
         ];
         foreach (var command in more)
             store.Add(command);

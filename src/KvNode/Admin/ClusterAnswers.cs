@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Admin;
+using KvNode.Admin.Moves;
 using KvNode.Ring;
 using KvNode.Telemetry;
 
@@ -41,18 +42,36 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
 
     /// <param name="now">By the reporting node's clock, in milliseconds since the Unix epoch.</param>
     /// <param name="from">The number of replicas per key.</param>
-    public ClusterReport Report(long now, int from) => new(
-        self.Address, now,
-        new RingReport(Hex(ring.Id), Hex(ring.Version), Owners(from))
-        {
-            Stage = RepairReadings.StageOf(ring),
-            Identity = ring.State is { Identity: not 0 and var identity } ? Hex(identity) : null,
-            Copies = ring.State?.Header.Copies is { } copies ? RingCopies.TextOf(copies.Wanted) : null,
-        },
-        [.. _nodes.Select(node => _members[node.Address] with { Place = Places.Of(ring, node.Address) })])
+    public ClusterReport Report(long now, int from)
     {
-        Moving = ring.IsMoving || _members.Values.Any(member => member.Report?.Transfer is not null),
+        var members = Array.ConvertAll(_nodes, node =>
+            ZoneNotes.Describe(ring, _members[node.Address]) with { Place = Places.Of(ring, node.Address) });
+        var cluster = new ClusterReport(self.Address, now, RingOf(from), members);
+        var awaitsZones = cluster.IsFoundingZones() || (ring.State is { } state && RingZones.Waiting(state).Length > 0);
+        return cluster with
+        {
+            Moving = ring.IsMoving || awaitsZones || members.Any(member => member.Report?.Transfer is not null),
+            Warnings = WarningsOn(members),
+        };
+    }
+
+    private RingReport RingOf(int from) => new(Hex(ring.Id), Hex(ring.Version), Owners(from))
+    {
+        Stage = RepairReadings.StageOf(ring),
+        Identity = ring.State is { Identity: not 0 and var identity } ? Hex(identity) : null,
+        Copies = ring.State?.Header.Copies is { } copies ? RingCopies.TextOf(copies.Wanted) : null,
     };
+
+    private List<string>? WarningsOn(MemberReport[] members)
+    {
+        if (ring.State is not { } state)
+            return null;
+        var warnings = ZoneNotes.Of(ring, members).ToList();
+        if (state.Header.Copies?.Wanted == RingCopies.All
+            && MoveNotes.OnKeepingAll(state.Present.Count(node => node.IsWanted)) is { } advice)
+            warnings.Add(advice);
+        return warnings.Count > 0 ? warnings : null;
+    }
 
     private IReadOnlyList<int>[] Owners(int from)
     {

@@ -38,9 +38,11 @@ internal sealed class KeyAnswers(Key key, HashRing ring, int from)
         // A write with a greater `from` may have reached further nodes; show them if they hold the key.
         var shown = Enumerable.Range(0, Nodes.Count)
             .Where(position => position < from || _replies[position] is Held { Entry: not null });
-        return new KeyReport(
-            key.ToString(), key.Partition,
-            [.. shown.Select(position => Describe(Nodes[position].Address, _replies[position], newest, now))]);
+        var replicas = shown.Select(position => Describe(Nodes[position].Address, _replies[position], newest, now) with
+        {
+            Zone = ring.ZoneOf(Nodes[position]),
+        });
+        return new KeyReport(key.ToString(), key.Partition, [.. replicas]);
     }
 
     private static ReplicaReport Describe(string node, ReplicaReply? reply, Entry? newest, long now) => reply switch

@@ -11,7 +11,7 @@ using KvNode.Telemetry;
 namespace KvNode.Admin;
 
 /// <summary>Builds this node's report from existing counters, without sending any message.</summary>
-internal sealed class NodeDescription(RepairContext repair, LocalReplica store, HintCounters? hints)
+internal sealed class NodeDescription(RepairContext repair, LocalReplica store, HintCounters? hints, string? zone)
 {
     public NodeReport Now()
     {
@@ -28,6 +28,7 @@ internal sealed class NodeDescription(RepairContext repair, LocalReplica store, 
             RingVersion = shared.Ring.Version.ToString("x16", null),
             RingId = shared.Ring.Id.ToString("x16", null),
             DefaultFrom = shared.Settings.DefaultFrom,
+            Zone = zone,
             Storage = Storage(),
             Traffic = status.Traffic.Report(),
             Hints = HintsOf(hints),

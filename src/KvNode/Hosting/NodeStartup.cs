@@ -96,7 +96,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
         handoff.Start(shared, storage.OpenHints());
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
-        var reporter = admin.StartReporter(repair.Context, store, handoff.Counters);
+        var reporter = admin.StartReporter(repair.Context, store, handoff.Counters, settings.Zone);
 
         await peers.GreetAsync(settings.Peers, settings.Common, history.Witness);
         await history.PollAsync();
@@ -113,7 +113,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     {
         var (store, context) = (data.Store, data.Repair.Context);
         TelemetryStartup.Start(
-            node, settings.Telemetry, context, store, data.Handoff.Counters, settings.Storage.MemtableSize);
+            node, settings.Telemetry, context, store, data.Handoff.Counters, settings.Storage.MemtableSize,
+            settings.Zone);
 
         var http = new HttpStartup(node, settings, context.Shared);
         var coordinators = new Coordinators(services.Ballots, services.Ranges);

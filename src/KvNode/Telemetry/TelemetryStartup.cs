@@ -25,15 +25,17 @@ internal static class TelemetryStartup
 
     /// <param name="hints">Null when the node keeps none.</param>
     /// <param name="memoryLimit">Bytes that may be in memory and not flushed.</param>
+    /// <param name="zone">The configured one.</param>
     public static void Start(
         NodeContext node, TelemetrySettings settings, RepairContext repair, LocalReplica store, HintCounters? hints,
-        long memoryLimit)
+        long memoryLimit, string? zone)
     {
         var shared = repair.Shared;
         MemoryMetrics.AddTo(node);
         ProcessMetrics.AddTo(node.Meter);
         PeerMetrics.AddTo(node.Meter, shared.Peers);
         RingMetrics.AddTo(node.Meter, shared);
+        ZoneMetrics.AddTo(node.Meter, shared, zone);
         StorageMetrics.AddTo(node.Meter, store, memoryLimit);
         RepairMetrics.AddTo(node.Meter, shared.Extra, store.Late);
         AntiEntropyMetrics.AddTo(node.Meter, repair);

@@ -119,7 +119,7 @@ public sealed class ReporterTests : ActorTest
         var node = TestNode.In(Sys, new FakeRemoting(address => _reporters[address].Ref));
         var (state, watermarks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
         var repair = new RepairContext(node, new RepairSettings(), _stage.Shared, state, watermarks, Restores.None);
-        var self = new NodeDescription(repair, TestStore.Of(state), hints: null);
+        var self = new NodeDescription(repair, TestStore.Of(state), hints: null, zone: null);
         return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Shared, self)));
     }
 

@@ -21,7 +21,7 @@ public sealed class CoreTests
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "StartChecks", "StartFacts", "Verdict",
         "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding",
-        "JournalRules", "WriteGroups", "GossipRules",
+        "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Sighting", "Counter", "Sums", "Precheck", "Claim",
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",

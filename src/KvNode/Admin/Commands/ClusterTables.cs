@@ -13,7 +13,7 @@ internal static class ClusterTables
     public static string Status(ClusterReport cluster) => TextTable.Of(
         [
             "NODE", "STATE", "REACHABLE", "PARTITIONS", "ENTRIES", "SIZE", "HINTS", "CLOCK", "RING", "PLACE",
-            "REPAIRED", "TRANSFER", .. AccessColumns.Titles(cluster), "REASON",
+            .. ZoneTables.Titles(cluster), "REPAIRED", "TRANSFER", .. AccessColumns.Titles(cluster), "REASON",
         ],
         cluster.Members.Select((member, index) => (string[])
         [
@@ -24,9 +24,9 @@ internal static class ClusterTables
             member.ClockSkewMs is { } skew
                 ? skew.ToString("+0.0 ms;-0.0 ms;0 ms", CultureInfo.InvariantCulture)
                 : Unknown,
-            member.Report?.RingVersion ?? Unknown, member.Place ?? Unknown, RepairAge(member.Report),
-            MoveTables.Brief(member.Report?.Transfer), .. AccessColumns.Cells(cluster, member.Report),
-            member.Reason ?? member.Report?.Reason ?? "",
+            member.Report?.RingVersion ?? Unknown, member.Place ?? Unknown, .. ZoneTables.Cells(cluster, member),
+            RepairAge(member.Report), MoveTables.Brief(member.Report?.Transfer),
+            .. AccessColumns.Cells(cluster, member.Report), member.Reason ?? member.Report?.Reason ?? "",
         ])) + RepairTotals(cluster) + RingNotes.Of(cluster) + AccessColumns.Notes(cluster) + MoveTables.Losses(cluster);
 
     /// <summary>How many partitions each node is the first replica of, and how many it holds.</summary>
@@ -34,11 +34,11 @@ internal static class ClusterTables
     {
         var owners = cluster.Ring.Owners;
         var nodes = TextTable.Of(
-            ["NODE", "FIRST OF", "HOLDS", "SHARE"],
+            ["NODE", "FIRST OF", "HOLDS", "SHARE", .. ZoneTables.Titles(cluster)],
             cluster.Members.Select((member, index) => (string[])
             [
                 member.Address, Text(owners.Count(list => list[0] == index)), Text(PartitionsOf(cluster, index)),
-                ShareOf(PartitionsOf(cluster, index), owners.Count),
+                Display.Share(PartitionsOf(cluster, index), owners.Count), .. ZoneTables.Cells(cluster, member),
             ]));
         return $"{nodes}\nRing {cluster.Ring.Id}, version {cluster.Ring.Version}: {owners.Count} partitions, "
             + $"{owners[0].Count} replicas each";
@@ -108,9 +108,6 @@ internal static class ClusterTables
 
     private static string SizeOf(StorageReport? storage) =>
         storage is null ? Unknown : Display.Bytes(storage.TableBytes + storage.MemtableBytes);
-
-    private static string ShareOf(int part, int whole) =>
-        string.Create(CultureInfo.InvariantCulture, $"{100.0 * part / whole:0.#} %");
 
     private static int PartitionsOf(ClusterReport cluster, int index) =>
         cluster.Ring.Owners.Count(list => list.Contains(index));

@@ -9,13 +9,18 @@ internal static class KeyTables
 {
     private const string None = "-";
 
-    public static string Owners(KeyReport key) => TextTable.Of(
-        ["REPLICA", "NODE", "ANSWERS"],
-        key.Replicas.Select((replica, index) => (string[])
-        [
-            (index + 1).ToString(CultureInfo.InvariantCulture), replica.Node,
-            replica.Reason is null ? "yes" : $"no: {replica.Reason}",
-        ])) + $"\nPartition {key.Partition} of 0 to {Key.Partitions - 1}";
+    public static string Owners(KeyReport key)
+    {
+        var zoneColumns = key.Replicas.Any(replica => replica.Zone is not null) ? 1 : 0;
+        return TextTable.Of(
+            ["REPLICA", "NODE", .. Enumerable.Repeat("ZONE", zoneColumns), "ANSWERS"],
+            key.Replicas.Select((replica, index) => (string[])
+            [
+                (index + 1).ToString(CultureInfo.InvariantCulture), replica.Node,
+                .. Enumerable.Repeat(replica.Zone ?? None, zoneColumns),
+                replica.Reason is null ? "yes" : $"no: {replica.Reason}",
+            ])) + $"\nPartition {key.Partition} of 0 to {Key.Partitions - 1}";
+    }
 
     /// <summary>What each replica holds.</summary>
     public static string Replicas(KeyReport key) => Table(key.Replicas);

@@ -1,5 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
+using KvNode.Ring;
 using KvNode.Telemetry;
 
 namespace KvNode.Admin.Commands;
@@ -21,7 +22,7 @@ internal static class MoveTables
                 + "is lost. See 'pbm kv accept-loss'"
             : "")) + RestoreNotes.Of(RestoreNotes.LossIn(cluster));
 
-    /// <summary>The stage, and the progress of all nodes together, in one line.</summary>
+    /// <summary>The stage, and the progress of all nodes together; then a line for each waiting joiner.</summary>
     /// <param name="withTime">False gives a text that changes only with the progress.</param>
     public static string Summary(ClusterReport cluster, bool withTime = true)
     {
@@ -29,14 +30,17 @@ internal static class MoveTables
         var silent = cluster.Members.Where(member => !member.IsReachable && member.Place != Places.Dead)
             .Select(member => member.Address).ToArray();
         var stages = string.Join(" and ", all.Select(transfer => InWords(transfer.Stage)).Distinct());
+        var held = string.Concat(cluster.Members.Select(member => member.WaitsFor is { } why ? $"\n{why}" : ""));
         var head = cluster switch
         {
             { Moving: false } => "No move, refill or cleanup is in progress",
             { Ring.Stage: { } stage } => $"The ring is moving: {stage}",
-            _ => all.Length > 0 ? $"Nodes are {stages}" : "The ring has just changed",
+            _ when all.Length > 0 => $"Nodes are {stages}",
+            _ when held.Length > 0 => "The move has not begun",
+            _ => cluster.IsFoundingZones() ? "The new ring is about to apply its zones" : "The ring has just changed",
         };
         return head + Progress(all, withTime)
-            + (silent.Length > 0 ? $"; no answer from {string.Join(", ", silent)}" : Standstill(all));
+            + (silent.Length > 0 ? $"; no answer from {string.Join(", ", silent)}" : Standstill(all)) + held;
 
         static string InWords(string stage) => stage switch
         {
@@ -69,6 +73,15 @@ internal static class MoveTables
         .. plan.Warnings.Select(Warning),
     ]);
 
+    /// <summary>The answer of a command that changes the ring.</summary>
+    public static string Change(IEnumerable<string> effects, IEnumerable<string> warnings, RingState after)
+    {
+        var lines = effects.DefaultIfEmpty("No change: the ring already has this setting")
+            .Concat(warnings.Select(Warning));
+        return string.Join(
+            '\n', MovePlan.IsPending(after) ? lines.Append("Follow the move with 'pbm kv moves --wait'") : lines);
+    }
+
     public static string Warning(string text) => $"Warning: {text}";
 
     private static string[] CellsOf(MemberReport member) => member.Report switch
@@ -80,6 +93,7 @@ internal static class MoveTables
             $"{Display.Bytes(now.BytesDone)} of {Display.Bytes(now.Bytes)}", TimeOf(now.TimeLeftMs) ?? None,
             now.WaitsFor ?? "",
         ],
+        _ when member.WaitsFor is not null => [None, None, None, None, "a zone in the ring"],
         { Transfer: var idle } => [idle?.Stage ?? None, None, None, None, idle?.WaitsFor ?? ""],
     };
 

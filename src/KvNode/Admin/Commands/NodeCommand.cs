@@ -12,6 +12,7 @@ internal sealed class NodeCommand : Command
 
     private Role _role = Role.Admin;
     private Operand? _readKey;
+    private Option<bool>? _changes;
 
     /// <param name="run">Streams answers until it completes or is cancelled.</param>
     public NodeCommand(
@@ -35,10 +36,22 @@ internal sealed class NodeCommand : Command
 
     public void Add(Operand operand) => operand.AddTo(this);
 
-    /// <summary>For a command that changes nothing, and shows no entries.</summary>
-    public NodeCommand ForMonitors()
+    /// <summary>Makes it bad usage to give an option without the one that it qualifies.</summary>
+    public NodeCommand Needing(Option option, Option needed)
     {
-        _role = Role.Monitor;
+        Validators.Add(given =>
+        {
+            if (given.GetResult(option) is { Implicit: false } && given.GetResult(needed) is not { Implicit: false })
+                given.AddError($"{option.Name} needs {needed.Name}");
+        });
+        return this;
+    }
+
+    /// <summary>For a command that changes nothing, and shows no entries.</summary>
+    /// <param name="unless">A switch with which it does change something, and needs the role admin.</param>
+    public NodeCommand ForMonitors(Option<bool>? unless = null)
+    {
+        (_role, _changes) = (Role.Monitor, unless);
         return this;
     }
 
@@ -49,8 +62,13 @@ internal sealed class NodeCommand : Command
         return this;
     }
 
-    public Requirement Requires(ParseResult given) => new(
-        $"{Parents.First().Name} {Name}", _role, Key.TryFrom(_readKey?.In(given), out var key, out _) ? key : null);
+    public Requirement Requires(ParseResult given)
+    {
+        var command = $"{Parents.First().Name} {Name}";
+        return _changes is not null && given.GetValue(_changes)
+            ? new($"{command} {_changes.Name}", Role.Admin, null)
+            : new(command, _role, Key.TryFrom(_readKey?.In(given), out var key, out _) ? key : null);
+    }
 
     private static Option<string> MakeForm()
     {

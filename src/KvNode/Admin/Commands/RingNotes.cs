@@ -6,7 +6,10 @@ namespace KvNode.Admin.Commands;
 /// <summary>What <c>pbm kv status</c> says of the whole ring, below its table.</summary>
 internal static class RingNotes
 {
-    public static string Of(ClusterReport cluster)
+    public static string Of(ClusterReport cluster) => OnCopies(cluster)
+        + string.Concat((cluster.Warnings ?? []).Select(warning => "\n" + MoveTables.Warning(warning)));
+
+    private static string OnCopies(ClusterReport cluster)
     {
         if (cluster.Ring is not { Identity: { } identity, Copies: { } copies })
             return "\nThe ring has no identity yet: one is assigned when all its nodes are up and run this release";

@@ -55,7 +55,14 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
     }
 
     public string? WhyNotCancel() =>
-        ring.IsMoving ? null : "nothing to cancel: no node is joining or leaving";
+        MovePlan.IsPending(ring.State!) ? null : "nothing to cancel: no node is joining or leaving";
+
+    public string? WhyNotApplyZones() =>
+        ring.Members.Where(node => !ring.IsDead(node) && cluster.ReportOf(node.Address) is null).ToList()
+            is { Count: > 0 } silent
+            ? $"every member must report its zone, but there is no answer from {string.Join(", ", silent)}. Bring "
+                + "such a node back, or remove it with 'pbm kv remove'"
+            : null;
 
     /// <summary>What a forced removal gives up; null = nothing.</summary>
     public string? OnRemoval(string address) =>

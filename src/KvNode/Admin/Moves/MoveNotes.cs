@@ -9,7 +9,6 @@ namespace KvNode.Admin.Moves;
 /// <param name="defaultFrom">This node's, for a ring that does not hold the number of copies; null = all.</param>
 internal sealed class MoveNotes(RingState before, RingState after, ClusterReport cluster, int? defaultFrom)
 {
-    private const int UsualCopies = 3;
     private const string Setting = "kv.replication.default-from";
 
     private int Copies => after.Header.Copies?.Wanted ?? defaultFrom ?? RingCopies.All;
@@ -18,6 +17,7 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
     public IEnumerable<string> Effects(IEnumerable<string> named) => named
         .Union(before.Present.Select(node => node.Address).Where(HasChanged))
         .Select(address => $"{address} {EffectOn(address)}")
+        .Concat(before.Present.Select(node => EffectOnZone(node.Address)).OfType<string>())
         .Concat(before.Header.Copies is { Wanted: var had } && had != Copies
             ? [$"Copies of each key: {RingCopies.TextOf(had)} -> {RingCopies.TextOf(Copies)}"]
             : []);
@@ -27,6 +27,12 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
         .SelectMany(joiner => new[] { OnEntry(joiner.Key, joiner.Value), OnSetting(joiner.Value) })
         .Concat(cluster.Members.Where(member => !joiners.ContainsKey(member.Address)).Select(OnAbsence))
         .Append(OnCopies()).Append(OnFewerCopies()).OfType<string>();
+
+    /// <summary>The advice for a ring of this size that keeps every key on every node; null for a small one.</summary>
+    public static string? OnKeepingAll(int nodes) => nodes > RingCopies.Usual
+        ? $"{Setting} = all makes the ring keep {nodes} copies of each key, so more nodes add no capacity. "
+            + $"To spread the keys, run 'pbm kv copies {RingCopies.Usual}'"
+        : null;
 
     private bool HasChanged(string address) => Places.Of(before, address) != Places.Of(after, address);
 
@@ -38,6 +44,14 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
         { IsWanted: false } => "is leaving the ring. Keep it running until the move has finished",
         _ => HasChanged(address) ? "stays in the ring" : "is already a member",
     };
+
+    private string? EffectOnZone(string address)
+    {
+        var (had, has) = (RingZones.WantedOf(before, address), RingZones.WantedOf(after, address));
+        return had != has && after.Find(address) is { IsWanted: true }
+            ? $"Zone of {address}: {had ?? "none"} -> {has ?? "none"}"
+            : null;
+    }
 
     private string? OnEntry(string address, NodeReport? report) => report switch
     {
@@ -61,7 +75,7 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
     }
 
     private string? OnAbsence(MemberReport member) =>
-        !member.IsReachable && RingMove.Advance(after).Version != after.Version
+        !member.IsReachable && MovePlan.IsPending(after)
         && after.Find(member.Address) is { IsWanted: true } or { IsDead: false, Status: > RingStatus.Joining }
             ? $"{member.Address} does not answer, and the move waits until it is back or removed"
             : null;
@@ -76,14 +90,11 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
                 : null;
         }
 
-        return nodes > Math.Max(had, before.Members.Length) && nodes > UsualCopies
-            ? $"{Setting} = all makes the ring keep {nodes} copies of each key, so more nodes add no capacity. "
-                + $"To spread the keys, run 'pbm kv copies {UsualCopies}'"
-            : null;
+        return nodes > Math.Max(had, before.Members.Length) ? OnKeepingAll(nodes) : null;
     }
 
-    private string? OnFewerCopies() => Copies < before.Header.Copies?.Wanted && Copies < UsualCopies
-        ? $"with fewer than {UsualCopies} copies, requests fail while any of a key's replicas is down"
+    private string? OnFewerCopies() => Copies < before.Header.Copies?.Wanted && Copies < RingCopies.Usual
+        ? $"with fewer than {RingCopies.Usual} copies, requests fail while any of a key's replicas is down"
             + (Copies == 1 ? ", and a lost disk loses its keys" : "")
         : null;
 }

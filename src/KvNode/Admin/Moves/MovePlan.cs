@@ -35,6 +35,10 @@ internal sealed record MovePlan(IReadOnlyList<NodeShare> Nodes, int CopiesBefore
         long SizeOf(int[] partitions) => partitions.Sum(partition => sizes[partition]);
     }
 
+    /// <summary>Whether a move is under way, or waits for a joining node's zone.</summary>
+    public static bool IsPending(RingState ring) =>
+        RingMove.Advance(ring).Version != ring.Version || RingZones.Waiting(ring).Length > 0;
+
     /// <summary>The state once the move under way, and the one that waits behind it, have ended.</summary>
     public static RingState EndOf(RingState ring) =>
         RingMove.Advance(ring) is var next && next.Version != ring.Version ? EndOf(next) : ring;

@@ -6,21 +6,30 @@ using KvNode.Ring;
 namespace KvNode.Admin.Moves;
 
 /// <summary>
-/// Decides whether a node may stop: every partition must keep a majority of intact owners without it, in a move under
-/// both placements. Quorum requests then go on, and no acknowledged write depends on that node's disk.
+/// Decides whether nodes may stop: every partition must keep a majority of intact owners without them, in a move under
+/// both placements. Quorum requests then go on, and no acknowledged write depends on their disks.
 /// </summary>
 internal static class StopRules
 {
+    public static Verdict Judge(Survey survey, string address, IReadOnlyDictionary<string, string> unfit) =>
+        Judge(survey, new[] { address }, unfit);
+
     /// <param name="survey">Of all partitions.</param>
-    /// <param name="address">Canonical.</param>
+    /// <param name="addresses">Canonical. These nodes stop together.</param>
     /// <param name="unfit">The nodes that do not count although they answer, each with the reason.</param>
-    public static Verdict Judge(Survey survey, string address, IReadOnlyDictionary<string, string> unfit)
+    public static Verdict Judge(
+        Survey survey, IReadOnlyCollection<string> addresses, IReadOnlyDictionary<string, string> unfit)
     {
         var ring = survey.Ring;
-        if (!ring.State!.Nodes.Any(node => node.Address == address))
-            return new Verdict($"it is not in the ring ({string.Join(", ", ring.Nodes)})", IsFinal: true);
-        if (ring.State.Find(address) is { Status: RingStatus.Up, IsDead: false, Incarnation: 0 })
-            return new Verdict("this node has never heard from it, so it may hold the only copy of some writes");
+        foreach (var address in addresses)
+        {
+            var name = addresses.Count == 1 ? "it" : address;
+            if (!ring.State!.Nodes.Any(node => node.Address == address))
+                return new Verdict($"{name} is not in the ring ({string.Join(", ", ring.Nodes)})", IsFinal: true);
+            if (ring.State.Find(address) is { Status: RingStatus.Up, IsDead: false, Incarnation: 0 })
+                return new($"this node has never heard from {name}, so it may hold the only copy of some writes");
+        }
+
         if (survey.Restoring is [var merging, ..])
             return new Verdict($"the ring is being restored, and {merging} has yet to merge the backups");
 
@@ -29,11 +38,11 @@ internal static class StopRules
             from placement in new[] { ring, ring.Next, ring.Former }.OfType<HashRing>()
             from partition in Enumerable.Range(0, Key.Partitions)
             let owners = survey.Owners(placement, partition).AsSpan().ToArray()
-            let others = Array.FindAll(owners, node => node.Address != address)
+            let others = Array.FindAll(owners, node => !addresses.Contains(node.Address))
             let faults = others.Select(node => FaultOf(node, partition)).OfType<string>().ToArray()
             let majority = Quorum.Majority(owners.Length).Ack
             where others.Length - faults.Length < majority
-            select new Shortage(partition, owners.Length, others.Length < majority, faults)).ToList();
+            select new Shortage(partition, owners.Length, owners.Length - others.Length, faults)).ToList();
         return endangered.Count == 0 ? new Verdict(Refusal: null) : Refuse(survey, endangered);
 
         string? FaultOf(RingMember node, int partition) =>
@@ -62,7 +71,12 @@ internal static class StopRules
         var reasons = endangered.SelectMany(one => one.Faults).Distinct().Order(StringComparer.Ordinal).ToList();
         var tooFew = endangered.Find(one => one.HasTooFewCopies);
         if (tooFew is not null)
-            reasons.Add($"a majority needs all copies of a key, since the ring keeps only {tooFew.Copies}");
+        {
+            reasons.Add(tooFew.Stopping > 1
+                ? $"its nodes hold {tooFew.Stopping} of the {tooFew.Copies} copies of some keys"
+                : $"a majority needs all copies of a key, since the ring keeps only {tooFew.Copies}");
+        }
+
         var partitions = endangered.DistinctBy(one => one.Partition).Count();
         return new Verdict(
             $"{partitions} of {Key.Partitions} partitions would have no intact majority: {string.Join("; ", reasons)}"
@@ -70,10 +84,14 @@ internal static class StopRules
             IsFinal: tooFew is not null && !survey.Ring.IsMoving && survey.Answers.Count > 0);
     }
 
-    /// <param name="Refusal">Why the node must not stop; null = it may.</param>
+    /// <param name="Refusal">Why the nodes must not stop; null = they may.</param>
     /// <param name="IsFinal">Waiting does not help.</param>
     internal sealed record Verdict(string? Refusal, bool IsFinal = false);
 
-    /// <param name="HasTooFewCopies">Even if all other owners were intact, they would be no majority.</param>
-    private sealed record Shortage(int Partition, int Copies, bool HasTooFewCopies, string[] Faults);
+    /// <param name="Stopping">How many of the copies are on the nodes that would stop.</param>
+    private sealed record Shortage(int Partition, int Copies, int Stopping, string[] Faults)
+    {
+        /// <summary>Even if all other owners were intact, they would be no majority.</summary>
+        public bool HasTooFewCopies => Copies - Stopping < Quorum.Majority(Copies).Ack;
+    }
 }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
 using KvNode.Membership;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Commands.Palettes;
 
@@ -73,12 +72,9 @@ internal sealed class MemberCommands(MoveSources sources)
         var (old, successor) = (given.GetRequiredValue(_old)[0], given.GetRequiredValue(_new)[0]);
         return ChangeAsync([successor], [old], Decide, end);
 
-        RingChange Decide(MoveGuards guards, ClusterReport cluster)
-        {
-            RingChange exit = cluster.ReportOf(old) is null ? new DeclareDead(old) : new TakeOut(old);
-            var refusal = guards.WhyNotReplace(old, successor, given.GetValue(_force));
-            return Unless(refusal, new Together([new TakeIn(successor), exit]));
-        }
+        RingChange Decide(MoveGuards guards, ClusterReport cluster) => Unless(
+            guards.WhyNotReplace(old, successor, given.GetValue(_force)),
+            new ReplaceNode(old, successor, IsDead: cluster.ReportOf(old) is null));
     }
 
     private async Task<Answer> ChangeAsync(
@@ -94,11 +90,9 @@ internal sealed class MemberCommands(MoveSources sources)
 
         var notes = new MoveNotes(ring.State!, after, cluster, settings.DefaultFrom);
         var losses = going.Where(node => after.Find(node) is { IsDead: true }).Select(guards.OnRemoval);
-        var lines = notes.Effects([.. coming, .. going])
-            .Concat(losses.OfType<string>().Concat(notes.Warnings(joiners)).Select(MoveTables.Warning));
-        if (RingMove.Advance(after).Version != after.Version)
-            lines = lines.Append("Follow the move with 'pbm kv moves --wait'");
-        return new Answer(string.Join('\n', lines.DefaultIfEmpty("No change: the ring already has this setting")));
+        var warnings = losses.OfType<string>().Concat(notes.Warnings(joiners))
+            .Concat(ZoneNotes.OfChange(after, cluster.ZonesByNode(joiners.Values)));
+        return new Answer(MoveTables.Change(notes.Effects([.. coming, .. going]), warnings, after));
     }
 
     private static RingChange Unless(string? refusal, RingChange change) =>

@@ -1,66 +1,23 @@
 using System.CommandLine;
-using System.Runtime.CompilerServices;
-using System.Text.Json;
 using KvMessages;
-using KvNode.Admin.Moves;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Restore;
 
 namespace KvNode.Admin.Commands.Palettes;
 
-/// <summary>The commands of the palette <c>kv</c> that prevent a loss of data, or accept one.</summary>
-internal sealed class SafetyCommands(MoveSources sources)
+/// <summary><c>kv accept-loss</c>: describes a loss of data, and gives the lost writes up.</summary>
+internal sealed class AcceptLossCommand(MoveSources sources)
 {
-    private readonly Argument<string[]> _node =
-        Addresses.Argument("address", "host:remote-port of the node [default: this one]", ArgumentArity.ZeroOrOne);
-
-    private readonly Option<bool> _wait = new("--wait")
-    {
-        Description = "wait until the node can stop",
-        Arity = ArgumentArity.Zero,
-    };
-
     private readonly Option<bool> _force = new("--force")
     {
         Description = "give up the lost writes; without this option, only describe the loss",
         Arity = ArgumentArity.Zero,
     };
 
-    public Command[] Create() =>
-    [
-        new NodeCommand("can-stop", "Checks that every partition keeps an intact majority without a node", CanStopAsync)
-            { _node, _wait }.ForMonitors(),
+    public Command Create() =>
         new NodeCommand("accept-loss", "Accepts the loss of most copies, or of a restore's backups", AcceptLossAsync)
-            { _force },
-    ];
-
-    private async IAsyncEnumerable<Answer> CanStopAsync(
-        ParseResult given, [EnumeratorCancellation] CancellationToken end)
-    {
-        var node = given.GetValue(_node) is [var named] ? named : sources.Context.Self.Address;
-        string? told = null;
-        while (await JudgeAsync(node, end) is ({ } refusal, var isFinal))
-        {
-            if (isFinal || !given.GetValue(_wait))
-                throw new CommandFailedException($"{node} cannot stop: {refusal}");
-            if (refusal != told && NodeCommand.JsonIn(given) is null)
-                yield return new Answer($"{node} cannot stop yet: {refusal}");
-            told = refusal;
-            await sources.PauseAsync(end);
-        }
-
-        yield return new Answer(
-            $"{node} can stop: every partition keeps an intact majority without it",
-            JsonSerializer.Serialize(new { node, canStop = true }));
-    }
-
-    /// <summary>The survey comes last, since the report may wait for a silent node.</summary>
-    private async Task<StopRules.Verdict> JudgeAsync(string node, CancellationToken end)
-    {
-        var unfit = StopRules.UnfitIn(await sources.DescribeAsync(end));
-        return StopRules.Judge(await sources.SurveyAsync(end), node, unfit);
-    }
+            { _force };
 
     private async Task<Answer> AcceptLossAsync(ParseResult given, CancellationToken end)
     {
