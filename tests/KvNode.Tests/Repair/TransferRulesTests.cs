@@ -55,6 +55,39 @@ public sealed class TransferRulesTests
         Assert.Equal(compared, string.Concat(parties.Select(party => party.Node.Address[0]).Order()));
     }
 
+    [Theory]
+    [InlineData("c", true, false)]
+    [InlineData("bc", true, false)]
+    [InlineData("abc", true, true)]
+    [InlineData("d", true, true)]
+    [InlineData("c", false, true)]
+    public void A_joiner_copies_without_some_members_if_the_owners_are_certain(string down, bool hasCopies, bool waits)
+    {
+        var ring = RingState.Of("a:1", "b:1", "c:1").Copying(new TakeIn("d:1"));
+        var survey = ring.With(ring.Header with { Copies = hasCopies ? RingCopies.Of(3) : null }).Survey(down: down);
+        var self = ring.Find("d:1")!.Member;
+
+        Assert.Equal(waits ? survey.Absence : null, TransferRules.WaitsFor(TransferStage.Copying, survey, self));
+        Assert.Equal(survey.Absence, TransferRules.WaitsFor(TransferStage.CatchingUp, survey, self));
+        Assert.Equal(survey.Absence, TransferRules.WaitsFor(TransferStage.CleaningUp, survey, self));
+    }
+
+    [Theory]
+    [InlineData("c", "", "ab")]
+    [InlineData("c", "b", "a")]
+    [InlineData("ac", "b", "")]
+    public void A_partial_copy_needs_an_intact_owner_and_completes_nothing(string down, string emptied, string sources)
+    {
+        var ring = RingState.Of("a:1", "b:1", "c:1").Started().Emptied(emptied).Copying(new TakeIn("d:1"));
+        var (survey, self) = (ring.Survey(down: down), ring.Find("d:1")!.Member);
+
+        var parties = TransferRules.Parties(TransferStage.Copying, survey, self, 0);
+
+        var found = TransferRules.SalvageSources(TransferStage.Copying, parties);
+        Assert.Equal(sources, string.Concat(found.Select(node => node.Address[0])));
+        Assert.False(TransferRules.Completes(TransferStage.Copying, survey, self, 0, parties));
+    }
+
     [Fact]
     public void Large_partitions_are_copied_one_at_a_time_but_catch_up_together()
     {

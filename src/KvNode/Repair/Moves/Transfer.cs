@@ -17,7 +17,7 @@ internal sealed class Transfer(
 
     private readonly ClientMonitor _clients = new(repair, ring);
     private readonly SortedSet<int> _left = [.. partitions];
-    private readonly HashSet<int> _salvaged = [];
+    private readonly HashSet<(int Partition, RingMember Source)> _salvaged = [];
     private readonly List<Job> _unsaved = [];
     private long _savedAt = repair.Node.Time.GetTimestamp();
 
@@ -55,7 +55,8 @@ internal sealed class Transfer(
             throw new RepairException(reason);
 
         var work = Plan(survey);
-        repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
+        if (work.Count > 0)
+            repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
         if (work.Exists(HasCutoffRisen))
         {
             // An old hint may have arrived since this node's roots were read.
@@ -80,15 +81,14 @@ internal sealed class Transfer(
             Meter.CountLost(losses.ReviewRefill(survey, _left));
         else if (stage == TransferStage.CatchingUp)
             losses.ReviewCatchUp(survey, _left);
-        all.RemoveAll(job => job.IsSalvage && _salvaged.Contains(job.Partition));
+        all.RemoveAll(job => job.IsSalvage && SourcesOf(job).All(_salvaged.Contains));
         return [.. all.OrderBy(job => job.IsSalvage)];
 
         Job JobOf(int partition)
         {
             var parties = TransferRules.Parties(stage, survey, self, partition);
-            return new Job(partition, parties, IsSalvage: IsRefill
-                && (!RefillRules.CanRefill(survey, self, partition, parties)
-                    || LossRules.NeedsConsent(survey, self, partition)));
+            return new Job(
+                partition, parties, IsSalvage: !TransferRules.Completes(stage, survey, self, partition, parties));
         }
     }
 
@@ -144,12 +144,15 @@ internal sealed class Transfer(
     private bool MaySalvage(long began) =>
         repair.Node.Time.GetElapsedTime(began) < SalvagePolls * repair.Settings.LookInterval;
 
+    private IEnumerable<(int Partition, RingMember Source)> SourcesOf(Job job) =>
+        TransferRules.SalvageSources(stage, job.Parties).Select(source => (job.Partition, source));
+
     private void Finish(Job job)
     {
         var bytes = TransferRules.Bytes(job.Parties, repair.Self);
         if (job.IsSalvage)
         {
-            _salvaged.Add(job.Partition);
+            _salvaged.UnionWith(SourcesOf(job));
             Meter.Salvage(bytes);
             return;
         }
@@ -200,7 +203,7 @@ internal sealed class Transfer(
 
     private static Version CutoffOf(Party[] parties) => parties.Max(party => party.Summary.Mark.Cutoff);
 
-    /// <param name="IsSalvage">The sources do not suffice to end the partition's refill. What they have is fetched all
+    /// <param name="IsSalvage">The sources do not suffice to complete the partition. What they have is fetched all
     /// the same, since they may fail too.</param>
     private sealed record Job(int Partition, Party[] Parties, bool IsSalvage);
 }

@@ -11,6 +11,7 @@ internal static class TransferRules
     {
         // A refill can do with some of the owners, unless they may still lack what an absent node's backup holds.
         TransferStage.Refilling when RefillRules.IsConfirmed(survey, self) && survey.Restoring.Length == 0 => null,
+        TransferStage.Copying when CanCopyAhead(survey, self) => null,
         _ when survey.Absence is { } absence => absence,
         TransferStage.Copying when Misconfigured(survey) is { } joiner =>
             $"{joiner} to restart with the members' kv.replication.default-from",
@@ -45,6 +46,21 @@ internal static class TransferRules
         return stage == TransferStage.CatchingUp ? WithoutNewOwners(parties, survey, self, partition) : parties;
     }
 
+    /// <summary>Whether an exchange with these parties ends the partition's stage. Any other is a salvage.</summary>
+    public static bool Completes(TransferStage stage, Survey survey, RingMember self, int partition, Party[] parties) =>
+        stage == TransferStage.Refilling
+            ? RefillRules.CanRefill(survey, self, partition, parties)
+                && !LossRules.NeedsConsent(survey, self, partition)
+            : survey.Absence is null;
+
+    /// <summary>
+    /// The nodes that are each worth one salvage. A move needs an intact owner, since any other copy may hold deleted
+    /// values. A node in a refill serves nothing of the partition, and so takes whatever there is.
+    /// </summary>
+    public static IEnumerable<RingMember> SalvageSources(TransferStage stage, Party[] parties) => parties
+        .Where(party => stage == TransferStage.Refilling || party is { IsOwner: true, Summary.IsWhole: true })
+        .Select(party => party.Node);
+
     /// <summary>
     /// Only a node that every later stage waits for. A departing one could be gone before it has told anybody. A
     /// joining one could be cancelled, and bring its switch into the middle of another move.
@@ -69,6 +85,10 @@ internal static class TransferRules
         { Role: Role.Target } own => parties.Max(party => party.Summary.Root.Bytes) - own.Summary.Root.Bytes,
         _ => 0,
     };
+
+    /// <summary>Until the ring holds the number of copies, an absent node's setting may change the owners.</summary>
+    private static bool CanCopyAhead(Survey survey, RingMember self) =>
+        survey.Ring.Copies is not null && RefillRules.IsConfirmed(survey, self);
 
     /// <summary>
     /// Other new owners have only what they got from the former ones, less the hints still on their way, so their trees
