@@ -20,6 +20,14 @@ ring:
   # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
   restoreFrom: ""
 
+# Keeps the copies of each key in different zones: docs/operate/containers.md.
+zones:
+  # Spreads the pods evenly, and gives each node the zone in its pod's label topology.kubernetes.io/zone.
+  enabled: false
+  # Before Kubernetes 1.35, pods lack that label. true = an init container reads it from the Node, with a ClusterRole.
+  # It connects to the API server, which any egress policy of yours must allow.
+  fromNode: false
+
 # Names of Secrets: docs/operate/containers.md. Nodes reload them without a restart.
 secure:
   # Turns on HTTPS, API keys and TLS between nodes. Holds ca.pem, node.pem, node.key, access.conf and monitor.key.
@@ -107,6 +115,7 @@ antiAffinity:
   topologyKey: kubernetes.io/hostname
 nodeSelector: {}
 tolerations: []
+# One for topology.kubernetes.io/zone replaces that of zones.enabled.
 topologySpreadConstraints: []
 priorityClassName: ""
 podAnnotations: {}

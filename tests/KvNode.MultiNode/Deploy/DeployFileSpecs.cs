@@ -17,6 +17,7 @@ public sealed class DeployFileSpecs
         "--set=extraEnv[0].name=KV_LOG_FORMAT,extraEnv[0].value=json,imagePullSecrets[0].name=registry",
         "--set=secure.secret=keys,secure.tlsSecret=tls,secure.caSecret=roots,networkPolicy.enabled=true",
         "--set=snapshots.schedule=@daily,snapshots.place=s3://bucket/kv,snapshots.secret=saver",
+        "--set=zones.enabled=true,zones.fromNode=true",
     ];
 
     [Fact, Needs(Need.Helm)]
@@ -67,10 +68,13 @@ public sealed class DeployFileSpecs
     [Fact, Needs(Need.Helm)]
     public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed()
     {
-        var chart = await Chart.Render("--values=tests/Released/7476095/values.yaml", "--set=snapshots=null");
+        var chart = await Chart.Render(
+            "--values=tests/Released/7476095/values.yaml", "--set=snapshots=null,zones=null");
 
         Assert.Equal(3, chart.Set.Spec.Replicas);
         Assert.Empty(chart.All<V1CronJob>("CronJob"));
+        Assert.Null(chart.Pod.TopologySpreadConstraints);
+        Assert.Equal(["node.conf", "start.sh"], chart.ConfigMap("kv-files").Keys.Order());
     }
 
     [Fact, Needs(Need.Helm)]
@@ -104,7 +108,10 @@ public sealed class DeployFileSpecs
     public async Task A_wrong_value_is_refused_by_its_name()
     {
         string[] values =
-            ["replicas=2", "replicaCount=4", "copies=1", "ring.bootstrap=x", "image.tag=", "secure.tlsSecret=alone"];
+        [
+            "replicas=2", "replicaCount=4", "copies=1", "ring.bootstrap=x", "image.tag=", "secure.tlsSecret=alone",
+            "zones.enabled=x", "zones.fromNode=true",
+        ];
         foreach (var value in values)
         {
             var refusal = await Assert.ThrowsAsync<CommandExecutionException>(() => Chart.Render($"--set={value}"));

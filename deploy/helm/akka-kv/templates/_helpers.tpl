@@ -81,6 +81,9 @@ labelSelector:
 {{- define "akka-kv.files" -}}
 start.sh: |
   {{- .Files.Get "files/start.sh" | trim | nindent 2 }}
+{{- if include "akka-kv.zoneSource" . }}
+{{ (.Files.Glob "files/*-zone.sh").AsConfig }}
+{{- end }}
 node.conf: |
   # DNS may go on denying a new pod's name for a while.
   kv.ring.join-timeout = 2m

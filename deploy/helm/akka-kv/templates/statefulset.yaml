@@ -3,6 +3,7 @@
 {{- end }}
 {{- $noImage := "set image.repository and image.tag to an image built from deploy/Dockerfile" }}
 {{- $secret := include "akka-kv.secret" . }}
+{{- $zoneSource := include "akka-kv.zoneSource" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -35,10 +36,16 @@ spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: {{ add .Values.stop.drainSeconds .Values.stop.quorumSeconds 30 }}
       securityContext: {{ toJson .Values.podSecurityContext }}
-      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "topologySpreadConstraints" "priorityClassName" }}
+      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" }}
       {{- with get $.Values $key }}
       {{ $key }}: {{ toJson . }}
       {{- end }}
+      {{- end }}
+      {{- with include "akka-kv.spread" . | fromJsonArray }}
+      topologySpreadConstraints: {{ toJson . }}
+      {{- end }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ toJson . }}
       {{- end }}
       affinity:
         podAntiAffinity:
@@ -51,11 +58,16 @@ spec:
               podAffinityTerm:
                 {{- include "akka-kv.apart" . | nindent 16 }}
           {{- end }}
+      {{- if eq $zoneSource "node" }}
+      serviceAccountName: {{ include "akka-kv.name" . }}-zone
+      initContainers:
+        - {{ include "akka-kv.zoneReader" . | indent 10 | trim }}
+      {{- end }}
       containers:
         - name: node
           image: "{{ required $noImage .Values.image.repository }}:{{ required $noImage .Values.image.tag }}"
           imagePullPolicy: {{ .Values.image.pullPolicy }}
-          command: [sh, /etc/akka-kv/chart/start.sh]
+          command: [sh, /etc/akka-kv/chart/{{ if $zoneSource }}start-in-zone.sh{{ else }}start.sh{{ end }}]
           envFrom:
             - configMapRef:
                 name: {{ include "akka-kv.name" . }}-ring
@@ -68,6 +80,14 @@ spec:
               value: $(POD_NAME).{{ include "akka-kv.domain" . }}
             - name: KV_DEFAULT_FROM
               value: {{ .Values.copies | quote }}
+            {{- if eq $zoneSource "pod" }}
+            - name: KV_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+            {{- else if eq $zoneSource "node" }}
+            - {name: ZONE_FILE, value: /tmp/zone}
+            {{- end }}
             {{- if $secret }}
             - {name: KV_SECURE, value: /etc/akka-kv/secure}
             # For pbm in the pod.
@@ -140,6 +160,14 @@ spec:
             name: {{ include "akka-kv.name" . }}-files
         - name: tmp
           emptyDir: {}
+        {{- if eq $zoneSource "node" }}
+        # Only the init container mounts it, so the node gets no token.
+        - name: zone-account
+          projected:
+            sources:
+              - serviceAccountToken: {path: token}
+              - configMap: {name: kube-root-ca.crt, items: [{key: ca.crt, path: ca.crt}]}
+        {{- end }}
         {{- if $secret }}
         - name: secure
           projected:

@@ -1,0 +1,53 @@
+{{/* Whose label names the zone: "pod" or "node". Empty without zones, and after --reuse-values from an older chart. */}}
+{{- define "akka-kv.zoneSource" -}}
+{{- if (.Values.zones).enabled -}}
+{{- ternary "pod" "node" (empty .Values.zones.fromNode) -}}
+{{- else if (.Values.zones).fromNode -}}
+{{- fail "zones.fromNode needs zones.enabled=true" -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Honoring taints leaves out a failed zone, whose lack of pods would keep any other pod from being rescheduled. */}}
+{{- define "akka-kv.zoneSpread" -}}
+topologyKey: topology.kubernetes.io/zone
+maxSkew: 1
+whenUnsatisfiable: DoNotSchedule
+nodeTaintsPolicy: Honor
+labelSelector:
+  matchLabels:
+    {{- include "akka-kv.selector" . | nindent 4 }}
+{{- end -}}
+
+{{/* A JSON array. The user's constraint on zones replaces the chart's, since Kubernetes refuses duplicates. */}}
+{{- define "akka-kv.spread" -}}
+{{- $given := .Values.topologySpreadConstraints | default list -}}
+{{- $own := include "akka-kv.zoneSpread" . | fromYaml -}}
+{{- $isNeeded := not (empty (include "akka-kv.zoneSource" .)) -}}
+{{- range $given -}}
+{{- $isNeeded = and $isNeeded (ne (toString .topologyKey) $own.topologyKey) -}}
+{{- end -}}
+{{ ternary (append $given $own) $given $isNeeded | toJson }}
+{{- end -}}
+
+{{- define "akka-kv.zoneReader" -}}
+name: zone
+image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+command: [sh, /etc/akka-kv/chart/read-zone.sh]
+env:
+  - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+  - {name: ACCOUNT_DIR, value: /etc/akka-kv/account}
+  - {name: ZONE_FILE, value: /tmp/zone}
+terminationMessagePolicy: FallbackToLogsOnError
+# The node's own, which leaves the pod's requests and its QoS class as they are.
+resources: {{ toJson .Values.resources }}
+securityContext:
+  readOnlyRootFilesystem: true
+  allowPrivilegeEscalation: false
+  capabilities:
+    drop: [ALL]
+volumeMounts:
+  - {name: files, mountPath: /etc/akka-kv/chart, readOnly: true}
+  - {name: zone-account, mountPath: /etc/akka-kv/account, readOnly: true}
+  - {name: tmp, mountPath: /tmp}
+{{- end -}}

@@ -1,0 +1,33 @@
+{{- if eq (include "akka-kv.zoneSource" .) "node" }}
+{{- $role := printf "akka-kv:%s:%s:zone" .Release.Namespace (include "akka-kv.name" .) }}
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: {{ include "akka-kv.name" . }}-zone
+  namespace: {{ .Release.Namespace | quote }}
+  labels:
+    {{- include "akka-kv.labels" . | nindent 4 }}
+automountServiceAccountToken: false
+---
+# Nodes belong to no namespace, and RBAC cannot limit a pod to its own.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ quote $role }}
+  labels:
+    {{- include "akka-kv.labels" . | nindent 4 }}
+rules:
+  - {apiGroups: [""], resources: [nodes], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ quote $role }}
+  labels:
+    {{- include "akka-kv.labels" . | nindent 4 }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ quote $role }}}
+subjects:
+  - kind: ServiceAccount
+    name: {{ include "akka-kv.name" . }}-zone
+    namespace: {{ .Release.Namespace | quote }}
+{{- end }}
