@@ -151,7 +151,7 @@ public sealed class PageTests(WebCluster cluster)
         await Expect(node).ToContainTextAsync("waiting for <b>x</b>");
         await Expect(node).ToContainTextAsync("Data loss: most copies of 2 partitions are gone");
         await Expect(open.Page.Locator(".place")).ToHaveTextAsync("leaving");
-        await Expect(open.Page.Locator("#summary")).ToContainTextAsync("The members are changing");
+        await Expect(open.Page.Locator("#summary")).ToContainTextAsync("Partitions are moving");
         await Expect(open.Page.Locator("#summary")).ToContainTextAsync("restored without a backup of <i>y</i>:1");
     }
 

@@ -28,7 +28,7 @@ internal sealed class WatchedPage : IAsyncDisposable
 
     public IPage Page { get; }
 
-    public ILocator Nodes => Page.Locator("#nodes > li");
+    public ILocator Nodes => Page.Locator("#nodes .node");
 
     public ILocator Replicas => Page.Locator("#replicas li");
 

@@ -13,6 +13,10 @@ export const count = number => whole.format(number);
 /** `1 node`, `2 nodes`. */
 export const counted = (number, noun) => `${count(number)} ${noun}${number === 1 ? '' : 's'}`;
 
+/** `a, b, c`, or `a, b and 5 others`. */
+export const listed = names =>
+    names.length > 3 ? `${names.slice(0, 2).join(', ')} and ${names.length - 2} others` : names.join(', ');
+
 export const rate = perSecond => `${perSecond < 100 ? short.format(perSecond) : count(Math.round(perSecond))}/s`;
 
 export function bytes(number) {

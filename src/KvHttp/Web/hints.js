@@ -2,6 +2,7 @@
 
 import { h } from './dom.js';
 import { bytes, count, counted, span } from './format.js';
+import { grouped } from './members.js';
 
 const totals = [
     ['Hints stored', report => report.hints.stored, 'writes kept for a replica that missed them'],
@@ -18,11 +19,11 @@ const totals = [
 
 export function hints({ members }) {
     const reports = members.filter(member => member.report).map(member => member.report);
-    const pending = reports.flatMap(report => report.hints.pending.map(hint => [report, hint]));
+    const pending = reports.flatMap(report => report.hints.pending.map(hint => ({ ...hint, report })));
     return [
         pending.length === 0
             ? h('p', null, 'No missed writes are waiting for delivery.')
-            : h('ul', null, pending.map(([report, hint]) => h('li', null, line(report, hint)))),
+            : h('ul', null, grouped(pending, hint => hint.peer).map(([peer, kept]) => h('li', null, line(peer, kept)))),
         h('dl', { class: 'totals' }, totals.map(([name, value, meaning, format = count]) => h('div', null,
             h('dt', null, name),
             h('dd', null, format(reports.reduce((sum, report) => sum + value(report), 0))),
@@ -38,7 +39,10 @@ export const pendingHints = members => members
     .flatMap(member => member.report?.hints.pending ?? [])
     .reduce((sum, hint) => sum + hint.count, 0);
 
-function line(report, hint) {
-    const age = hint.oldestAt === undefined ? '' : `, the oldest from ${span(report.time - hint.oldestAt)} ago`;
-    return `${report.address} keeps ${counted(hint.count, 'write')} (${bytes(hint.bytes)}) for ${hint.peer}${age}.`;
+function line(peer, kept) {
+    const sum = name => kept.reduce((total, hint) => total + hint[name], 0);
+    const ages = kept.filter(hint => hint.oldestAt !== undefined).map(hint => hint.report.time - hint.oldestAt);
+    const age = ages.length === 0 ? '' : `, the oldest from ${span(Math.max(...ages))} ago`;
+    const keepers = kept.length === 1 ? `${kept[0].report.address} keeps` : `${kept.length} nodes keep`;
+    return `${keepers} ${counted(sum('count'), 'write')} (${bytes(sum('bytes'))}) for ${peer}${age}.`;
 }

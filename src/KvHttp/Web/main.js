@@ -2,9 +2,10 @@
 
 import { needsApiKey, onNewApiKey, startAccess } from './access.js';
 import { h, render } from './dom.js';
-import { count, counted, rate, time } from './format.js';
+import { count, counted, listed, rate, time } from './format.js';
 import { hints, pendingHints } from './hints.js';
 import { startKeyBrowser } from './keys.js';
+import { byZone, shortName, unreachable } from './members.js';
 import { moves, restoreLoss } from './moves.js';
 import { clusterReport, keyReport, reasonOf } from './node.js';
 import { nodes } from './nodes.js';
@@ -13,6 +14,7 @@ import { onRequest } from './request.js';
 import { ring } from './ring.js';
 
 const interval = 2000;
+const linksPerZone = 3;
 const byId = id => document.getElementById(id);
 
 let report = null;
@@ -82,19 +84,32 @@ function show() {
     document.body.classList.remove('unmonitored');
     render(byId('place'), `Seen from ${report.node} at ${time(report.time)}`);
     render(byId('summary'), summary(report.members), moves(report), restoreLoss(report));
+    render(byId('warnings'), report.warnings?.map(warning));
     render(byId('figures'), figures(report.members));
     render(byId('ring'), ring(report, partition));
-    render(byId('nodes'), nodes(report));
+    const opened = [...byId('nodes').querySelectorAll('details[open]')].map(row => row.dataset.address);
+    render(byId('nodes'), nodes(report, opened));
     render(byId('hints'), hints(report));
 }
 
 function summary(members) {
-    const lost = members.filter(member => !member.isReachable).map(member => member.address);
+    const lost = unreachable(members);
     return lost.length === 0
         ? `${counted(members.length, 'node')}, all reachable.`
         : [h('strong', { class: 'bad' }, `${lost.length} of ${counted(members.length, 'node')} not reachable`),
-            `: ${lost.join(', ')}.`];
+            `: ${listed(outages(members))}.`];
 }
+
+/** The zones that are unreachable as a whole, and then the other unreachable nodes. */
+function outages(members) {
+    const zones = byZone(members).filter(([zone, all]) => zone !== null && unreachable(all).length === all.length);
+    const others = unreachable(members).filter(member => !zones.some(([, all]) => all.includes(member)));
+    return [...zones.map(([zone]) => `all of zone ${zone}`), ...others.map(one => shortName(one.address, members))];
+}
+
+/** The node's text has its commands in single quotes. */
+const warning = text => h('li', null, h('strong', null, 'Warning: '),
+    text.split(/'(pbm [^']+)'/).map((part, index) => index % 2 === 1 ? h('code', null, part) : part), '.');
 
 function figures(members) {
     const last = members.map(member => member.report?.traffic.recent.at(-1)).filter(Boolean);
@@ -116,7 +131,8 @@ function found() {
 /** The text stays the same from try to try, so that a screen reader says it once. */
 function lost(reason) {
     lostAt ??= Date.now();
-    const others = report?.members.filter(member => member.report?.url && member.address !== report.node) ?? [];
+    const others = byZone(report?.members ?? []).flatMap(([, members]) =>
+        members.filter(member => member.report?.url && member.address !== report.node).slice(0, linksPerZone));
     render(byId('notice'),
         h('strong', null, 'This page has lost the connection to its node'), ` (${time(lostAt)}): ${reason}. `,
         report ? 'Showing the last known state. ' : '', 'Retrying every 2 seconds.',

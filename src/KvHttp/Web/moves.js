@@ -14,8 +14,8 @@ const stages = {
 const meanings = {
     refilling: 'A node has lost its data and is fetching it from the others.',
     restoring: 'The ring is being restored: each node is fetching its partitions from the backups of the others.',
-    copying: 'The members are changing: the new owners are copying their partitions while the old ones serve.',
-    'catching-up': 'The members are changing: the new owners are serving, and fetching the writes made during the copy.',
+    copying: 'Partitions are moving: the new owners are copying them while the old ones serve.',
+    'catching-up': 'Partitions are moving: the new owners are serving, and fetching the writes made during the copy.',
     shedding: 'Nodes are deleting the partitions that they no longer own.',
 };
 
@@ -34,6 +34,18 @@ export function restoreLoss({ members }) {
         ? `without a backup of ${loss.missingBackups.join(', ')}`
         : 'from incomplete backups';
     return h('span', { class: 'loss' }, ` Data loss: the ring was restored ${cause}. See pbm kv accept-loss.`);
+}
+
+/** A node's progress in a few words. */
+export function transferInBrief(report) {
+    if (!report.transfer)
+        return null;
+    const { stage, partitionsDone, partitions, partitionsLost, waitsFor } = report.transfer;
+    return [
+        h('span', { class: 'quiet' }, ` ${stages[stage] ?? stage}`,
+            partitions > 0 && ` ${partitionsDone} of ${partitions}`, waitsFor && ', waiting'),
+        partitionsLost > 0 && h('span', { class: 'loss' }, ' Data loss'),
+    ];
 }
 
 /** A node's progress; nothing if it has no part in a move or a refill. */

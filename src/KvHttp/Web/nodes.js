@@ -2,24 +2,68 @@
 
 import { bars, latencies, period } from './chart.js';
 import { h } from './dom.js';
-import { bytes, count, counted, milliseconds, rate, span } from './format.js';
-import { transfer } from './moves.js';
+import { bytes, count, counted, listed, milliseconds, rate, span } from './format.js';
+import { byZone, grouped, isLarge, shortName, unreachable } from './members.js';
+import { transfer, transferInBrief } from './moves.js';
 
 const signs = { ready: '●', starting: '◐', 'not-ready': '◌', stopping: '◑', unreachable: '✕' };
 
-/** A list item for each node. All charts have the same scale. */
-export function nodes(report) {
+/**
+ * A list of nodes for each zone. All charts have the same scale.
+ * @param opened The addresses of the rows that the user has expanded.
+ */
+export function nodes(report, opened) {
     const samples = report.members.flatMap(member => recent(member.report));
     const top = {
         rate: Math.max(0, ...samples.map(sample => sample.requests / sample.seconds)),
         latency: Math.max(0, ...samples.map(sample => sample.p99Ms ?? 0)),
     };
-    return report.members.map((member, index) => h('li', null,
-        heading(member, index, report.node),
-        reasons(report.members, member),
-        member.report && transfer(member.report),
-        member.report && traffic(member.report, top),
-        member.report && facts(member, firstOf(report.ring.owners, index))));
+    const zones = byZone(report.members);
+    const hasZones = zones.some(([zone]) => zone !== null);
+    const item = member => isLarge(report.members)
+        ? h('details', { 'data-address': member.address, open: opened.includes(member.address) },
+            row(report, member),
+            h('div', null, h('p', { class: 'address' }, member.address), card(report, member, top)))
+        : [heading(report, member, hasZones ? 'h4' : 'h3'), card(report, member, top)];
+    return zones.map(([zone, members]) => h('div', null,
+        hasZones && zoneHeading(zone, members),
+        h('ol', { class: isLarge(report.members) ? 'rows' : 'cards' },
+            members.map(member => h('li', { class: 'node' }, item(member))))));
+}
+
+function zoneHeading(zone, members) {
+    const lost = unreachable(members).length;
+    const total = counted(members.length, 'node');
+    return h('h3', { class: 'zone' },
+        zone === null ? 'No known zone' : `Zone ${zone}`,
+        zone !== null && !members.some(member => member.zone) && badge('not applied'), ' ',
+        h('span', { class: lost > 0 ? 'quiet bad' : 'quiet' }, lost > 0 ? `${lost} of ${total} not reachable` : total));
+}
+
+const card = ({ ring, members }, member, top) => [
+    reasons(members, member),
+    member.report && [
+        transfer(member.report),
+        traffic(member.report, top),
+        facts(member, firstOf(ring.owners, members.indexOf(member))),
+    ],
+];
+
+/** A node in one line, which expands to its card. */
+function row({ node, members }, member) {
+    const { address, report } = member;
+    const now = report && current(report);
+    const alerts = report && [
+        transferInBrief(report),
+        complaints(members, member).map(([state, peers]) =>
+            h('span', { class: 'bad' }, ` ${state} for ${counted(peers.length, 'peer')}`)),
+    ];
+    return h('summary', null,
+        h('span', null, h('strong', null, shortName(address, members)), ' ', standing(member, node), alerts),
+        report && h('span', { class: 'brief quiet' },
+            h('span', { title: 'Requests' }, requestRate(now)), ' ',
+            h('span', { title: 'Latency' }, now?.p99Ms !== undefined && `p99 ${milliseconds(now.p99Ms)}`), ' ',
+            h('span', { title: 'Data size' }, dataSize(report.storage))));
 }
 
 /** How many partitions have this node as their first replica. */
@@ -27,32 +71,55 @@ const firstOf = (owners, node) => owners.filter(list => list[0] === node).length
 
 const recent = report => report?.traffic.recent.filter(sample => report.time - sample.at <= period) ?? [];
 
-function heading({ address, isReachable, place, report }, index, here) {
-    const state = isReachable ? report.state : 'unreachable';
-    return h('h3', null,
-        h('span', { class: 'number', 'aria-hidden': 'true' }, index + 1), ' ',
-        address, ' ',
-        h('span', { class: `state ${state}` }, h('span', { 'aria-hidden': 'true' }, `${signs[state]} `), state),
-        place !== 'member' && [' ', h('span', { class: 'place' }, place)],
-        address === here && h('span', { class: 'quiet' }, ' (this page)'));
+/** The last sample, unless it is out of date. */
+function current(report) {
+    const last = recent(report).at(-1);
+    return last && report.time - last.at < 3000 * last.seconds ? last : null;
 }
 
-/** Why a node is not reachable, and which other nodes do not reach it either, or only slowly. */
+const requestRate = sample => rate(sample ? sample.requests / sample.seconds : 0);
+
+/** Until the next flush, new entries are in the journal and the memtable, not in the table. */
+const dataSize = storage => bytes(storage.tableBytes + storage.memtableBytes);
+
+const badge = text => [' ', h('span', { class: 'place' }, text)];
+
+const heading = ({ node, members }, member, tag) => h(tag, null,
+    h('span', { class: 'number', 'aria-hidden': 'true' }, members.indexOf(member) + 1), ' ',
+    member.address, ' ', standing(member, node));
+
+function standing({ address, isReachable, place, zone, nextZone, report }, here) {
+    const state = isReachable ? report.state : 'unreachable';
+    return [
+        h('span', { class: `state ${state}` }, h('span', { 'aria-hidden': 'true' }, `${signs[state]} `), state),
+        place !== 'member' && badge(place),
+        zone && nextZone && badge(`moving to zone ${nextZone}`),
+        address === here && h('span', { class: 'quiet' }, ' (this page)'),
+    ];
+}
+
+/** The nodes that do not reach this one, or only slowly, grouped by the state that they report. */
+function complaints(members, member) {
+    const views = members.flatMap(({ address, report }) => (report?.peers ?? [])
+        .filter(peer => peer.address === member.address && peer.state !== 'up')
+        .map(peer => ({ ...peer, from: shortName(address, members) })));
+    return grouped(views, view => view.state);
+}
+
+/** Why a node is not reachable, and what its peers make of it. */
 function reasons(members, member) {
     const lines = [member.reason ?? member.report?.reason].filter(Boolean);
-    for (const { address, report } of members) {
-        const peer = report?.peers.find(other => other.address === member.address);
-        if (peer && peer.state !== 'up')
-            lines.push(`${address} reports this node as ${peer.state}: ${peer.reason ?? 'no reason given'}`);
+    for (const [state, views] of complaints(members, member)) {
+        const causes = [...new Set(views.map(view => view.reason ?? 'no reason given'))];
+        lines.push(`Reported as ${state} by ${listed(views.map(view => view.from))}: ${listed(causes)}`);
     }
     return lines.length > 0 && h('ul', { class: 'reasons' }, lines.map(line => h('li', null, line)));
 }
 
 function traffic(report, top) {
     const samples = recent(report);
-    const last = samples.at(-1);
-    const now = last && report.time - last.at < 3000 * last.seconds ? last : null;
-    const perSecond = rate(now ? now.requests / now.seconds : 0);
+    const now = current(report);
+    const perSecond = requestRate(now);
     const latency = now?.p50Ms === undefined
         ? 'no requests'
         : `${milliseconds(now.p50Ms)} (${milliseconds(now.p99Ms)})`;
@@ -73,8 +140,7 @@ function facts({ clockSkewMs, report }, first) {
     const list = [
         ['First replica of', counted(first, 'partition')],
         ['Entries (estimate)', count(storage.entries)],
-        // Until the next flush, new entries are in the journal and the memtable, not in the table.
-        ['Data size', bytes(storage.tableBytes + storage.memtableBytes)],
+        ['Data size', dataSize(storage)],
         ['Memory', bytes(storage.memoryBytes)],
         ['Clock', clockSkewMs === undefined ? 'not compared' : skew(clockSkewMs)],
         ['Uptime', span(report.time - report.startedAt)],

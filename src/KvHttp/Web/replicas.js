@@ -36,8 +36,9 @@ function verdict(list) {
         + (silent === 0 ? '.' : `; no answer: ${count(silent)} of ${count(list.length)}.`);
 }
 
-function details({ reason, version, tag, writtenAt, expiresAt, size }) {
+function details({ zone, reason, version, tag, writtenAt, expiresAt, size }) {
     return [
+        zone && `zone ${zone}`,
         reason,
         version && `version ${version}`,
         tag && `ETag ${tag}`,

@@ -1,0 +1,77 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using static Microsoft.Playwright.Assertions;
+
+namespace KvWeb.Tests;
+
+/// <summary>The page with a report of 24 nodes, made from a real node's. Neighbours share their partitions.</summary>
+[Collection(nameof(WebCluster))]
+[Needs(Need.Chromium)]
+public sealed class LargeRingTests(WebCluster cluster)
+{
+    private const int Size = 24;
+
+    [Fact]
+    public async Task Nodes_are_grouped_by_zone_and_a_failed_zone_and_the_warnings_are_named_even_on_a_phone()
+    {
+        var report = await Report(node => $"{"cab"[node % 3]}", isDown: node => node % 3 == 2);
+        report["warnings"] = new JsonArray("<b>each</b> node's disk holds it all: run 'pbm kv copies 3'");
+        await using var open = await cluster.Open(width: 360);
+
+        await Show(open, report);
+
+        var page = open.Page;
+        await Expect(page.Locator(".zone"))
+            .ToHaveTextAsync(["Zone a 8 nodes", "Zone b 8 of 8 nodes not reachable", "Zone c 8 nodes"]);
+        await Expect(page.Locator(".rows").First.Locator("summary strong"))
+            .ToHaveTextAsync(["kv-1", "kv-4", "kv-7", "kv-10", "kv-13", "kv-16", "kv-19", "kv-22"]);
+        await Expect(page.Locator("#summary")).ToContainTextAsync("8 of 24 nodes not reachable: all of zone b.");
+        await Expect(page.Locator("#ring li")).ToHaveTextAsync("2 of 3 for 256 partitions");
+        await Expect(page.Locator("#warnings")).ToContainTextAsync("<b>each</b> node's disk");
+        await Expect(page.Locator("#warnings code")).ToHaveTextAsync("pbm kv copies 3");
+        Assert.Equal(360, await page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+    }
+
+    [Fact]
+    public async Task Each_node_has_one_row_which_stays_expanded_when_the_report_changes()
+    {
+        await using var open = await cluster.Open();
+        await Show(open, await Report(_ => null, isDown: _ => false));
+        await Expect(open.Nodes).ToHaveCountAsync(Size);
+        await Expect(open.Page.Locator(".zone, .facts:visible")).ToHaveCountAsync(0);
+
+        await open.Nodes.Nth(10).Locator("summary").PressAsync("Enter");
+        await Show(open, await Report(_ => null, isDown: node => node is 4 or 5));
+
+        await Expect(open.Page.Locator("#ring .bad")).ToHaveTextAsync("1 of 3 for 22 partitions: no majority");
+        await Expect(open.Page.Locator(".address:visible")).ToHaveTextAsync(AddressOf(10));
+    }
+
+    private static string AddressOf(int node) => $"kv-{node}.kv-nodes.default.svc.cluster.local:4053";
+
+    private static async Task Show(WatchedPage open, JsonNode report)
+    {
+        var body = report.ToJsonString();
+        await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = body }));
+        // The page then refreshes at once.
+        await open.Page.EvaluateAsync("document.dispatchEvent(new Event('visibilitychange'))");
+    }
+
+    private async Task<JsonNode> Report(Func<int, string?> zoneOf, Func<int, bool> isDown)
+    {
+        using var client = new HttpClient();
+        var report = JsonNode.Parse(await client.GetStringAsync(new Uri(cluster.Nodes[0].Url, "/v0/cluster")))!;
+        var own = report["members"]!.AsArray().First(member => $"{member!["address"]}" == $"{report["node"]}")!;
+        report["members"] = JsonSerializer.SerializeToNode(Enumerable.Range(0, Size).Select(node => new
+        {
+            address = AddressOf(node),
+            place = "member",
+            zone = zoneOf(node),
+            isReachable = !isDown(node),
+            report = isDown(node) ? null : own["report"],
+        }));
+        report["ring"]!["owners"] = JsonSerializer.SerializeToNode(
+            Enumerable.Range(0, 256).Select(first => Enumerable.Range(first, 3).Select(node => node % Size)));
+        return report;
+    }
+}
