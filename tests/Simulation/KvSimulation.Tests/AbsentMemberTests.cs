@@ -10,7 +10,7 @@ using static KvSimulation.Tests.ScriptedRing;
 
 namespace KvSimulation.Tests;
 
-/// <summary>A third node joins while a member is down. Without hints, only the move brings it entries.</summary>
+/// <summary>Moves while a member is down. Without hints, only the move brings a node entries.</summary>
 public sealed class AbsentMemberTests : IDisposable
 {
     private const int Keys = 16;
@@ -67,6 +67,27 @@ public sealed class AbsentMemberTests : IDisposable
         _ring.World.RunFor(Wait);
 
         Assert.Equal(1, ReportOf(Joiner).AntiEntropy!.CopiedEntries);
+    }
+
+    [SimulatedFact]
+    public void What_was_fetched_for_more_copies_is_cleaned_up_if_they_are_cancelled()
+    {
+        JoinWhileAbsent();
+        Absent.Start();
+        _ring.Change(Member, new SetCopies(1), ring => ring.Header.Copies!.Former == 1);
+        _ring.Await(() => _ring.Cluster.InUse.All(_ring.Cluster.Rings.HasShed), "the cleanup has not ended");
+        var before = ReportOf(Joiner).AntiEntropy!;
+        Absent.Kill(TimeSpan.FromHours(1));
+        Member.Change(new SetCopies(3));
+        _ring.World.RunFor(Wait);
+        var fetched = ReportOf(Joiner).AntiEntropy!.CopiedEntries - before.CopiedEntries;
+
+        _ring.Change(Member, new CancelMove(), ring => ring.Header.Copies!.Wanted == 1);
+        Absent.Start();
+        _ring.Await(() => _ring.Cluster.Rings.HasShed(Joiner), "the cleanup has not ended");
+
+        Assert.InRange(fetched, 1, Keys);
+        Assert.Equal(fetched, ReportOf(Joiner).AntiEntropy!.PurgedRows - before.PurgedRows);
     }
 
     public void Dispose() => _ring.Dispose();

@@ -177,6 +177,9 @@ internal sealed class Transfer(
         // A restored folder may hold rows from before the last cleanup, so the cleanup has to run again.
         if (IsRefill && sheet.CleanedAt != WatermarkSheet.CleanupDue)
             sheet = sheet with { CleanedAt = 0 };
+        // A cancelled change of the number of copies leaves the ring's count of changes as it was.
+        if (stage == TransferStage.Copying)
+            sheet = sheet with { CleanedAt = WatermarkSheet.CleanupDue };
         // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
         if (stage is TransferStage.CleaningUp or TransferStage.Refilling)
             sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });
