@@ -56,7 +56,9 @@ internal static class BallotMutants
             "A coordinator assumes that its earlier attempt is dead",
             new Edit(Attempt, "if (!Exists || basis is null || basis.Tag < Tag)", "if (true)"))
         {
+            Options = "--nodes 3 --faults network,partition,pause,disk",
             HasConditions = true,
+            HasIncrements = true,
             Limit = 30,
         },
         new(
