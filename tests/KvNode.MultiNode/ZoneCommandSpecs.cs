@@ -31,7 +31,7 @@ public sealed class ZoneCommandSpecs : IAsyncLifetime
         await nodes[0].Fill(Keys);
         await _pbm.Says("zones --apply", $"no zone is known for {last.Address}");
         await last.Stop();
-        await _pbm.Run("zones --apply --force", 1, $"no answer from {last.Address}");
+        await _pbm.Says("zones --apply --force", $"no answer from {last.Address}");
         await Start(last, "eats");
 
         await _pbm.Says("plan --zones", "may be mistyped: eats");

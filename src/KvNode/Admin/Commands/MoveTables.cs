@@ -87,13 +87,13 @@ internal static class MoveTables
     private static string[] CellsOf(MemberReport member) => member.Report switch
     {
         null => ["unknown", None, None, None, $"(does not answer: {member.Reason})"],
+        _ when member.WaitsFor is not null => [None, None, None, None, "a zone in the ring"],
         { Transfer: { Partitions: > 0 } now } =>
         [
             now.Stage, $"{now.PartitionsDone} of {now.Partitions}",
             $"{Display.Bytes(now.BytesDone)} of {Display.Bytes(now.Bytes)}", TimeOf(now.TimeLeftMs) ?? None,
             now.WaitsFor ?? "",
         ],
-        _ when member.WaitsFor is not null => [None, None, None, None, "a zone in the ring"],
         { Transfer: var idle } => [idle?.Stage ?? None, None, None, None, idle?.WaitsFor ?? ""],
     };
 
