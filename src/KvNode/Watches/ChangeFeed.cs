@@ -7,6 +7,7 @@ namespace KvNode.Watches;
 internal sealed class ChangeFeed(RingMember member)
 {
     private long _polledAt;
+    private int _subscribers;
 
     public RingMember Member => member;
 
@@ -21,9 +22,11 @@ internal sealed class ChangeFeed(RingMember member)
     /// <summary>Why the last poll failed; null = it did not. The cursor outlasts a failure.</summary>
     public string? Fault { get; private set; }
 
+    public bool HasSubscribers => _subscribers > 0;
+
     public bool IsPolling { get; private set; }
 
-    /// <summary>The number of the last poll.</summary>
+    /// <summary>The number of the last poll; 0 = none since the feed was idle.</summary>
     public long Polled { get; private set; }
 
     /// <summary>The number of the last poll that did not fail.</summary>
@@ -34,6 +37,16 @@ internal sealed class ChangeFeed(RingMember member)
 
     /// <summary>The ring's time when that poll began.</summary>
     public long CaughtUpAt { get; private set; }
+
+    /// <summary>An idle feed starts afresh: no watch needs the changes since, and its fault may be long over.</summary>
+    public void Subscribe()
+    {
+        if (!HasSubscribers && !IsPolling)
+            (Cursor, Fault, Polled) = (default, null, 0);
+        _subscribers++;
+    }
+
+    public void Unsubscribe() => _subscribers--;
 
     public void Begin(long poll, long ringTime) => (Polled, _polledAt, IsPolling) = (poll, ringTime, true);
 

@@ -17,13 +17,13 @@ internal sealed class ChangeFeeds(HashRing ring, Quorum quorum)
     /// <summary>The polls so far. One with a higher number begins after now.</summary>
     public long Polls { get; private set; }
 
-    /// <summary>Has each member polled once more without waiting for the interval.</summary>
+    /// <summary>Has each feed with subscribers polled once more without waiting for the interval.</summary>
     public void Hurry() => _hurriedAt = Polls;
 
     public bool IsPollDue(ChangeFeed feed, bool hasIntervalPassed)
     {
         var isBehind = feed.Fault is null && feed.CaughtUp < feed.Polled;
-        return !feed.IsPolling && (hasIntervalPassed || isBehind || feed.Polled <= _hurriedAt);
+        return feed.HasSubscribers && !feed.IsPolling && (hasIntervalPassed || isBehind || feed.Polled <= _hurriedAt);
     }
 
     public void BeginPoll(ChangeFeed feed, long ringTime) => feed.Begin(++Polls, ringTime);

@@ -67,6 +67,8 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
 
     public void End(ClientReply last) => (Last, Keys) = (Last ?? last, new DirtyKeys());
 
+    public void Unsubscribe() => Sources.Unsubscribe();
+
     protected abstract bool IsNews(Change change);
 
     /// <summary>The cursors are taken, so the present state may be read.</summary>
@@ -89,7 +91,10 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
 
     protected void StartOver(Dictionary<int, ChangeCursor>? cursors)
     {
-        (Sources, Keys) = (new WatchSources(host.Feeds, only, cursors), new DirtyKeys());
+        // Subscribe first, so that the feeds do not fall idle in between.
+        var sources = new WatchSources(host.Feeds, only, cursors);
+        Unsubscribe();
+        (Sources, Keys) = (sources, new DirtyKeys());
         (HasStarted, _waitingSince) = (false, null);
     }
 

@@ -48,7 +48,7 @@ internal sealed class WatchPoller
         Watches.WakeAll();
     }
 
-    /// <summary>Forgets the cursors, so that the next watch need not read up from them.</summary>
+    /// <summary>Forgets the feeds, so that the next watch need not wait for their open polls.</summary>
     public void Rest() => _feeds = null;
 
     public void Poll(bool hasIntervalPassed)

@@ -19,6 +19,7 @@ internal sealed class WatchSources
 
     private long _barrier;
 
+    /// <summary>Has the members that the watch needs polled, until <see cref="Unsubscribe"/>.</summary>
     /// <param name="only">The key of a long poll; null = all partitions count.</param>
     /// <param name="resumed">The cursors of a token.</param>
     public WatchSources(ChangeFeeds feeds, Key? only, Dictionary<int, ChangeCursor>? resumed = null)
@@ -26,6 +27,7 @@ internal sealed class WatchSources
         (Feeds, _only, _opened, _barrier) = (feeds, only, feeds.Polls, feeds.Polls);
         foreach (var feed in feeds.All.Where(feed => only is null || feeds.Owns(feed.Member.Ordinal, only)))
         {
+            feed.Subscribe();
             var node = feed.Member.Ordinal;
             _sources[node] = new WatchSource(feed, resumed?.TryGetValue(node, out var cursor) == true ? cursor : null);
         }
@@ -62,6 +64,12 @@ internal sealed class WatchSources
     {
         foreach (var source in _sources.Values)
             source.Refresh(IsUp(source));
+    }
+
+    public void Unsubscribe()
+    {
+        foreach (var source in _sources.Values)
+            source.Feed.Unsubscribe();
     }
 
     public void RaiseBarrier()

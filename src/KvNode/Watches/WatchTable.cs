@@ -29,6 +29,7 @@ internal sealed class WatchTable
         _alarms.Remove(alarm);
         _awaitingPoll.Remove(watch);
         _index.Remove(watch.Prefix, watch);
+        watch.Unsubscribe();
     }
 
     public void Wake(Watch watch) => _awake.Add(watch);

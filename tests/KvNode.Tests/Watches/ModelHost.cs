@@ -81,7 +81,7 @@ internal sealed class ModelHost : IWatchHost
 
     public void Poll()
     {
-        foreach (var feed in Feeds.All)
+        foreach (var feed in Feeds.All.Where(feed => Feeds.IsPollDue(feed, hasIntervalPassed: true)))
         {
             Feeds.BeginPoll(feed, RingTime);
             _table.Take(Feeds, feed, _ring.Ask(feed.Member.Ordinal, new ReadChanges(_table.Filter, feed.Cursor)));
