@@ -14,9 +14,6 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class RangeCoordinator : UntypedActor
 {
-    /// <summary>The fewest entries to request in a page, however small the limit: many may be tombstones.</summary>
-    private const int MinPage = 256;
-
     private RangePlan _plan;
     private readonly RangeEntities _request;
     private readonly int _chunkSize;
@@ -31,6 +28,9 @@ internal sealed class RangeCoordinator : UntypedActor
     private string?[] _faults = [];
 
     private IActorRef[] _targets = [];
+
+    /// <summary>Null for a local range.</summary>
+    private PageQuota[]? _quotas;
 
     /// <summary>The range goes on after this key, which may be a deleted one; null = at its start.</summary>
     private Key? _last;
@@ -106,10 +106,11 @@ internal sealed class RangeCoordinator : UntypedActor
         _targets = _request.IsCluster
             ? [.. _plan.Sources.Select(peer => peer.Replicas)]
             : [Context.ActorOf(RangeReader.Props(_plan.Own, keepsSnapshot: true), "reader")];
+        _quotas = _request.IsCluster ? _plan.Quotas() : null;
         AskForPages();
     }
 
-    /// <summary>The ring's members have changed: goes on with the new ones, behind what was handed out.</summary>
+    /// <summary>The keys' owners have changed: goes on with the new ones, behind what was handed out.</summary>
     private void Move()
     {
         _timer?.Cancel();
@@ -136,7 +137,7 @@ internal sealed class RangeCoordinator : UntypedActor
         _pagesUntil = Context.System.Scheduler.MonotonicClock + timeout;
         for (var source = 0; source < _targets.Length; source++)
         {
-            if (_merge.IsDry(source))
+            if (_merge.WantsPage(source, _quotas?[source].WasTooSmall == true))
                 Ask(source);
         }
 
@@ -148,7 +149,7 @@ internal sealed class RangeCoordinator : UntypedActor
         var position = _merge.PositionOf(source) ?? _last;
         var page = new ScanPage(
             position ?? _request.Start, AfterStart: position is not null, _request.End,
-            LiveAt: _request.IsCluster ? null : _now, MaxEntries(source), _chunkSize)
+            LiveAt: _request.IsCluster ? null : _now, MaxEntries(source), MaxBytes(source))
         {
             KeysOnly = KeysOnly,
             Ring = _plan.Shared.VersionOf(_plan.Ring),
@@ -164,14 +165,11 @@ internal sealed class RangeCoordinator : UntypedActor
         _outstanding++;
     }
 
-    /// <summary>In a cluster range a page may exceed the limit, since entries may be tombstones or stale.</summary>
-    private int MaxEntries(int source) => _request.IsCluster
-        ? (int)Math.Clamp(Wanted(source), MinPage, Math.Max(MinPage, _chunkSize / ScannedPage.Overhead))
-        : (int)Math.Min(_merge.Left, int.MaxValue);
+    private int MaxEntries(int source) =>
+        _quotas?[source].Entries(_merge.Left) ?? (int)Math.Min(_merge.Left, int.MaxValue);
 
-    /// <summary>A listing has few scans, so it doubles them to get past a run of deleted keys.</summary>
-    private double Wanted(int source) =>
-        _budget is null ? _merge.Left : Math.Max(_merge.Left, Math.ScaleB(MinPage, _merge.PagesOf(source)));
+    /// <summary>Without values, fewer bytes would save no traffic, and only end the node's scan sooner.</summary>
+    private int MaxBytes(int source) => _quotas is null || KeysOnly ? _chunkSize : _quotas[source].Bytes;
 
     private bool KeysOnly => _request.Listing is { KeysOnly: true };
 
@@ -187,7 +185,7 @@ internal sealed class RangeCoordinator : UntypedActor
         _asks[answer.Replica] = null;
         _outstanding--;
         if (answer.Reply is ScannedPage page)
-            _merge.Add(answer.Replica, KeysOnly ? WithoutValues(page) : page);
+            Add(answer.Replica, page);
         else
             LeaveOut(answer.Replica, answer.Fault!);
         OnPages();
@@ -206,6 +204,12 @@ internal sealed class RangeCoordinator : UntypedActor
 
         _outstanding = 0;
         OnPages();
+    }
+
+    private void Add(int source, ScannedPage page)
+    {
+        _merge.Add(source, KeysOnly ? WithoutValues(page) : page);
+        _quotas?[source] = _quotas[source].After(page.Entries.Count);
     }
 
     private void LeaveOut(int source, string reason)

@@ -30,10 +30,13 @@ internal sealed class RangeMerge(int sources, long limit, long now, ListingBudge
     private bool IsOutOfBudget => budget is not null
         && (budget.IsSpent || Array.Exists(_sources, source => source.IsDry && !budget.AllowsScanAfter(source.Pages)));
 
-    /// <summary>True: nothing more can be merged before this node's next page is there.</summary>
-    public bool IsDry(int source) => _sources[source].IsDry;
-
-    public int PagesOf(int source) => _sources[source].Pages;
+    /// <summary>
+    /// Whether to ask the node in the next round. Nodes run dry at different keys, so to wait until each has would take
+    /// a round trip for each.
+    /// </summary>
+    /// <param name="wasTooSmall">True counts the node as low, however little of its last page is merged.</param>
+    public bool WantsPage(int source, bool wasTooSmall = false) => _sources[source] is { HasMore: true } node
+        && (wasTooSmall || node.IsLow) && budget?.AllowsScanAfter(node.Pages) != false;
 
     /// <summary>The node's next page begins after this key; null = its first one is still to come.</summary>
     public Key? PositionOf(int source) => _sources[source].Next;
@@ -41,7 +44,7 @@ internal sealed class RangeMerge(int sources, long limit, long now, ListingBudge
     public void Add(int source, ScannedPage page) => _sources[source].Add(page);
 
     /// <summary>Ignores the node from now on, and discards its unmerged entries.</summary>
-    public void LeaveOut(int source) => _sources[source].Add(new ScannedPage([], Next: null));
+    public void LeaveOut(int source) => _sources[source].End();
 
     /// <summary>What can be shown now, in the order of the keys.</summary>
     /// <param name="maxBytes">The most bytes to return, unless a single entry has more.</param>
@@ -105,10 +108,21 @@ internal sealed class RangeMerge(int sources, long limit, long now, ListingBudge
 
         public bool IsDry => Head is null && !HasEnded;
 
+        /// <summary>Half of the bytes are merged. Refilled only then, a source holds at most two pages.</summary>
+        public bool IsLow =>
+            IsDry || _page.Skip(_at).Sum(ScannedPage.SizeOf) <= _page.Take(_at).Sum(ScannedPage.SizeOf);
+
+        public bool HasMore => !_isLastPage;
+
         public int Pages { get; private set; }
 
-        public void Add(ScannedPage page) =>
-            (_page, _at, Next, _isLastPage, Pages) = (page.Entries, 0, page.Next, page.Next is null, Pages + 1);
+        public void Add(ScannedPage page)
+        {
+            _page = IsDry ? page.Entries : [.. _page.Skip(_at), .. page.Entries];
+            (_at, Next, _isLastPage, Pages) = (0, page.Next, page.Next is null, Pages + 1);
+        }
+
+        public void End() => (_page, _at, _isLastPage) = ([], 0, true);
 
         public void StepOver(Key key)
         {

@@ -33,6 +33,13 @@ internal sealed class RangePlan(
 
     public int SourceOf(RingMember member) => Array.IndexOf(Sources, shared.Peers[member]);
 
+    /// <summary>The first quota of each source of a cluster range.</summary>
+    public PageQuota[] Quotas()
+    {
+        var (shares, chunkSize) = (new KeyShares(ring, shared.Settings, Quorum.From), own.Settings.ChunkSize);
+        return [.. Sources.Select(peer => new PageQuota(shares.Of(peer.Member), Sources.Length, chunkSize))];
+    }
+
     /// <summary>The same request on the current ring.</summary>
     public RangePlan Renewed() => new(request, replyTo, shared, own, shared.Ring);
 

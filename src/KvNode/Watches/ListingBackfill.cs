@@ -16,6 +16,9 @@ internal sealed class ListingBackfill
     private const int MinPage = 256;
     private const int MaxPage = 2048;
 
+    /// <summary>Keeps a node with a tiny share from ending every page early.</summary>
+    private const int MinNodePage = 32;
+
     private readonly BackfillContext _stream;
     private readonly WatchSources _sources;
 
@@ -24,7 +27,12 @@ internal sealed class ListingBackfill
 
     private HashRing _ring;
     private Key? _after;
+
+    /// <summary>What the fullest node is asked for. The others' shares reach about the same key.</summary>
     private int _pageEntries = MinPage;
+
+    /// <summary>The stream had no room for all of the last page, so the next covers only a few keys.</summary>
+    private bool _wasFull;
 
     /// <param name="isFirst">The client's copy is empty.</param>
     public ListingBackfill(BackfillContext stream, bool isFirst)
@@ -48,14 +56,12 @@ internal sealed class ListingBackfill
     public Dictionary<RingMember, ReplicaRequest> NextPage()
     {
         _ring = _stream.Host.Ring;
-        var (prefix, bytes) = (_stream.Prefix, _stream.Limits.Range.ChunkSize);
-        ReplicaRequest page = new ScanPage(
-            _after ?? prefix.Start, _after is not null, prefix.End, LiveAt: null, _pageEntries, bytes)
-        {
-            KeysOnly = true,
-        };
-        return _sources.All.Where(IsListed).Select(source => source.Feed.Member).Union(_ring.Former?.Members ?? [])
-            .ToDictionary(member => member, _ => page);
+        var nodes = _sources.All.Where(IsListed).Select(source => source.Feed.Member)
+            .Union(_ring.Former?.Members ?? []).ToList();
+        var shares = new KeyShares(_ring, _stream.Limits.Replication, _sources.Feeds.Quorum.From);
+        var keys = _wasFull ? MinPage : _pageEntries / nodes.Max(shares.Of);
+        return nodes.ToDictionary(
+            node => node, ReplicaRequest (node) => PageOf((int)Math.Round(keys * shares.Of(node))));
     }
 
     /// <summary>Adds the page's keys. A member that has not sent its part leaves the listing.</summary>
@@ -82,6 +88,13 @@ internal sealed class ListingBackfill
 
     private static bool IsListed(WatchSource source) => source.IsListed;
 
+    private ScanPage PageOf(int entries) => new(
+        _after ?? _stream.Prefix.Start, _after is not null, _stream.Prefix.End, LiveAt: null,
+        Math.Max(entries, MinNodePage), _stream.Limits.Range.ChunkSize)
+    {
+        KeysOnly = true,
+    };
+
     private void AddKeys(Dictionary<RingMember, ReplicaReply> replies)
     {
         // Beyond the end of the shortest page, some node has not been heard yet.
@@ -97,12 +110,12 @@ internal sealed class ListingBackfill
                 _stream.Keys.AddFound(copies.Key).Add(copy.Node, copy.Change);
             if (_stream.IsFull)
             {
-                (_after, _pageEntries) = (copies.Key, MinPage);
+                (_after, _pageEntries, _wasFull) = (copies.Key, MinPage, true);
                 return;
             }
         }
 
-        (_after, IsDone) = (end, end is null);
+        (_after, IsDone, _wasFull) = (end, end is null, false);
         _pageEntries = 2 * found > MinPage ? MinPage : Math.Min(2 * _pageEntries, MaxPage);
     }
 

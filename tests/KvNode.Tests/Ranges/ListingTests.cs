@@ -79,7 +79,7 @@ public sealed class ListingTests
         var page = new List<Entry>();
         while (!merge.IsDone)
         {
-            foreach (var source in Enumerable.Range(0, stores.Length).Where(merge.IsDry))
+            foreach (var source in Enumerable.Range(0, stores.Length).Where(source => merge.WantsPage(source)))
                 merge.Add(source, Scan(stores[source], merge.PositionOf(source) ?? after));
             page.AddRange(merge.Take(maxBytes: 200));
         }

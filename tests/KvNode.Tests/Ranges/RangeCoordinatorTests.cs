@@ -56,7 +56,7 @@ public sealed class RangeCoordinatorTests : ActorTest
     }
 
     [Fact]
-    public void Only_the_nodes_that_are_dry_are_asked_for_more_and_only_when_the_client_asks()
+    public void Only_the_nodes_that_run_low_are_asked_for_more_and_only_when_the_client_asks()
     {
         Start();
         Answer("a:1", [RangeSamples.Of("k1", 1)], next: "k1");

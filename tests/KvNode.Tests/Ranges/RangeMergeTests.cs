@@ -57,12 +57,12 @@ public sealed class RangeMergeTests
         merge.Add(0, new ScannedPage([RangeSamples.Of("b", 1), RangeSamples.Of("c", 1)], Next: null));
 
         Assert.Empty(merge.Take(1000));
-        Assert.True(merge.IsDry(1));
+        Assert.True(merge.WantsPage(1));
         Assert.False(merge.IsDone);
 
         merge.Add(1, new ScannedPage([RangeSamples.Of("a", 1), RangeSamples.Of("b", 2, kind: 5)], Key.Of("b")));
         Assert.Equal(["a"], merge.Take(1000).Select(entry => entry.Key.ToString()));
-        Assert.True(merge.IsDry(1));
+        Assert.True(merge.WantsPage(1));
         Assert.Equal("b", merge.PositionOf(1)!.ToString());
 
         merge.Add(1, new ScannedPage([], Next: null));
@@ -78,10 +78,10 @@ public sealed class RangeMergeTests
         merge.Add(0, new ScannedPage([], Key.Of("k")));
 
         Assert.False(merge.IsDone);
-        Assert.True(merge.IsDry(0));
+        Assert.True(merge.WantsPage(0));
     }
 
-    /// <summary>Feeds every node that is dry with its next page until the range is complete.</summary>
+    /// <summary>Feeds every node that runs low with its next page until the range is complete.</summary>
     private static List<Entry> Run(RangeMerge merge, Scenario scenario, bool leaves)
     {
         var shown = new List<Entry>();
@@ -90,7 +90,7 @@ public sealed class RangeMergeTests
             Assert.True(step < 1000, "the range does not end");
             for (var node = 0; node < scenario.Stores.Length && !merge.IsDone; node++)
             {
-                if (!merge.IsDry(node))
+                if (!merge.WantsPage(node))
                     continue;
                 if (leaves && node == scenario.Stores.Length - 1 && pages >= scenario.LeavesAfter)
                     merge.LeaveOut(node);
