@@ -21,7 +21,8 @@ fi
 zone=$(printf %s "$node" | tr -d '[:space:]' |
   sed -n 's|.*"labels":{[^}]*"topology\.kubernetes\.io/zone":"\([^"]*\)".*|\1|p')
 if [ -z "$zone" ]; then
-  echo "The Node $NODE_NAME has no zone. Run: kubectl label --overwrite node $NODE_NAME topology.kubernetes.io/zone=<zone>" >&2
+  echo "The Node $NODE_NAME has no zone." \
+    "Run: kubectl label --overwrite node $NODE_NAME topology.kubernetes.io/zone=<zone>" >&2
   exit 1
 fi
 
