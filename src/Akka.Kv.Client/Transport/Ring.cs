@@ -40,6 +40,7 @@ internal sealed class Ring : IDisposable
         Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Pin, Clock);
         Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed);
         Survey = new(this);
+        RollCall = new(this);
     }
 
     public Timeouts Timeouts { get; }
@@ -55,6 +56,8 @@ internal sealed class Ring : IDisposable
     public RingPin Pin { get; }
 
     public RingSurvey Survey { get; }
+
+    public RollCall RollCall { get; }
 
     public HttpSender Sender { get; }
 

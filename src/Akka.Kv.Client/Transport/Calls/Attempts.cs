@@ -9,7 +9,7 @@ internal sealed class Attempts(Node[] nodes, int first)
 {
     private readonly (int Failures, TimeSpan NotBefore)[] _tried = new (int, TimeSpan)[nodes.Length];
 
-    /// <summary>Of the nodes due soonest: one that is not avoided, and that this call has tried least.</summary>
+    /// <summary>Of the nodes due soonest: the healthiest, and then the one that this call has tried least.</summary>
     /// <returns>A wait of <see cref="TimeSpan.MaxValue"/> if no node is left.</returns>
     public (Node Node, TimeSpan Wait) Next(TimeSpan now)
     {
@@ -40,10 +40,10 @@ internal sealed class Attempts(Node[] nodes, int first)
         return Array.Exists(_tried, tried => tried.NotBefore != TimeSpan.MaxValue);
     }
 
-    private (TimeSpan Wait, bool IsAvoided, int Failures) Rank(int index, TimeSpan now)
+    private (TimeSpan Wait, Standing Standing, int Failures) Rank(int index, TimeSpan now)
     {
         var (failures, notBefore) = _tried[index];
         var wait = notBefore == TimeSpan.MaxValue ? notBefore : notBefore > now ? notBefore - now : TimeSpan.Zero;
-        return (wait, nodes[index].IsAvoided, failures);
+        return (wait, nodes[index].Standing, failures);
     }
 }

@@ -42,6 +42,8 @@ internal sealed class Call(Ring ring, Deadline deadline, string? affinityKey, Ca
             return null;
         if (await survey.ConfigureAwait(false) is { } refusal)
             return (ring.Pool.Nodes[0], new(default!, refusal));
+        if (!await EndsInTimeAsync(ring.RollCall.FirstAnswer).ConfigureAwait(false))
+            return null;
 
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
@@ -141,7 +143,7 @@ internal sealed class Call(Ring ring, Deadline deadline, string? affinityKey, Ca
         {
             var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)
                 .ConfigureAwait(false);
-            Report(node, attempt.Failure, sentAt);
+            Report(node, request, attempt.Failure, sentAt);
             return attempt;
         }
         catch (OperationCanceledException) when (!IsLongPoll && node.ServedAt <= sentAt)
@@ -152,7 +154,7 @@ internal sealed class Call(Ring ring, Deadline deadline, string? affinityKey, Ca
         }
     }
 
-    private void Report(Node node, Failure? failure, TimeSpan sentAt)
+    private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt)
     {
         if (ring.Closed.IsCancellationRequested)
             return;
@@ -161,6 +163,10 @@ internal sealed class Call(Ring ring, Deadline deadline, string? affinityKey, Ca
         else
             node.Failed(IsLongPoll ? ring.Clock.Now : sentAt);
         ring.Pool.Report(node, failure);
+        // A quick failure leaves time to try the others one by one.
+        var quick = deadline.PerAttempt / 5;
+        if (failure is { Status: null } && ring.Clock.Now - sentAt - request.Wait > quick)
+            ring.RollCall.Begin(sentAt, patience: quick);
         if (failure?.ProblemType == "other-ring" && ring.Pin.HasSuccessor)
             ring.Survey.Sample(node);
     }

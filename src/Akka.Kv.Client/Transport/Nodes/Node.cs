@@ -30,6 +30,11 @@ internal sealed class Node(Uri url, int maxRequests)
     /// <summary>It has failed, and not answered since.</summary>
     public bool IsAvoided => _isAvoided == 1;
 
+    /// <summary>It has yet to answer a <see cref="RollCall"/>.</summary>
+    public bool IsSuspect { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
+    public Standing Standing => IsAvoided ? Standing.Avoided : IsSuspect ? Standing.Suspect : Standing.Good;
+
     /// <summary>By how many milliseconds its clock is ahead of the client's, as far as is known.</summary>
     public long ClockOffset { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
@@ -78,4 +83,12 @@ internal sealed class Node(Uri url, int maxRequests)
     }
 
     public override string ToString() => _root;
+}
+
+/// <summary>A node's health as the client sees it, best first.</summary>
+internal enum Standing
+{
+    Good,
+    Suspect,
+    Avoided,
 }
