@@ -28,6 +28,9 @@ public sealed record NodeParts
 
     internal JournalBacklog Journal { get; init; } = new();
 
+    /// <summary>The node's zone and partitions now. Called from any thread.</summary>
+    internal Func<RingShare> Share { get; init; } = static () => new(Zone: null, []);
+
     /// <summary>
     /// Queues the writing of an entity's response. That never blocks, and the connection's next request goes on in the
     /// thread pool, so any thread will do.

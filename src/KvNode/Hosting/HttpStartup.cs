@@ -3,8 +3,10 @@ using Akka.Actor;
 using Akka.Event;
 using KvHttp;
 using KvHttp.Front;
+using KvHttp.Reports;
 using KvHttp.Settings;
 using KvHttp.Traffic;
+using KvMessages;
 using KvNode.Access;
 using KvNode.Clock;
 using KvNode.Files;
@@ -84,6 +86,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Meter = node.Meter,
             Memory = node.ClientMemory,
             Journal = node.Backlog,
+            Share = OwnShare,
             QueueResponse = static response => ReaderThread.Queue(response),
         };
         var server = await KvHttpServer.StartAsync(ServerSettings(), parts, node.Loggers);
@@ -100,6 +103,17 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             node.Status.Stop();
             return Task.CompletedTask;
         });
+    }
+
+    /// <summary>The configured zone says where the node runs, whether or not the ring places copies by it.</summary>
+    private RingShare OwnShare()
+    {
+        var ring = replication.Ring;
+        if (ring.Find(replication.Peers.Self.Member.Address) is not { } self)
+            return new(settings.Zone, []);
+        var copies = settings.Replication.ReplicasIn(ring);
+        var held = Enumerable.Range(0, Key.Partitions).Where(one => ring.Owners(one, copies).Contains(self));
+        return new(settings.Zone ?? ring.ZoneOf(self), [.. held]);
     }
 
     /// <summary>The URL to advertise: a wildcard address is replaced by the node's host.</summary>
