@@ -60,6 +60,8 @@ public sealed class RegistrationTests
     [InlineData("http://a,ApiKey=secret", "invalid value for Nodes")]
     [InlineData("http://a;Timeout=1", "invalid value for Timeout")]
     [InlineData("http://a;MaxRequestsPerNode=0", "at least 1")]
+    [InlineData("http://a;PreferReplicas=secret", "invalid value for PreferReplicas")]
+    [InlineData("http://a;Zone=a,ApiKey=secret", "must be a zone's name")]
     [InlineData("ApiKey=secret", "No node is configured")]
     public void A_wrong_connection_string_is_explained_and_not_shown(string text, string message)
     {
@@ -72,6 +74,17 @@ public sealed class RegistrationTests
     [Fact]
     public void A_connection_string_of_only_a_URL_may_end_with_a_semicolon() =>
         Assert.Equal([new Uri("http://a:8080")], new KvClientOptions().WithConnectionString("http://a:8080;").Nodes);
+
+    [Fact]
+    public void Routing_is_configured_by_a_section_or_a_connection_string()
+    {
+        var section = new ConfigurationBuilder()
+            .AddInMemoryCollection([new("PreferReplicas", "true"), new("Zone", "eu-1a")]).Build();
+        var bySection = new KvClientOptions().Read(section);
+        var byText = new KvClientOptions().WithConnectionString("http://a;PreferReplicas=true;Zone=eu-1a");
+
+        Assert.All([bySection, byText], read => Assert.Equal((true, "eu-1a"), (read.PreferReplicas, read.Zone)));
+    }
 
     [Fact]
     public void A_null_URL_is_a_null_argument()

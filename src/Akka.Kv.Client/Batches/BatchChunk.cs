@@ -19,7 +19,7 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
     /// <returns>Null if every slot has its result; else why the others have none.</returns>
     public async Task<KvException?> RunAsync(CancellationToken cancellationToken)
     {
-        var call = new Call(ring, ring.NewDeadline(), affinityKey: null, cancellationToken);
+        var call = new Call(ring, ring.NewDeadline(), key: null, cancellationToken);
         Failure? last = null;
         while (slots.Where(slot => slot.Result is null).Take(_limit).ToList() is [_, ..] sent)
         {

@@ -18,6 +18,8 @@ internal static class ConnectionString
             ["MaxRequestsPerNode"] =
                 (options, value) => options.MaxRequestsPerNode = int.Parse(value, CultureInfo.InvariantCulture),
             ["FollowNewRing"] = (options, value) => options.FollowNewRing = bool.Parse(value),
+            ["PreferReplicas"] = (options, value) => options.PreferReplicas = bool.Parse(value),
+            ["Zone"] = (options, value) => options.Zone = value,
         };
 
     /// <exception cref="ArgumentException">The text is malformed.</exception>

@@ -38,6 +38,16 @@ public sealed class KvClientOptions
     /// <remarks>Turn it off for a job whose writes must all reach one ring.</remarks>
     public bool FollowNewRing { get; set; } = true;
 
+    /// <summary>Whether a call for one key goes to a replica, which saves a hop. The default is false.</summary>
+    /// <remarks>
+    /// The client chooses only among <see cref="Nodes"/>, so list them all. It asks each for its partitions in the
+    /// background, at most every 30 seconds.
+    /// </remarks>
+    public bool PreferReplicas { get; set; }
+
+    /// <summary>The zone where this program runs. With <see cref="PreferReplicas"/>, its replicas go first.</summary>
+    public string? Zone { get; set; }
+
     /// <summary>The clock for deadlines, pauses and leases.</summary>
     public TimeProvider TimeProvider { get; set; } = TimeProvider.System;
 
@@ -76,6 +86,8 @@ public sealed class KvClientOptions
         WatchIdleTimeout = section.GetValue(nameof(WatchIdleTimeout), WatchIdleTimeout);
         MaxRequestsPerNode = section.GetValue(nameof(MaxRequestsPerNode), MaxRequestsPerNode);
         FollowNewRing = section.GetValue(nameof(FollowNewRing), FollowNewRing);
+        PreferReplicas = section.GetValue(nameof(PreferReplicas), PreferReplicas);
+        Zone = section[nameof(Zone)] ?? Zone;
         if (section is IConfigurationSection { Value: { Length: > 0 } connectionString })
             return WithConnectionString(connectionString);
         // A text, as from an environment variable, replaces a file's list.
@@ -117,6 +129,8 @@ public sealed class KvClientOptions
             yield return "The API key must be printable ASCII, without spaces or line breaks.";
         if (MaxRequestsPerNode < 1)
             yield return $"{nameof(MaxRequestsPerNode)} is {MaxRequestsPerNode}, but must be at least 1.";
+        if (Zone is { } zone && (zone.Length > 63 || !zone.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-')))
+            yield return $"{nameof(Zone)} must be a zone's name: up to 63 letters, digits, dots or hyphens.";
 
         (string Name, TimeSpan Value)[] timeouts =
         [

@@ -10,13 +10,12 @@ namespace Akka.Kv.Client;
 internal sealed class EntityRequests(Ring ring, string quorum)
 {
     public Task<KvEntry?> GetAsync(string key, Deadline deadline, CancellationToken cancellationToken) =>
-        Call("get", new(HttpMethod.Get, TargetOf(key)), answer => EntryIn(answer, key), deadline, cancellationToken);
+        Call("get", Read(key), answer => EntryIn(answer, key), deadline, cancellationToken);
 
     /// <summary>A get that also tells the node's time, in whole seconds.</summary>
     public Task<(KvEntry? Entry, DateTimeOffset? Date)> GetDatedAsync(
         string key, Deadline deadline, CancellationToken cancellationToken) => Call(
-        "get", new(HttpMethod.Get, TargetOf(key)), answer => (EntryIn(answer, key), answer.Response.Headers.Date),
-        deadline, cancellationToken);
+        "get", Read(key), answer => (EntryIn(answer, key), answer.Response.Headers.Date), deadline, cancellationToken);
 
     public Task<KvWriteResult> PutAsync(
         string key, ReadOnlyMemory<byte> value, KvCondition? condition, TimeSpan? ttl, Deadline deadline,
@@ -84,13 +83,15 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         };
     }
 
+    private Request Read(string key) => new(HttpMethod.Get, TargetOf(key)) { Key = new(key) };
+
     private Request Write(
         HttpMethod method, string key, string parameters, ReadOnlyMemory<byte> body, KvCondition? condition) =>
         new(method, TargetOf(key) + parameters)
         {
             Body = body,
             Condition = condition,
-            AffinityKey = condition is not null || method == HttpMethod.Patch ? key : null,
+            Key = new(key, NeedsBallot: condition is not null || method == HttpMethod.Patch),
         };
 
     private string TargetOf(string key) => $"/v0/entity?id={Uri.EscapeDataString(Utf8.CheckKey(key))}{quorum}";

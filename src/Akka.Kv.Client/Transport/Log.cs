@@ -13,6 +13,9 @@ internal static partial class Log
     [LoggerMessage(4020, LogLevel.Warning, "All URLs now lead to the ring {New} instead of {Old}. The client follows.")]
     public static partial void RingChanged(this ILogger log, string old, string @new);
 
+    [LoggerMessage(4021, LogLevel.Debug, "The partitions of {Node} are unknown, so it gets any key. {Failure}")]
+    public static partial void PartitionsUnknown(this ILogger log, Uri node, string failure);
+
     [LoggerMessage(4003, LogLevel.Warning, "A watch is cut off from the ring and keeps trying. {Failure}")]
     public static partial void WatchCutOff(this ILogger log, string failure);
 

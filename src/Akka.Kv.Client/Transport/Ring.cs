@@ -38,7 +38,10 @@ internal sealed class Ring : IDisposable
         Node[] nodes = [.. options.Nodes.Distinct().Select(url => new Node(url, options.MaxRequestsPerNode))];
         Pin = new(nodes.Length, options.FollowNewRing, Log.RingChanged);
         Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Pin, Clock);
-        Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed);
+        Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed)
+        {
+            Router = options.PreferReplicas && nodes.Length > 1 ? new(this, options.Zone) : null,
+        };
         Survey = new(this);
         RollCall = new(this);
     }
@@ -74,7 +77,7 @@ internal sealed class Ring : IDisposable
     public async Task<T> SendAsync<T>(
         Request request, Func<Answer, T> read, Deadline deadline, CancellationToken cancellationToken)
     {
-        var call = new Call(this, deadline, request.AffinityKey, cancellationToken)
+        var call = new Call(this, deadline, request.Key, cancellationToken)
         {
             IsLongPoll = request.Wait > TimeSpan.Zero,
         };

@@ -45,6 +45,6 @@ internal static class KeyWatch
     private static Request RequestFor(string key, KvVersion? seen, TimeSpan wait)
     {
         var target = $"/v0/watch?id={Uri.EscapeDataString(key)}&seen={seen?.ToString() ?? "none"}";
-        return new(HttpMethod.Get, $"{target}&wait={(long)wait.TotalMilliseconds}") { Wait = wait };
+        return new(HttpMethod.Get, $"{target}&wait={(long)wait.TotalMilliseconds}") { Wait = wait, Key = new(key) };
     }
 }

@@ -6,10 +6,10 @@ using Akka.Kv.Client.Transport.Nodes;
 namespace Akka.Kv.Client.Transport.Calls;
 
 /// <summary>The attempts of one call: each waits until a node is due, and then for a free place at that node.</summary>
-/// <param name="affinityKey">See <see cref="NodePool.Begin"/>.</param>
-internal sealed class Call(Ring ring, Deadline deadline, string? affinityKey, CancellationToken cancellationToken)
+/// <param name="key">See <see cref="NodePool.Begin"/>.</param>
+internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, CancellationToken cancellationToken)
 {
-    private readonly Attempts _attempts = ring.Pool.Begin(affinityKey);
+    private readonly Attempts _attempts = ring.Pool.Begin(key);
     private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
     private TimeSpan _endsAt = deadline.At;
     private int _missedQuorums;

@@ -10,6 +10,8 @@ internal sealed record Request(HttpMethod Method, string Target)
 {
     public static Request Probe { get; } = new(HttpMethod.Get, "/health/ready");
 
+    public static Request Lookup { get; } = new(HttpMethod.Get, "/v0/ring");
+
     /// <summary>Every write has one, even if it is empty: see <see cref="SingleUseContent"/>.</summary>
     public ReadOnlyMemory<byte>? Body { get; init; }
 
@@ -18,7 +20,7 @@ internal sealed record Request(HttpMethod Method, string Target)
     public KvCondition? Condition { get; init; }
 
     /// <summary>See <see cref="NodePool.Begin"/>.</summary>
-    public string? AffinityKey { get; init; }
+    public RoutingKey? Key { get; init; }
 
     public string? LastEventId { get; init; }
 
@@ -31,6 +33,9 @@ internal sealed record Request(HttpMethod Method, string Target)
     /// <summary>How long the node may hold the request before it starts to answer.</summary>
     public TimeSpan Wait { get; init; }
 }
+
+/// <param name="NeedsBallot">The request is a conditional write or an increment.</param>
+internal readonly record struct RoutingKey(string Text, bool NeedsBallot = false);
 
 /// <summary>What one attempt has brought.</summary>
 /// <param name="Failure">Null if there is a value.</param>

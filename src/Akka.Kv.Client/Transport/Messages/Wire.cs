@@ -11,6 +11,7 @@ namespace Akka.Kv.Client.Transport.Messages;
 [JsonSerializable(typeof(WireEntry))]
 [JsonSerializable(typeof(WirePage))]
 [JsonSerializable(typeof(WireResults))]
+[JsonSerializable(typeof(WireShare))]
 internal sealed partial class Wire : JsonSerializerContext
 {
     public static KvVersion VersionOf(string? text) =>
@@ -32,6 +33,8 @@ internal sealed record WireEntry(string Key, string? Version = null, byte[]? Val
 }
 
 internal sealed record WirePage(WireEntry[] Entries, string? Next = null);
+
+internal sealed record WireShare(HashSet<byte> Partitions, string? Zone = null);
 
 internal sealed record WireResults(WireResult[] Results);
 

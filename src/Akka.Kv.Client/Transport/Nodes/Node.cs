@@ -35,6 +35,9 @@ internal sealed class Node(Uri url, int maxRequests)
 
     public Standing Standing => IsAvoided ? Standing.Avoided : IsSuspect ? Standing.Suspect : Standing.Good;
 
+    /// <summary>Null unless the last lookup of the <see cref="ReplicaRouter"/> has succeeded.</summary>
+    public Share? Share { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
     /// <summary>By how many milliseconds its clock is ahead of the client's, as far as is known.</summary>
     public long ClockOffset { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 

@@ -24,11 +24,15 @@ internal sealed class NodePool(
     /// <summary>Whether every node has been failing for longer than a hiccup lasts.</summary>
     public bool IsDown => Array.TrueForAll(nodes, node => node.FailingSince <= clock.Now - (attemptTimeout / 5));
 
-    /// <param name="affinityKey">
-    /// The key of a write that needs a ballot; null to take the nodes in turn. Ballots from different nodes outbid each
-    /// other, while one node queues them. So for such a key, all clients with the same URLs try them in one order.
-    /// </param>
-    public Attempts Begin(string? affinityKey)
+    /// <summary>Null if the client does not prefer replicas.</summary>
+    public required ReplicaRouter? Router { get; init; }
+
+    /// <summary>
+    /// Takes the nodes in turn. But ballots from different nodes outbid each other, while one node queues them. So for
+    /// a key's ballots, all clients with the same URLs try them in one order.
+    /// </summary>
+    /// <param name="key">Null unless the call is for a single key.</param>
+    public Attempts Begin(RoutingKey? key)
     {
         foreach (var node in nodes)
         {
@@ -36,9 +40,20 @@ internal sealed class NodePool(
                 ProbeIfDue(node);
         }
 
-        return affinityKey is null
-            ? new(nodes, (int)(Interlocked.Increment(ref _turn) % nodes.Length))
-            : new(_sorted, (int)(StableHashOf(affinityKey) % nodes.Length));
+        var (order, turn) = key is { NeedsBallot: true, Text: var contended }
+            ? (_sorted, StableHashOf(contended))
+            : (nodes, Interlocked.Increment(ref _turn));
+        var first = (int)(turn % nodes.Length);
+        if (Router is null || key is not var (text, needsBallot))
+            return new(order, first);
+
+        Router.LookUpIfDue();
+        // A node whose share is unknown keeps its turn, or the first upgraded node could get all requests.
+        if (order[first] is { Share: null, Standing: Standing.Good })
+            return new(order, first);
+        return new(
+            needsBallot ? ReplicaRouter.Agreed(order, text, first) : ReplicaRouter.Nearest(order, text, turn),
+            first: 0);
     }
 
     public void ProbeIfDue(Node node)
