@@ -19,6 +19,9 @@ internal sealed class Cluster : IDisposable
     /// <summary>The <c>KvNode.dll</c> of another build; null = this repository's.</summary>
     public string? Build { get; init; }
 
+    /// <summary>The nodes take these in turn.</summary>
+    public IReadOnlyList<string> Zones { get; init; } = [];
+
     /// <summary>Null unless the ring is secured.</summary>
     public Credentials? Credentials { get; private set; }
 
@@ -39,6 +42,8 @@ internal sealed class Cluster : IDisposable
             var http = FreePorts.Next();
             var arguments = NodeArguments(_root, http, remotePorts, i, Path.Combine(_folder.Path, $"node{i + 1}"));
             arguments[0] = Build ?? arguments[0];
+            if (Zones.Count > 0)
+                arguments = [.. arguments, "--zone", Zones[i % Zones.Count]];
             if (Credentials is not null)
             {
                 _httpsPorts.Add(FreePorts.Next());

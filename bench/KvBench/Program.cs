@@ -9,6 +9,7 @@ using KvBench.Moves;
 using KvBench.OpenLoop;
 using KvBench.Outage;
 using KvBench.Profiling;
+using KvBench.Routing;
 using KvBench.Secure;
 using KvBench.Shapes;
 using KvBench.Storage;
@@ -39,6 +40,7 @@ Command[] commands =
     WatchCommand.Create(output, RepositoryRoot, Report),
     ShapeCommand.Create(output, RepositoryRoot, Report),
     SecureCommand.Create(output, RepositoryRoot, Report),
+    RoutingCommand.Create(output, RepositoryRoot, Report),
     ListingCommand.Create(output, RepositoryRoot, Report),
     ConditionCommand.Create(output, RepositoryRoot, Report),
     .. OpenLoopCommands.Create(output, RepositoryRoot, Report),

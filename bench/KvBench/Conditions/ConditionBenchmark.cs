@@ -73,8 +73,8 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
         Writer[] writers = [.. Enumerable.Range(0, Separate).Select(i => new Writer(nodes[0].Url, $"own{i}"))];
         await Compare(
             warmUp: TimeSpan.FromSeconds(15),
-            ("own keys, plain PUT", WriteLoad.Of(nodes, writers, writer => writer.Put())),
-            ("own keys, If-Match", WriteLoad.Of(nodes, writers, writer => writer.PutIfUnchanged())));
+            ("own keys, plain PUT", ClientLoad.Of(nodes, writers, writer => writer.Put())),
+            ("own keys, If-Match", ClientLoad.Of(nodes, writers, writer => writer.PutIfUnchanged())));
         Array.ForEach(writers, writer => writer.Dispose());
     }
 
@@ -86,9 +86,9 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
         var (writers, counters) = (On("hot"), On("counter"));
         await Compare(
             warmUp: TimeSpan.FromSeconds(4),
-            ("one key, plain PUT", WriteLoad.Of(nodes, writers, writer => writer.Put())),
-            ("one key, GET and If-Match", WriteLoad.Of(nodes, counters, writer => writer.Increment())),
-            ("one key, If-Match: *", WriteLoad.Of(nodes, writers, writer => writer.PutIfPresent())));
+            ("one key, plain PUT", ClientLoad.Of(nodes, writers, writer => writer.Put())),
+            ("one key, GET and If-Match", ClientLoad.Of(nodes, counters, writer => writer.Increment())),
+            ("one key, If-Match: *", ClientLoad.Of(nodes, writers, writer => writer.PutIfPresent())));
         Array.ForEach([.. writers, .. counters], writer => writer.Dispose());
     }
 
@@ -104,26 +104,13 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
             ("one key, IncrementAsync", Load(kv => kv.IncrementAsync("incremented"))));
         Array.ForEach(clients, kv => kv.Dispose());
 
-        WriteLoad Load(Func<KvClient, Task> write) => WriteLoad.Of(nodes, clients, kv => StatusOf(write(kv)));
+        ClientLoad Load(Func<KvClient, Task> write) => ClientLoad.OfCalls(nodes, clients, write);
 
         static string Successor(string? count) => $"{long.Parse(count ?? "0", CultureInfo.InvariantCulture) + 1}";
     }
 
-    private static async ValueTask<int> StatusOf(Task write)
-    {
-        try
-        {
-            await write;
-            return 201;
-        }
-        catch (KvException e) when (e is not KvRefusedException)
-        {
-            return 504;
-        }
-    }
-
     /// <param name="loads">The first is the plain one.</param>
-    private async Task Compare(TimeSpan warmUp, params (string Name, WriteLoad Load)[] loads)
+    private async Task Compare(TimeSpan warmUp, params (string Name, ClientLoad Load)[] loads)
     {
         foreach (var (name, load) in loads)
         {
@@ -136,8 +123,8 @@ internal sealed class ConditionBenchmark(string root, TimeSpan window, int round
         foreach (var (name, load) in loads)
         {
             _table.AddRow(
-                name, load.Clients, $"{load.WritesPerSecond:N0}",
-                $"{load.WritesPerSecond / loads[0].Load.WritesPerSecond:P0}", $"{load.Microseconds:N0}",
+                name, load.Clients, $"{load.PerSecond:N0}",
+                $"{load.PerSecond / loads[0].Load.PerSecond:P0}", $"{load.Microseconds:N0}",
                 $"{load.BallotsPerWrite:F1}", load.Refusals, load.Errors, load.Successes.Min(), load.Successes.Max(),
                 $"{load.LongestWait.TotalMilliseconds:N0}");
         }
