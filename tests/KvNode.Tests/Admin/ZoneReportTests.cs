@@ -51,7 +51,7 @@ public sealed class ZoneReportTests
 
     [Theory]
     [InlineData("-", "until it names its zone")]
-    [InlineData("?", "until it names its zone")]
+    [InlineData("?", "until it answers with its zone")]
     [InlineData("zz", "its zone zz is not one of the ring's")]
     public void A_joiner_without_a_known_zone_is_waited_for_and_can_be_cancelled(string zone, string reason)
     {

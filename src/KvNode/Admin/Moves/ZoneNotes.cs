@@ -17,9 +17,7 @@ internal static class ZoneNotes
         {
             Zone = zone,
             NextZone = node.IsWanted && wanted != zone ? wanted : null,
-            WaitsFor = node.IsJoiner && wanted is null
-                ? RingZones.WhyWaiting(state, node.Address, member.Report?.Zone)
-                : null,
+            WaitsFor = node.IsJoiner && wanted is null && RingZones.AreWanted(state) ? OnWaiting(state, member) : null,
         };
     }
 
@@ -31,7 +29,7 @@ internal static class ZoneNotes
         var staying = state.MembersWhere(node => node is { IsMember: true, IsWanted: true });
         var answering = members.IntersectBy(staying.Select(node => node.Address), member => member.Address)
             .Where(member => member.IsReachable).ToList();
-        IEnumerable<string?> differences =
+        var differences =
             RingZones.AreWanted(state) ? answering.Select(OnDifference) : [OnUnapplied(state, answering)];
         return differences.Concat(members.Select(member => member.WaitsFor)).OfType<string>()
             .Concat(ZoneChecks.Warnings(ring.Next ?? ring));
@@ -53,6 +51,10 @@ internal static class ZoneNotes
             .Select(node => RingZones.WhyWaiting(named, node.Address, configured.GetValueOrDefault(node.Address)))
             .OfType<string>().Concat(ZoneChecks.Warnings(HashRing.Of(MovePlan.EndOf(named))));
     }
+
+    private static string? OnWaiting(RingState ring, MemberReport joiner) => joiner.Report is { } report
+        ? RingZones.WhyWaiting(ring, joiner.Address, report.Zone)
+        : $"{joiner.Address} cannot join until it answers with its zone";
 
     private static string? OnDifference(MemberReport member)
     {
