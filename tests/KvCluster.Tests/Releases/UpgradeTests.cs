@@ -47,7 +47,7 @@ public sealed partial class UpgradeTests : IDisposable
     }
 
     [Fact, Needs(Need.Releases)]
-    public async Task A_ring_of_the_latest_release_keeps_its_identity_conditions_and_watches_through_an_upgrade()
+    public async Task A_ring_of_the_latest_release_keeps_identity_conditions_and_watches_and_then_applies_zones()
     {
         var released = new ReleasedBuild(ReleasedBuild.Latest);
         await using var load = await StartUnderLoad(released);
@@ -58,11 +58,16 @@ public sealed partial class UpgradeTests : IDisposable
 
         foreach (var (node, build) in new[] { (0, today), (1, today), (0, released.Node), (2, today), (0, today) })
         {
+            _cluster[node].Zone = build == today ? $"rack-{node}" : null;
             await Restart(load, node, build);
             await counter.WaitForProgress(5);
             await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], $"watched{_absences.Count}/");
+            if (node == 2)
+                await ZonesAreRefusedFor(_cluster[0]);
         }
 
+        await ApplyZones();
+        await counter.WaitForProgress(5);
         await counter.StopAndCheck();
         await AssertNothingLost(load);
         Assert.NotEmpty(identity);
@@ -73,8 +78,9 @@ public sealed partial class UpgradeTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     /// <summary>Empty while the node's ring has none.</summary>
-    private static string IdentityOf(Node node) =>
-        IdentityLine().Match(File.ReadAllText(Path.Combine(node.DataFolder, "ring"))).Groups[1].Value;
+    private static string IdentityOf(Node node) => IdentityLine().Match(RingOf(node)).Groups[1].Value;
+
+    private static string RingOf(Node node) => File.ReadAllText(Path.Combine(node.DataFolder, "ring"));
 
     private static void AssertUntroubled(Node node) =>
         Assert.False(Trouble().IsMatch(node.Process.Output), $"{node.Name} said:\n{node.Process.Output}");
@@ -118,6 +124,24 @@ public sealed partial class UpgradeTests : IDisposable
         await Eventually.Holds(
             () => Task.FromResult(_cluster.Nodes.All(node => FormatOf(node) == "4")), haveAll => haveAll,
             "every data folder has format 4", Limit);
+    }
+
+    private async Task ZonesAreRefusedFor(Node former)
+    {
+        var (exitCode, refusal) = await Pbm(KvNodeBinary.Pbm, _cluster[1], "zones", "--apply");
+        Assert.Equal(1, exitCode);
+        Assert.Contains($"127.0.0.1:{former.RemotePort}", refusal);
+        Assert.All(_cluster.Nodes, node => Assert.Contains("\nlevel 2 ", RingOf(node)));
+    }
+
+    private async Task ApplyZones()
+    {
+        await Eventually.Holds(
+            () => Pbm(KvNodeBinary.Pbm, _cluster[1], "zones", "--apply"), answer => answer.ExitCode == 0,
+            "the zones are accepted", Limit);
+        await Eventually.Holds(
+            () => Task.FromResult(_cluster.Nodes.All(node => RingOf(node).Contains($"former=1:{node.Zone} "))),
+            haveAll => haveAll, "every node has finished the move into its zone", Limit);
     }
 
     private async Task<LoadDriver> StartUnderLoad(ReleasedBuild released)
@@ -180,11 +204,14 @@ public sealed partial class UpgradeTests : IDisposable
         }
     }
 
-    private async Task<string> StatusByPbmOf(ReleasedBuild released)
+    private async Task<string> StatusByPbmOf(ReleasedBuild released) =>
+        (await Pbm(released.Pbm, _cluster[0], "status")).Output;
+
+    private static async Task<(int? ExitCode, string Output)> Pbm(string program, Node node, params string[] words)
     {
-        using var pbm = new ChildProcess([released.Pbm, $"127.0.0.1:{_cluster[0].PbmPort}", "kv", "status"]);
+        using var pbm = new ChildProcess([program, $"127.0.0.1:{node.PbmPort}", "kv", .. words]);
         await pbm.WaitForExit(Limit);
-        return pbm.Output;
+        return (pbm.ExitCode, pbm.Output);
     }
 
     [GeneratedRegex(@"^level \d+ identity (\w+)$", RegexOptions.Multiline)]
