@@ -126,6 +126,19 @@ public sealed class RestoreRunTests : BackupTest
     }
 
     [Theory]
+    [InlineData("[]")]
+    [InlineData("[null]")]
+    [InlineData("""[{"zone": "x"}]""")]
+    public void A_manifest_without_a_place_for_each_member_is_refused(string places)
+    {
+        var path = Path.Combine(Target, "backup.json");
+        var share = $"\"members\": [\"a:1\"], \"copies\": 3, \"partitions\": [0], \"places\": {places},";
+        File.WriteAllText(path, File.ReadAllText(path).Insert(1, share));
+
+        Refused("do not give each member a zone and a name");
+    }
+
+    [Theory]
     [InlineData("{", "backup.json is damaged")]
     [InlineData("null", "the manifest is empty")]
     [InlineData("""{"format": 3}""", "has format 3, but this release supports only formats 1 and 2")]

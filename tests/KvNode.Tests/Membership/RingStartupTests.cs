@@ -55,6 +55,14 @@ public sealed class RingStartupTests : ActorTest
     }
 
     [Fact]
+    public void A_ring_of_one_keeps_its_zone_on_another_address()
+    {
+        _store.Save(ZonedRings.Zoned("x").ToString());
+
+        Assert.Equal("/x/", ZonedRings.ZonesIn(Load([], "a:2").State));
+    }
+
+    [Fact]
     public void A_node_that_the_stored_ring_does_not_know_is_refused()
     {
         Load(["a:1", "b:1"], "b:1");

@@ -3,6 +3,7 @@ using KvNode.Backup;
 using KvNode.Membership;
 using KvNode.Restore;
 using KvNode.Ring;
+using KvNode.Tests.Ring;
 using static KvNode.Tests.Restore.Restores;
 
 namespace KvNode.Tests.Restore;
@@ -54,6 +55,21 @@ public sealed class RestoreRulesTests
     public void Missing_backups_are_named_if_the_distinct_others_are_no_majority(
         string ring, int copies, string restored, string? missing) =>
         Assert.Equal(missing?.Split(' '), RestoreRules.LossOf(BackupsOf(restored, RingOf(ring, copies)))?.Missing);
+
+    [Theory]
+    [InlineData("xyz", "abc")]
+    [InlineData("xxyyzz", "abcdef")]
+    public void A_backup_of_a_zoned_ring_never_suffices(string zones, string ring) =>
+        Assert.False(SufficesOnA(BackupOf('a', ZonedRings.Zoned(zones)), ring, 3));
+
+    [Fact]
+    public void The_backups_of_two_of_three_zones_hold_everything_even_if_one_does_not_describe_its_ring()
+    {
+        var ring = ZonedRings.Zoned("xxyyzz");
+
+        Assert.Null(RestoreRules.LossOf([.. BackupsOf("abc", ring), BackupOf('d', ring) with { Share = null }]));
+        Assert.Equal(["d:1", "f:1"], RestoreRules.LossOf(BackupsOf("abce", ring))!.Missing);
+    }
 
     [Fact]
     public void Lost_are_the_partitions_that_both_missing_nodes_owned() => Assert.Equal(

@@ -127,10 +127,14 @@ public sealed class RingStateTests
                     AcceptedLoss = one % 3,
                     PlacedAs = $"{(char)((one == 1 ? 'A' : 'a') + ordinal)}:{(other == 1 ? "01" : "1")}",
                 }))));
+            var name = Gen.Elements<string?>(null, "x", "y");
+            var zone = Gen.Choose(0, 2).SelectMany(n => name.Select(text => new CountedZone(n, n > 0 ? text : null)));
+            var zoned = node.SelectMany(plain => Gen.ArrayOf(zone, 4).Select(
+                z => plain with { Zones = new NodeZones(z[0], z[1], z[2], z[3].Name) }));
             var header = Gen.ArrayOf(Gen.Choose(1, 3), 7).Select(n => n[6] == 1
                 ? RingHeader.Initial
                 : new RingHeader(RingLevel.Identified, 7, new RingCopies(n[0], n[1], n[2], n[3], n[4], n[5])));
-            return header.SelectMany(head => Gen.ListOf(node)
+            return header.SelectMany(head => Gen.ListOf(zoned)
                 .Select(nodes => nodes.Aggregate(Three.With(head), (state, known) => state.With(known)))).ToArbitrary();
         }
     }
