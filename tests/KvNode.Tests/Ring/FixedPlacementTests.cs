@@ -19,8 +19,8 @@ public sealed class FixedPlacementTests
         Assert.Equal(hash, HashOf(Life(nodes)));
 
     [Fact]
-    public void A_zoned_ring_keeps_its_text_and_placement() =>
-        Assert.Equal("1154c15ce63997db", HashOf([ZonedRings.Zoned("wwwxxyyyyz").Switched(new ReplaceNode("b:1", "k:1", true))]));
+    public void A_zoned_ring_keeps_its_text_and_placement() => Assert.Equal(
+        "1154c15ce63997db", HashOf([ZonedRings.Zoned("wwwxxyyyyz").Switched(new ReplaceNode("b:1", "k:1", true))]));
 
     private static IEnumerable<RingState> Life(int nodes)
     {
