@@ -36,6 +36,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether only one node fails at a time.</summary>
     public bool IsCalm { get; init; }
 
+    /// <summary>Whether the nodes have zones.</summary>
+    public bool HasZones { get; init; }
+
     /// <summary>A checker has to object within so many seeds.</summary>
     public int Limit { get; init; }
 

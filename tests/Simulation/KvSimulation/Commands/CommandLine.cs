@@ -49,6 +49,9 @@ internal static class CommandLine
     private static readonly Option<bool?> Calm =
         new("--calm") { Description = "whether members are fixed, and only one fails at a time [default: drawn]" };
 
+    private static readonly Option<bool?> Zones =
+        new("--zones") { Description = "whether the nodes have zones, and whole zones fail [default: drawn]" };
+
     private static readonly Option<bool?> Slow =
         new("--slow") { Description = "whether links or disks are slow throughout [default: drawn]" };
 
@@ -107,7 +110,7 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Members, Copies, Spares, Conditions, Watches, Increments, Calm, Slow, RoundTrip, Sync, SlowNodes,
+            Members, Copies, Spares, Conditions, Watches, Increments, Calm, Zones, Slow, RoundTrip, Sync, SlowNodes,
             Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
@@ -152,6 +155,8 @@ internal static class CommandLine
         var drawn = changesMembers
             ? MemberProfile.Of(seed, parsed.GetValue(Nodes), watches == true, parsed.GetValue(Copies))
             : calm ?? CalmProfile.IsDrawn(seed) ? CalmProfile.Of(seed) : Profile.Of(seed);
+        if (HasZones(parsed, seed))
+            drawn = ZoneProfile.Of(drawn, parsed.GetValue(Nodes));
         drawn = drawn.On(LatenciesOf(parsed, drawn));
         return drawn with
         {
@@ -169,6 +174,10 @@ internal static class CommandLine
             FaultInterval = TimeSpan.FromSeconds(parsed.GetValue(FaultInterval) ?? drawn.FaultInterval.TotalSeconds),
         };
     }
+
+    /// <summary>Tables that refuse conditions allow no zones either.</summary>
+    private static bool HasZones(ParseResult parsed, ulong seed) =>
+        parsed.GetValue(Zones) ?? (ZoneProfile.IsDrawn(seed) && parsed.GetValue(Conditions) != ConditionUse.Refused);
 
     private static Latencies LatenciesOf(ParseResult parsed, RunOptions drawn)
     {

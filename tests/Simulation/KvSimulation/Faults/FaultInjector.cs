@@ -13,6 +13,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     private readonly NetworkFaults _network = new(world, cluster);
     private readonly DiskFaults _disks = new(cluster);
     private readonly ClockFaults _clocks = new(world, cluster.Clocks);
+    private readonly ZoneOutages _outages = new(world, cluster);
 
     /// <summary>Lets them happen, each at its time from now on.</summary>
     public void Plan(IEnumerable<PlannedFault> faults)
@@ -24,6 +25,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     /// <summary>Ends what still goes on, and sets the clocks right.</summary>
     public void MendAll()
     {
+        _outages.End();
         foreach (var fault in _active.ToArray())
             End(fault);
         cluster.Clocks.Note();
@@ -37,6 +39,12 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
 
     private void Begin(PlannedFault planned)
     {
+        if (planned.Fault is ZoneOutage outage)
+        {
+            _outages.Begin(outage, fault => Begin(planned with { Fault = fault }));
+            return;
+        }
+
         history.Add(new KvHistory.Fault(
             world.Ticks, $"{planned.Fault} for {planned.For.TotalMilliseconds.ToString("F3", null)} ms"));
         _active.Add(planned);

@@ -64,7 +64,7 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
     {
         var ring = cluster.Rings.Merged;
         var atRest = AllKnowTheRing && RingMove.Next(ring).IsEmpty && RingMove.Former(ring).IsEmpty
-            && Settled.Count() == ring.Members.Length
+            && RingZones.Waiting(ring).Length == 0 && Settled.Count() == ring.Members.Length
             && Settled.All(machine => cluster.Rings.Of(machine)!.Version == ring.Version)
             && Settled.All(cluster.Rings.IsWhole);
         return atRest ? HashRing.Of(ring) : null;

@@ -36,7 +36,7 @@ internal sealed class RingOperator
         (_world, _cluster, _rings, _losses) = (world, cluster, cluster.Rings, new DataLosses(cluster));
         (_fewest, _size) = (options.Members!.Fewest, options.Nodes);
         Fleet = new Fleet(world, cluster, history);
-        Playbook = new Playbook(world, cluster, Fleet, _losses, options.Members);
+        Playbook = new Playbook(world, cluster, Fleet, _losses, options.Members, options.Zones);
     }
 
     public Fleet Fleet { get; }
@@ -59,6 +59,8 @@ internal sealed class RingOperator
             Playbook.Rollbacks.TakeSnapshots();
         foreach (var machine in _cluster.Machines.Where(machine => !_cluster.Strays.Contains(machine)))
             LookAfter(machine);
+        if (Playbook.Runner.Running is null)
+            Playbook.Zones?.LookAfter(_looks);
         if (_rings.Merged.Members.Length is var size && size != _size)
             _cluster.Reached.Add($"ring {(size > _size ? "grown" : "shrunk")} to {_size = size}");
         _world.After(LookInterval, Poll);
@@ -67,7 +69,7 @@ internal sealed class RingOperator
     /// <param name="length">How long a node that loses its data stays down, or a mistake goes unnoticed.</param>
     public void Begin(MemberChange change, TimeSpan length)
     {
-        if (FaultKinds.Routines.HasFlag(change.Kind))
+        if ((FaultKinds.Routines | FaultKinds.Zones).HasFlag(change.Kind))
             Playbook.Runner.Add(change, length);
         else if (Playbook.Allows(change) && Fleet.Pick(CandidatesFor(change.Step), change.Whom) is { } machine)
             Begin(change, machine, length);
@@ -102,8 +104,8 @@ internal sealed class RingOperator
     {
         MemberStep.TakeIn => Offer(machine),
         MemberStep.Leave => new TakeOut(machine.Address),
-        MemberStep.Replace => new Together([Offer(Spare.First()), new TakeOut(machine.Address)]),
-        MemberStep.ReplaceDead => new Together([Offer(Spare.First()), Removal(machine)]),
+        MemberStep.Replace => new ReplaceNode(machine.Address, Offer(Spare.First()).Address, IsDead: false),
+        MemberStep.ReplaceDead => new ReplaceNode(Removal(machine).Address, Offer(Spare.First()).Address, IsDead: true),
         MemberStep.Cancel => Cancellation(),
         _ => null,
     };

@@ -68,6 +68,12 @@ internal enum FaultKinds
     /// <summary>All machines are lost, and their backups are restored on other addresses.</summary>
     Relocation = 262144,
 
+    /// <summary>All machines of a zone fail together. Only with <see cref="RunOptions.Zones"/>.</summary>
+    Outage = 524288,
+
+    /// <summary>Zones are applied, changed or cancelled, or one loses its disks. Only if members change, too.</summary>
+    Zones = 1048576,
+
     /// <summary>What takes an operator more than one action. Only with <see cref="RunOptions.Members"/>.</summary>
     Routines = NewDisks | Folder | Copies | Disaster | Relocation,
 
@@ -80,5 +86,5 @@ internal enum FaultKinds
     /// <summary>What befalls one node at a time in a calm run.</summary>
     OfOneNode = Crash | Power | Pause | Partition | Disk | Stop,
 
-    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines,
+    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines | Outage | Zones,
 }

@@ -40,7 +40,8 @@ internal sealed class FaultPlanner(
         var (number, pause) = (firstNumber, options.Latencies.Recovery + TimeSpan.FromSeconds(1));
         for (var at = pause; kinds.Length > 0 && at < options.Length; at += _chance.Between(pause, 1.5 * pause))
         {
-            var kind = kinds[_chance.Next(kinds.Length)];
+            var isOutage = kinds.Contains(FaultKinds.Outage) && _chance.Chance(0.7);
+            var kind = isOutage ? FaultKinds.Outage : kinds[_chance.Next(kinds.Length)];
             var length = _chance.Between(TimeSpan.Zero, interval);
             var fault = kind == FaultKinds.Power ? new PowerLoss([AnyNode()]) : Draw(kind);
             yield return new PlannedFault(number--, at, length, fault);
@@ -56,6 +57,7 @@ internal sealed class FaultPlanner(
     {
         FaultKinds.FarClock => options is { Nodes: > 1, Members: null or { Fewest: > 2 } },
         FaultKinds.Partition or FaultKinds.Network or FaultKinds.Congestion => options.Machines > 1,
+        FaultKinds.Outage => options.Zones is not null,
         _ => true,
     };
 
@@ -92,6 +94,7 @@ internal sealed class FaultPlanner(
         FaultKinds.Congestion => DrawCongestion(),
         FaultKinds.Ring => new RingChange(AnyNode()),
         FaultKinds.FarClock => new FarClock(AnyNode(), DrawFarError()),
+        FaultKinds.Outage => ZoneOutage.Draw(_chance),
         _ => new DiskTrouble(AnyNode(), (DiskTroubleKind)_chance.Next(3)),
     };
 

@@ -20,6 +20,7 @@ internal sealed record MemberChange(MemberStep Step, int Whom, int Through) : Fa
         < MemberStep.Misconfigure => FaultKinds.Folder,
         < MemberStep.LoseMajority => FaultKinds.Copies,
         < MemberStep.Relocate => FaultKinds.Disaster,
-        _ => FaultKinds.Relocation,
+        MemberStep.Relocate => FaultKinds.Relocation,
+        _ => FaultKinds.Zones,
     };
 }

@@ -60,4 +60,13 @@ internal enum MemberStep
 
     /// <summary>As <see cref="RestoreAll"/>, but on other addresses.</summary>
     Relocate,
+
+    /// <summary>Nodes restart with their first zones, or with other ones, and the operator applies them.</summary>
+    Rezone,
+
+    /// <summary>As <see cref="Rezone"/>, but the operator cancels the move, and then repeats it or goes back.</summary>
+    CancelZones,
+
+    /// <summary>All members of one zone start with empty disks.</summary>
+    EmptyZone,
 }

@@ -29,11 +29,13 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new RangePlanner(options).Plan(),
             .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
             .. options.IsCalm
-                ? new FaultPlanner(options, "faults", FaultKinds.OfOneNode, options.FaultInterval, -1).PlanInTurn()
+                ? new FaultPlanner(
+                    options, "faults", FaultKinds.OfOneNode | FaultKinds.Outage, options.FaultInterval, -1).PlanInTurn()
                 : OverlappingFaults(options, new FaultAim(options, races)),
             .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
             .. new MemberPlanner(options).Plan(),
             .. new RoutinePlanner(options).Plan(),
+            .. new ZonePlanner(options).Plan(),
         ];
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }
@@ -51,6 +53,8 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, ringInterval, -2_000_000).Plan(),
             .. new FaultPlanner(
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
+            .. new FaultPlanner(options, "outages", FaultKinds.Outage, Rarer * options.FaultInterval, -7_000_000).Plan()
+                .Select(aim.Aim),
         ];
     }
 }

@@ -13,6 +13,9 @@ internal sealed record RunOptions
     /// <summary>Null = the ring keeps its first <see cref="Nodes"/>.</summary>
     public MemberOptions? Members { get; init; }
 
+    /// <summary>Null = no node ever names a zone.</summary>
+    public ZoneOptions? Zones { get; init; }
+
     /// <summary>The first nodes, and the spare ones.</summary>
     public int Machines => Members is null ? Nodes : Math.Max(5, Nodes + Spares);
 
@@ -93,9 +96,11 @@ internal sealed record RunOptions
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
         .. KeepsTombstones ? DrawnSettings.LongGrace : [],
         .. Latencies.IsSlow ? DrawnSettings.OnSlowHardware : [],
-        // Conditional writes and watches use the ring's copies, and must meet the requests that give their own number.
-        .. (HasConditions || HasWatches) && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
+        .. UsesCopiesOfRing && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
     ];
+
+    /// <summary>These must meet the requests that give their own number. Zones use it in their founding move.</summary>
+    private bool UsesCopiesOfRing => HasConditions || HasWatches || Zones is not null;
 
     /// <summary>The same run on such hardware: its clients allow for it, and have time for fewer keys.</summary>
     public RunOptions On(Latencies latencies) => !latencies.IsSlow ? this : this with
@@ -129,6 +134,7 @@ internal sealed record RunOptions
         ["short-timeout"] = Text(ShortTimeout.TotalSeconds),
         ["timeout"] = Text(Timeout.TotalSeconds),
         ["watches"] = HasWatches ? "true" : "false",
+        ["zones"] = Zones?.ToString() ?? "none",
     };
 
     private static string Text(IFormattable number) =>

@@ -13,8 +13,11 @@ internal sealed class Playbook
     private readonly WrongFolders _folders;
     private readonly Disasters _disasters;
     private readonly RingRestores _restores;
+    private readonly ZoneLosses _zoneLosses;
 
-    public Playbook(SimulationWorld world, Cluster cluster, Fleet fleet, DataLosses losses, MemberOptions options)
+    public Playbook(
+        SimulationWorld world, Cluster cluster, Fleet fleet, DataLosses losses, MemberOptions options,
+        ZoneOptions? zones)
     {
         _cluster = cluster;
         Runner = new RoutineRunner(world, Begin);
@@ -25,6 +28,8 @@ internal sealed class Playbook
         _folders = new WrongFolders(cluster, fleet, losses, Earlier);
         _disasters = new Disasters(world, cluster, fleet, options);
         _restores = new RingRestores(world, cluster, fleet, losses, Rollbacks);
+        Zones = zones is null ? null : new ZoneChanges(cluster, fleet, zones);
+        _zoneLosses = new ZoneLosses(cluster, fleet, losses);
     }
 
     public RoutineRunner Runner { get; }
@@ -35,10 +40,14 @@ internal sealed class Playbook
 
     public Rollbacks Rollbacks { get; }
 
+    /// <summary>Null in a run without zones.</summary>
+    public ZoneChanges? Zones { get; }
+
     /// <summary>Whether a move or a single loss may begin beside the routine that runs.</summary>
     public bool Allows(MemberChange change) => Runner.Running switch
     {
         null or MemberStep.CopiesCommand or MemberStep.CopiesSetting => true,
+        MemberStep.Rezone or MemberStep.CancelZones => true,
         MemberStep.ReplaceDisks => change.Kind == FaultKinds.Move,
         _ => false,
     };
@@ -57,6 +66,8 @@ internal sealed class Playbook
             MemberStep.CopiesSetting => Copies.BeginSetting(change, length),
             MemberStep.LoseMajority => _disasters.BeginLoss(change, length),
             MemberStep.RestoreAll or MemberStep.Relocate => _restores.Begin(change, length),
+            MemberStep.Rezone or MemberStep.CancelZones => Zones!.Begin(change, length),
+            MemberStep.EmptyZone => Zones!.ArePending ? null : _zoneLosses.Begin(change, length),
             _ => throw new ArgumentException($"{change.Step} is no routine", nameof(change)),
         };
         if (routine is not null)

@@ -16,7 +16,6 @@ internal sealed class Cluster : IService
 
     private readonly SimulationWorld _world;
     private readonly SimulationRandom _ways;
-    private readonly HashRing _ring;
     private readonly RunOptions _options;
 
     public Cluster(SimulationWorld world, RunOptions options, History history, TextWriter? log = null)
@@ -27,7 +26,7 @@ internal sealed class Cluster : IService
         Answers = new AnswerChecker(world, options.Latencies.Sync);
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
         var ring = addresses[..options.Nodes];
-        _ring = HashRing.Of(ring);
+        Founded = HashRing.Of(ring);
         var config = new NodeConfig(ring, [.. options.Drawn, .. options.Set]);
         HasBufferedTables = config.IsBuffered;
         Machines =
@@ -37,7 +36,10 @@ internal sealed class Cluster : IService
         ];
         foreach (var spare in Machines.Skip(options.Nodes))
             spare.IsInUse = false;
+        foreach (var machine in Machines.Skip(options.Zones?.Unzoned ?? 0))
+            machine.Zone = options.Zones?.ZoneOf(machine.Number);
         Rings = new StoredRings(Machines);
+        Zones = new ConfiguredZones(Machines, Rings);
         Strays = new Strays(world, Rings);
         Clocks = new ClockErrors(world, Machines, Rings, options.Latencies.Round);
         Expiry = new ExpiryOracle(world, Clocks);
@@ -59,6 +61,11 @@ internal sealed class Cluster : IService
         && !Strays.Contains(machine) && !(machine.Config.IsAlone && node.Replication.Ring.State!.Nodes.Length == 1));
 
     public StoredRings Rings { get; }
+
+    /// <summary>The placement that the load begins with.</summary>
+    public HashRing Founded { get; set; }
+
+    public ConfiguredZones Zones { get; }
 
     public Strays Strays { get; }
 
@@ -93,7 +100,7 @@ internal sealed class Cluster : IService
     /// <param name="ring">Null = the first one.</param>
     public IReadOnlyList<int> ReplicasOf(string key, int copies, HashRing? ring = null)
     {
-        var replicas = (ring ?? _ring).Owners(Key.Of(key).Partition, copies).AsSpan().ToArray();
+        var replicas = (ring ?? Founded).Owners(Key.Of(key).Partition, copies).AsSpan().ToArray();
         return [.. replicas.Select(replica => MachineAt(replica.Address).Number).Order()];
     }
 

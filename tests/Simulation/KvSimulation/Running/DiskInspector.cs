@@ -35,6 +35,8 @@ internal sealed class DiskInspector
             _world.After(at, PollAll);
     }
 
+    public void Forget() => _snapshots.Clear();
+
     public void PollAll()
     {
         foreach (var machine in _cluster.Machines)

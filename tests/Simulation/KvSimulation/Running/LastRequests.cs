@@ -33,6 +33,18 @@ internal sealed class LastRequests(RunOptions options, int nodes)
         },
     });
 
+    /// <summary>Each key is read once, with a quorum, and all are listed.</summary>
+    public IEnumerable<PlannedRequest> ReadsAndListing(IEnumerable<string> keys) =>
+    [
+        .. keys.Select((key, index) => Read(ReaderOf(options), index % nodes, key)),
+        new PlannedRange(
+            _number++, TimeSpan.Zero, ReaderOf(options), Node: 0, IsCluster: true, FirstKey: "a", EndKey: null,
+            Limit: null, Chunks: null)
+        {
+            Timeout = TimeSpan.FromSeconds(10),
+        },
+    ];
+
     private PlannedOperation Read(int client, int node, string key) => new(
         _number++, TimeSpan.Zero, client, node, OperationKind.Get, key, Quorum.Majority(options.Copies),
         TimeSpan.FromSeconds(10), TimeSpan.FromSeconds(11), Retries: 3)

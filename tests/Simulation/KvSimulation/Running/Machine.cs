@@ -52,6 +52,9 @@ internal sealed class Machine
     /// <summary>For its next start.</summary>
     public NodeConfig Config { get; set; }
 
+    /// <summary>For its next start, with any configuration; null = it names none.</summary>
+    public string? Zone { get; set; }
+
     /// <summary>Of its last start; null before the first.</summary>
     public NodeConfig? StartedWith { get; private set; }
 
@@ -101,9 +104,9 @@ internal sealed class Machine
         _heldDownFor = null;
         Starting?.Invoke();
         var process = Hardware.Start();
-        (_open, StartedWith) = (0, Config);
+        (_open, StartedWith) = (0, Config with { Zone = Zone });
         // Each start reads its configuration anew: the incarnation is in it.
-        var settings = Config.Of(Hardware);
+        var settings = StartedWith.Of(Hardware);
         (MaxDrift, Watch) = (settings.Clock.MaxDrift, settings.Watch);
         var start =
             process.Begin(() => NodeHost.StartAsync(settings, _loggers, Hardware.TimeProvider));

@@ -27,6 +27,9 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
     /// <summary>Replaces <c>kv.replication.default-from</c> of the assignments.</summary>
     public int? DefaultFrom { get; init; }
 
+    /// <summary>Each start takes it from <see cref="Machine.Zone"/>.</summary>
+    public string? Zone { get; init; }
+
     /// <summary>Without a stored ring, the node begins one of its own.</summary>
     public bool IsAlone => Ring.Count + Join.Count == 0;
 
@@ -71,6 +74,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
 
     private Config Assigned(Config below) => Assignments
         .Concat(DefaultFrom is { } copies ? [$"kv.replication.default-from = {RingCopies.TextOf(copies)}"] : [])
+        .Concat(Zone is null ? [] : [$"kv.node.zone = {Zone}"])
         .Select(ConfigurationFactory.ParseString)
         .Aggregate(below, (lower, upper) => upper.WithFallback(lower));
 }

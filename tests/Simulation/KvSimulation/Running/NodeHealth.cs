@@ -44,7 +44,15 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
 
     /// <summary>Whether this node is healthy, and so is a majority of the owners of any key.</summary>
     public bool ServesAllKeys(int node, IReadOnlyList<int> faulty) =>
-        !faulty.Contains(node) && 2 * faulty.Count < options.Copies;
+        !faulty.Contains(node) && (2 * faulty.Count < options.Copies || AreOneZone(faulty));
+
+    /// <summary>
+    /// Whether these are several nodes of one zone that the ring must do without. A large zone's wrong clocks may
+    /// outvote the right ones.
+    /// </summary>
+    public bool AreOneZone(IReadOnlyList<int> faulty) => options is { Zones: not null, Members: null }
+        && faulty.Count > 1 && 2 * faulty.Count(node => _faultyUntil[node] == TimeSpan.MaxValue) < options.Nodes
+        && cluster.Zones.MayFail(options.Copies).Any(zone => faulty.All(node => zone.Contains(cluster.Machines[node])));
 
     /// <summary>One end of a bad link takes the blame. A process that ends shows by itself.</summary>
     private IEnumerable<int> Victims(Fault fault) => fault switch

@@ -82,8 +82,10 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
             _objections.Add($"a waiter has started a ballot against the holder: {waiter}");
     }
 
-    private bool HasQuorum(Operation operation, IReadOnlyList<int> faulty) =>
-        !faulty.Contains(operation.Node) && 2 * faulty.Count < options.Nodes
+    private bool HasQuorum(Operation operation, IReadOnlyList<int> faulty) => !faulty.Contains(operation.Node)
+        && ((operation.Ack < options.Copies && cluster.Health.AreOneZone(faulty)) || HasOwners(operation, faulty));
+
+    private bool HasOwners(Operation operation, IReadOnlyList<int> faulty) => 2 * faulty.Count < options.Nodes
         && cluster.ReplicasOf(operation.Key, options.Copies).Except(faulty).Count() is var healthy
         && healthy >= operation.Ack && 2 * healthy > options.Copies;
 
@@ -99,6 +101,7 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     private void Count(string kind, IReadOnlyList<int> faulty)
     {
         cluster.Reached.Add($"progress: {kind}");
+        cluster.Reached.Add($"progress: {kind} without a zone", cluster.Health.AreOneZone(faulty) ? 1 : 0);
         cluster.Reached.Add("progress: request beside a fault", faulty.Count > 0 ? 1 : 0);
         cluster.Reached.Add("progress: request on slow hardware", options.Latencies.IsSlow ? 1 : 0);
         cluster.Reached.Add("progress: request on more nodes than copies", options.Nodes > options.Copies ? 1 : 0);

@@ -54,6 +54,8 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
             yield return $"the ring does not keep {RingCopies.TextOf(playbook.Copies.Wanted)} copies: {ring}";
         if (!RingMove.Next(ring).IsEmpty || !RingMove.Former(ring).IsEmpty)
             yield return $"the move has not ended: {ring}";
+        if (playbook.Zones?.ArePending == true)
+            yield return $"the zones are not applied, or a joiner waits: {ring}";
         foreach (var gone in ring.Present.Where(node => !cluster.MachineAt(node.Address).IsInUse))
             yield return $"{gone.Address} is gone, and still in the ring: {ring}";
         foreach (var machine in cluster.InUse.Where(one => !one.Config.IsAlone || cluster.Rings.Of(one) is not null))

@@ -12,7 +12,8 @@ namespace KvSimulation.Running;
 
 /// <summary>
 /// Runs a plan: the cluster starts, clients and faults do their part, all heals, every key is read through every node,
-/// and what the replicas hold is looked at. Each key of conditional writes gets one more. Then the checkers judge.
+/// and what the replicas hold is looked at. Each key of conditional writes gets one more, with a zone down if the ring
+/// must survive that. Then the checkers judge.
 /// </summary>
 internal sealed class SimulationRun
 {
@@ -35,6 +36,7 @@ internal sealed class SimulationRun
     private readonly KnownTags _tags = new();
     private readonly Tally _reached;
     private readonly IdleTraffic _idle;
+    private readonly ZoneDrill _drill;
 
     /// <summary>Null = the members are fixed.</summary>
     private readonly RingOperator? _operator;
@@ -54,6 +56,7 @@ internal sealed class SimulationRun
             CollectsTombstones = !plan.Options.KeepsTombstones,
         };
         _idle = new IdleTraffic(world, _cluster, plan.Options);
+        _drill = new ZoneDrill(world, _cluster, _history);
         var messages = new MessageTally(_reached, _idle.Sent, _cluster.Progress.Sent);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
@@ -112,9 +115,7 @@ internal sealed class SimulationRun
         Perform(last.Reads(Keys), "the last reads");
         _disks.PollAll();
         var replicas = new ReplicaInspector(_world, _cluster).Read(Keys);
-        _watchers.CatchUp();
-        _watchers.Await();
-        Perform(last.Writes(Keys.Intersect(ConditionPlanner.Keys)), "the last conditional writes");
+        Finish(last);
         _idle.Await();
         var answers = _cluster.Answers;
         return ResultOf(
@@ -123,6 +124,22 @@ internal sealed class SimulationRun
                 .. answers.Objections, .. answers.AtRest(_cluster.Machines),
             ],
             replicas);
+    }
+
+    private void Finish(LastRequests last)
+    {
+        // Listings may give a smaller "from" than the ring has copies.
+        var copies = _operator?.Playbook.Copies.Wanted ?? _plan.Options.Copies;
+        var isDrill = copies == _plan.Options.Copies && _drill.TryBegin(copies);
+        if (isDrill)
+            Perform(last.ReadsAndListing(Keys), "the reads without a zone");
+        _watchers.CatchUp();
+        _watchers.Await();
+        Perform(last.Writes(Keys.Intersect(ConditionPlanner.Keys)), "the last conditional writes");
+        if (!isDrill)
+            return;
+        _drill.End();
+        Wait(() => _cluster.AllUp && _cluster.InUse.All(machine => machine.HasNoHints), "the zone has not recovered");
     }
 
     private void PlanRequests()
@@ -145,6 +162,27 @@ internal sealed class SimulationRun
         foreach (var machine in _cluster.InUse)
             machine.Start();
         Wait(() => _cluster.AllUp, "the cluster has not started");
+        if (_plan.Options.Zones is not { } zones)
+            return;
+        _reached.Add(zones.Unzoned == 0 ? "zoned run from the founding" : "zoned run founded without zones");
+        if (_operator is null)
+            AwaitFoundingMove();
+    }
+
+    /// <summary>The checks for fixed members allow for no move, so they begin after it.</summary>
+    private void AwaitFoundingMove()
+    {
+        Wait(
+            () => _cluster.InUse.All(machine => machine.Node?.Replication.Ring is { IsZoned: true, IsMoving: false }),
+            "the new ring has not applied its zones");
+        for (var end = _world.Now + Patience; !_cluster.InUse.All(_cluster.Rings.HasShed); _world.RunFor(Settling / 10))
+        {
+            if (_world.Now > end)
+                throw new SimulationException($"the founders have not shed their former shares within {Patience}");
+        }
+
+        _cluster.Founded = _cluster.Machines[0].Node!.Replication.Ring;
+        _disks.Forget();
     }
 
     private RunResult ResultOf(IReadOnlyList<string> objections, IReadOnlyList<ReplicaSnapshot> replicas)
@@ -160,7 +198,7 @@ internal sealed class SimulationRun
         objections =
         [
             .. _operator?.Fleet.Objections ?? [], .. objections, .. _idle.Objections, .. _cluster.Progress.Judge(),
-            .. _cluster.WatchProgress.Objections,
+            .. _cluster.WatchProgress.Objections, .. _drill.Objections,
         ];
         return new RunResult(
             _history, _world.Digest, objections, replicas, _disks.Snapshots, _reached, _world.Now, _world.Steps);
@@ -193,6 +231,7 @@ internal sealed class SimulationRun
             Watched = new WatchReads(_history.Operations, _plan.Options.Copies)
                 .Of(_history.Entries.OfType<WatchNotice>()),
             KeepsTags = _plan.Options.Conditions != ConditionUse.Refused,
+            Zones = [.. _cluster.Zones.OfMembers().Select(zone => zone.Select(machine => machine.Number).ToList())],
             RowsGo = _healing is not null,
             LastLoss = _operator?.Fleet.LastLoss ?? 0,
             Emptied = _operator?.Fleet.Emptied,
@@ -205,15 +244,15 @@ internal sealed class SimulationRun
     private IReadOnlyList<string> Keys =>
         [.. _plan.Operations.Select(operation => operation.Key).Distinct().Order(StringComparer.Ordinal)];
 
-    private void Perform(IEnumerable<PlannedOperation> operations, string name)
+    private void Perform(IEnumerable<PlannedRequest> requests, string name)
     {
         var clients = new List<Client>();
         // On slow hardware, one key after the other would take minutes.
-        foreach (var share in operations.GroupBy(operation => IsSlow ? operation.Key : ""))
+        foreach (var share in requests.GroupBy(request => IsSlow && request is PlannedOperation one ? one.Key : ""))
         {
             clients.Add(NewClient(skips: false));
-            foreach (var operation in share)
-                clients[^1].Take(operation);
+            foreach (var request in share)
+                clients[^1].Take(request);
         }
 
         Wait(() => clients.TrueForAll(client => client.IsIdle), $"{name} have not come to an end");

@@ -23,6 +23,7 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
             return;
         var hasSeenRestart = cluster.Machines.Any(one => one.ServesSince > openedAt && !faulty.Contains(one.Number));
         cluster.Reached.Add(faulty.Count == 0 ? "progress: synced"
+            : cluster.Health.AreOneZone(faulty) ? "progress: synced without a zone"
             : hasSeenRestart ? "progress: synced beside a fault after a restart"
             : "progress: synced beside a fault");
     }

@@ -50,6 +50,9 @@ internal sealed class Judge(
     /// <summary>Whether the nodes' tables allow conditional writes.</summary>
     public bool KeepsTags { get; init; } = true;
 
+    /// <summary>The members of each configured zone, at the end.</summary>
+    public IReadOnlyList<IReadOnlyList<int>> Zones { get; init; } = [];
+
     /// <summary>A line or more for each promise that was not kept.</summary>
     public IReadOnlyList<string> Objections()
     {
@@ -107,6 +110,7 @@ internal sealed class Judge(
         .. Convergence.Objections(RowsGo ? [.. snapshots.Select(ValuesOf)] : snapshots, replicasOf),
         .. Copies.Objections(RowsGo ? snapshots : [.. snapshots, .. disks], replicasOf),
         .. Durability.Objections(RowsGo ? Lasting(load) : load, snapshots, replicasOf),
+        .. ZoneSpread.Objections(snapshots, Zones),
         .. Unanswered(),
     ];
 
