@@ -5,7 +5,10 @@ namespace KvNode.Membership;
 /// <summary>The rules for nodes that have a zone while their ring has no identity yet.</summary>
 internal static class ZoneFounding
 {
-    /// <summary>Applies the configured zones to a ring that is drawing its identity, if each member has one.</summary>
+    /// <summary>
+    /// Applies the configured zones to a ring that is drawing its identity, if each member has one and none would be
+    /// overloaded. A restored or upgraded ring already has data, which a mistyped zone must not move.
+    /// </summary>
     /// <param name="nodes">The live ones.</param>
     public static RingState Apply(RingState ring, RingNode[] nodes, Func<RingNode, string?> configured)
     {
@@ -13,8 +16,10 @@ internal static class ZoneFounding
         if (Array.Exists(members, node => configured(node) is null))
             return ring;
         var zoned = RingZones.Apply(ring, members.ToDictionary(node => node.Address, node => configured(node)!));
-        return nodes.Except(members)
+        zoned = nodes.Except(members)
             .Aggregate(zoned, (state, node) => RingZones.Name(state, node.Address, configured(node)));
+        var placement = HashRing.Of(RingMove.ServingLayout(RingMove.EndOf(zoned)));
+        return RingShares.Overload(placement, ring.Header.Copies!.Wanted) is null ? zoned : ring;
     }
 
     /// <summary>

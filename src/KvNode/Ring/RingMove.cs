@@ -44,6 +44,10 @@ internal static class RingMove
             : ring;
     }
 
+    /// <summary>The state once the move under way, and the one that waits behind it, have ended.</summary>
+    public static RingState EndOf(RingState ring) =>
+        Advance(ring) is var next && next.Version != ring.Version ? EndOf(next) : ring;
+
     private static RingNode Switch(RingNode node, RingLayout next)
     {
         if (next.PlaceOf(node.Member) is var (zone, place))

@@ -58,7 +58,7 @@ public sealed class MoveReportTests
     [Fact]
     public void A_plan_takes_as_long_as_the_node_that_gains_most()
     {
-        var after = HashRing.Of(MovePlan.EndOf(Two.Switched(Swap).Copying(new TakeIn("y:1"))));
+        var after = HashRing.Of(RingMove.EndOf(Two.Switched(Swap).Copying(new TakeIn("y:1"))));
 
         var plan = MovePlan.Between(HashRing.Of(Two), after, copies: 3, [.. Enumerable.Repeat(1024L, 256)], 4096);
 

@@ -32,6 +32,20 @@ public sealed class ZoneGateTests
         Assert.Equal((9UL, zones, level), (founded.Identity, ZonesIn(founded), (int)founded.Level));
     }
 
+    [Theory]
+    [InlineData("xxxyyyzzz", true)]
+    [InlineData("xxxyyyzzw", false)]
+    public void A_new_ring_does_not_apply_zones_that_overload_a_node(string zones, bool areApplied)
+    {
+        var ring = Unzoned(zones.Length).AtInitialLevel();
+        foreach (var (index, zone) in zones.Index().Skip(1))
+            Hear(NodeAt(index), ring, 3, $"{zone}");
+
+        var founded = _gate.Apply(ring, 3, identity: 9);
+
+        Assert.Equal((9UL, areApplied), (founded.Identity, RingZones.AreWanted(founded)));
+    }
+
     [Fact]
     public void Later_the_configuration_alone_moves_nothing()
     {

@@ -38,10 +38,6 @@ internal sealed record MovePlan(IReadOnlyList<NodeShare> Nodes, int CopiesBefore
     /// <summary>Whether a move is under way, or waits for a joining node's zone.</summary>
     public static bool IsPending(RingState ring) =>
         RingMove.Advance(ring).Version != ring.Version || RingZones.Waiting(ring).Length > 0;
-
-    /// <summary>The state once the move under way, and the one that waits behind it, have ended.</summary>
-    public static RingState EndOf(RingState ring) =>
-        RingMove.Advance(ring) is var next && next.Version != ring.Version ? EndOf(next) : ring;
 }
 
 /// <summary>What a move does to one node. Counts are partitions; bytes are keys and values.</summary>

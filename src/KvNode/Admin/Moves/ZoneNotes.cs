@@ -49,7 +49,7 @@ internal static class ZoneNotes
         var named = Named(after, configured);
         return RingZones.Waiting(named)
             .Select(node => RingZones.WhyWaiting(named, node.Address, configured.GetValueOrDefault(node.Address)))
-            .OfType<string>().Concat(ZoneChecks.Warnings(HashRing.Of(MovePlan.EndOf(named))));
+            .OfType<string>().Concat(ZoneChecks.Warnings(HashRing.Of(RingMove.EndOf(named))));
     }
 
     private static string? OnWaiting(RingState ring, MemberReport joiner) => joiner.Report is { } report

@@ -42,7 +42,7 @@ internal sealed class PlanCommand(MoveSources sources)
             .Warnings(new Dictionary<string, NodeReport?>()).Concat(ZoneNotes.OfChange(state, zones));
         if (survey.Absence is { } absence && ring.Members.Except(survey.Answers.Select(one => one.Node)).Any())
             warnings = warnings.Append($"the sizes may be too low, with no answer from {absence}");
-        var after = HashRing.Of(MovePlan.EndOf(state), ring);
+        var after = HashRing.Of(RingMove.EndOf(state), ring);
         var plan = MovePlan.Between(before, after, copies, SizesIn(survey), context.Settings.MoveRate);
         plan = plan with { Warnings = [.. warnings] };
         return new Answer(MoveTables.Plan(plan), JsonSerializer.Serialize(plan, JsonSerializerOptions.Web));

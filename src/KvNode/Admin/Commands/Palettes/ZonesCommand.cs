@@ -43,7 +43,7 @@ internal sealed class ZonesCommand(MoveSources sources)
         var after = sources.Preview(before, change);
         if (after.Version == before.Version)
             return new Answer("No change: the ring already has these zones");
-        if (!isForced && ZoneChecks.Objection(before, HashRing.Of(MovePlan.EndOf(after), ring)) is { } objection)
+        if (!isForced && ZoneChecks.Objection(before, HashRing.Of(RingMove.EndOf(after), ring)) is { } objection)
         {
             throw new CommandFailedException(
                 $"the zones were not applied: {objection}. Check them with 'pbm kv zones'; if they are right, "
