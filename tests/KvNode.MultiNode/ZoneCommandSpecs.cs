@@ -44,6 +44,7 @@ public sealed class ZoneCommandSpecs : IAsyncLifetime
         await _pbm.Says("owners key1", "eats");
         await _pbm.Run("plan --join 127.0.0.1:1", 1, "--join-zone");
         await _pbm.Says("plan --join 127.0.0.1:1 --join-zone eats", "To copy");
+        await _pbm.Says("plan --join 127.0.0.1:1 --join-zone west", "add --zones");
         await _pbm.Run("can-stop --zone west --wait", 1, "east, eats");
         await _pbm.Run("can-stop --zone east --wait", 1, "2 of the 3 copies");
         await _pbm.Run("can-stop --zone EATS --wait", 0, $"without {last.Address}");

@@ -33,12 +33,13 @@ public sealed class ZoneChecksTests
     }
 
     [Fact]
-    public void A_joiner_opens_a_zone_with_a_warning()
+    public void A_joiner_that_opens_a_zone_alone_needs_force_once()
     {
         var before = Applied("x x y y z z").Copying(new TakeIn("g:1"));
         var placement = HashRing.Of(before.Moved(Applying("x x y y z z w")));
 
-        Assert.Null(ZoneChecks.Objection(before, placement));
+        Assert.EndsWith("w (g:1)", ZoneChecks.Objection(before, placement));
+        Assert.Null(ZoneChecks.Objection(placement.State!, placement));
         Assert.EndsWith("w (g:1)", Assert.Single(ZoneChecks.Warnings(placement)));
     }
 

@@ -31,7 +31,7 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
     /// <summary>The advice for a ring of this size that keeps every key on every node; null for a small one.</summary>
     public static string? OnKeepingAll(int nodes) => nodes > RingCopies.Usual
         ? $"{Setting} = all makes the ring keep {nodes} copies of each key, so more nodes add no capacity. "
-            + $"To spread the keys, run 'pbm kv copies {RingCopies.Usual}'"
+            + $"To spread the keys, run 'pbm kv copies {RingCopies.Usual}' and change that setting to match"
         : null;
 
     private bool HasChanged(string address) => Places.Of(before, address) != Places.Of(after, address);

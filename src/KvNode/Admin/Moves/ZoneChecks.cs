@@ -10,16 +10,12 @@ internal static class ZoneChecks
         ? new[] { OnBalance(placement, Loners(placement)), OnFailure(placement) }.OfType<string>()
         : [];
 
-    /// <summary>
-    /// Why applying zones needs force; null if it does not. A joiner may be alone in its zone: it has already been held
-    /// back for naming a new one, and the command is the operator's confirmation.
-    /// </summary>
+    /// <summary>Why applying zones needs force; null if it does not. A loner needs it only once.</summary>
     /// <param name="placement">Once the zones are applied.</param>
     public static string? Objection(RingState before, HashRing placement)
     {
         var loners = Loners(placement);
-        var isNew = loners.Intersect(before.Members)
-            .Any(node => RingZones.WantedOf(before, node.Address) != placement.ZoneOf(node));
+        var isNew = loners.Any(node => RingZones.WantedOf(before, node.Address) != placement.ZoneOf(node));
         return OnBalance(placement, isNew ? loners : []);
     }
 

@@ -42,6 +42,8 @@ internal sealed class PlanCommand(MoveSources sources)
             .Warnings(new Dictionary<string, NodeReport?>()).Concat(ZoneNotes.OfChange(state, zones));
         if (survey.Absence is { } absence && ring.Members.Except(survey.Answers.Select(one => one.Node)).Any())
             warnings = warnings.Append($"the sizes may be too low, with no answer from {absence}");
+        if (!given.GetValue(_zones) && RingZones.Waiting(state).Length > 0)
+            warnings = warnings.Append("to include joining nodes whose zone is new to the ring, add --zones");
         var after = HashRing.Of(RingMove.EndOf(state), ring);
         var plan = MovePlan.Between(before, after, copies, SizesIn(survey), context.Settings.MoveRate);
         plan = plan with { Warnings = [.. warnings] };
