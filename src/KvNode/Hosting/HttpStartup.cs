@@ -6,7 +6,6 @@ using KvHttp.Front;
 using KvHttp.Reports;
 using KvHttp.Settings;
 using KvHttp.Traffic;
-using KvMessages;
 using KvNode.Access;
 using KvNode.Clock;
 using KvNode.Files;
@@ -14,6 +13,7 @@ using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Remoting.Sockets;
 using KvNode.Requests;
+using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Watches;
@@ -111,8 +111,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         var ring = replication.Ring;
         if (ring.Find(replication.Peers.Self.Member.Address) is not { } self)
             return new(settings.Zone, []);
-        var copies = settings.Replication.ReplicasIn(ring);
-        var held = Enumerable.Range(0, Key.Partitions).Where(one => ring.Owners(one, copies).Contains(self));
+        var held = RingShares.OwnedBy(self, ring, settings.Replication.ReplicasIn(ring));
         return new(settings.Zone ?? ring.ZoneOf(self), [.. held]);
     }
 

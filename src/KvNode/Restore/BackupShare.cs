@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Ring;
 
 namespace KvNode.Restore;
@@ -24,16 +23,13 @@ internal sealed record BackupShare(
         var placement = ring.Former ?? ring;
         return placement.Copies is { } copies
             ? new BackupShare(
-                AddressesIn(placement), copies, [.. OwnedBy(self, placement, copies).Where(isWhole)],
+                AddressesIn(placement), copies, [.. RingShares.OwnedBy(self, placement, copies).Where(isWhole)],
                 ring.Former is null ? null : AddressesIn(ring))
             {
                 Places = placement.IsZoned ? placement.Layout.Places : null,
             }
             : null;
     }
-
-    public static IEnumerable<int> OwnedBy(RingMember node, HashRing placement, int copies) =>
-        Enumerable.Range(0, Key.Partitions).Where(partition => placement.Owners(partition, copies).Contains(node));
 
     /// <summary>Computes where the members held their keys.</summary>
     public HashRing Placement() => Places is null

@@ -31,7 +31,7 @@ internal static class RestoreRules
         // Only the same preference lists make new quorums overlap the former ones, whatever their "from".
         { Share: var share } => backup.Node == self.Address
             && share.Members.ToHashSet().SetEquals(ring.Members.Select(node => node.Address))
-            && share.Partitions.ToHashSet().SetEquals(BackupShare.OwnedBy(self, ring, copies)),
+            && share.Partitions.ToHashSet().SetEquals(RingShares.OwnedBy(self, ring, copies)),
     };
 
     /// <param name="backups">Those of all nodes of the new ring. Several of one node count once.</param>
@@ -67,7 +67,7 @@ internal static class RestoreRules
 
         // A backup that does not describe its ring is taken to have all that its node owned.
         IEnumerable<int> PartitionsOf(RestoredBackup backup) => backup.Share?.Partitions
-            ?? (placement!.Find(backup.Node) is { } node ? BackupShare.OwnedBy(node, placement, widest.Copies) : []);
+            ?? (placement!.Find(backup.Node) is { } node ? RingShares.OwnedBy(node, placement, widest.Copies) : []);
     }
 }
 

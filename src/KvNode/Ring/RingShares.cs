@@ -5,6 +5,10 @@ namespace KvNode.Ring;
 /// <summary>How a placement loads its members.</summary>
 internal static class RingShares
 {
+    /// <summary>The partitions that the node owns, ascending.</summary>
+    public static IEnumerable<int> OwnedBy(RingMember node, HashRing placement, int copies) =>
+        Enumerable.Range(0, Key.Partitions).Where(partition => placement.Owners(partition, copies).Contains(node));
+
     /// <summary>The number of partitions that each member owns.</summary>
     public static Dictionary<RingMember, int> Of(HashRing placement, int copies)
     {

@@ -45,7 +45,12 @@ public sealed class RingTextTests
         Assert.Equal(["DB-1:1", "[0:0:0:0:0:0:0:1]:1", "db-2:1"], former.Nodes.Select(node => node.PlacedAs));
         Assert.Equal("db-1:1", former.Find("Db-1:1")!.Address);
         Assert.Equal(former.ToString(), RingText.Read(former.ToString()).ToString());
-        Assert.Equal("DB-1:1", HashRing.Of(former).Find("db-1:1")!.PlacedAs);
+        var asTyped =
+            new RingLayout([.. former.Members.Select(node => new RingMember(node.PlacedAs, node.Ordinal))], []);
+        Assert.Equal(FirstOwners(HashRing.Of(asTyped)), FirstOwners(HashRing.Of(former)));
+
+        static IEnumerable<int> FirstOwners(HashRing ring) =>
+            Enumerable.Range(0, 256).Select(partition => ring.Owners(partition, 1).AsSpan()[0].Ordinal);
     }
 
     [Theory]

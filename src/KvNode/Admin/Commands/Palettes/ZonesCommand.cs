@@ -42,7 +42,7 @@ internal sealed class ZonesCommand(MoveSources sources)
         var (before, change) = (ring.State!, ConfiguredZones.ToChange(zones));
         var after = sources.Preview(before, change);
         if (after.Version == before.Version)
-            return new Answer("No change: the ring already has these zones");
+            return Report(["No change: the ring already has these zones"]);
         if (!isForced && ZoneChecks.Objection(before, HashRing.Of(RingMove.EndOf(after), ring)) is { } objection)
         {
             throw new CommandFailedException(
@@ -51,7 +51,9 @@ internal sealed class ZonesCommand(MoveSources sources)
         }
 
         await sources.ChangeAsync(change, end);
-        var effects = new MoveNotes(before, after, cluster, settings.DefaultFrom).Effects([]);
-        return new Answer(MoveTables.Change(effects, ZoneNotes.OfChange(after, zones), after));
+        return Report(new MoveNotes(before, after, cluster, settings.DefaultFrom).Effects([]));
+
+        Answer Report(IEnumerable<string> effects) =>
+            new(MoveTables.Change(effects, ZoneNotes.OfChange(after, zones), after));
     }
 }
