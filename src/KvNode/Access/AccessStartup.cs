@@ -14,7 +14,7 @@ internal static class AccessStartup
         AddMetrics(node, access);
         if (access is null)
             return;
-        var log = node.Loggers.CreateLogger<NodeAccess>();
+        var log = access.Log = node.Loggers.CreateLogger<NodeAccess>();
         access.LogCertificate(log);
         access.LogKeys(log);
         var timer = new PeriodicTimer(access.Settings.ReloadInterval, node.Time);

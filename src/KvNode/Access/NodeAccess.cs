@@ -7,6 +7,7 @@ using KvMessages.Access;
 using KvNode.Settings;
 using KvNode.Settings.Hocon;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.Access;
 
@@ -18,6 +19,7 @@ internal sealed class NodeAccess : Setup, IServerAccess
 {
     private readonly Reloaded<CertificateFiles, NodeCredentials> _credentials;
     private readonly Reloaded<SecureFile, LoadedKeys> _keys;
+    private readonly Lock _reloading = new();
 
     private NodeAccess(AccessSettings settings, SecureFolder folder, string host, TimeProvider time)
     {
@@ -30,6 +32,9 @@ internal sealed class NodeAccess : Setup, IServerAccess
     public event Action? Changed;
 
     public AccessSettings Settings { get; }
+
+    /// <summary>Set when the node starts.</summary>
+    public ILogger Log { get; set; } = NullLogger.Instance;
 
     public NodeCredentials Credentials => _credentials.Value;
 
@@ -54,26 +59,34 @@ internal sealed class NodeAccess : Setup, IServerAccess
         settings.Folder is { } folder ? new(settings, new SecureFolder(folder, settings), host, time) : null;
 
     /// <summary>Reads the files. A change takes effect in the second call that sees it.</summary>
-    public void Reload(ILogger log)
-    {
-        if (_keys.Poll(reason => AccessLog.KeysRejected(log, reason)))
-        {
-            Changed?.Invoke();
-            LogKeys(log);
-        }
+    public void Reload(ILogger log) => Reload(_keys.Poll, _credentials.Poll, log);
 
-        if (_credentials.Poll(reason => AccessLog.CertificateRejected(log, reason)))
-        {
-            Changed?.Invoke();
-            LogCertificate(log);
-        }
-    }
+    /// <summary>Loads the files at once, on any thread, and logs the outcome even if they have not changed.</summary>
+    public void ReloadNow() => Reload(_keys.Force, _credentials.Force, Log);
 
     public void LogKeys(ILogger log) => AccessLog.KeysLoaded(log, KeysHash, Keys.Keys.Count);
 
     public void LogCertificate(ILogger log) => AccessLog.CertificateLoaded(
         log, Credentials.Certificate.Subject, Credentials.Certificate.SerialNumber,
         CertificateChecks.TextOf(Credentials.FirstToExpire.NotAfter), Credentials.Authorities.Count);
+
+    private void Reload(Func<Action<string>, bool> keys, Func<Action<string>, bool> credentials, ILogger log)
+    {
+        lock (_reloading)
+        {
+            if (keys(reason => AccessLog.KeysRejected(log, reason)))
+            {
+                Changed?.Invoke();
+                LogKeys(log);
+            }
+
+            if (credentials(reason => AccessLog.CertificateRejected(log, reason)))
+            {
+                Changed?.Invoke();
+                LogCertificate(log);
+            }
+        }
+    }
 
     private static LoadedKeys KeysIn(SecureFile file) => new(
         new(AccessFile.Parse(ConfigFile.Decode(file.Path, file.Content)).Select(entry => (entry.Sha256, KeyOf(entry)))),

@@ -41,8 +41,18 @@ internal sealed class Reloaded<TFiles, TValue>
             return false;
         var isNew = !_seen.Equals(_judged);
         var isRetry = IsStale && ++_polls % RetryPolls == 0;
-        if (!isNew && !isRetry)
-            return false;
+        return (isNew || isRetry) && Judge(isNew ? rejected : null);
+    }
+
+    /// <summary>Like <see cref="Poll"/>, but takes the files to be complete, and loads even unchanged ones.</summary>
+    public bool Force(Action<string> rejected)
+    {
+        _seen = _read();
+        return Judge(rejected);
+    }
+
+    private bool Judge(Action<string>? rejected)
+    {
         _judged = _seen;
         try
         {
@@ -51,8 +61,7 @@ internal sealed class Reloaded<TFiles, TValue>
         catch (SettingsException e)
         {
             IsStale = true;
-            if (isNew)
-                rejected(e.Message);
+            rejected?.Invoke(e.Message);
         }
 
         return !IsStale;
