@@ -5,17 +5,27 @@ image:
   pullPolicy: IfNotPresent
 imagePullSecrets: []
 
+# For a parent chart's `condition`.
+# enabled: true
+
+# Objects are named fullnameOverride, or else <release>-<nameOverride>, or else <release>.
+# Choose before you install: another name is another ring, on empty volumes.
+nameOverride: ""
+fullnameOverride: ""
+
+# At least ring.founders; or 1 for development, or 0 to stop the ring.
 # Raising it joins nodes. Before lowering it, have the nodes leave the ring: docs/operate/containers.md.
 replicas: 3
 
-# Copies of each key.
+# Copies of each key, at most one in each pod.
 copies: 3
 
 # How a pod with an empty volume starts. Changing these restarts no pod.
 ring:
-  # How many pods, counted from 0, found the ring. All others join it.
+  # How many pods, counted from 0, found the ring together. All others join it.
   founders: 3
-  # Whether the founders may found a ring. If not, they only join. auto = from `helm install` until the first upgrade.
+  # auto = a founder joins the existing ring, or else waits for all founders to found one.
+  # false = it only joins. true = it does not look for an existing ring first, as in a restore of all pods.
   bootstrap: auto
   # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
   restoreFrom: ""
@@ -36,6 +46,8 @@ secure:
   tlsSecret: ""
   # Optional: a ca.crt with the authorities to trust, in place of those above.
   caSecret: ""
+  # Optional: tls.crt and tls.key of a second certificate, for the HTTPS clients that ask for one of its names.
+  httpsSecret: ""
 
 # A CronJob that saves snapshots of the whole ring: docs/operate/containers.md. Changing these restarts no node.
 snapshots:
@@ -119,6 +131,11 @@ tolerations: []
 topologySpreadConstraints: []
 priorityClassName: ""
 podAnnotations: {}
+
+# These two also apply to the snapshots' pods.
+podLabels: {}
+# An existing ServiceAccount. zones.fromNode grants its ClusterRole to this one instead of creating its own.
+serviceAccountName: ""
 
 podSecurityContext:
   runAsNonRoot: true

@@ -6,8 +6,13 @@ set -- run --config /etc/akka-kv/chart/node.conf
 case ",$RING_FOUNDERS," in
   *",$KV_HOST:4053,"*)
     export KV_PEERS="$RING_FOUNDERS"
-    if [ "$RING_BOOTSTRAP" != true ] && [ ! -e "$KV_DATA/ring" ]; then
-      echo "This volume holds no ring, so the node waits for a member. To found a new ring, set ring.bootstrap=true." >&2
+    if [ "$RING_BOOTSTRAP" = false ] && [ ! -e "$KV_DATA/ring" ]; then
+      echo "This volume holds no ring, so the node waits for a member. To found a new ring, set ring.bootstrap=auto." >&2
+    else
+      # An image that predates this variable ignores it, and only joins if it has KV_JOIN.
+      export KV_FOUND_TOGETHER=on
+    fi
+    if [ "$RING_BOOTSTRAP" != true ]; then
       export KV_JOIN="$RING_SERVICE"
     fi
     ;;

@@ -1,42 +1,35 @@
-{{/* A Service's name begins with a letter, and a StatefulSet's must leave room for a revision's hash in a label. */}}
-{{- define "akka-kv.name" -}}
-{{- if not (regexMatch "^[a-z][a-z0-9-]{0,51}$" .Release.Name) -}}
-{{- fail "the release name must begin with a letter, and have at most 52 letters, digits and hyphens" -}}
+{{- define "akka-kv.checkValues" -}}
+{{- if eq (toString .Values.enabled) "false" -}}
+{{- fail (printf "enabled=false takes effect only in a dependency with 'condition: %s.enabled'" .Chart.Name) -}}
 {{- end -}}
-{{- .Release.Name -}}
+{{- if and (gt (int .Values.replicas) 1) (lt (int .Values.replicas) (int .Values.ring.founders)) -}}
+{{- fail (printf "replicas = %v: must be at least ring.founders = %v, or 1 for development, or 0 to stop all nodes" .Values.replicas .Values.ring.founders) -}}
 {{- end -}}
-
-{{- define "akka-kv.selector" -}}
-app.kubernetes.io/name: akka-kv
-app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- range $label, $_ := .Values.podLabels -}}
+{{- if hasKey (include "akka-kv.selector" $ | fromYaml) $label -}}
+{{- fail (printf "podLabels must not set %s, by which the chart selects its pods" $label) -}}
 {{- end -}}
-
-{{- define "akka-kv.labels" -}}
-{{ include "akka-kv.selector" . }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
+{{- end -}}
 {{- end -}}
 
-{{/* The headless Service's DNS name. Each pod has its own below it. */}}
-{{- define "akka-kv.domain" -}}
-{{ include "akka-kv.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
-{{- end -}}
-
+{{/* Only a single replica founds a ring alone. Once it has grown, an emptied pod 0 needs the others again. */}}
 {{- define "akka-kv.founders" -}}
-{{- range $i := until (int .Values.ring.founders) -}}
+{{- range $i := until (ternary 1 (int .Values.ring.founders) (eq (int .Values.replicas) 1)) -}}
 {{ if $i }},{{ end }}{{ include "akka-kv.name" $ }}-{{ $i }}.{{ include "akka-kv.domain" $ }}:4053
 {{- end -}}
 {{- end -}}
 
-{{- define "akka-kv.bootstrap" -}}
-{{ ternary .Release.IsInstall .Values.ring.bootstrap (eq (toString .Values.ring.bootstrap) "auto") }}
+{{/* Kubernetes fills each field from the other, so an upgrade or rollback that removed only one would change nothing. */}}
+{{- define "akka-kv.account" -}}
+serviceAccountName: {{ quote . }}
+serviceAccount: {{ quote . }}
 {{- end -}}
 
 {{/* Empty without access control. After --reuse-values from an older chart, newer values are missing. */}}
 {{- define "akka-kv.secret" -}}
 {{- with .Values.secure -}}
-{{- if and (or .tlsSecret .caSecret) (not .secret) -}}
-{{- fail "secure.tlsSecret and secure.caSecret need secure.secret, which holds the API keys" -}}
+{{- if and (or .tlsSecret .caSecret .httpsSecret) (not .secret) -}}
+{{- fail "secure.tlsSecret, secure.caSecret and secure.httpsSecret need secure.secret, which holds the API keys" -}}
 {{- end -}}
 {{- .secret | default "" -}}
 {{- end -}}
@@ -69,6 +62,11 @@ helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
     name: {{ quote .Values.secure.secret }}
     items: [{key: node.pem, path: node.pem}, {key: node.key, path: node.key}]
     {{- end }}
+{{- with .Values.secure.httpsSecret }}
+- secret:
+    name: {{ quote . }}
+    items: [{key: tls.crt, path: https.crt}, {key: tls.key, path: https.key}]
+{{- end }}
 {{- end -}}
 
 {{- define "akka-kv.apart" -}}

@@ -7,6 +7,13 @@
 {{- end -}}
 {{- end -}}
 
+{{/* The ServiceAccount that may read Nodes. Empty if none needs to. */}}
+{{- define "akka-kv.zoneAccount" -}}
+{{- if eq (include "akka-kv.zoneSource" .) "node" -}}
+{{- .Values.serviceAccountName | default (printf "%s-zone" (include "akka-kv.name" .)) -}}
+{{- end -}}
+{{- end -}}
+
 {{/* Honoring taints leaves out a failed zone, whose lack of pods would keep any other pod from being rescheduled. */}}
 {{- define "akka-kv.zoneSpread" -}}
 topologyKey: topology.kubernetes.io/zone

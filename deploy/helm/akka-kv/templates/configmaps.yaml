@@ -19,5 +19,5 @@ metadata:
 data:
   RING_FOUNDERS: {{ include "akka-kv.founders" . | quote }}
   RING_SERVICE: {{ include "akka-kv.domain" . }}:4053
-  RING_BOOTSTRAP: {{ include "akka-kv.bootstrap" . | quote }}
+  RING_BOOTSTRAP: {{ .Values.ring.bootstrap | quote }}
   RING_RESTORE_FROM: {{ .Values.ring.restoreFrom | quote }}

@@ -24,8 +24,14 @@ spec:
             # Not the nodes' name: Services, the disruption budget and anti-affinity select by it.
             app.kubernetes.io/name: akka-kv-snapshot
             app.kubernetes.io/instance: {{ .Release.Name | quote }}
+            {{- with .Values.podLabels }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
         spec:
           restartPolicy: Never
+          {{- with .Values.serviceAccountName }}
+          {{- include "akka-kv.account" . | nindent 10 }}
+          {{- end }}
           enableServiceLinks: false
           automountServiceAccountToken: false
           securityContext: {{ toJson .Values.podSecurityContext }}

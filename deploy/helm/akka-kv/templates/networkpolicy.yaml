@@ -2,7 +2,7 @@
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "akka-kv.name" . }}
+  name: {{ include "akka-kv.name" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "akka-kv.labels" . | nindent 4 }}

@@ -1,7 +1,7 @@
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ include "akka-kv.name" . }}
+  name: {{ include "akka-kv.name" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "akka-kv.labels" . | nindent 4 }}

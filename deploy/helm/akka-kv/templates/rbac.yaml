@@ -1,14 +1,17 @@
-{{- if eq (include "akka-kv.zoneSource" .) "node" }}
+{{- $account := include "akka-kv.zoneAccount" . }}
+{{- if $account }}
 {{- $role := printf "akka-kv:%s:%s:zone" .Release.Namespace (include "akka-kv.name" .) }}
+{{- if not .Values.serviceAccountName }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:
-  name: {{ include "akka-kv.name" . }}-zone
+  name: {{ quote $account }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "akka-kv.labels" . | nindent 4 }}
 automountServiceAccountToken: false
 ---
+{{- end }}
 # Nodes belong to no namespace, and RBAC cannot limit a pod to its own.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -28,6 +31,6 @@ metadata:
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ quote $role }}}
 subjects:
   - kind: ServiceAccount
-    name: {{ include "akka-kv.name" . }}-zone
+    name: {{ quote $account }}
     namespace: {{ .Release.Namespace | quote }}
 {{- end }}

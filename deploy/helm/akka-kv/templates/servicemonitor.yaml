@@ -2,7 +2,7 @@
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ include "akka-kv.name" . }}
+  name: {{ include "akka-kv.name" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "akka-kv.labels" . | nindent 4 }}

@@ -1,13 +1,11 @@
-{{- if and (int .Values.replicas) (lt (int .Values.replicas) (int .Values.ring.founders)) }}
-{{- fail (printf "replicas = %v: must be at least ring.founders = %v, or 0 to stop all nodes" .Values.replicas .Values.ring.founders) }}
-{{- end }}
+{{- include "akka-kv.checkValues" . }}
 {{- $noImage := "set image.repository and image.tag to an image built from deploy/Dockerfile" }}
 {{- $secret := include "akka-kv.secret" . }}
 {{- $zoneSource := include "akka-kv.zoneSource" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ include "akka-kv.name" . }}
+  name: {{ include "akka-kv.name" . | quote }}
   namespace: {{ .Release.Namespace | quote }}
   labels:
     {{- include "akka-kv.labels" . | nindent 4 }}
@@ -25,6 +23,9 @@ spec:
     metadata:
       labels:
         {{- include "akka-kv.selector" . | nindent 8 }}
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       annotations:
         checksum/files: {{ include "akka-kv.files" . | sha256sum | quote }}
         {{- with .Values.podAnnotations }}
@@ -58,8 +59,10 @@ spec:
               podAffinityTerm:
                 {{- include "akka-kv.apart" . | nindent 16 }}
           {{- end }}
+      {{- with include "akka-kv.zoneAccount" . | default .Values.serviceAccountName }}
+      {{- include "akka-kv.account" . | nindent 6 }}
+      {{- end }}
       {{- if eq $zoneSource "node" }}
-      serviceAccountName: {{ include "akka-kv.name" . }}-zone
       initContainers:
         - {{ include "akka-kv.zoneReader" . | indent 10 | trim }}
       {{- end }}
@@ -180,7 +183,10 @@ spec:
         {{- toYaml . | nindent 8 }}
         {{- end }}
   volumeClaimTemplates:
-    - metadata:
+    # The API server adds these two fields, and Argo CD would report their absence as drift.
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
