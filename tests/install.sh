@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what it can of the optional programs that tests start (KvTesting/Needs/Need.cs): system packages as root on
-# Debian or Ubuntu, and the rest into artifacts/tools where there is micromamba. A failure does not stop the tests:
+# Debian or Ubuntu, and the rest into artifacts/tools, mostly with micromamba. A failure does not stop the tests:
 # those that lack a program name it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -24,6 +24,21 @@ from_apt() {
   # One unreachable source fails the update, though the others may have the packages.
   apt-get update -qq || true
   apt-get install -y -qq --no-install-recommends -o DPkg::Lock::Timeout=60 "$@"
+}
+
+# Unpacks one program, because installing the package would start a server.
+from_prometheus_package() {
+  local program=$1 package=prometheus folder status=0
+  apt-get update -qq || true
+  # Newer distributions give the program a package of its own.
+  if apt-cache show "$program" 2> /dev/null | grep '^Filename:' > /dev/null; then
+    package=$program
+  fi
+  folder=$(mktemp -d) || return
+  (cd "$folder" && apt-get download -qq "$package" && dpkg-deb -x ./*.deb . \
+    && mkdir -p "$tools/bin" && mv "usr/bin/$program" "$tools/bin/") || status=$?
+  rm -rf "$folder"
+  return $status
 }
 
 from_conda_forge() {
@@ -71,4 +86,9 @@ if has micromamba; then
   has helm || missing+=(kubernetes-helm)
   has weed || missing+=(seaweedfs)
   [ ${#missing[@]} -eq 0 ] || install from_conda_forge "${missing[@]}"
+fi
+
+# Last, since micromamba begins by emptying artifacts/tools.
+if runs_on debian || runs_on ubuntu; then
+  has promtool || install from_prometheus_package promtool
 fi

@@ -10,6 +10,7 @@ public enum Need
     Helm,
     OpenSsl,
     Postgres,
+    Promtool,
     SeaweedFs,
     SystemdAnalyze,
 

@@ -64,6 +64,7 @@ internal static class Requirements
         [Need.Helm] = CondaForge("helm", "kubernetes-helm"),
         [Need.OpenSsl] = Apt("openssl", "openssl"),
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
+        [Need.Promtool] = new("promtool (tests/install.sh, or a release of Prometheus)", Has("promtool")),
         [Need.SeaweedFs] = CondaForge("weed", "seaweedfs"),
         [Need.SystemdAnalyze] = Apt("systemd-analyze", "systemd"),
         [Need.ShellTools] = new(
