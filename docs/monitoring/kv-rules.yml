@@ -1,7 +1,29 @@
 # Prometheus alerting rules. They expect the nodes in the job "kv". docs/reference/metrics.md describes each metric.
+# Nodes belong to one ring if they agree in the labels cluster, namespace and service, any of which may be absent.
 groups:
   - name: kv
     rules:
+      - alert: KvNoTargets
+        expr: absent(up{job="kv"})
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Prometheus knows of no node"
+          description: "The job 'kv' has no targets. Check that the nodes exist, and the scrape configuration or ServiceMonitor."
+
+      # A deleted pod has no 'up' series, so only the past tells that its ring should exist.
+      - alert: KvRingDown
+        expr: |
+          count by (cluster, namespace, service) (count_over_time(up{job="kv"}[1d]))
+          unless count by (cluster, namespace, service) (up{job="kv"} == 1)
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "All nodes{{ with $labels.service }} of {{ . }}{{ end }}{{ with $labels.namespace }} in {{ . }}{{ end }} are down or gone"
+          description: "If they are running, check their certificates and Prometheus's API key. If you removed or relabelled the ring, silence this alert for a day."
+
       - alert: KvNodeDown
         expr: up{job="kv"} == 0
         for: 1m
@@ -10,6 +32,22 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is down"
           description: "Requests succeed while a majority of each key's replicas is up. Restart the node; its peers store hints for the writes it misses."
+
+      # A join, refill or restore may take hours, and is excused while data moves. Any node's progress counts, since a
+      # joiner that has its share waits for the others.
+      - alert: KvNodeNotReady
+        expr: |
+          kv_ready == 0 unless ignoring (place, stage) (
+            (kv_ring_place{place=~"joining|arriving"} or kv_transfer_active{stage=~"refilling|restoring"} == 1)
+            and on (cluster, namespace, service)
+            (changes(kv_transfer_remaining_bytes[10m]) > 0 or changes(kv_transfer_remaining_partitions[10m]) > 0)
+          )
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is running, but not ready"
+          description: "Its /health/ready gives the reason. Stop no other node. See docs/operate/troubleshoot.md."
 
       - alert: KvPeerUnreachable
         expr: kv_peer_up == 0
@@ -22,7 +60,7 @@ groups:
 
       # The median of the nodes' views, since a node that is cut off sees all other zones as down.
       - alert: KvZoneDown
-        expr: quantile by (ring_zone) (0.5, kv_zone_members_up{ring_zone!=""}) == 0
+        expr: quantile by (cluster, namespace, service, ring_zone) (0.5, kv_zone_members_up{ring_zone!=""}) == 0
         for: 1m
         labels:
           severity: critical
@@ -31,7 +69,10 @@ groups:
           description: "One more failure may block requests. Stop no other node. See docs/operate/zones.md."
 
       - alert: KvSeveralZonesDegraded
-        expr: count(quantile by (ring_zone) (0.5, kv_zone_members - kv_zone_members_up) >= 1) > 1
+        expr: |
+          count by (cluster, namespace, service) (
+            quantile by (cluster, namespace, service, ring_zone) (0.5, kv_zone_members - kv_zone_members_up) >= 1
+          ) > 1
         for: 1m
         labels:
           severity: critical
@@ -49,7 +90,9 @@ groups:
           description: "Copies of a key may share a zone. Correct its --zone, or run 'pbm kv zones --apply'."
 
       - alert: KvRequestsFail
-        expr: sum by (instance) (rate(kv_requests_total{outcome="failed"}[5m])) > 0.001 * sum by (instance) (rate(kv_requests_total[5m]))
+        expr: |
+          sum by (cluster, namespace, service, instance) (rate(kv_requests_total{outcome="failed"}[5m]))
+          > 0.001 * sum by (cluster, namespace, service, instance) (rate(kv_requests_total[5m]))
         for: 5m
         labels:
           severity: critical
@@ -67,7 +110,7 @@ groups:
           description: "The node is answering 429 or 503, usually because of overload; the responses give the reason. See docs/operate/troubleshoot.md."
 
       - alert: KvHintsDropped
-        expr: sum by (instance, reason) (increase(kv_hints_dropped_total{reason!="moved"}[15m])) > 0
+        expr: sum by (cluster, namespace, service, instance, reason) (increase(kv_hints_dropped_total{reason!="moved"}[15m])) > 0
         labels:
           severity: warning
         annotations:
@@ -101,7 +144,7 @@ groups:
           description: "A node's clock is wrong. Check time synchronization: beyond kv.clock.max-drift, that node's writes are refused."
 
       - alert: KvSlowSyncs
-        expr: histogram_quantile(0.99, sum by (instance, le) (rate(kv_journal_sync_duration_seconds_bucket[5m]))) > 0.1
+        expr: histogram_quantile(0.99, sum by (cluster, namespace, service, instance, le) (rate(kv_journal_sync_duration_seconds_bucket[5m]))) > 0.1
         for: 10m
         labels:
           severity: warning
@@ -137,7 +180,7 @@ groups:
           description: "Reads and deletes still work. Delete keys or add space. See docs/operate/troubleshoot.md."
 
       - alert: KvRingsDiffer
-        expr: count(count by (version) (kv_ring_info)) > 1
+        expr: count by (cluster, namespace, service) (count by (cluster, namespace, service, version) (kv_ring_info)) > 1
         for: 5m
         labels:
           severity: warning
@@ -147,7 +190,9 @@ groups:
 
       # The hour suits the default kv.repair.interval of 10 minutes.
       - alert: KvRepairOverdue
-        expr: kv_repair_oldest_age_seconds > 3600 and on (instance) kv_ring_place{place="member"} and on (instance) kv_ring_members > 1 and on (instance) kv_ring_moving == 0
+        expr: |
+          kv_repair_oldest_age_seconds > 3600 and kv_ring_members > 1 and kv_ring_moving == 0
+          and ignoring (place) kv_ring_place{place="member"}
         for: 15m
         labels:
           severity: warning
@@ -164,7 +209,7 @@ groups:
           description: "Requests for these partitions fail, and acknowledged writes may be lost. Restore a backup if there is one, then run 'pbm kv accept-loss'. See docs/operate/troubleshoot.md."
 
       - alert: KvBackupsMissing
-        expr: max(kv_restore_lost_partitions) > 0
+        expr: max by (cluster, namespace, service) (kv_restore_lost_partitions) > 0
         labels:
           severity: critical
         annotations:
@@ -172,7 +217,9 @@ groups:
           description: "Keys may be missing or stale. 'pbm kv status' names the missing backups. See docs/operate/backup.md."
 
       - alert: KvMoveStalled
-        expr: sum(kv_transfer_waiting) > 0 and sum(kv_transfer_waiting) == sum(kv_transfer_active)
+        expr: |
+          (sum by (cluster, namespace, service) (kv_transfer_waiting) > 0)
+          == sum by (cluster, namespace, service) (kv_transfer_active)
         for: 10m
         labels:
           severity: warning
@@ -187,16 +234,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
-          description: "Clients and peers will then refuse the node, and so will this scraper. Renew it; no restart is needed. See docs/operate/security.md."
+          summary: "A certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"
+          description: "Clients or peers will then refuse the node, and Prometheus may too. The node's log names the certificate. Renew it; no restart is needed. See docs/operate/security.md."
 
       - alert: KvCertificateExpired
         expr: kv_access_certificate_time_left_seconds <= 0
         labels:
           severity: critical
         annotations:
-          summary: "The certificate of {{ $labels.instance }} has expired"
-          description: "New connections fail until it is renewed. See docs/operate/security.md."
+          summary: "A certificate of {{ $labels.instance }} has expired"
+          description: "The node is not ready, and new connections fail, until it is renewed. See docs/operate/security.md."
 
       - alert: KvAccessFileRejected
         expr: kv_access_files_rejected > 0

@@ -40,6 +40,16 @@ public sealed partial class MetricsSpecs : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_failing_check_shows_in_the_metric_of_readiness()
+    {
+        await Eventually.Holds(async () => (await _client.Read(_cluster[0])).Samples["kv_ready"] == 1, "it is ready");
+
+        _cluster[0].Host.Status.AddCheck(() => "a check fails");
+
+        await Eventually.Holds(async () => (await _client.Read(_cluster[0])).Samples["kv_ready"] == 0, "it is not");
+    }
+
+    [Fact]
     public async Task Three_nodes_one_stopped_the_one_that_keeps_its_writes_says_so()
     {
         var (keeper, stopped) = (_cluster[0], _cluster[2]);

@@ -31,6 +31,8 @@ internal static class TelemetryStartup
         long memoryLimit, string? zone)
     {
         var shared = repair.Shared;
+        node.Meter.CreateObservableGauge(
+            "kv.ready", () => node.Status.IsReady ? 1 : 0, unit: null, "1 while this node is ready for clients.");
         MemoryMetrics.AddTo(node);
         ProcessMetrics.AddTo(node.Meter);
         PeerMetrics.AddTo(node.Meter, shared.Peers);
