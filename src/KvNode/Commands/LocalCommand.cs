@@ -24,6 +24,7 @@ internal static class LocalCommand
             return e is SettingsException ? ExitCode.BadUsage : ExitCode.Failure;
         }
 
+        // SIGHUP ends this process at once, except under nohup. The nodes then stop, because their input closes.
         using var signal = new StopSignal();
         var processes = cluster.Nodes.Select(NodeProcess.Start).ToList();
         try

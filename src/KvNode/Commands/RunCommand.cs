@@ -21,6 +21,7 @@ internal static class RunCommand
     public static async Task<int> RunAsync(
         IEnumerable<string> files, IEnumerable<string> assignments, string? restore, bool endWithStdin)
     {
+        using var hangup = new ReloadSignal();
         NodeSettings settings;
         try
         {
@@ -44,6 +45,7 @@ internal static class RunCommand
         if (endWithStdin)
             _ = signal.TakeEndOfInputAsync();
         using var host = BuildHost(settings, restore, signal);
+        _ = hangup.ServeAsync(host.Services.GetRequiredService<CurrentAccess>().Reload);
         return await RunHostAsync(host, settings, signal);
     }
 
@@ -79,6 +81,7 @@ internal static class RunCommand
             .AddSingleton(TimeProvider.System)
             .AddSingleton(services => services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(RunCommand)))
             .AddSingleton<IHostLifetime, SignalLifetime>()
+            .AddSingleton<CurrentAccess>()
             .AddSingleton<NodeService>();
         if (restore is not null)
             builder.Services.AddHostedService(services => CreateInstance<RestoreService>(services, restore));

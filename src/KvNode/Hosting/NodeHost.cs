@@ -60,9 +60,12 @@ public sealed class NodeHost : IAsyncDisposable
     /// which.</exception>
     /// <exception cref="InvalidDataException">The file of the clock is damaged.</exception>
     /// <exception cref="SettingsException">A file of the secure folder is unusable.</exception>
-    public static async Task<NodeHost> StartAsync(NodeSettings settings, ILoggerFactory loggers, TimeProvider time)
+    public static async Task<NodeHost> StartAsync(NodeSettings settings, ILoggerFactory loggers, TimeProvider time) =>
+        await StartWithAsync(settings, NodeAccess.Load(settings.Access, settings.Host, time), loggers, time);
+
+    internal static async Task<NodeHost> StartWithAsync(
+        NodeSettings settings, NodeAccess? access, ILoggerFactory loggers, TimeProvider time)
     {
-        var access = NodeAccess.Load(settings.Access, settings.Host, time);
         var storage = NodeStorage.Open(settings);
         var system = CreateSystem(settings, loggers, storage, access, time);
         try

@@ -34,6 +34,13 @@ internal static partial class NodeLog
         9, LogLevel.Warning, "Ignoring unknown configuration keys, except where other keys refer to them:\n{Keys}")]
     public static partial void Unused(ILogger log, string keys);
 
+    [LoggerMessage(10, LogLevel.Information, "Reloading certificates and API keys on SIGHUP")]
+    public static partial void Reloading(ILogger log);
+
+    [LoggerMessage(11, LogLevel.Information,
+        "Ignoring SIGHUP: without --secure there are no certificates or API keys to reload. SIGTERM stops the node")]
+    public static partial void NothingToReload(ILogger log);
+
     [LoggerMessage(1021, LogLevel.Warning,
         "kv.http.max-value-size is {Configured} bytes, but kv.memory.in-flight ({Budget} bytes) limits values to "
         + "{Allowed} bytes. Larger values get 413. Give the node more memory, or lower kv.http.max-value-size")]

@@ -11,8 +11,8 @@ namespace KvNode.Hosting;
 /// (<see cref="StopPhase"/>), and the host's continuations run on the thread pool, outside the simulation's control.
 /// </remarks>
 internal sealed class NodeService(
-    NodeSettings settings, StopSignal signal, IHostApplicationLifetime application, TimeProvider time,
-    ILoggerFactory loggers, ILogger log) : IHostedService
+    NodeSettings settings, CurrentAccess access, StopSignal signal, IHostApplicationLifetime application,
+    TimeProvider time, ILoggerFactory loggers, ILogger log) : IHostedService
 {
     private NodeHost? _node;
 
@@ -21,7 +21,7 @@ internal sealed class NodeService(
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        _node = await NodeHost.StartAsync(settings, loggers, time).WaitAsync(cancellationToken);
+        _node = await NodeHost.StartWithAsync(settings, access.Load(), loggers, time).WaitAsync(cancellationToken);
         NodeLog.Ready(log, string.Join(", ", _node.Urls));
         _ = WatchAsync(_node);
     }

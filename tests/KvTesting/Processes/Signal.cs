@@ -5,6 +5,7 @@ namespace KvTesting.Processes;
 /// <summary>POSIX signals, for processes that the tests started.</summary>
 public static class Signal
 {
+    public const int Hangup = 1;
     public const int Interrupt = 2;
     public const int Kill = 9;
     public const int Terminate = 15;
