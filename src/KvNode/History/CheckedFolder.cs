@@ -51,12 +51,18 @@ internal sealed class CheckedFolder
     /// <summary>As the last run left it.</summary>
     public FolderHistory History { get; }
 
+    /// <inheritdoc cref="RingSettings.FoundTogether"/>
+    public bool FoundsTogether { get; private set; }
+
     /// <summary>Takes the ring of <c>kv.ring.join</c>, else the stored one, else the configured one.</summary>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
     /// <exception cref="IOException">The node is refused, or the ring cannot be fetched or saved.</exception>
     public async Task<RingStartup> EnterRingAsync(RingSettings settings, IReadOnlyList<string> configured)
     {
-        await JoinAsync(settings);
+        FoundsTogether = settings.FoundTogether;
+        // Such a founder searches while it runs, unless its folder shows that it has only lost the ring's file.
+        if (!FoundsTogether || (!History.Peers.IsEmpty && _ringStore.Load() is null))
+            await JoinAsync(settings);
         var address = Node.Remoting.Address;
         var ring = RingStartup.Load(
             _ringStore, _restore, configured, address, Node.Time, Node.System.Log,

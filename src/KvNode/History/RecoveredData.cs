@@ -63,7 +63,10 @@ internal sealed class RecoveredData
             ? past.Origin ?? past.Lineage ?? new Lineage(0, state.Highest.Milliseconds)
             : null;
         var checkedFor = past.Origin is null ? past.Incarnation : 0;
-        return new RestoreCheck(lineage, checkedFor, state.Table, Folder.Grace, Folder.Node.Time);
+        return new RestoreCheck(lineage, checkedFor, state.Table, Folder.Grace, Folder.Node.Time)
+        {
+            AwaitsIdentity = Folder.FoundsTogether,
+        };
     }
 
     /// <summary>The history with this run. A new folder continues that of its database.</summary>

@@ -18,6 +18,9 @@ internal sealed class RestoreCheck(
     private volatile Lineage? _lineage = lineage;
     private long _checkedFor = checkedFor;
 
+    /// <summary>Whether a ring without an identity may yet be given up, so that the data keeps its lineage.</summary>
+    public bool AwaitsIdentity { get; init; }
+
     /// <summary>The data's lineage while it waits for the check; null afterwards. Thread-safe.</summary>
     /// <param name="self">This node's record in the ring.</param>
     public Lineage? PendingFor(RingNode self) => Volatile.Read(ref _checkedFor) == self.Incarnation ? null : _lineage;
@@ -32,6 +35,8 @@ internal sealed class RestoreCheck(
         var isFilled = needsRefill || self.Status == RingStatus.Joining;
         // A node that has not started yet may still tell of this node's earlier folder.
         if (!isFilled && ring.Present.Any(node => node is { First: 0, IsDead: false, Status: not RingStatus.Joining }))
+            return;
+        if (!isFilled && AwaitsIdentity && ring.Identity == 0)
             return;
         var oldValue = new Lazy<Entry?>(() => OldValues.Find(table, grace.Shortest, time.GetUtcNow()));
         StartGuard.Require(new RestoreFacts(origin, ring, isFilled, oldValue));

@@ -75,7 +75,7 @@ internal static partial class RingAddresses
 
         if (settings.RingKeeping.Join.Count > 0 && settings.RemotePort == 0)
             reader.Fault(JoinKey, $"{JoinKey} needs a fixed kv.node.remote-port, which is part of the node's name");
-        if (settings.RingKeeping.Join is [var only] && only == settings.Address)
+        if (settings.RingKeeping is { Join: [var only], FoundTogether: false } && only == settings.Address)
             reader.Fault(JoinKey, $"{JoinKey} names only this node: name a member of the ring to join");
     }
 

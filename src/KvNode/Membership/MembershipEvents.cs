@@ -90,4 +90,7 @@ internal static class MembershipEvents
     public const string CopiesOnAll =
         "each of the {0} members holds every key, so more nodes add no capacity. To spread the keys, run "
         + "'pbm kv copies 3' and set kv.replication.default-from = 3";
+
+    [LogEvent(2222, "reason")]
+    public const string AwaitsFounding = "not serving yet: {0}";
 }

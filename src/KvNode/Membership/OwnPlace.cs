@@ -43,6 +43,34 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, string? zone
     {
         var hasData = data?.HasEntries() == true;
         var verdict = RingEntry.Judge(own, other, _self.Address, caller, hasData);
+        return TryEnter(verdict, other, caller, data, hasData);
+    }
+
+    /// <summary>Gives up a tentative ring for an existing one, as if the node had started with a join.</summary>
+    /// <returns>False if it cannot.</returns>
+    public bool TryYield(RingState other, string caller, OwnData data)
+    {
+        var verdict = RingLineage.KnownMember(other, _self.Address) is null ? EntryVerdict.Join : EntryVerdict.Rejoin;
+        // Its only entries are restored ones, and the next start checks those against the ring.
+        return TryEnter(verdict, other, caller, data, hasData: false);
+    }
+
+    /// <summary>Reports that the caller's ring has a level that this node does not support.</summary>
+    /// <param name="data">Null while the node starts. It then asks again once it knows what its table can do.</param>
+    /// <param name="isMember">That ring is this node's, so nobody would see what this node wrote on its own.</param>
+    public void RefuseLevel(string caller, OwnData? data, bool isMember)
+    {
+        if (data is null)
+            return;
+        if (isMember)
+            node.Status.Set("level", new Refusal(RingGate.LacksTags));
+        if (!_hasRefusedLevel)
+            log.Error(MembershipEvents.LevelUnsupported, caller, RingGate.LacksTags);
+        _hasRefusedLevel = true;
+    }
+
+    private bool TryEnter(EntryVerdict verdict, RingState other, string caller, OwnData? data, bool hasData)
+    {
         if (verdict != EntryVerdict.Stay && data is { KeepsTags: false } && other.Allows(RingLevel.Conditions))
         {
             RefuseLevel(caller, data, isMember: verdict == EntryVerdict.Rejoin);
@@ -70,20 +98,6 @@ internal sealed class OwnPlace(NodeContext node, RingStartup start, string? zone
             log.Warning(MembershipEvents.Rejoins, caller);
         Restart();
         return true;
-    }
-
-    /// <summary>Reports that the caller's ring has a level that this node does not support.</summary>
-    /// <param name="data">Null while the node starts. It then asks again once it knows what its table can do.</param>
-    /// <param name="isMember">That ring is this node's, so nobody would see what this node wrote on its own.</param>
-    public void RefuseLevel(string caller, OwnData? data, bool isMember)
-    {
-        if (data is null)
-            return;
-        if (isMember)
-            node.Status.Set("level", new Refusal(RingGate.LacksTags));
-        if (!_hasRefusedLevel)
-            log.Error(MembershipEvents.LevelUnsupported, caller, RingGate.LacksTags);
-        _hasRefusedLevel = true;
     }
 
     private bool CanBringAlong(OwnData data, string caller)

@@ -16,7 +16,7 @@ namespace KvNode.Membership;
 /// </summary>
 internal sealed class RingGossiper(
     NodeContext node, RingSettings settings, RingStartup start, PeerTable peers, RingAgreement agreement,
-    RingGrace grace, RequestDefaults requests, Backoff backoff) : UntypedActor, IWithTimers
+    Founding founding, RingGrace grace, RequestDefaults requests, Backoff backoff) : UntypedActor, IWithTimers
 {
     public const string Name = "ring";
 
@@ -45,6 +45,7 @@ internal sealed class RingGossiper(
         Context.System.EventStream.Subscribe(Self, typeof(MetOtherRing));
         Judge();
         _gossip.TellAll(_gossip.Digest(_rules.Saved));
+        founding.Search(Self);
         Timers.StartPeriodicTimer(nameof(Tick), new Tick(), settings.GossipInterval);
     }
 
@@ -57,8 +58,7 @@ internal sealed class RingGossiper(
         switch (message)
         {
             case RingDigest digest when digest.Ring != _rules.Saved.Version:
-                start.Gate.Record(digest, digest.Ring);
-                _gossip.Answer(digest, _rules.Saved, Sender);
+                Answer(digest);
                 break;
             case RingDigest same:
                 Hear(same);
@@ -81,6 +81,9 @@ internal sealed class RingGossiper(
                 if (met.Address.HasGlobalScope)
                     _gossip.TellAtOnce($"{met.Address.Host}:{met.Address.Port}", _rules.Saved);
                 break;
+            case Founding.Searched searched:
+                Hear(searched.Result);
+                break;
             case Tick:
                 OnTick();
                 break;
@@ -98,6 +101,8 @@ internal sealed class RingGossiper(
     {
         (_data, _gossip.DefaultFrom) = (data, requests.Copies);
         start.Gate.Open(data.KeepsTags, settings.Zone);
+        founding.Open(data);
+        founding.Follow(_rules.Saved);
         Save();
         _gossip.TellAll(_gossip.Digest(_rules.Saved));
     }
@@ -112,10 +117,27 @@ internal sealed class RingGossiper(
 
         _gossip.TellNext(1, _gossip.Digest(_rules.Saved));
         Judge();
+        founding.Search(Self);
+        _warnings.ReportFounding(founding.WhyWaiting);
+    }
+
+    private void Answer(RingDigest other)
+    {
+        if (founding.TryDefer(other, _rules.Saved))
+            return;
+        start.Gate.Record(other, other.Ring);
+        _gossip.Answer(other, _rules.Saved, Sender);
+    }
+
+    private void Hear(SearchResult found)
+    {
+        founding.Ask(found, _rules.Saved, Self);
+        Save();
     }
 
     private void Hear(RingDigest same)
     {
+        founding.HearSame(same);
         RecordSameRing(same, same.Ring);
         Save();
         Judge();
@@ -126,6 +148,14 @@ internal sealed class RingGossiper(
     {
         if (_warnings.ReadOrReport(news) is not { } other)
             return;
+        if (founding.Yields(_rules.Known, news, other))
+        {
+            // The data may yet show that this node's ring exists too. The peer is asked again.
+            if (_data is { } data)
+                _rules.Consider(news, () => _place.TryYield(other, news.Node, data));
+            return;
+        }
+
         switch (_rules.Hear(news, other))
         {
             case NewsVerdict.Merged or NewsVerdict.SenderDead:
@@ -159,6 +189,7 @@ internal sealed class RingGossiper(
         _rules.Consider(news, () => _place.TryEnter(_rules.Known, other, news.Node, _data));
         if (_rules.Offer is not null)
             return;
+        founding.HearForeign(news, other);
         var isNews = agreement.RecordOtherRing(news.Node, other);
         Judge();
         if (isNews)
@@ -195,7 +226,8 @@ internal sealed class RingGossiper(
     private void Save()
     {
         _rules.NameZone(settings.Zone);
-        _rules.AddAgreed(_gossip.DefaultFrom, NewIdentity);
+        if (founding.MayDrawIdentity(_rules.Known, hasOffer: _rules.Offer is not null))
+            _rules.AddAgreed(_gossip.DefaultFrom, NewIdentity);
         if (_rules.Stage != SaveStage.Due)
             return;
         try
@@ -232,6 +264,7 @@ internal sealed class RingGossiper(
     private void Judge()
     {
         _place.Follow(_rules.Saved);
+        founding.Follow(_rules.Saved);
         _warnings.ReportApart(agreement.WhyApart(_rules.Saved));
         _warnings.CheckOwnCopies(_rules.Saved);
         _warnings.CheckOwnZone(_rules.Saved, start.Self.Address, settings.Zone);

@@ -21,14 +21,16 @@ internal sealed class RingInquiry(
 
     private readonly NodeFinder? _finder = RemotingStartup.FinderOf(node.System, node.Remoting.LongestDial);
 
-    /// <summary>No ring has the version 0, so whoever gets this answers with its own.</summary>
-    private readonly RingDigest _request = new(node.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
-
+    private readonly RingDigest _request = RequestOf(node);
     private readonly List<string> _nodes = [];
     private readonly SortedDictionary<string, string> _findings = new(StringComparer.Ordinal);
     private RingNews? _ringOfOne;
 
     public ITimerScheduler Timers { get; set; } = null!;
+
+    /// <summary>No ring has the version 0, so whoever gets this answers with its own.</summary>
+    public static RingDigest RequestOf(NodeContext asker) =>
+        new(asker.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
 
     protected override void PreStart()
     {

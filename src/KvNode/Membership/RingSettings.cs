@@ -19,6 +19,9 @@ public sealed record RingSettings(TimeSpan GossipInterval, int FanOut)
     /// <summary>This node's configured zone, or null. Placement follows the zone that the ring has applied.</summary>
     internal string? Zone { get; init; }
 
+    /// <summary>Whether this node is a founder that follows the <see cref="Membership.FoundingRules"/>.</summary>
+    internal bool FoundTogether { get; init; }
+
     internal static RingSettings Read(SettingsReader reader) => new(
         reader.Duration("kv.ring.gossip-interval", TimeSpan.FromMilliseconds(10)),
         reader.Number("kv.ring.fan-out", 1, Ring.HashRing.MaxMembers))
@@ -26,6 +29,7 @@ public sealed record RingSettings(TimeSpan GossipInterval, int FanOut)
         RemindInterval = reader.Duration("kv.ring.remind-interval", TimeSpan.FromSeconds(1)),
         JoinTimeout = reader.Duration("kv.ring.join-timeout", TimeSpan.FromMilliseconds(1)),
         Zone = ReadZone(reader),
+        FoundTogether = reader.Switch("kv.ring.found-together") && reader.List("kv.ring.nodes").Count > 0,
     };
 
     /// <summary>An empty value is a fault: it comes from an unset variable, or from a label that is missing.</summary>

@@ -68,14 +68,18 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
         NodeContext node, RingSettings settings, IReadOnlyList<string> configured, PeerTable peers,
         RingGrace grace, RequestDefaults requests, Backoff backoff)
     {
-        var agreement = new RingAgreement(Self.Address, configured, settings.RemindInterval, node.Time);
+        // Founders that the stored ring lacks are then no mistake: they will find this ring, and join it.
+        var expected = settings.FoundTogether ? [] : configured;
+        var agreement = new RingAgreement(Self.Address, expected, settings.RemindInterval, node.Time);
         // Before the gossiper runs: a node with a wrong ring must not be ready even for a moment.
         RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
         new OwnPlace(node, this, settings.Zone, node.System.Log).Follow(State);
-        if (settings.Zone is not null && ZoneFounding.WhyTooEarly(State) is not null)
+        var founding = new Founding(node, settings, this);
+        founding.Follow(State);
+        if (!founding.IsTentative && settings.Zone is not null && ZoneFounding.WhyTooEarly(State) is not null)
             node.Status.AddGate(_ => ZoneFounding.WhyTooEarly(peers.Ring.State!));
-        var gossiper =
-            Props.Create(() => new RingGossiper(node, settings, this, peers, agreement, grace, requests, backoff));
+        var gossiper = Props.Create(
+            () => new RingGossiper(node, settings, this, peers, agreement, founding, grace, requests, backoff));
         return node.System.ActorOf(gossiper.WithDispatcher(StorageDispatchers.Blocking), RingGossiper.Name);
     }
 

@@ -35,6 +35,13 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             log.Info(MembershipEvents.RingShared);
     }
 
+    /// <param name="wait">See <see cref="Founding.WhyWaiting"/>.</param>
+    public void ReportFounding(string? wait)
+    {
+        if (IsDue(MembershipEvents.AwaitsFounding, "", wait))
+            log.Info(MembershipEvents.AwaitsFounding, wait);
+    }
+
     /// <summary>Reports a peer that has just turned out to have another ring.</summary>
     public void ReportForeign(string peer, RingState own, RingState other)
     {

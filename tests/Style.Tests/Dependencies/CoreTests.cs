@@ -20,7 +20,7 @@ public sealed class CoreTests
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "StartChecks", "StartFacts", "Verdict",
-        "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding",
+        "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
         "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "JournalRules", "WriteGroups", "GossipRules",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Sighting", "Counter", "Sums", "Precheck", "Claim",

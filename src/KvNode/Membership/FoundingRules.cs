@@ -1,0 +1,69 @@
+using KvMessages.Peer;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// The rules of <c>kv.ring.found-together</c>. An empty folder does not tell a founder whether its ring is new, so the
+/// configured ring is tentative until it has an identity. That takes all founders, and a search of
+/// <c>kv.ring.join</c> that meets no existing ring.
+/// </summary>
+/// <param name="contacts">Those of <c>kv.ring.join</c>.</param>
+/// <param name="patience">How long an unreachable address delays the founding.</param>
+internal sealed class FoundingRules(IReadOnlyList<string> contacts, TimeSpan patience)
+{
+    private readonly HashSet<string> _ringless = [];
+    private SearchResult _search = new([], [], TimeSpan.Zero);
+
+    /// <summary>Whether a tentative ring has to be given up for a peer's, because merging would not do.</summary>
+    public static bool Yields(RingState own, string self, RingMessage peer, RingState its) =>
+        (its.Identity != 0 || PredatesIdentities(peer))
+        && (own.WhyForeign(its) is not null || its.Find(self) is null or { IsDead: true });
+
+    /// <summary>The ring of such a node exists, although it gets no identity until the node is upgraded.</summary>
+    public static bool PredatesIdentities(RingMessage peer) => peer.Level == (int)RingLevel.Initial;
+
+    public void Record(SearchResult search) => _search = search;
+
+    /// <summary>Notes a node that is itself waiting to join a ring, or to found one.</summary>
+    public void RecordRingless(string node) => _ringless.Add(node);
+
+    /// <summary>Why a ring may exist that no founder knows of; null when the identity may be drawn.</summary>
+    public string? WhyUnsure(RingState ring)
+    {
+        var missed = string.Concat(_search.Missed.Select(finding => $" ({finding})"));
+        if (contacts.Count > 0 && _search.Nodes.Length == 0)
+            return $"{Names(contacts)} to lead to a node{missed}. If this lasts, check kv.ring.join and DNS";
+        string[] silent = [.. _search.Nodes.Where(node => ring.Find(node) is null && !_ringless.Contains(node))];
+        if (silent.Length > 0)
+            return $"the ring of {Names(silent)}. If this lasts, check that the nodes reach each other by name";
+        return missed.Length > 0 && _search.Waited < patience
+            ? $"all addresses of {Names(contacts)} to answer{missed}, or for kv.ring.join-timeout to pass"
+            : null;
+    }
+
+    /// <summary>Whom a node with this tentative ring waits for, and what to do.</summary>
+    public string WhyWaiting(RingState ring)
+    {
+        var unheard = Names(Unheard(ring));
+        var founders = Names(ring.Present.Where(node => !node.IsDead).Select(node => node.Address));
+        const string Remedy = "Start all founders, or run 'pbm kv remove' for one that is lost for good";
+        var awaited = unheard.Length > 0
+            ? $"{unheard}. {Remedy}"
+            : WhyUnsure(ring) ?? $"{founders} to agree on a new one. {Remedy}";
+        return $"this node has a new data folder, has found no existing ring, and is waiting for {awaited}";
+    }
+
+    /// <summary>The members that have never started, as far as this ring knows.</summary>
+    public static IEnumerable<string> Unheard(RingState ring) =>
+        ring.Nodes.Where(node => node is { IsMember: true, IsDead: false, Incarnation: 0 })
+            .Select(node => node.Address);
+
+    private static string Names(IEnumerable<string> nodes) => string.Join(", ", nodes);
+}
+
+/// <summary>What one call of every address behind <c>kv.ring.join</c> has met.</summary>
+/// <param name="Nodes">Their names, which may include this node's.</param>
+/// <param name="Missed">Each address without a node, and why.</param>
+/// <param name="Waited">From the node's start to this search.</param>
+internal sealed record SearchResult(string[] Nodes, string[] Missed, TimeSpan Waited);
