@@ -29,22 +29,27 @@ internal sealed class HostCommands(AuthorityFolder folder, DateTimeOffset now, T
     /// <returns>The admin API key.</returns>
     public async Task<string> InitAsync(IEnumerable<string> hosts)
     {
-        var paths = FoldersOf(hosts);
-        RefuseExisting(paths);
-        using var change = await FolderChange.BeginAsync(folder.Root);
-        // Another run may have held the lock.
-        RefuseExisting(paths);
-
-        var authority = CertificateAuthority.Create(now);
-        var (key, entry) = KeyCommands.Generate("admin", new([], [], Monitor: false, Admin: true));
-        var keys = $"{KeyCommands.Header}{AccessFile.Format(entry)}\n";
-        change.Write(folder.SigningKey, authority.Pem.Key);
-        change.Write(folder.Authorities, authority.Pem.Certificate, isPublic: true);
-        change.Write(folder.Keys, keys);
-        CommitHosts(change, paths, authority, authority.Pem.Certificate, keys);
+        var key = await CreateAsync(FoldersOf(hosts), []);
         notes.WriteLine($"""
             Copy each folder to its host, and start the node there with --secure FOLDER.
             Clients need {folder.Authorities}. Keep {folder.SigningKey} off the nodes.
+            The API key "admin" is shown only this once.
+            """);
+        return key;
+    }
+
+    /// <summary>Creates one folder for all pods, and the API keys that the chart itself uses.</summary>
+    /// <returns>The admin API key.</returns>
+    public async Task<string> InitChartAsync(ChartService service)
+    {
+        var paths = FoldersOf([service.Nodes]);
+        var monitor = new KeyFile(paths[0], "monitor", new([], [], Monitor: true, Admin: false));
+        var snapshots = new KeyFile(folder.Root, "snapshots", new([""], [], Monitor: true, Admin: false));
+        var key = await CreateAsync(paths, [monitor, snapshots]);
+        notes.WriteLine($"""
+            Make a Secret of that folder, and name it in the chart's secure.secret.
+            For snapshots, put {snapshots.Location} into snapshots.secret as KV_API_KEY.
+            Clients need {folder.Authorities}. Keep {folder.SigningKey} out of the cluster.
             The API key "admin" is shown only this once.
             """);
         return key;
@@ -62,6 +67,34 @@ internal sealed class HostCommands(AuthorityFolder folder, DateTimeOffset now, T
         CommitHosts(
             change, paths, folder.ReadAuthority(), File.ReadAllText(folder.Authorities), File.ReadAllText(folder.Keys));
         notes.WriteLine("Copy each folder to its host. A running node needs no restart.");
+    }
+
+    private async Task<string> CreateAsync(string[] paths, KeyFile[] keyFiles)
+    {
+        string[] created = [.. paths, .. keyFiles.Select(file => file.Location)];
+        RefuseExisting(created);
+        using var change = await FolderChange.BeginAsync(folder.Root);
+        // Another run may have held the lock.
+        RefuseExisting(created);
+
+        var admin = KeyCommands.Generate("admin", new([], [], Monitor: false, Admin: true));
+        List<AccessEntry> entries = [admin.Entry];
+        foreach (var file in keyFiles)
+        {
+            var (key, entry) = KeyCommands.Generate(file.Name, file.Roles);
+            entries.Add(entry);
+            change.AddFolder(file.Folder);
+            // Without a line break, which would become part of a pod's variable.
+            change.Write(file.Location, key);
+        }
+
+        var authority = CertificateAuthority.Create(now);
+        var keys = KeyCommands.Header + string.Concat(entries.Select(entry => $"{AccessFile.Format(entry)}\n"));
+        change.Write(folder.SigningKey, authority.Pem.Key);
+        change.Write(folder.Authorities, authority.Pem.Certificate, isPublic: true);
+        change.Write(folder.Keys, keys);
+        CommitHosts(change, paths, authority, authority.Pem.Certificate, keys);
+        return admin.Key;
     }
 
     private string[] FoldersOf(IEnumerable<string> hosts)
@@ -128,4 +161,10 @@ internal sealed class HostCommands(AuthorityFolder folder, DateTimeOffset now, T
     private static IEnumerable<string> NamesIn(X509Certificate2 certificate) => certificate.Extensions
         .OfType<X509SubjectAlternativeNameExtension>()
         .SelectMany(names => names.EnumerateDnsNames().Concat(names.EnumerateIPAddresses().Select(ip => $"{ip}")));
+
+    /// <summary>An API key that is saved instead of printed.</summary>
+    private sealed record KeyFile(string Folder, string Name, KeyRoles Roles)
+    {
+        public string Location => Path.Combine(Folder, $"{Name}.key");
+    }
 }

@@ -46,13 +46,25 @@ internal static class SecureCommand
         {
             Description = "the --host of each node",
             HelpName = "host,...",
-            Required = true,
+        };
+        var chart = new Option<string?>("--chart")
+        {
+            Description = "instead of --hosts: the Helm chart's Service; also saves keys for monitoring and snapshots",
+            HelpName = "NAME.NAMESPACE",
         };
         return new Command("init", "Creates a CA and a folder for each host, and prints an admin API key")
         {
-            Out, hosts, Names, Days,
-        }.Running(async parsed => Print(parsed, await Hosts(parsed, Out).InitAsync(Split(parsed.GetValue(hosts)))));
+            Out, hosts, chart, Names, Days,
+        }.Running(async parsed => Print(parsed, (parsed.GetValue(chart), Split(parsed.GetValue(hosts))) switch
+        {
+            (null, [_, ..] named) => await Hosts(parsed, Out).InitAsync(named),
+            ({ } service, []) => await InitChartAsync(parsed, ChartService.Parse(service)),
+            _ => throw new SettingsException("pass --hosts or --chart, but not both"),
+        }));
     }
+
+    private static Task<string> InitChartAsync(ParseResult parsed, ChartService service) =>
+        Hosts(parsed, Out, service.OtherNames).InitChartAsync(service);
 
     private static Command Host()
     {
@@ -118,10 +130,10 @@ internal static class SecureCommand
         return command;
     }
 
-    private static HostCommands Hosts(ParseResult parsed, Option<string> folder) =>
+    private static HostCommands Hosts(ParseResult parsed, Option<string> folder, params string[] names) =>
         new(FolderIn(parsed, folder), Now, Notes(parsed))
         {
-            Names = Split(parsed.GetValue(Names)),
+            Names = [.. names, .. Split(parsed.GetValue(Names))],
             Days = parsed.GetValue(Days),
         };
 

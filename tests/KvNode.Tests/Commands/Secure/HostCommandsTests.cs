@@ -52,6 +52,32 @@ public sealed class HostCommandsTests : SecureCommandTest
     public Task Bad_input_creates_nothing(string hosts, string reason) =>
         AssertRefused(reason, $"init --hosts {hosts}");
 
+    [Theory]
+    [InlineData("kv.shop", "shop.svc.cluster.local")]
+    [InlineData("kv.shop.svc.example", "shop.svc.example")]
+    public async Task Init_for_the_chart_names_its_pods_and_Services_and_saves_its_keys(string service, string domain)
+    {
+        var (admin, _) = await Run($"init --chart {service} --name kv.example");
+
+        var nodes = $"kv-nodes.{domain}";
+        var access = Load(nodes);
+        Assert.All(
+            [$"kv-7.{nodes}", "kv", "kv.shop", "kv.shop.svc", $"kv.{domain}", "kv.example"],
+            name => Assert.True(access.Credentials.Certificate.MatchesHostname(name)));
+        string[] keys = [admin, File.ReadAllText(At($"{nodes}/monitor.key")), File.ReadAllText(At("snapshots.key"))];
+        Assert.Equal(["admin", "monitor", "snapshots"], keys.Select(key => access.Keys.Find(key)!.Name));
+        Assert.EndsWith("monitor    monitor\nsnapshots  monitor, read everything", (await Run("key list")).Output);
+        Assert.Equal("600\n600", await Tool("stat", $"-c %a snapshots.key {nodes}/monitor.key"));
+    }
+
+    [Theory]
+    [InlineData("init", "--hosts or --chart")]
+    [InlineData("init --chart kv.shop --hosts a", "not both")]
+    [InlineData("init --chart kv", "NAME.NAMESPACE")]
+    [InlineData("init --chart kv.example.org", "NAME.NAMESPACE")]
+    [InlineData("init --chart ../kv.shop", "neither")]
+    public Task Init_needs_either_hosts_or_a_Service(string words, string reason) => AssertRefused(reason, words);
+
     [Fact]
     public async Task Only_one_of_several_inits_succeeds()
     {
