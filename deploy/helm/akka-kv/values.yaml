@@ -14,7 +14,7 @@ nameOverride: ""
 fullnameOverride: ""
 
 # At least ring.founders; or 1 for development, or 0 to stop the ring.
-# Raising it joins nodes. Before lowering it, have the nodes leave the ring: docs/operate/containers.md.
+# Raising it joins nodes. Before lowering it, have the nodes leave the ring: docs/operate/kubernetes.md.
 replicas: 3
 
 # Copies of each key, at most one in each pod.
@@ -30,7 +30,7 @@ ring:
   # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
   restoreFrom: ""
 
-# Keeps the copies of each key in different zones: docs/operate/containers.md.
+# Keeps the copies of each key in different zones: docs/operate/kubernetes.md.
 zones:
   # Spreads the pods evenly, and gives each node the zone in its pod's label topology.kubernetes.io/zone.
   enabled: false
@@ -38,7 +38,7 @@ zones:
   # It connects to the API server, which any egress policy of yours must allow.
   fromNode: false
 
-# Names of Secrets: docs/operate/containers.md. Nodes reload them without a restart.
+# Names of Secrets: docs/operate/kubernetes.md. Nodes reload them without a restart.
 secure:
   # Turns on HTTPS, API keys and TLS between nodes. Holds ca.pem, node.pem, node.key, access.conf and monitor.key.
   secret: ""
@@ -49,7 +49,7 @@ secure:
   # Optional: tls.crt and tls.key of a second certificate, for the HTTPS clients that ask for one of its names.
   httpsSecret: ""
 
-# A CronJob that saves snapshots of the whole ring: docs/operate/containers.md. Changing these restarts no node.
+# A CronJob that saves snapshots of the whole ring: docs/operate/kubernetes.md. Changing these restarts no node.
 snapshots:
   # In cron's form, as "0 3 * * *". Empty = no CronJob.
   schedule: ""

@@ -19,6 +19,10 @@ internal sealed class Chart(string yaml)
 
     public V1PodSpec SnapshotPod => Snapshots.Spec.JobTemplate.Spec.Template.Spec;
 
+    /// <summary>Each as <c>kind/name</c>.</summary>
+    public IEnumerable<string> Objects => Regex.Matches(yaml, @"(?m)^kind: (\w+)\nmetadata:\n  name: (.+)")
+        .Select(match => $"{match.Groups[1]}/{match.Groups[2].Value.Trim('"')}");
+
     public static async Task<Chart> Render(params string[] options) =>
         new(await Helm(["template", "kv"], options));
 

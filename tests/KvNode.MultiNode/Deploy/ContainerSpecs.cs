@@ -2,7 +2,7 @@ using Xunit.Abstractions;
 
 namespace KvNode.MultiNode.Deploy;
 
-/// <summary>Runs what the files in <c>deploy/</c> say, and the procedures of docs/operate/containers.md.</summary>
+/// <summary>Runs what the files in <c>deploy/</c> say, and the procedures of docs/operate/kubernetes.md.</summary>
 [Needs(Need.Sandboxes, Need.Curl, Need.ShellTools)]
 public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
@@ -24,7 +24,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await pods.Reconcile();
         await Says(hook, "can stop:");
 
-        pods.Chart = await Chart.Render("--is-upgrade", "--set=replicas=4");
+        pods.Chart = await Chart.Render("--set=replicas=4");
         await pods.Reconcile();
         await pods[3].Run("pbm", "kv", "moves", "--wait");
 
@@ -79,18 +79,50 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         var pods = await Install();
         await pods.Delete([1, 2]);
         await pods.Delete([0], withVolumes: true);
-        pods.Chart = await Chart.Render("--is-upgrade", "--set=config=kv.ring.join-timeout = 1s");
+        pods.Chart = await Chart.Render("--set=ring.bootstrap=false,config=kv.ring.join-timeout = 1s");
         await pods.Start(0);
         await pods[0].Process.WaitForExit(Sandbox.Limit);
         Assert.Contains("kv.ring.join: no ", pods[0].Process.Output);
         await pods.Delete([0]);
 
-        pods.Chart = await Chart.Render("--is-upgrade");
+        pods.Chart = await Chart.Render("--set=ring.bootstrap=false");
         await pods.Start(0, 1);
         await pods.WaitFor(0, pods.Chart.Container.StartupProbe);
         Assert.True(await pods.Passes(0, pods.Chart.Container.LivenessProbe));
         Assert.False(await pods.Passes(0, pods.Chart.Container.ReadinessProbe));
         await pods.Reconcile();
+        await AssertWhole(pods[0], pods[1], pods[2]);
+    }
+
+    [Fact, Needs(Need.Helm, Need.LongContainerRuns)]
+    public async Task Two_emptied_founders_serve_nothing_while_the_third_is_down()
+    {
+        var pods = await Install();
+        await pods.Delete([2]);
+        await pods.Delete([0, 1], withVolumes: true);
+
+        await pods.Start(0, 1);
+        await pods.WaitFor(0, pods.Chart.Container.StartupProbe);
+        await pods.WaitFor(1, pods.Chart.Container.StartupProbe);
+
+        Assert.False(await pods.Passes(0, pods.Chart.Container.ReadinessProbe));
+        Assert.StartsWith("HTTP/1.1 503", await pods[0].Run("curl", "-si", "127.0.0.1:8080/v0/entity?id=key00"));
+    }
+
+    [Fact, Needs(Need.Helm, Need.LongContainerRuns)]
+    public async Task A_single_replica_stops_without_waiting_and_grows_to_three_copies()
+    {
+        var pods = new Pods(_host, await Chart.Render("--set=replicas=1,stop.drainSeconds=0"));
+        await pods.Reconcile();
+        await Fill(pods[0], ack: 1);
+        Assert.Contains("the ring keeps only 1", (await pods[0].Try(pods.PreStop)).Output);
+
+        // With a new image in the same upgrade, pod 0 restarts while the others look for its ring.
+        await pods.Delete([0]);
+        pods.Chart = await Chart.Render();
+        await pods.Reconcile();
+        await pods[0].Run("pbm", "kv", "moves", "--wait");
+
         await AssertWhole(pods[0], pods[1], pods[2]);
     }
 
@@ -106,7 +138,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         foreach (var pod in (int[])[0, 1, 2])
             await pods[pod].Run("pbm", "kv", "backup", "--to", $"/backups/monday/kv-{pod}");
 
-        pods.Chart = await Chart.Render([.. backups, "--is-upgrade", "--set=ring.restoreFrom=/backups/monday"]);
+        pods.Chart = await Chart.Render([.. backups, "--set=ring.restoreFrom=/backups/monday"]);
         await pods.Delete([1], withVolumes: true);
         await pods.Reconcile();
         Assert.Contains("/backups/monday/kv-1", pods[1].Process.Output);
@@ -114,7 +146,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await pods.Delete([0, 1, 2], withVolumes: true);
 
         pods.Chart = await Chart.Render(
-            [.. backups, "--is-upgrade", "--set=ring.bootstrap=true,ring.restoreFrom=/backups/monday"]);
+            [.. backups, "--set=ring.bootstrap=true,ring.restoreFrom=/backups/monday"]);
         await pods.Reconcile();
         await pods.Delete([0]);
         await pods.Reconcile();
@@ -154,11 +186,11 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         return pods;
     }
 
-    private async Task Fill(Sandbox node)
+    private async Task Fill(Sandbox node, int ack = 3)
     {
         using var client = _host.ClientOf(node);
         foreach (var key in Keys)
-            await Succeeds(() => client.Put(key, $"value of {key}", "ack=3"));
+            await Succeeds(() => client.Put(key, $"value of {key}", $"ack={ack}"));
     }
 
     /// <summary>Counts each node's own keys first, since a read would repair a missing copy.</summary>

@@ -17,7 +17,7 @@ public sealed class DeployFileSpecs
         "--set=extraEnv[0].name=KV_LOG_FORMAT,extraEnv[0].value=json,imagePullSecrets[0].name=registry",
         "--set=secure.secret=keys,secure.tlsSecret=tls,secure.caSecret=roots,networkPolicy.enabled=true",
         "--set=snapshots.schedule=@daily,snapshots.place=s3://bucket/kv,snapshots.secret=saver",
-        "--set=zones.enabled=true,zones.fromNode=true",
+        "--set=zones.enabled=true,zones.fromNode=true,secure.httpsSecret=public",
     ];
 
     [Fact, Needs(Need.Helm)]
@@ -42,6 +42,19 @@ public sealed class DeployFileSpecs
     }
 
     [Fact, Needs(Need.Helm)]
+    public async Task Labels_and_an_existing_account_reach_all_pods_and_no_selector()
+    {
+        var chart = await Chart.Render([.. Options, "--set=podLabels.team=a,serviceAccountName=shop"]);
+
+        Assert.All(
+            [chart.Set.Spec.Template, chart.Snapshots.Spec.JobTemplate.Spec.Template],
+            pod => Assert.Equal(("a", "shop"), (pod.Metadata.Labels["team"], pod.Spec.ServiceAccountName)));
+        Assert.DoesNotContain("team", chart.Set.Spec.Selector.MatchLabels.Keys);
+        Assert.Empty(chart.All<V1ServiceAccount>("ServiceAccount"));
+        Assert.Equal("shop", chart.All<V1ClusterRoleBinding>("ClusterRoleBinding").Single().Subjects.Single().Name);
+    }
+
+    [Fact, Needs(Need.Helm)]
     public async Task A_secured_chart_offers_HTTPS_and_mounts_only_named_files_so_that_they_are_updated()
     {
         var chart = await Chart.Render(Options);
@@ -51,10 +64,13 @@ public sealed class DeployFileSpecs
         Assert.Equal(mount.MountPath, chart.Container.Env.Single(variable => variable.Name == "KV_SECURE").Value);
         Assert.Null(mount.SubPath);
         Assert.Equal(
-            ["keys/access.conf", "keys/monitor.key", "roots/ca.crt", "tls/tls.crt", "tls/tls.key"],
+            [
+                "keys/access.conf access.conf", "keys/monitor.key monitor.key", "roots/ca.crt ca.pem",
+                "tls/tls.crt node.pem", "tls/tls.key node.key", "public/tls.crt https.crt", "public/tls.key https.key",
+            ],
             from source in chart.Pod.Volumes.Single(volume => volume.Name == "secure").Projected.Sources
             from item in source.Secret.Items
-            select $"{source.Secret.Name}/{item.Key}");
+            select $"{source.Secret.Name}/{item.Key} {item.Path}");
     }
 
     [Fact, Needs(Need.Helm)]
@@ -69,8 +85,15 @@ public sealed class DeployFileSpecs
     public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed()
     {
         var chart = await Chart.Render(
-            "--values=tests/Released/7476095/values.yaml", "--set=snapshots=null,zones=null");
+            "--values=tests/Released/7476095/values.yaml", "--set=snapshots=null,zones=null,secure.httpsSecret=null",
+            "--set=nameOverride=null,fullnameOverride=null,podLabels=null,serviceAccountName=null");
 
+        Assert.Equal(
+            [
+                "ConfigMap/kv-files", "ConfigMap/kv-ring", "PodDisruptionBudget/kv", "Service/kv", "Service/kv-nodes",
+                "StatefulSet/kv",
+            ],
+            chart.Objects.Order(StringComparer.Ordinal));
         Assert.Equal(3, chart.Set.Spec.Replicas);
         Assert.Empty(chart.All<V1CronJob>("CronJob"));
         Assert.Null(chart.Pod.TopologySpreadConstraints);
@@ -88,6 +111,7 @@ public sealed class DeployFileSpecs
         Assert.Equal(chart.Set.Spec.Template.Metadata.Labels, service.Selector);
         Assert.Equal(service.Selector, budget.Selector.MatchLabels);
         Assert.Equal("Parallel", chart.Set.Spec.PodManagementPolicy);
+        Assert.True(chart.Set.Spec.VolumeClaimTemplates is [{ ApiVersion: "v1", Kind: "PersistentVolumeClaim" }]);
         Assert.False(chart.Pod.EnableServiceLinks);
         Assert.True(chart.Container.SecurityContext.ReadOnlyRootFilesystem);
     }
@@ -95,7 +119,7 @@ public sealed class DeployFileSpecs
     [Fact, Needs(Need.Helm)]
     public async Task More_replicas_change_neither_founders_nor_running_pods_but_a_new_configuration_restarts_them()
     {
-        var (three, five) = (await Chart.Render(), await Chart.Render("--is-upgrade", "--set=replicas=5"));
+        var (three, five) = (await Chart.Render(), await Chart.Render("--set=replicas=5"));
 
         Assert.Equal(three.EnvironmentOf(0)["RING_FOUNDERS"], five.EnvironmentOf(0)["RING_FOUNDERS"]);
         Assert.Equal(Template(three), Template(five));
@@ -110,7 +134,8 @@ public sealed class DeployFileSpecs
         string[] values =
         [
             "replicas=2", "replicaCount=4", "copies=1", "ring.bootstrap=x", "image.tag=", "secure.tlsSecret=alone",
-            "zones.enabled=x", "zones.fromNode=true",
+            "zones.enabled=x", "zones.fromNode=true", "secure.httpsSecret=alone", "enabled=false",
+            "fullnameOverride=1kv", "nameOverride=a_b", @"podLabels.app\.kubernetes\.io/name=shop",
         ];
         foreach (var value in values)
         {

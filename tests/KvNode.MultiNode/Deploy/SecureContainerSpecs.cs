@@ -4,7 +4,7 @@ using Xunit.Abstractions;
 
 namespace KvNode.MultiNode.Deploy;
 
-/// <summary>Runs the secured chart and Compose file, on files made as docs/operate/containers.md says.</summary>
+/// <summary>Runs the secured chart and Compose file, on files made as the manual says.</summary>
 [Needs(Need.Sandboxes, Need.Curl, Need.ShellTools, Need.LongContainerRuns)]
 public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
@@ -37,7 +37,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
         await AllLog(pods, "Using access.conf", times: 2);
         Assert.Contains("can stop:", await pods[1].Run(pods.PreStop));
 
-        pods.Chart = await Chart.Render(Values, "--is-upgrade", "--set=replicas=4");
+        pods.Chart = await Chart.Render(Values, "--set=replicas=4");
         await pods.Reconcile();
         await pods[3].Run("pbm", "kv", "moves", "--wait");
         await AssertSecured(pods[3], Nodes);
@@ -72,7 +72,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
         await pods.Reconcile();
 
         pods.Chart = await Chart.Render(
-            Values, "--is-upgrade", "--set-literal=config=kv.access { peer-tls = off, plain = on, enforce = off }");
+            Values, "--set-literal=config=kv.access { peer-tls = off, plain = on, enforce = off }");
         foreach (var pod in (int[])[2, 1, 0])
         {
             await pods[pod].Run(pods.PreStop);
@@ -82,7 +82,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
         }
 
         await pods.Delete([0, 1, 2]);
-        pods.Chart = await Chart.Render(Values, "--is-upgrade");
+        pods.Chart = await Chart.Render(Values);
         await pods.Reconcile();
         await AssertSecured(pods[0], pods.Chart.HostOf(1));
         Assert.Equal("kept\n", await pods[0].Run("sh", "-c",
@@ -94,7 +94,7 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
     {
         var pods = await Prepare("--set=secure.secret=kv-secure,snapshots.schedule=@daily,snapshots.keep=1,"
             + "snapshots.place=/snapshots,snapshots.claim=saved,snapshots.secret=job");
-        await Shell("mkdir job; printf %s $(akka-kv secure key add snapshots --read '' --monitor) > job/KV_API_KEY");
+        await Shell("mkdir job; cp secure/snapshots.key job/KV_API_KEY");
         pods.Secrets["job"] = Path.Combine(_folder.Path, "job");
         await pods.Reconcile();
         await Writes(pods[0], pods.Chart.HostOf(1), _adminKey);
@@ -156,8 +156,9 @@ public sealed class SecureContainerSpecs(ITestOutputHelper output) : IAsyncLifet
 
     private async Task<Pods> Prepare(string values)
     {
-        var commands = Manual.Commands("operate/containers.md", "Securing the chart").Replace(".default.", ".store.");
-        _adminKey = await Shell($"{commands} printf %s $ADMIN_KEY");
+        var commands = Manual.Commands("operate/kubernetes.md", "Installing").Split("\n\n");
+        Assert.Equal(4, commands.Length);
+        _adminKey = await Shell($"{commands[0].Replace("kv.default", "kv.store")}; printf %s $ADMIN_KEY");
         var chart = await Chart.Render(values);
         return new(_host, chart) { Secrets = { ["kv-secure"] = $"{_folder.Path}/secure/{Nodes}" } };
     }

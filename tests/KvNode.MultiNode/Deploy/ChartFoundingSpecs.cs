@@ -1,0 +1,55 @@
+using CliWrap;
+using CliWrap.Buffered;
+using k8s;
+
+namespace KvNode.MultiNode.Deploy;
+
+/// <summary>What the chart tells a node about founding. <see cref="ContainerSpecs"/> shows what nodes do.</summary>
+[Needs(Need.Helm, Need.ShellTools)]
+public sealed class ChartFoundingSpecs
+{
+    [Fact]
+    public async Task An_installation_and_an_upgrade_render_the_same() =>
+        Assert.Equal(await Chart.Helm(["template", "kv"]), await Chart.Helm(["template", "kv"], "--is-upgrade"));
+
+    [Theory]
+    [InlineData("ring.bootstrap=false", 3)]
+    [InlineData("replicas=0", 3)]
+    [InlineData("replicas=1", 1)]
+    public async Task Only_a_single_replica_founds_alone_and_no_such_value_restarts_a_pod(string value, int founders)
+    {
+        var (usual, chart) = (await Chart.Render(), await Chart.Render($"--set={value}"));
+
+        Assert.Equal(founders, chart.EnvironmentOf(0)["RING_FOUNDERS"].Split(',').Length);
+        Assert.Equal(
+            KubernetesYaml.Serialize(usual.Set.Spec.Template), KubernetesYaml.Serialize(chart.Set.Spec.Template));
+    }
+
+    [Theory]
+    [InlineData("auto", 0, false, "peers join together")]
+    [InlineData("auto", 3, false, "join")]
+    [InlineData("true", 0, false, "peers together")]
+    [InlineData("false", 0, false, "peers join")]
+    [InlineData("false", 0, true, "peers join together")]
+    public async Task No_pod_may_found_a_ring_without_the_other_founders(
+        string bootstrap, int pod, bool hasRing, string settings)
+    {
+        var chart = await Chart.Render($"--set=replicas=4,ring.bootstrap={bootstrap}");
+        using var folder = new TestFolder();
+        var node = Path.Combine(folder.Path, "akka-kv");
+        await File.WriteAllTextAsync(
+            $"{node}.sh", "#!/bin/sh\necho ${KV_PEERS:+peers} ${KV_JOIN:+join} ${KV_FOUND_TOGETHER:+together}\n");
+        await Cli.Wrap("install").WithArguments([$"{node}.sh", node]).ExecuteAsync();
+        if (hasRing)
+            await File.WriteAllTextAsync(Path.Combine(folder.Path, "ring"), "");
+
+        var result = await Cli.Wrap("env").WithArguments(
+        [
+            "-i", $"PATH={folder.Path}", $"KV_DATA={folder.Path}",
+            .. chart.EnvironmentOf(pod).Select(variable => $"{variable.Key}={variable.Value}"),
+            "/bin/sh", "-c", chart.ConfigMap("kv-files")["start.sh"],
+        ]).ExecuteBufferedAsync();
+
+        Assert.Equal(settings, result.StandardOutput.Trim());
+    }
+}
