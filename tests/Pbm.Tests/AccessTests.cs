@@ -56,6 +56,7 @@ public sealed class AccessTests
 
         Says(0, "hi", await SecuredNode.PbmAsync(node.Folder.AdminKey, $"{node.Address} text echo hi"));
         Says(4, "is required", await SecuredNode.PbmAsync(null, $"{node.Address} text echo hi"));
+        Assert.Equal(["https-required", "unauthorized"], node.Refusals);
     }
 
     [Fact]

@@ -53,6 +53,13 @@ internal sealed class AccessRefusals
             (context.User as Caller)?.Key.Name ?? "unknown", reason, total);
     }
 
+    /// <summary>Counts a request that is let through, unless a later check counts it for another reason.</summary>
+    public void CountWhenAnswered(HttpContext context, ProblemDocument problem) => context.Response.OnStarting(() =>
+    {
+        Count(context, problem);
+        return Task.CompletedTask;
+    });
+
     /// <summary>
     /// Answers without reading the body. Kestrel discards it afterwards, since some clients read only when they have
     /// sent it all, but no more than a valid request could have. A spare connection displaces no client for this.

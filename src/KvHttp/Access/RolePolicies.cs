@@ -35,14 +35,15 @@ internal static class RolePolicies
     {
         var refusals = application.ApplicationServices.GetRequiredService<AccessRefusals>();
         var httpsRequired = Problems.HttpsRequired(httpsPort);
-        if (!secure.Plain)
+        application.Use((context, next) =>
         {
-            application.Use((context, next) =>
-                context.Request is { IsHttps: true } or { Path.Value: "/health/live" or "/health/ready" }
-                    ? next(context)
-                    : refusals.TurnAwayAsync(context, httpsRequired));
-        }
-
+            if (context.Request is { IsHttps: true } or { Path.Value: "/health/live" or "/health/ready" })
+                return next(context);
+            if (!secure.Plain)
+                return refusals.TurnAwayAsync(context, httpsRequired);
+            refusals.CountWhenAnswered(context, httpsRequired);
+            return next(context);
+        });
         application.Use(next => LastApproval.Reuse(secure.Access, next)).UseAuthentication().UseAuthorization();
         // Otherwise a request also gets here without approval, and each one must be counted.
         if (secure.Enforce)

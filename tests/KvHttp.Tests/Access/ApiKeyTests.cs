@@ -144,6 +144,24 @@ public sealed class ApiKeyTests
         Assert.Equal(404, (await listener.SendPlainAsync("GET", Entity, As("reader"))).Status);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Plain_requests_are_counted_once_while_they_are_allowed_but_probes_are_not(bool enforce)
+    {
+        await using var listener = await Listener.StartAsync(
+            Listener.Settings with { Secure = new(_access) { Plain = true, Enforce = enforce } });
+
+        for (var i = 0; i < 10; i++)
+            Assert.Equal(404, (await listener.SendPlainAsync("GET", Entity, As("reader"))).Status);
+        foreach (var target in new[] { Entity, "/health/live", "/health/ready" })
+            await listener.SendPlainAsync("GET", target);
+
+        var metrics = (await listener.SendAsync("GET", "/metrics", null, As("monitor"))).Text;
+        Assert.Contains("kv_access_refusals_total{reason=\"https-required\"} 10\n", metrics);
+        Assert.Contains("kv_access_refusals_total{reason=\"unauthorized\"} 1\n", metrics);
+    }
+
     [Fact]
     public async Task No_key_appears_in_a_log_a_trace_a_metric_or_a_response()
     {

@@ -33,9 +33,18 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
 
     /// <summary>The check before the body is read.</summary>
     /// <returns>Null = go on.</returns>
-    public Denial? Authenticate(HttpContext context) => !context.Request.IsHttps && !access.Settings.Plain
-        ? Count(NeedsTls)
-        : Enforce(context, Judge(context.Request.Headers.Authorization, needs: null));
+    public Denial? Authenticate(HttpContext context)
+    {
+        if (!context.Request.IsHttps)
+        {
+            if (!access.Settings.Plain)
+                return Count(context, NeedsTls);
+            // Counted last, so that a missing key or role keeps its own reason.
+            context.Response.OnStarting(() => Task.FromResult(Count(context, NeedsTls)));
+        }
+
+        return Enforce(context, Judge(context.Request.Headers.Authorization, needs: null));
+    }
 
     /// <summary>Also logs who runs an admin command.</summary>
     /// <returns>Null = go on.</returns>
@@ -83,16 +92,18 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
     {
         if (denial is null)
             return null;
-        Count(denial);
+        Count(context, denial);
         if (access.Settings.Enforce)
             return denial;
         CommandLog.NotEnforced(log, ClientOf(context), denial.Message);
         return null;
     }
 
-    private Denial Count(Denial denial)
+    /// <summary>Counts each command once.</summary>
+    private Denial Count(HttpContext context, Denial denial)
     {
-        refusals.Add(1, new KeyValuePair<string, object?>("reason", denial.Reason));
+        if (context.Items.TryAdd(this, null))
+            refusals.Add(1, new KeyValuePair<string, object?>("reason", denial.Reason));
         return denial;
     }
 }
