@@ -52,7 +52,7 @@ internal sealed class KestrelConfiguration(
         endPoint.Use(connections.Count);
         // A connection counts during its handshake too. What follows must see the decrypted bytes.
         if (isHttps)
-            new Tls(settings, settings.Secure!.Access).AddTo(endPoint);
+            new Tls(settings, settings.Secure!).AddTo(endPoint);
         endPoint.Use(HalfClose.Allow);
         endPoint.Use(Exchange.Each(newExchange));
     }

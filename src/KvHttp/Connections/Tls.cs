@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Security;
 using KvHttp.Settings;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Connections;
@@ -11,7 +13,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 namespace KvHttp.Connections;
 
 /// <summary>Wraps an endpoint's connections in TLS, with the certificate that is current at each handshake.</summary>
-internal sealed class Tls(HttpSettings settings, IServerAccess access)
+internal sealed class Tls(HttpSettings settings, SecureSettings secure)
 {
     public void AddTo(ListenOptions endPoint)
     {
@@ -19,9 +21,26 @@ internal sealed class Tls(HttpSettings settings, IServerAccess access)
         endPoint.UseHttps(new TlsHandshakeCallbackOptions
         {
             HandshakeTimeout = settings.HeadersTimeout,
-            OnConnection = _ => ValueTask.FromResult(ServerTls.OptionsOf(access)),
+            OnConnection = client => ValueTask.FromResult(OptionsFor(client)),
         });
         endPoint.Use(AfterHandshake);
+    }
+
+    private SslServerAuthenticationOptions OptionsFor(TlsHandshakeCallbackContext client)
+    {
+        var options = ServerTls.OptionsOf(secure.Access);
+        if (secure.CertificateFor(DialledBy(client)) is { } certificate)
+            options.ServerCertificateContext = certificate;
+        return options;
+    }
+
+    /// <summary>A client that dials an address sends no server name (RFC 6066, 3).</summary>
+    private static string DialledBy(TlsHandshakeCallbackContext client)
+    {
+        if (client.ClientHelloInfo.ServerName is { Length: > 0 } name)
+            return name;
+        var address = ((IPEndPoint)client.Connection.LocalEndPoint!).Address;
+        return $"{(address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address)}";
     }
 
     /// <summary>Kestrel's handshake ignores a request to close, so a silent client would delay a stop.</summary>

@@ -1,3 +1,4 @@
+using System.Net.Security;
 using KvMessages.Access;
 
 namespace KvHttp.Settings;
@@ -13,4 +14,7 @@ public sealed record SecureSettings(IServerAccess Access)
 
     /// <summary>False counts the requests that lack a key or a role, but serves them.</summary>
     public bool Enforce { get; init; } = true;
+
+    /// <summary>The certificate for a name or address that a client has dialled; null = the usual one.</summary>
+    internal Func<string, SslStreamCertificateContext?> CertificateFor { get; init; } = static _ => null;
 }

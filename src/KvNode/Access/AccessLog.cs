@@ -23,7 +23,7 @@ internal static partial class AccessLog
     public static partial void ExpiresSoon(ILogger log, string subject, string expires);
 
     [LoggerMessage(3006, LogLevel.Error,
-        "The certificate '{Subject}' expired on {Expires}; new connections fail until it is renewed")]
+        "The certificate '{Subject}' expired on {Expires}; this node is not ready until it is renewed")]
     public static partial void Expired(ILogger log, string subject, string expires);
 
     [LoggerMessage(3007, LogLevel.Warning,
@@ -36,4 +36,16 @@ internal static partial class AccessLog
 
     [LoggerMessage(3009, LogLevel.Error, "Reloading the secure folder failed: {Reason}")]
     public static partial void ReloadFailed(ILogger log, Exception cause, string reason);
+
+    [LoggerMessage(3021, LogLevel.Information, "Using https.crt for {Names}, serial {Serial}, until {Expires}")]
+    public static partial void HttpsLoaded(ILogger log, string names, string serial, string expires);
+
+    [LoggerMessage(3022, LogLevel.Information, "https.crt was removed; all clients now get the node's certificate")]
+    public static partial void HttpsRemoved(ILogger log);
+
+    [LoggerMessage(3023, LogLevel.Error, "Not using the new certificate for HTTPS: {Reason}")]
+    public static partial void HttpsRejected(ILogger log, string reason);
+
+    [LoggerMessage(3024, LogLevel.Warning, "Clients may refuse the certificate '{Subject}': {Reason}")]
+    public static partial void Flawed(ILogger log, string subject, string reason);
 }

@@ -14,9 +14,9 @@ internal static class AccessStartup
         AddMetrics(node, access);
         if (access is null)
             return;
-        var log = access.Log = node.Loggers.CreateLogger<NodeAccess>();
-        access.LogCertificate(log);
-        access.LogKeys(log);
+        var log = node.Loggers.CreateLogger<NodeAccess>();
+        access.LogTo(log);
+        node.Status.AddCheck(() => access.WhyNotReady(node.Time.GetUtcNow()));
         var timer = new PeriodicTimer(access.Settings.ReloadInterval, node.Time);
         node.System.RegisterOnTermination(timer.Dispose);
         _ = PollAsync(access, timer, node.Time, log);
@@ -26,8 +26,8 @@ internal static class AccessStartup
     {
         node.Meter.CreateObservableGauge(
             "kv.access.certificate.time_left",
-            () => Sample((access?.Credentials.Expires - node.Time.GetUtcNow())?.TotalSeconds), "s",
-            "Time until the node's certificate or one of its issuers expires; negative afterwards.");
+            () => Sample((access?.Expires - node.Time.GetUtcNow())?.TotalSeconds), "s",
+            "Time until a certificate in use or one of its issuers expires; negative afterwards.");
         node.Meter.CreateObservableGauge(
             "kv.access.files.rejected", () => access is { IsStale: true } ? 1L : 0L, unit: null,
             "1 while a file of the secure folder is invalid and its previous version is in use.");
@@ -38,12 +38,15 @@ internal static class AccessStartup
     private static async Task PollAsync(NodeAccess access, PeriodicTimer timer, TimeProvider time, ILogger log)
     {
         var reminder = new ExpiryReminder(access.Settings.ExpiryWarning, log);
+        var httpsReminder = new ExpiryReminder(access.Settings.ExpiryWarning, log);
         while (await timer.WaitForNextTickAsync())
         {
             try
             {
                 access.Reload(log);
-                reminder.Check(access.Credentials.FirstToExpire, time.GetUtcNow());
+                reminder.Check(access.Credentials.Chain.FirstToExpire, time.GetUtcNow());
+                if (access.Https.Chain is { } https)
+                    httpsReminder.Check(https.FirstToExpire, time.GetUtcNow());
             }
             catch (Exception e)
             {

@@ -12,8 +12,7 @@ internal static class CertificateChecks
 {
     public const string ServerAuth = "1.3.6.1.5.5.7.3.1";
     public const string ClientAuth = "1.3.6.1.5.5.7.3.2";
-
-    private const int MinRsaBits = 2048;
+    public const int MinRsaBits = 2048;
 
     public static string? Validity(X509Certificate2 certificate, DateTimeOffset now)
     {
@@ -34,7 +33,7 @@ internal static class CertificateChecks
         var usages = extension.EnhancedKeyUsages.Cast<Oid>().Select(usage => usage.Value).ToList();
         var lacks = $"the certificate '{certificate.Subject}' lacks the extended key usage";
         if (!usages.Contains(ServerAuth))
-            return $"{lacks} serverAuth; reissue it with serverAuth and clientAuth";
+            return $"{lacks} serverAuth; reissue it with serverAuth{(asClient ? " and clientAuth" : "")}";
         return asClient && !usages.Contains(ClientAuth)
             ? $"{lacks} clientAuth, which a node needs to dial its peers; reissue it with serverAuth and clientAuth"
             : null;
@@ -54,16 +53,14 @@ internal static class CertificateChecks
     {
         if (certificate.MatchesHostname(host.Trim('[', ']')))
             return null;
-        var names = certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>()
-            .SelectMany(all => all.EnumerateDnsNames().Concat(all.EnumerateIPAddresses().Select(one => $"{one}")))
-            .DefaultIfEmpty(certificate.Subject);
+        var names = AlternativeNames(certificate).DefaultIfEmpty(certificate.Subject);
         return $"the certificate does not name this node's host {host}, only {string.Join(", ", names)}; "
             + "correct --host (kv.node.host), or reissue the certificate with that name";
     }
 
-    public static string? Chain(
-        X509Certificate2 certificate, X509Certificate2Collection intermediates, X509Certificate2Collection authorities,
-        DateTimeOffset now) => Chain(certificate, intermediates, authorities, now, out _);
+    public static IEnumerable<string> AlternativeNames(X509Certificate2 certificate) =>
+        certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>()
+            .SelectMany(all => all.EnumerateDnsNames().Concat(all.EnumerateIPAddresses().Select(one => $"{one}")));
 
     /// <param name="path">The certificate and its issuers, as far as they were found.</param>
     public static string? Chain(
@@ -77,11 +74,41 @@ internal static class CertificateChecks
         path = [.. chain.ChainElements.Select(element => element.Certificate)];
         if (isTrusted)
             return null;
-        var reasons = string.Join(", ", chain.ChainStatus.Select(status => status.StatusInformation.Trim()));
+        if (IsRekeyed(chain))
+        {
+            return $"the trusted authority '{path[^1].Issuer}' has another key than the one that signed the "
+                + "certificate, as after a renewal with a new key; put both its certificates into "
+                + $"{SecureFolder.Authorities} or ca.crt";
+        }
+
+        var reasons = StatusOf(chain);
         return path.Select(link => Validity(link, now)).FirstOrDefault(fault => fault is not null)
             ?? $"the certificate, issued by '{certificate.Issuer}', does not chain to a trusted authority ({reasons}); "
             + $"append its intermediates to it, and put their self-signed root into {SecureFolder.Authorities}";
     }
+
+    /// <summary>The chain has failed because its root has the name of a trusted one, but another key.</summary>
+    public static bool IsRekeyed(X509Chain chain)
+    {
+        // Key identifiers keep the trusted root out of the chain. Without them, its key fails the signature.
+        const X509ChainStatusFlags Signs = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot
+            | X509ChainStatusFlags.NotSignatureValid;
+        return chain.ChainElements.Any(link => link.ChainElementStatus.Any(one => (one.Status & Signs) != 0)
+            && chain.ChainPolicy.CustomTrustStore.Any(
+                root => IsSelfIssued(root) && root.Subject == link.Certificate.Issuer));
+    }
+
+    public static bool IsSelfIssued(X509Certificate2 certificate) => certificate.Subject == certificate.Issuer;
+
+    public static string StatusOf(X509Chain chain) =>
+        string.Join(", ", chain.ChainStatus.Select(status => status.StatusInformation.Trim()));
+
+    /// <summary>Of an issuer that was renewed with the same key, keeps the valid version that lasts longest.</summary>
+    public static X509Certificate2Collection Newest(X509Certificate2Collection issuers, DateTimeOffset now) =>
+    [
+        .. issuers.GroupBy(issuer => (issuer.Subject, issuer.GetPublicKeyString(), SignerOf(issuer)))
+            .Select(versions => versions.MaxBy(issuer => (Validity(issuer, now) is null, issuer.NotAfter))!),
+    ];
 
     /// <summary>A policy that ignores the machine's authorities, and never uses the network.</summary>
     public static X509ChainPolicy TrustOnly(X509Certificate2Collection authorities)
@@ -97,4 +124,10 @@ internal static class CertificateChecks
     }
 
     public static string TextOf(DateTime time) => time.ToUniversalTime().ToString("u", CultureInfo.InvariantCulture);
+
+    private static (string Name, string KeyId) SignerOf(X509Certificate2 certificate)
+    {
+        var signer = certificate.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault();
+        return (certificate.Issuer, signer?.KeyIdentifier is { } id ? Convert.ToHexString(id.Span) : "");
+    }
 }

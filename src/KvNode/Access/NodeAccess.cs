@@ -18,27 +18,37 @@ namespace KvNode.Access;
 internal sealed class NodeAccess : Setup, IServerAccess
 {
     private readonly Reloaded<CertificateFiles, NodeCredentials> _credentials;
+    private readonly Reloaded<PairFiles?, HttpsCredentials> _https;
     private readonly Reloaded<SecureFile, LoadedKeys> _keys;
     private readonly Lock _reloading = new();
+    private volatile ILogger _log = NullLogger.Instance;
 
     private NodeAccess(AccessSettings settings, SecureFolder folder, string host, TimeProvider time)
     {
         Settings = settings;
+        var peerHost = settings.PeerTls ? host : null;
         _credentials = new(
-            folder.ReadCertificates, files => NodeCredentials.Load(files, host, settings.PeerTls, time.GetUtcNow()));
-        _keys = new(folder.ReadKeys, KeysIn);
+            folder.ReadCertificates, (files, inUse) => NodeCredentials.Load(files, peerHost, inUse, time.GetUtcNow()));
+        // Peers do not need this certificate, so a bad one must not keep the node's copies from the ring.
+        _https = new(
+            folder.ReadHttps, (files, inUse) => HttpsCredentials.Load(files, inUse, time.GetUtcNow()),
+            fallback: fault => new(Chain: null, fault));
+        _keys = new(folder.ReadKeys, (file, _) => KeysIn(file));
     }
 
     public event Action? Changed;
 
     public AccessSettings Settings { get; }
 
-    /// <summary>Set when the node starts.</summary>
-    public ILogger Log { get; set; } = NullLogger.Instance;
-
     public NodeCredentials Credentials => _credentials.Value;
 
     public SslStreamCertificateContext Certificate => Credentials.Context;
+
+    public HttpsCredentials Https => _https.Value;
+
+    /// <summary>When the first of the chains in use expires.</summary>
+    public DateTimeOffset Expires =>
+        Https.Chain?.Expires is { } https && https < Credentials.Chain.Expires ? https : Credentials.Chain.Expires;
 
     public ApiKeyTable Keys => _keys.Value.Table;
 
@@ -46,46 +56,91 @@ internal sealed class NodeAccess : Setup, IServerAccess
     public string KeysHash => _keys.Value.Hash;
 
     /// <summary>A file is bad, and its previous version is in use.</summary>
-    public bool IsStale => _credentials.IsStale || _keys.IsStale;
+    public bool IsStale => _credentials.IsStale || _https.IsStale || _keys.IsStale;
 
     /// <returns>Null without <c>--secure</c>.</returns>
     public static NodeAccess? Of(ActorSystem system) =>
         system.Settings.Setup.Get<NodeAccess>() is { HasValue: true } found ? found.Value : null;
 
-    /// <param name="host">The name that the certificate must have.</param>
+    /// <param name="host">The name that a certificate for peers must have.</param>
     /// <returns>Null without <c>--secure</c>.</returns>
     /// <exception cref="SettingsException">A file is unusable.</exception>
     public static NodeAccess? Load(AccessSettings settings, string host, TimeProvider time) =>
         settings.Folder is { } folder ? new(settings, new SecureFolder(folder, settings), host, time) : null;
 
     /// <summary>Reads the files. A change takes effect in the second call that sees it.</summary>
-    public void Reload(ILogger log) => Reload(_keys.Poll, _credentials.Poll, log);
+    public void Reload(ILogger log) => Reload(isForced: false, log);
 
     /// <summary>Loads the files at once, on any thread, and logs the outcome even if they have not changed.</summary>
-    public void ReloadNow() => Reload(_keys.Force, _credentials.Force, Log);
+    public void ReloadNow() => Reload(isForced: true, _log);
 
-    public void LogKeys(ILogger log) => AccessLog.KeysLoaded(log, KeysHash, Keys.Keys.Count);
+    /// <returns>Null while clients can connect.</returns>
+    public string? WhyNotReady(DateTimeOffset now) =>
+        Credentials.Chain.WhyUnusable(now) ?? Https.Fault ?? Https.Chain?.WhyUnusable(now);
 
-    public void LogCertificate(ILogger log) => AccessLog.CertificateLoaded(
-        log, Credentials.Certificate.Subject, Credentials.Certificate.SerialNumber,
-        CertificateChecks.TextOf(Credentials.FirstToExpire.NotAfter), Credentials.Authorities.Count);
-
-    private void Reload(Func<Action<string>, bool> keys, Func<Action<string>, bool> credentials, ILogger log)
+    /// <summary>Logs what the node has started with. <see cref="ReloadNow"/> uses this log from then on.</summary>
+    public void LogTo(ILogger log)
     {
         lock (_reloading)
         {
-            if (keys(reason => AccessLog.KeysRejected(log, reason)))
+            _log = log;
+            LogCertificate(log);
+            LogHttps(log);
+            LogKeys(log);
+        }
+    }
+
+    private void Reload(bool isForced, ILogger log)
+    {
+        lock (_reloading)
+        {
+            if (_keys.Poll(isForced, reason => AccessLog.KeysRejected(log, reason)))
             {
                 Changed?.Invoke();
                 LogKeys(log);
             }
 
-            if (credentials(reason => AccessLog.CertificateRejected(log, reason)))
+            if (_credentials.Poll(isForced, reason => AccessLog.CertificateRejected(log, reason)))
             {
                 Changed?.Invoke();
                 LogCertificate(log);
             }
+
+            var hadHttps = Https.Chain is not null;
+            if (_https.Poll(isForced, reason => AccessLog.HttpsRejected(log, reason)))
+                LogHttps(log);
+            if (hadHttps && Https.Chain is null)
+                AccessLog.HttpsRemoved(log);
         }
+    }
+
+    private void LogKeys(ILogger log) => AccessLog.KeysLoaded(log, KeysHash, Keys.Keys.Count);
+
+    private void LogCertificate(ILogger log)
+    {
+        var (chain, authorities) = Credentials;
+        AccessLog.CertificateLoaded(
+            log, chain.Leaf.Subject, chain.Leaf.SerialNumber, CertificateChecks.TextOf(chain.FirstToExpire.NotAfter),
+            authorities.Count);
+        LogFlaws(log, chain);
+    }
+
+    private void LogHttps(ILogger log)
+    {
+        if (Https.Fault is { } fault)
+            AccessLog.HttpsRejected(log, fault);
+        if (Https.Chain is not { } chain)
+            return;
+        AccessLog.HttpsLoaded(
+            log, string.Join(", ", CertificateChecks.AlternativeNames(chain.Leaf)), chain.Leaf.SerialNumber,
+            CertificateChecks.TextOf(chain.FirstToExpire.NotAfter));
+        LogFlaws(log, chain);
+    }
+
+    private static void LogFlaws(ILogger log, ServedChain chain)
+    {
+        foreach (var flaw in chain.Flaws)
+            AccessLog.Flawed(log, chain.Leaf.Subject, flaw.Text);
     }
 
     private static LoadedKeys KeysIn(SecureFile file) => new(

@@ -1,5 +1,4 @@
 using System.Net.Security;
-using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using KvNode.Settings;
 
@@ -9,50 +8,63 @@ namespace KvNode.Access;
 /// A node's certificate with its private key, and the authorities that it trusts. Replaced credentials are not
 /// disposed, since a handshake may still use them.
 /// </summary>
-internal sealed class NodeCredentials(
-    X509Certificate2 certificate, X509Certificate2Collection intermediates, X509Certificate2Collection authorities)
+internal sealed record NodeCredentials(ServedChain Chain, X509Certificate2Collection Authorities)
 {
-    public X509Certificate2 Certificate { get; } = certificate;
-
-    public X509Certificate2Collection Intermediates { get; } = intermediates;
-
-    public X509Certificate2Collection Authorities { get; } = authorities;
-
-    /// <summary>The chain that the node presents. An intermediate may also stand among the authorities.</summary>
-    public SslStreamCertificateContext Context { get; } =
-        SslStreamCertificateContext.Create(certificate, [.. intermediates, .. authorities], offline: true);
-
-    /// <summary>The certificate, or one of its issuers if that expires earlier.</summary>
-    public X509Certificate2 FirstToExpire { get; private init; } = certificate;
-
-    public DateTimeOffset Expires => FirstToExpire.NotAfter.ToUniversalTime();
-
-    /// <param name="host">The name that the certificate must have.</param>
-    /// <param name="forPeers">The node also dials its peers with it.</param>
-    /// <exception cref="SettingsException">A file is unusable, or others would refuse the certificate.</exception>
-    public static NodeCredentials Load(CertificateFiles files, string host, bool forPeers, DateTimeOffset now)
+    /// <summary>Checks nothing.</summary>
+    public NodeCredentials(
+        X509Certificate2 certificate, X509Certificate2Collection intermediates, X509Certificate2Collection authorities)
+        : this(new(SslStreamCertificateContext.Create(certificate, intermediates, offline: true), certificate, []),
+            authorities)
     {
-        var (authorities, chain) = (Pem.CertificatesIn(files.Authorities), Pem.CertificatesIn(files.Certificate));
-        try
-        {
-            Require(CertificateChecks.Algorithm(chain[0]));
-            var own = Pem.WithKey(files.Certificate, files.PrivateKey);
-            X509Certificate2Collection issuers = [.. chain.Skip(1)];
-            Require(CertificateChecks.Chain(own, issuers, authorities, now, out var path));
-            foreach (var link in path)
-                Require(CertificateChecks.Usage(link, forPeers));
-            Require(CertificateChecks.Name(own, host));
-            return new(own, issuers, authorities) { FirstToExpire = path.MinBy(link => link.NotAfter)! };
-        }
-        catch (Exception e) when (e is CryptographicException or NotSupportedException)
-        {
-            throw files.Certificate.Fault($"the certificate cannot be used ({e.Message}); reissue it");
-        }
+    }
 
-        void Require(string? fault)
+    public X509Certificate2 Certificate => Chain.Leaf;
+
+    public SslStreamCertificateContext Context => Chain.Context;
+
+    /// <param name="peerHost">The name that peers expect in the certificate; null if only clients see it.</param>
+    /// <param name="inUse">Null at the start, when flaws are tolerated.</param>
+    /// <exception cref="SettingsException">A file is unusable, or others would refuse the certificate.</exception>
+    public static NodeCredentials Load(
+        CertificateFiles files, string? peerHost, NodeCredentials? inUse, DateTimeOffset now)
+    {
+        var (authorities, file) = (Pem.CertificatesIn(files.Authorities), files.Own.Certificate);
+        return files.Own.Open((own, intermediates) =>
         {
-            if (fault is not null)
-                throw files.Certificate.Fault(fault);
-        }
+            // An intermediate may also stand among the authorities.
+            var issuers = CertificateChecks.Newest([.. intermediates, .. authorities], now);
+            file.Require(CertificateChecks.Chain(own, issuers, authorities, now, out var path));
+            foreach (var link in path)
+                file.Require(CertificateChecks.Usage(link, asClient: peerHost is not null));
+            if (peerHost is not null)
+                file.Require(CertificateChecks.Name(own, peerHost));
+            var context = SslStreamCertificateContext.Create(own, issuers, offline: true);
+            var chain = new ServedChain(
+                context, FirstToExpire(path, [.. context.IntermediateCertificates], authorities),
+                [.. ClientRules.FlawsOf(path), .. FlawsOfName(own, peerHost), .. TrialHandshake.FlawsOf(context)]);
+            if (inUse is not null)
+                file.Require(chain.WhyWorse(inUse.Chain.Flaws));
+            return new NodeCredentials(chain, authorities);
+        });
+    }
+
+    private static IEnumerable<Flaw> FlawsOfName(X509Certificate2 own, string? host)
+    {
+        if (host is not null && !own.MatchesHostname(host.Trim('[', ']'), allowCommonName: false))
+            yield return new($"only its common name is {host}; reissue it with that as a subject alternative name");
+    }
+
+    /// <summary>An issuer's expiry does not count if another path takes over then, as to a renewed root.</summary>
+    private static X509Certificate2 FirstToExpire(
+        IReadOnlyList<X509Certificate2> path, X509Certificate2Collection presented,
+        X509Certificate2Collection authorities)
+    {
+        var first = path.MinBy(link => link.NotAfter)!;
+        if (first.NotAfter == path[0].NotAfter)
+            return first;
+        var afterwards = first.NotAfter.ToUniversalTime().AddSeconds(1);
+        return CertificateChecks.Chain(path[0], presented, authorities, afterwards, out var next) is null
+            ? FirstToExpire(next, presented, authorities)
+            : first;
     }
 }

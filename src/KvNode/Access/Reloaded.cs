@@ -2,27 +2,35 @@ using KvNode.Settings;
 
 namespace KvNode.Access;
 
-/// <summary>The last good value of files that may change. One thread polls; any may read the value.</summary>
+/// <summary>The last good value of files that may change. Polls must not overlap; any thread may read.</summary>
 internal sealed class Reloaded<TFiles, TValue>
-    where TFiles : IEquatable<TFiles>
     where TValue : class
 {
     /// <summary>Rejected files are tried again after this many polls, since a certificate may become valid.</summary>
     private const int RetryPolls = 10;
 
     private readonly Func<TFiles> _read;
-    private readonly Func<TFiles, TValue> _load;
+    private readonly Func<TFiles, TValue?, TValue> _load;
     private volatile TValue _value;
     private TFiles _seen;
     private TFiles _judged;
     private long _polls;
 
-    /// <exception cref="SettingsException">Thrown by <paramref name="load"/> for bad files.</exception>
-    public Reloaded(Func<TFiles> read, Func<TFiles, TValue> load)
+    /// <param name="load">Also gets the value in use, if there is one.</param>
+    /// <param name="fallback">Makes the first value from the reason why the first files are bad.</param>
+    /// <exception cref="SettingsException">The first files are bad, and there is no fallback.</exception>
+    public Reloaded(Func<TFiles> read, Func<TFiles, TValue?, TValue> load, Func<string, TValue>? fallback = null)
     {
         (_read, _load) = (read, load);
         _seen = _judged = read();
-        _value = load(_seen);
+        try
+        {
+            _value = load(_seen, null);
+        }
+        catch (SettingsException e) when (fallback is not null)
+        {
+            (_value, IsStale) = (fallback(e.Message), true);
+        }
     }
 
     public TValue Value => _value;
@@ -30,25 +38,21 @@ internal sealed class Reloaded<TFiles, TValue>
     /// <summary>The files are bad, and <see cref="Value"/> comes from earlier ones.</summary>
     public bool IsStale { get; private set; }
 
+    /// <param name="isForced">Takes the files to be complete, and judges even unchanged ones.</param>
     /// <param name="rejected">Hears the reason, once for each bad content.</param>
     /// <returns>Whether there is a new value.</returns>
-    public bool Poll(Action<string> rejected)
+    public bool Poll(bool isForced, Action<string> rejected)
     {
         var before = _seen;
         _seen = _read();
+        if (isForced)
+            return Judge(rejected);
         // Files count only when two polls agree: the first half of a file may be valid by itself.
-        if (!_seen.Equals(before))
+        if (!Equals(_seen, before))
             return false;
-        var isNew = !_seen.Equals(_judged);
+        var isNew = !Equals(_seen, _judged);
         var isRetry = IsStale && ++_polls % RetryPolls == 0;
         return (isNew || isRetry) && Judge(isNew ? rejected : null);
-    }
-
-    /// <summary>Like <see cref="Poll"/>, but takes the files to be complete, and loads even unchanged ones.</summary>
-    public bool Force(Action<string> rejected)
-    {
-        _seen = _read();
-        return Judge(rejected);
     }
 
     private bool Judge(Action<string>? rejected)
@@ -56,7 +60,7 @@ internal sealed class Reloaded<TFiles, TValue>
         _judged = _seen;
         try
         {
-            (_value, IsStale) = (_load(_seen), false);
+            (_value, IsStale) = (_load(_seen, _value), false);
         }
         catch (SettingsException e)
         {

@@ -16,6 +16,13 @@ internal sealed class SecureFile(string path, byte[] content, string? failure = 
 
     public SettingsException Fault(string message) => new($"{Path}: {message}");
 
+    /// <exception cref="SettingsException">A check has found a fault.</exception>
+    public void Require(string? fault)
+    {
+        if (fault is not null)
+            throw Fault(fault);
+    }
+
     public bool Equals(SecureFile? other) =>
         other is not null && _failure == other._failure && _content.AsSpan().SequenceEqual(other._content);
 

@@ -8,19 +8,38 @@ internal sealed class SecureFolder(string folder, AccessSettings settings)
     public const string PrivateKey = "node.key";
     public const string Keys = "access.conf";
 
-    public SecureFile ReadKeys() => Read(settings.KeysFile ?? Path.Combine(folder, Keys));
+    private const string HttpsCertificate = "https.crt";
+    private const string HttpsKey = "https.key";
+
+    private const string ExpectedFolder =
+        ". --secure expects the folder of one host, as written by 'akka-kv secure init'";
+
+    private PairFiles? _lastHttps;
+
+    public SecureFile ReadKeys() => Read(settings.KeysFile ?? PathOf(Keys));
 
     /// <summary>The second names are those of a Kubernetes TLS Secret.</summary>
-    public CertificateFiles ReadCertificates() =>
-        new(ReadEither(Authorities, "ca.crt"), ReadEither(Certificate, "tls.crt"), ReadEither(PrivateKey, "tls.key"));
+    public CertificateFiles ReadCertificates() => new(
+        ReadEither(Authorities, "ca.crt"), new(ReadEither(Certificate, "tls.crt"), ReadEither(PrivateKey, "tls.key")));
 
-    private SecureFile ReadEither(string name, string alternative)
+    /// <returns>Null if both files are absent. A folder that has vanished as a whole does not count as that.</returns>
+    public PairFiles? ReadHttps()
     {
-        var (first, second) = (Path.Combine(folder, name), Path.Combine(folder, alternative));
-        return File.Exists(first) || !File.Exists(second) ? Read(first, $", nor is there {alternative}") : Read(second);
+        const string Advice = $"; provide both {HttpsCertificate} and {HttpsKey}, or neither";
+        if (!Has(HttpsCertificate) && !Has(HttpsKey))
+            return _lastHttps = Has(Certificate) || Has("tls.crt") ? null : _lastHttps;
+        return _lastHttps = new(Read(PathOf(HttpsCertificate), Advice), Read(PathOf(HttpsKey), Advice));
     }
 
-    private SecureFile Read(string path, string alsoMissing = "")
+    private string PathOf(string name) => Path.Combine(folder, name);
+
+    private bool Has(string name) => File.Exists(PathOf(name));
+
+    private SecureFile ReadEither(string name, string alternative) => Has(name) || !Has(alternative)
+        ? Read(PathOf(name), $", nor is there {alternative}{ExpectedFolder}")
+        : Read(PathOf(alternative));
+
+    private SecureFile Read(string path, string ifMissing = ExpectedFolder)
     {
         try
         {
@@ -35,8 +54,7 @@ internal sealed class SecureFolder(string folder, AccessSettings settings)
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            return new(path, [], $"there is no such file{alsoMissing}. --secure expects the folder of one host, "
-                + "as written by 'akka-kv secure init'");
+            return new(path, [], $"there is no such file{ifMissing}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
         {
@@ -45,4 +63,4 @@ internal sealed class SecureFolder(string folder, AccessSettings settings)
     }
 }
 
-internal sealed record CertificateFiles(SecureFile Authorities, SecureFile Certificate, SecureFile PrivateKey);
+internal sealed record CertificateFiles(SecureFile Authorities, PairFiles Own);

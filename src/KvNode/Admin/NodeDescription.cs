@@ -37,7 +37,7 @@ internal sealed class NodeDescription(RepairContext repair, LocalReplica store, 
             Transfer = RepairReadings.Transfer(repair),
             Restore = RepairReadings.Restore(repair),
             Access = NodeAccess.Of(repair.Node.System) is { } access
-                ? new(access.KeysHash, access.Credentials.Expires.ToUnixTimeMilliseconds(), access.IsStale)
+                ? new(access.KeysHash, access.Expires.ToUnixTimeMilliseconds(), access.IsStale)
                 : null,
             Peers = [.. peers.Others.Select(PeerOf)],
         };

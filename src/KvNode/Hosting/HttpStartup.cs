@@ -153,13 +153,20 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         };
     }
 
-    private SecureSettings? Secure() => !settings.Access.IsOn ? null : new SecureSettings(
-        NodeAccess.Of(node.System) ?? throw new InvalidOperationException("the secure folder was not loaded"))
+    private SecureSettings? Secure()
     {
-        HttpsPort = settings.Http.HttpsPort,
-        Plain = settings.Access.Plain,
-        Enforce = settings.Access.Enforce,
-    };
+        if (!settings.Access.IsOn)
+            return null;
+        var access = NodeAccess.Of(node.System)
+            ?? throw new InvalidOperationException("the secure folder was not loaded");
+        return new(access)
+        {
+            HttpsPort = settings.Http.HttpsPort,
+            Plain = settings.Access.Plain,
+            Enforce = settings.Access.Enforce,
+            CertificateFor = dialled => access.Https.For(dialled),
+        };
+    }
 
     private HttpSettings ServerSettings()
     {

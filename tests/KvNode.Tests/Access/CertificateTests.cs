@@ -52,7 +52,7 @@ public sealed class CertificateTests : IDisposable
         var credentials = Load();
 
         Assert.Equal("CN=issuer", Assert.Single(credentials.Context.IntermediateCertificates).Subject);
-        Assert.Equal(Start.AddDays(60), credentials.Expires);
+        Assert.Equal(Start.AddDays(60), credentials.Chain.Expires);
     }
 
     [Theory]
@@ -62,8 +62,9 @@ public sealed class CertificateTests : IDisposable
     public void A_chain_outside_its_validity_is_refused(int day, string fault) => Refused(fault, () => Load(day: day));
 
     [Fact]
-    public void The_certificate_must_name_the_host()
+    public void Only_a_certificate_for_peers_must_name_the_host()
     {
+        Assert.NotNull(Load("db1", peerTls: false));
         Assert.NotNull(Load("[fd00::1]"));
         Refused("does not name this node's host db1, only *.kv.test, fd00::1", () => Load("db1"));
     }

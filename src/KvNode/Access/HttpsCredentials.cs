@@ -1,0 +1,86 @@
+using System.Globalization;
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using KvNode.Settings;
+
+namespace KvNode.Access;
+
+/// <summary>The optional certificate for HTTPS clients. Its issuers never become authorities for peers.</summary>
+/// <param name="Chain">Null if there is none.</param>
+/// <param name="Fault">Why there is none, although the node started with its files.</param>
+internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null)
+{
+    /// <param name="files">Null if the folder has neither.</param>
+    /// <param name="inUse">Null at the start, when flaws are tolerated.</param>
+    /// <exception cref="SettingsException">A file is unusable, or clients would refuse the certificate.</exception>
+    public static HttpsCredentials Load(PairFiles? files, HttpsCredentials? inUse, DateTimeOffset now)
+    {
+        if (files is null)
+            return new(Chain: null);
+        var file = files.Certificate;
+        var chain = files.Open((own, issuers) => Check(file, own, CertificateChecks.Newest(issuers, now), now));
+        var tolerated = inUse?.Chain?.Flaws ?? chain.Flaws.Where(flaw => flaw.RefusedBy == RefusedBy.Unknown);
+        if (inUse is not null)
+            file.Require(chain.WhyWorse(tolerated));
+        return new(chain);
+    }
+
+    /// <param name="dialled">A name as a client sent it, or an address.</param>
+    /// <returns>Null unless the certificate has that name.</returns>
+    public SslStreamCertificateContext? For(string dialled)
+    {
+        try
+        {
+            // SslStream decodes an international name, but certificates hold its Punycode.
+            return Chain?.Leaf.MatchesHostname(new IdnMapping().GetAscii(dialled)) == true ? Chain.Context : null;
+        }
+        catch (ArgumentException)
+        {
+            // It is not a host name, so no certificate has it.
+            return null;
+        }
+    }
+
+    private static ServedChain Check(
+        SecureFile file, X509Certificate2 own, X509Certificate2Collection issuers, DateTimeOffset now)
+    {
+        using var chain = new X509Chain();
+        chain.ChainPolicy = new()
+        {
+            RevocationMode = X509RevocationMode.NoCheck,
+            DisableCertificateDownloads = true,
+            // The clients may trust a root that this machine lacks.
+            VerificationFlags = X509VerificationFlags.AllowUnknownCertificateAuthority,
+            VerificationTime = now.UtcDateTime,
+        };
+        chain.ChainPolicy.ExtraStore.AddRange(issuers);
+        var isValid = chain.Build(own);
+        var path = chain.ChainElements.Select(element => element.Certificate).ToList();
+        foreach (var link in path)
+            file.Require(CertificateChecks.Validity(link, now) ?? CertificateChecks.Usage(link, asClient: false));
+        if (!isValid)
+            throw file.Fault($"the chain is invalid ({CertificateChecks.StatusOf(chain)}); reissue the certificate");
+        var context = SslStreamCertificateContext.Create(own, issuers, offline: true);
+        return new(
+            context, path.MinBy(link => link.NotAfter)!,
+            [.. ClientRules.FlawsOf(path), .. GapsIn(path), .. TrialHandshake.FlawsOf(context)]);
+    }
+
+    /// <summary>A missing intermediate looks like a root that only the clients have.</summary>
+    private static IEnumerable<Flaw> GapsIn(List<X509Certificate2> path)
+    {
+        if (CertificateChecks.IsSelfIssued(path[^1]))
+            yield break;
+        if (path is [var leaf])
+        {
+            // Public authorities say where their issuer can be downloaded, and never sign with their roots.
+            var looksPublic = leaf.Extensions.OfType<X509AuthorityInformationAccessExtension>().Any();
+            yield return new(
+                "its issuer is missing; append it to the file",
+                looksPublic ? RefusedBy.SomeClients : RefusedBy.Unknown);
+        }
+
+        yield return new(
+            "its chain reaches no root that this machine knows; append all its issuers to the file", RefusedBy.Unknown);
+    }
+}
