@@ -3,6 +3,7 @@ using Akka.Remote.Transport;
 using Google.Protobuf;
 using KvNode.Access;
 using KvNode.Remoting.Tls;
+using KvNode.Tests.Access;
 using static KvTesting.Secure.TestCertificate;
 
 namespace KvNode.Tests.Remoting;
@@ -40,6 +41,29 @@ public sealed class FolderTrustTests : TlsTransportTest
         {
             await (isCaller ? Refused(stranger, Trust(member)) : Refused(Trust(member), stranger));
             BothLog(refusal);
+        }
+    }
+
+    [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public async Task Both_sides_log_that_an_authority_has_a_new_key(bool isCaller, bool hasKeyIds)
+    {
+        var renewed = Draft.Authority(Root.Subject) with { HasKeyIds = hasKeyIds };
+        var old = renewed with { Key = Draft.NewKey() };
+        NodeCredentials ahead = new(Draft.Leaf(renewed).WithKey(), [], [renewed.WithKey(), old.WithKey()]);
+        NodeCredentials behind = new(Draft.Leaf(old).WithKey(), [], [old.WithKey()]);
+        var first = new FolderTrust(() => ahead with { Authorities = behind.Authorities }, AnyName);
+        var other = new FolderTrust(() => behind, AnyName);
+
+        await (isCaller ? Refused(first, other) : Refused(other, first));
+
+        BothLog(TlsNotice.RekeyedAuthority);
+        if (hasKeyIds)
+        {
+            behind = behind with { Authorities = ahead.Authorities };
+            await Connect(first, other);
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using KvNode.Access;
 
 namespace KvNode.Remoting.Tls;
 
@@ -20,6 +21,8 @@ internal sealed record PeerCertificate(X509Certificate2 Leaf, string Root, TlsNo
 
     private static TlsNotice FaultOf(X509Chain? chain)
     {
+        if (chain is not null && CertificateChecks.IsRekeyed(chain))
+            return TlsNotice.RekeyedAuthority;
         if (Has(X509ChainStatusFlags.UntrustedRoot | X509ChainStatusFlags.PartialChain))
             return TlsNotice.UnknownAuthority;
         if (Has(X509ChainStatusFlags.NotTimeValid))

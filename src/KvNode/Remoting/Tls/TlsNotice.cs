@@ -21,4 +21,5 @@ internal enum TlsNotice
     WrongHost = -116,
     NameNotAllowed = -117,
     InvalidChain = -118,
+    RekeyedAuthority = -119,
 }

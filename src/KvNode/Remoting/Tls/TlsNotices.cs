@@ -17,6 +17,10 @@ internal static class TlsNotices
         TlsNotice.WrongHost => "the certificate does not name its node's host",
         TlsNotice.NameNotAllowed => $"the certificate has no name that {PeerNames.Key} allows",
         TlsNotice.InvalidChain => "the certificate's chain is invalid; check it with openssl verify",
+        TlsNotice.RekeyedAuthority =>
+            "the two nodes' authorities have the same name but different keys, as after a renewal with a new key; "
+            + "put both into ca.pem or ca.crt on every node, or renew all nodes' certificates. "
+            + "With cert-manager, give the authority privateKey.rotationPolicy: Never",
         _ => null,
     };
 
