@@ -30,7 +30,7 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 
         await pods.Delete([0], withVolumes: true);
         await pods.Reconcile();
-        Assert.Contains("ring: this node is joining", pods[0].Process.Output);
+        await Says(pods[0].Process, "refill complete");
         await AssertWhole(pods[0], pods[1], pods[2], pods[3]);
     }
 
