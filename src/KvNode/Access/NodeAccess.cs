@@ -21,7 +21,6 @@ internal sealed class NodeAccess : Setup, IServerAccess
     private readonly Reloaded<PairFiles?, HttpsCredentials> _https;
     private readonly Reloaded<SecureFile, LoadedKeys> _keys;
     private readonly Lock _reloading = new();
-    private volatile ILogger _log = NullLogger.Instance;
 
     private NodeAccess(AccessSettings settings, SecureFolder folder, string host, TimeProvider time)
     {
@@ -39,6 +38,9 @@ internal sealed class NodeAccess : Setup, IServerAccess
     public event Action? Changed;
 
     public AccessSettings Settings { get; }
+
+    /// <summary>Where <see cref="ReloadNow"/> reports.</summary>
+    public ILogger Log { get; set; } = NullLogger.Instance;
 
     public NodeCredentials Credentials => _credentials.Value;
 
@@ -72,7 +74,7 @@ internal sealed class NodeAccess : Setup, IServerAccess
     public void Reload(ILogger log) => Reload(isForced: false, log);
 
     /// <summary>Loads the files at once, on any thread, and logs the outcome even if they have not changed.</summary>
-    public void ReloadNow() => Reload(isForced: true, _log);
+    public void ReloadNow() => Reload(isForced: true, Log);
 
     /// <returns>Null while clients can connect.</returns>
     public string? WhyNotReady(DateTimeOffset now) =>
@@ -83,7 +85,7 @@ internal sealed class NodeAccess : Setup, IServerAccess
     {
         lock (_reloading)
         {
-            _log = log;
+            Log = log;
             LogCertificate(log);
             LogHttps(log);
             LogKeys(log);
