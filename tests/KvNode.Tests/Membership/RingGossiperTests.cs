@@ -265,6 +265,20 @@ public sealed class RingGossiperTests : ActorTest
             .ExpectOne(() => gossiper.Tell(new RingNews("b:1", "nonsense"), TestActor));
     }
 
+    [Fact]
+    public void An_empty_founder_stops_waiting_for_an_identity_that_an_earlier_release_cannot_agree_on()
+    {
+        var gossiper = Start("kv.ring.found-together=on", "kv.ring.nodes=\"127.0.0.1:4053\"");
+        gossiper.Tell(new RingDigest("b:1", _ring.Version) { Level = 1, DefaultFrom = 3 }, TestActor);
+        gossiper.Tell(new RingDigest("c:1", Ring: 0), TestActor);
+        ExpectMsg<RingNews>();
+        Assert.Contains("has found no existing ring", _node.Status.Reason);
+
+        gossiper.Tell(new RingDigest("c:1", _ring.Version), TestActor);
+
+        AwaitAssert(() => Assert.Null(_node.Status.Reason));
+    }
+
     private IActorRef Start(params string[] assignments)
     {
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));

@@ -1,0 +1,66 @@
+using KvMessages.Peer;
+using KvNode.Membership;
+using KvNode.Ring;
+
+namespace KvNode.Tests.Membership;
+
+/// <summary>The founder <c>a:1</c>, which has met the other founder.</summary>
+public sealed class FoundingRulesTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly RingState Tentative = RingState.Of("a:1", "b:1").WithEach(node => node.Renew(200));
+    private static readonly RingHeader Identified = new(RingLevel.Identified, 7, RingCopies.Of(2));
+
+    private readonly FoundingRules _rules = new(["service:1"], Patience);
+
+    [Fact]
+    public void No_ring_is_founded_before_the_service_has_led_to_a_node_however_long_that_takes()
+    {
+        Assert.NotNull(_rules.WhyUnsure(Tentative));
+
+        _rules.Record(new SearchResult([], ["service does not resolve"], 100 * Patience));
+        Assert.Contains("service:1 to lead to a node (service does not resolve)", _rules.WhyWaiting(Tentative));
+
+        _rules.Record(new SearchResult(["a:1"], [], 100 * Patience));
+        Assert.Null(_rules.WhyUnsure(Tentative));
+    }
+
+    [Fact]
+    public void Without_a_service_the_founders_suffice() =>
+        Assert.Null(new FoundingRules([], Patience).WhyUnsure(Tentative));
+
+    [Fact]
+    public void A_running_node_is_awaited_until_it_shows_that_it_has_no_ring()
+    {
+        _rules.Record(new SearchResult(["a:1", "b:1", "c:1"], [], 100 * Patience));
+        Assert.Contains("the ring of c:1.", _rules.WhyUnsure(Tentative));
+
+        _rules.RecordRingless("c:1");
+        Assert.Null(_rules.WhyUnsure(Tentative));
+    }
+
+    [Theory]
+    [InlineData(29, false)]
+    [InlineData(30, true)]
+    public void An_unreachable_address_is_awaited_for_a_limited_time(int seconds, bool mayFound)
+    {
+        _rules.Record(new SearchResult(["a:1"], ["c:1: timed out"], TimeSpan.FromSeconds(seconds)));
+
+        Assert.Equal(mayFound, _rules.WhyUnsure(Tentative) is null);
+    }
+
+    [Fact]
+    public void A_tentative_ring_yields_only_to_an_existing_one_that_it_cannot_merge_with()
+    {
+        var (other, same) = (RingState.Of("b:1"), Tentative.With(Identified));
+
+        Assert.True(Yields(other.With(Identified), level: 1));
+        Assert.True(Yields(other, level: 0));
+        Assert.True(Yields(same.With(same.Nodes[0] with { IsDead = true }), level: 1));
+        Assert.False(Yields(other, level: 1));
+        Assert.False(Yields(same, level: 1));
+    }
+
+    private static bool Yields(RingState its, int level) =>
+        FoundingRules.Yields(Tentative, "a:1", new RingNews("b:1", its.ToString()) { Level = level }, its);
+}
