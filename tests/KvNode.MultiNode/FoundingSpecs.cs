@@ -5,6 +5,7 @@ using KvNode.MultiNode.Support;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvTesting.Telemetry;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode;
@@ -24,7 +25,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
     [Fact]
     public async Task Two_emptied_founders_wait_for_the_third_and_never_deny_a_stored_key()
     {
-        using var log = new RecordingLog();
+        using var log = new RecordingLog(LogLevel.Information);
         _founders = Add(3);
         await Task.WhenAll(_founders.Select((node, i) => Start(node, $"kv.node.zone=z{i}")));
         var founded = await Serve(_founders);
@@ -103,7 +104,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         _founders = Add(2);
         var (first, missing, joiner) = (_founders[0], _founders[1], _cluster.Add());
         using var pbm = new Pbm();
-        await Start(first, ["kv.ring.join-timeout=1ms", .. pbm.Settings]);
+        await Start(first, [$"kv.ring.join=\"{first.Address}\"", .. pbm.Settings]);
         await Assert.ThrowsAsync<IOException>(
             () => Start(joiner, "kv.ring.join-timeout=1ms", "akka.remote.dot-netty.tcp.connection-timeout=500ms"));
 

@@ -16,8 +16,7 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
 {
     private const string Subject = "founding";
 
-    private readonly FoundingRules _rules = new(settings.Join, settings.JoinTimeout);
-    private readonly long _began = node.Time.GetTimestamp();
+    private readonly FoundingRules _rules = new(settings.Join);
     private NodeFinder? _finder;
     private Task _search = Task.CompletedTask;
 
@@ -70,16 +69,14 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
     {
         if (!IsTentative || !_search.IsCompleted)
             return;
-        var waited = node.Time.GetElapsedTime(_began);
         _finder ??= RemotingStartup.FinderOf(node.System, node.Remoting.LongestDial);
         if (_finder is null)
         {
-            gossiper.Tell(new Searched(new SearchResult([.. settings.Join], [], waited)), gossiper);
+            gossiper.Tell(new Searched(new SearchResult([.. settings.Join], [])), gossiper);
             return;
         }
 
-        _search = FindAsync(_finder, waited)
-            .PipeTo(gossiper, failure: e => new Searched(new SearchResult([], [e.Message], waited)));
+        _search = FindAsync(_finder).PipeTo(gossiper, failure: e => new Searched(new SearchResult([], [e.Message])));
     }
 
     /// <summary>Asks the nodes that gossip does not reach for their ring.</summary>
@@ -90,14 +87,14 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
             node.Remoting.Resolve(other, RingGossiper.Name).Tell(RingInquiry.RequestOf(node), gossiper);
     }
 
-    private async Task<Searched> FindAsync(NodeFinder finder, TimeSpan waited)
+    private async Task<Searched> FindAsync(NodeFinder finder)
     {
         var results = new ConcurrentQueue<NodeFinder.Result>();
         await Task.WhenAll(settings.Join.Select(contact => finder.FindAsync(contact, results.Enqueue)));
         var nodes = results.OfType<NodeFinder.Found>().Select(found => found.Node).Distinct();
         var missed = results.OfType<NodeFinder.Missed>().Select(miss => $"{miss.Address}: {miss.Reason}");
         return new Searched(new SearchResult(
-            [.. nodes.Order(StringComparer.Ordinal)], [.. missed.Order(StringComparer.Ordinal)], waited));
+            [.. nodes.Order(StringComparer.Ordinal)], [.. missed.Order(StringComparer.Ordinal)]));
     }
 
     internal sealed record Searched(SearchResult Result) : INoSerializationVerificationNeeded;

@@ -9,11 +9,10 @@ namespace KvNode.Membership;
 /// <c>kv.ring.join</c> that meets no existing ring.
 /// </summary>
 /// <param name="contacts">Those of <c>kv.ring.join</c>.</param>
-/// <param name="patience">How long an unreachable address delays the founding.</param>
-internal sealed class FoundingRules(IReadOnlyList<string> contacts, TimeSpan patience)
+internal sealed class FoundingRules(IReadOnlyList<string> contacts)
 {
     private readonly HashSet<string> _ringless = [];
-    private SearchResult _search = new([], [], TimeSpan.Zero);
+    private SearchResult _search = new([], []);
 
     /// <summary>Whether a tentative ring has to be given up for a peer's, because merging would not do.</summary>
     public static bool Yields(RingState own, string self, RingMessage peer, RingState its) =>
@@ -37,8 +36,10 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts, TimeSpan pat
         string[] silent = [.. _search.Nodes.Where(node => ring.Find(node) is null && !_ringless.Contains(node))];
         if (silent.Length > 0)
             return $"the ring of {Names(silent)}. If this lasts, check that the nodes reach each other by name";
-        return missed.Length > 0 && _search.Waited < patience
-            ? $"all addresses of {Names(contacts)} to answer{missed}, or for kv.ring.join-timeout to pass"
+        // No timeout: a member of the existing ring may be cut off for any length of time.
+        return missed.Length > 0
+            ? $"all addresses of {Names(contacts)} to answer{missed}. Start or remove what is there. If no ring "
+                + "exists, you can also start the founders without kv.ring.join"
             : null;
     }
 
@@ -65,5 +66,4 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts, TimeSpan pat
 /// <summary>What one call of every address behind <c>kv.ring.join</c> has met.</summary>
 /// <param name="Nodes">Their names, which may include this node's.</param>
 /// <param name="Missed">Each address without a node, and why.</param>
-/// <param name="Waited">From the node's start to this search.</param>
-internal sealed record SearchResult(string[] Nodes, string[] Missed, TimeSpan Waited);
+internal sealed record SearchResult(string[] Nodes, string[] Missed);
