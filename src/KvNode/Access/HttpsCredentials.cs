@@ -19,9 +19,8 @@ internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null
             return new(Chain: null);
         var file = files.Certificate;
         var chain = files.Open((own, issuers) => Check(file, own, CertificateChecks.Newest(issuers, now), now));
-        var tolerated = inUse?.Chain?.Flaws ?? chain.Flaws.Where(flaw => flaw.RefusedBy == RefusedBy.Unknown);
         if (inUse is not null)
-            file.Require(chain.WhyWorse(tolerated));
+            file.Require(chain.WhyWorse(inUse.ToleratedIn(chain, now)));
         return new(chain);
     }
 
@@ -40,6 +39,12 @@ internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null
             return null;
         }
     }
+
+    /// <summary>A doubt about the next chain's root counts only against a chain in use that is worth keeping.</summary>
+    private IEnumerable<Flaw> ToleratedIn(ServedChain next, DateTimeOffset now) =>
+        Chain is not null && Chain.WhyUnusable(now) is null && !CertificateChecks.IsSelfIssued(Chain.Leaf)
+            ? Chain.Flaws
+            : next.Flaws.Where(flaw => flaw.RefusedBy == RefusedBy.Unknown).Concat(Chain?.Flaws ?? []);
 
     private static ServedChain Check(
         SecureFile file, X509Certificate2 own, X509Certificate2Collection issuers, DateTimeOffset now)
@@ -69,6 +74,8 @@ internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null
     /// <summary>A missing intermediate looks like a root that only the clients have.</summary>
     private static IEnumerable<Flaw> GapsIn(List<X509Certificate2> path)
     {
+        if (CertificateChecks.IsSelfIssued(path[0]))
+            yield return new("it is self-signed; get one from the clients' authority", RefusedBy.Unknown);
         if (CertificateChecks.IsSelfIssued(path[^1]))
             yield break;
         if (path is [var leaf])

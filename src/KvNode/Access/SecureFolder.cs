@@ -54,11 +54,13 @@ internal sealed class SecureFolder(string folder, AccessSettings settings)
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            return new(path, [], $"there is no such file{ifMissing}");
+            // File.Exists is true for a link whose target is missing.
+            return new(path, [], File.Exists(path) ? "it is a broken link" : $"there is no such file{ifMissing}");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or NotSupportedException)
         {
-            return new(path, [], $"user {Environment.UserName} cannot read it: {e.Message}");
+            var user = Environment.UserName is { Length: > 0 } name ? $"user {name}" : "the node's user";
+            return new(path, [], $"{user} cannot read it ({e.Message}); check its owner and mode");
         }
     }
 }

@@ -38,8 +38,9 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts)
             return $"the ring of {Names(silent)}. If this lasts, check that the nodes reach each other by name";
         // No timeout: a member of the existing ring may be cut off for any length of time.
         return missed.Length > 0
-            ? $"all addresses of {Names(contacts)} to answer{missed}. Start or remove what is there. If no ring "
-                + "exists, you can also start the founders without kv.ring.join"
+            ? $"all addresses of {Names(contacts)} to answer{missed}. Bring those nodes back: they may hold the "
+                + "ring's data. If no ring exists, start the founders without kv.ring.join (in the chart, "
+                + "ring.bootstrap=true)"
             : null;
     }
 
@@ -48,10 +49,9 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts)
     {
         var unheard = Names(Unheard(ring));
         var founders = Names(ring.Present.Where(node => !node.IsDead).Select(node => node.Address));
-        const string Remedy = "Start all founders, or run 'pbm kv remove' for one that is lost for good";
         var awaited = unheard.Length > 0
-            ? $"{unheard}. {Remedy}"
-            : WhyUnsure(ring) ?? $"{founders} to agree on a new one. {Remedy}";
+            ? $"{unheard}. Start all founders, or run 'pbm kv remove' for one that is lost for good"
+            : WhyUnsure(ring) ?? $"all founders ({founders}) to be up at the same time";
         return $"this node has a new data folder, has found no existing ring, and is waiting for {awaited}";
     }
 

@@ -93,4 +93,8 @@ internal static class MembershipEvents
 
     [LogEvent(2222, "reason")]
     public const string AwaitsFounding = "not serving yet: {0}";
+
+    [LogEvent(2223, "contacts", "seconds")]
+    public const string SeeksRing =
+        "asking {0} for its ring, for up to {1} s. Founders that still wait for each other do not answer";
 }

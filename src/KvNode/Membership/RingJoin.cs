@@ -65,6 +65,8 @@ internal static class RingJoin
         // A node with peers may have joined long ago, and has to start while they are down.
         var hasPeers = stored is { Nodes.Length: > 1 };
         var limit = node.Remoting.LongestDial + (hasPeers ? TimeSpan.Zero : settings.JoinTimeout);
+        if (!hasPeers)
+            node.System.Log.Info(MembershipEvents.SeeksRing, string.Join(", ", contacts), (long)limit.TotalSeconds);
         var outcome = new TaskCompletionSource<RingInquiry.Outcome>(TaskCreationOptions.RunContinuationsAsynchronously);
         node.System.ActorOf(
             Props.Create(() => new RingInquiry(node, contacts, hasJoined, settings.GossipInterval, limit, outcome)));

@@ -79,6 +79,21 @@ public sealed class RenewalTests : IDisposable
     }
 
     [Fact]
+    public void A_self_signed_HTTPS_certificate_gives_way_to_an_issued_one_and_does_not_replace_it()
+    {
+        var selfSigned = Good with { Issuer = null };
+        Write(selfSigned, isHttps: true, selfSigned.Pem());
+        var access = Start();
+
+        Write(Good, isHttps: true);
+        Poll(access);
+        Write(selfSigned, isHttps: true, selfSigned.Pem());
+
+        Assert.Contains("it is self-signed", Poll(access));
+        Assert.Equal(Issuer.Subject, access.Https.Chain!.Leaf.Issuer);
+    }
+
+    [Fact]
     public void A_node_that_can_complete_no_handshake_starts_but_is_not_ready()
     {
         Write(Good with { Key = Draft.NewKey("secp256k1") });
