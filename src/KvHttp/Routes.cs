@@ -28,7 +28,8 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var admission = new Admission(settings, node.Memory, node.Journal, stopping);
         node.Meter.CreateObservableUpDownCounter(
             "kv.requests.waiting", () => admission.Waiting, "{request}", "Requests waiting for admission.");
-        var (gate, discards) = (new EntityGate(settings, admission, node.Front, log), new DiscardPace(settings));
+        var gate = new EntityGate(settings, admission, node.Front, log) { FrontTakesBatches = node.FrontTakesBatches };
+        var discards = new DiscardPace(settings);
         var entity = new EntityRoute(settings, grants, gate, admission, discards, node.QueueResponse);
         var batch = new BatchRoute(settings, grants, gate, admission, discards, node.Meter, log);
         var range = new RangeRoute(settings, grants, node.Front, admission, log);

@@ -141,6 +141,19 @@ public sealed class HttpFrontTests : TestKit
         ExpectMsg<Started>();
     }
 
+    [Fact]
+    public void Each_request_of_a_batch_is_admitted_or_refused_on_its_own()
+    {
+        var front = Front(maxInFlight: 1, request => request is GetEntity ? null : "a wrong clock");
+        var delete = new DeleteEntity(Request.Key, Request.Quorum, Request.Timeout);
+
+        front.Tell(new RequestBatch([new(delete, TestActor), new(Request, TestActor), new(Request, TestActor)]));
+
+        Assert.Equal("a wrong clock", ExpectMsg<Unavailable>().Detail);
+        Assert.Contains("limit of 1 requests", ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);
+        ExpectMsg<Started>();
+    }
+
     /// <summary>
     /// The first request gets 500, since <c>Started</c> is not a client reply. The second finds the front full.
     /// </summary>
@@ -175,7 +188,7 @@ public sealed class HttpFrontTests : TestKit
         },
         new Coordinators(Sys)));
 
-    private sealed class Coordinators(ActorSystem system) : ICoordinators
+    private sealed class Coordinators(ActorSystem system) : IBatchCoordinators
     {
         private readonly List<(IActorRef Actor, Task Ended)> _started = [];
 
@@ -185,6 +198,12 @@ public sealed class HttpFrontTests : TestKit
         {
             var actor = system.ActorOf(Props.CreateBy(new Producer(request, replyTo)));
             _started.Add((actor, actor.WatchAsync()));
+        }
+
+        public void Start(IActorContext front, IReadOnlyList<BatchedRequest> requests)
+        {
+            foreach (var (request, replyTo) in requests)
+                Start(front, request, replyTo);
         }
 
         public void StopAll() => _started.ForEach(one => system.Stop(one.Actor));

@@ -13,7 +13,7 @@ public sealed class PendingReplyTests
 
     private readonly FakeTimeProvider _time = new();
     private readonly PendingReply _pending;
-    private readonly Task<ClientReply> _asked;
+    private readonly Task<object> _asked;
 
     public PendingReplyTests()
     {
@@ -38,14 +38,6 @@ public sealed class PendingReplyTests
         _time.Advance(Patience);
         _pending.Tell(Reply);
 
-        await Assert.ThrowsAsync<TimeoutException>(() => _asked);
-    }
-
-    [Fact]
-    public async Task A_failure_is_thrown_as_its_cause()
-    {
-        _pending.Tell(new Status.Failure(new IOException("broken")));
-
-        await Assert.ThrowsAsync<IOException>(() => _asked);
+        Assert.Same(ReceiveTimeout.Instance, await _asked);
     }
 }

@@ -24,6 +24,9 @@ internal sealed class ScriptedFront
     /// <summary>The senders, in the same order, so that a test can reply late.</summary>
     public ConcurrentQueue<IActorRef> Askers { get; } = new();
 
+    /// <summary>The number of requests in each <see cref="RequestBatch"/>.</summary>
+    public ConcurrentQueue<int> BatchSizes { get; } = new();
+
     public ConcurrentQueue<WatchRequest> Cancelled { get; } = new();
 
     public Props Props => Props.CreateBy(new Producer(this));
@@ -59,6 +62,14 @@ internal sealed class ScriptedFront
             if (message is CancelWatch cancel)
             {
                 front.Cancelled.Enqueue(cancel.Request);
+                return;
+            }
+
+            if (message is RequestBatch batch)
+            {
+                front.BatchSizes.Enqueue(batch.Requests.Count);
+                foreach (var one in batch.Requests)
+                    Self.Tell(one.Request, one.ReplyTo);
                 return;
             }
 

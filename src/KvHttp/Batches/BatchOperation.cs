@@ -1,4 +1,5 @@
 using KvHttp.Store;
+using KvHttp.Traffic;
 using KvMessages.Client;
 
 namespace KvHttp.Batches;
@@ -7,4 +8,9 @@ namespace KvHttp.Batches;
 /// <param name="IfMatch">Unless it holds, a read gets 412.</param>
 /// <param name="IfNoneMatch">If it holds, a read gets 304.</param>
 internal sealed record BatchOperation(
-    EntityOptions Options, ReadOnlyMemory<byte> Value, Condition? IfMatch = null, Condition? IfNoneMatch = null);
+    EntityOptions Options, ReadOnlyMemory<byte> Value, Condition? IfMatch = null, Condition? IfNoneMatch = null)
+{
+    /// <summary>It needs no ballot, and no memory beyond the batch's body.</summary>
+    public bool IsSmallPlainWrite => Options is { Operation: Operation.Put or Operation.Delete, Condition: null }
+        && Value.Length <= MemoryBudget.SmallValue;
+}

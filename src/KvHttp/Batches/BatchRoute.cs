@@ -90,7 +90,7 @@ internal sealed class BatchRoute
     private async Task RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
-        var cost = new Cost(_admission.Lanes.Batches, Math.Min(operations.Count, _settings.Batch.Concurrency));
+        var cost = new Cost(_admission.Lanes.Batches, Math.Min(operations.Count, ConcurrencyOf(operations)));
         var pass = await _admission.EnterAsync(cost, left, context);
         if (pass.Refusal is { } reason)
         {
@@ -104,16 +104,32 @@ internal sealed class BatchRoute
         {
             Interlocked.Add(ref _operations, operations.Count);
             var (exchange, expiry) = (Exchange.Of(context), BatchExpiry.In(context.Request.Headers)!.Value);
-            var run = new BatchRun(_settings, _gate, exchange, memory, expiry, _log) { TimeLeft = pass.LeftOf(left) };
+            using var run = new BatchRun(_settings, _gate, exchange, memory, expiry, _log)
+            {
+                TimeLeft = pass.LeftOf(left),
+                Pass = pass,
+            };
             results = await run.RunAsync(operations);
         }
         finally
         {
             Interlocked.Decrement(ref _open);
-            pass.Dispose();
         }
 
         await SendAsync(context, results, memory.ResultSize);
+    }
+
+    /// <summary>
+    /// Writes that start together share their commits. Gets stay few, since each may find a large value that the
+    /// results have no room for.
+    /// </summary>
+    private long ConcurrencyOf(IReadOnlyList<BatchOperation> operations)
+    {
+        var (batch, lanes) = (_settings.Batch, _admission.Lanes);
+        if (!batch.IsConcurrencyAuto || !operations.All(operation => operation.IsSmallPlainWrite))
+            return batch.Concurrency;
+        // A fair share of the writes that the node takes now, since any beyond that limit would be refused.
+        return Math.Clamp(lanes.Writes.Limit / batch.MaxOpen, batch.Concurrency, lanes.Batches.Limit);
     }
 
     private async Task SendAsync(HttpContext context, BatchResult[] results, long size)

@@ -4,8 +4,8 @@ using KvMessages.Client;
 namespace KvHttp.Front;
 
 /// <summary>
-/// Starts one coordinator per request, which replies directly to the sender. Nothing queues here: the listener has
-/// admitted the request. But coordinators may outlive their replies, so the front bounds their number itself.
+/// Starts one coordinator per request or batch, which replies directly. Nothing queues here: the listener has admitted
+/// the request. But coordinators may outlive their replies, so the front bounds their requests itself.
 /// </summary>
 public sealed class HttpFront : UntypedActor
 {
@@ -52,6 +52,9 @@ public sealed class HttpFront : UntypedActor
             case ClientRequest request:
                 _coordinators.Start(Context, request, Sender);
                 break;
+            case RequestBatch batch when _coordinators is IBatchCoordinators coordinators:
+                coordinators.Start(Context, Admit(batch.Requests));
+                break;
             default:
                 Unhandled(message);
                 break;
@@ -62,6 +65,24 @@ public sealed class HttpFront : UntypedActor
 
     /// <summary>A restart would lose a range's requests and replies.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
+
+    /// <summary>Answers the requests that must not run, and returns the others.</summary>
+    private List<BatchedRequest> Admit(IReadOnlyList<BatchedRequest> requests)
+    {
+        var admitted = new List<BatchedRequest>(requests.Count);
+        var room = _settings.MaxInFlight - _coordinators.Count;
+        foreach (var one in requests)
+        {
+            if (_settings.WhyRefused(one.Request) is { } reason)
+                one.ReplyTo.Tell(new Unavailable(reason, _settings.RetryAfter));
+            else if (admitted.Count >= room)
+                one.ReplyTo.Tell(_full);
+            else
+                admitted.Add(one);
+        }
+
+        return admitted;
+    }
 
     private sealed class Producer(HttpFrontSettings settings, ICoordinators coordinators) : IIndirectActorProducer
     {

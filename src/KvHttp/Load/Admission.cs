@@ -43,10 +43,16 @@ internal sealed class Admission
     /// <param name="client">The wait ends when it closes its connection; null = the request runs without it.</param>
     public ValueTask<Pass> EnterAsync(in Cost cost, TimeSpan timeout, HttpContext? client = null)
     {
-        if ((_waiting == 0 || !cost.Lane.HasQueue) && cost.Take() == Shortage.None)
-            return new(new Pass(this, cost.Lane, cost.Places));
-        return cost.Lane.HasQueue ? Enqueue(cost, timeout / 2, client) : new(Refuse(cost, Shortage.Places));
+        if (!cost.Lane.HasQueue)
+            return new(EnterNow(cost));
+        return _waiting == 0 && cost.Take() == Shortage.None
+            ? new(new Pass(this, cost.Lane, cost.Places))
+            : Enqueue(cost, timeout / 2, client);
     }
+
+    /// <summary>For a lane without a queue.</summary>
+    public Pass EnterNow(in Cost cost) =>
+        cost.Take() == Shortage.None ? new Pass(this, cost.Lane, cost.Places) : Refuse(cost, Shortage.Places);
 
     public Pass RefuseMemory()
     {
@@ -123,15 +129,28 @@ internal sealed class Admission
 
         public TimeSpan Waited { get; init; }
 
+        public long Places => places;
+
         /// <summary>What the wait has left of a timeout: whole milliseconds, and at least one.</summary>
         public TimeSpan LeftOf(TimeSpan timeout) =>
             TimeSpan.FromMilliseconds(Math.Max(1, (timeout - Waited).Ticks / TimeSpan.TicksPerMillisecond));
 
-        public void Dispose()
+        /// <summary>Returns the places beyond so many. Dispose the result instead of this pass.</summary>
+        public Pass Keep(long most)
         {
-            if (places == 0)
+            if (places <= most)
+                return this;
+            Return(places - most);
+            return new Pass(admission, lane, most) { Waited = Waited };
+        }
+
+        public void Dispose() => Return(places);
+
+        private void Return(long count)
+        {
+            if (count == 0)
                 return;
-            lane.Return(places);
+            lane.Return(count);
             if (lane.HasQueue)
                 admission.OnFreed();
         }

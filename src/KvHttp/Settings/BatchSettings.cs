@@ -3,6 +3,8 @@ namespace KvHttp.Settings;
 /// <summary>The limits of <c>/v0/batch</c>; the defaults match <c>kv.batch</c>.</summary>
 public sealed record BatchSettings
 {
+    private readonly int? _concurrency;
+
     public int MaxOperations { get; init; } = 256;
 
     /// <summary>In bytes. A body with one value of <see cref="HttpSettings.MaxValueSize"/> may exceed it.</summary>
@@ -14,6 +16,12 @@ public sealed record BatchSettings
     /// <summary>Batches that run at once at full <see cref="Concurrency"/>; smaller ones count in part.</summary>
     public int MaxOpen { get; init; } = 32;
 
-    /// <summary>Operations of one batch that run at once.</summary>
-    public int Concurrency { get; init; } = 32;
+    /// <summary>Operations of one batch that run at once. Unless it is set, small plain writes may exceed it.</summary>
+    public int Concurrency
+    {
+        get => _concurrency ?? 32;
+        init => _concurrency = value;
+    }
+
+    internal bool IsConcurrencyAuto => _concurrency is null;
 }

@@ -23,6 +23,13 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
     private readonly ProblemDocument _noReads = Overloaded(settings, isWrite: false);
     private readonly ProblemDocument _noWrites = Overloaded(settings, isWrite: true);
 
+    public IActorRef Front => front;
+
+    /// <summary>Whether the front knows <see cref="RequestBatch"/>.</summary>
+    public bool FrontTakesBatches { get; init; }
+
+    public static TimeSpan PatienceFor(ClientRequest request) => request.Timeout + Grace;
+
     public ProblemDocument RefusalOf(ClientRequest request) => request is GetEntity ? _noReads : _noWrites;
 
     /// <summary>A large value needs this pass until it is answered; other requests get an empty one.</summary>
@@ -36,38 +43,60 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     public async ValueTask<ClientReply?> AskAsync(ClientRequest request, Action<IThreadPoolWorkItem> queue)
     {
-        var isBallot = request is AddEntity or { Condition: not null };
-        var limit = isBallot && _ballots.Enter(request.Key) ? null : request is GetEntity ? _reads : _writes;
-        try
-        {
-            var began = _time.GetElapsedTime(0);
-            limit?.Advance(began);
-            var cost = new Cost(limit?.Lane ?? admission.Lanes.HotKeys, Places: 1);
-            using var pass = await admission.EnterAsync(cost, request.Timeout);
-            if (pass.Refusal is not null)
-            {
-                limit?.CountRefused();
-                return null;
-            }
+        if (Enter(request) is not { } ticket)
+            return null;
+        var outcome = await new PendingReply(front, _time, queue).AskAsync(request, PatienceFor(request));
+        return Leave(request, ticket, outcome);
+    }
 
-            var wasUnloaded = limit is { IsUnloaded: true };
-            var reply = await new PendingReply(front, _time, queue).AskAsync(request, request.Timeout + Grace);
-            if (reply is NotEnoughReplicas)
-                limit?.CountFailed(_time.GetElapsedTime(0) - began);
-            else if (reply is not (Unavailable or Unsupported))
-                limit?.CountServed(began, _time.GetElapsedTime(0), wasUnloaded);
-            return reply;
-        }
-        catch (TimeoutException)
+    /// <summary>Takes a place for a request, which must then <see cref="Leave"/>.</summary>
+    /// <returns>Null when the node is overloaded: answer with <see cref="RefusalOf"/>.</returns>
+    public Ticket? Enter(ClientRequest request)
+    {
+        var limit = request.NeedsBallot && _ballots.Enter(request.Key) ? null : request is GetEntity ? _reads : _writes;
+        var began = _time.GetElapsedTime(0);
+        limit?.Advance(began);
+        var pass = admission.EnterNow(new Cost(limit?.Lane ?? admission.Lanes.HotKeys, Places: 1));
+        if (pass.Refusal is null)
+            return new Ticket(pass, limit, began, WasUnloaded: limit is { IsUnloaded: true });
+        limit?.CountRefused();
+        if (request.NeedsBallot)
+            _ballots.Leave(request.Key);
+        return null;
+    }
+
+    /// <summary>Sends requests that have entered. The list must not change afterwards.</summary>
+    public void Send(IReadOnlyList<BatchedRequest> requests)
+    {
+        if (FrontTakesBatches)
         {
-            limit?.CountFailed(request.Timeout + Grace);
-            return Unanswered(request);
+            front.Tell(new RequestBatch(requests), ActorRefs.NoSender);
+            return;
         }
-        finally
+
+        foreach (var (request, replyTo) in requests)
+            front.Tell(request, replyTo);
+    }
+
+    /// <summary>Returns the request's place. Throws if the outcome is a failure or an unknown message.</summary>
+    /// <param name="outcome">What the coordinator has sent, or <see cref="ReceiveTimeout"/>.</param>
+    public ClientReply Leave(ClientRequest request, in Ticket ticket, object outcome)
+    {
+        ticket.Pass.Dispose();
+        if (request.NeedsBallot)
+            _ballots.Leave(request.Key);
+        var reply = outcome switch
         {
-            if (isBallot)
-                _ballots.Leave(request.Key);
-        }
+            ClientReply answer => answer,
+            ReceiveTimeout or Status.Failure { Cause: TimeoutException } => Unanswered(request),
+            Status.Failure { Cause: { } cause } => throw cause,
+            _ => throw new InvalidOperationException($"unexpected reply from a coordinator: {outcome}"),
+        };
+        if (reply is NotEnoughReplicas)
+            ticket.Limit?.CountFailed(_time.GetElapsedTime(0) - ticket.Began);
+        else if (reply is not (Unavailable or Unsupported))
+            ticket.Limit?.CountServed(ticket.Began, _time.GetElapsedTime(0), ticket.WasUnloaded);
+        return reply;
     }
 
     /// <summary>Built once, since an overloaded node refuses thousands of requests per second.</summary>
@@ -76,8 +105,12 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
 
     private NotEnoughReplicas Unanswered(ClientRequest request)
     {
-        HttpLog.NotAnswered(log, request.GetType().Name, request.Timeout + Grace);
+        HttpLog.NotAnswered(log, request.GetType().Name, PatienceFor(request));
         return new NotEnoughReplicas(
             request.Quorum.Ack, 0, request.Quorum.From, OutcomeUnknown: true, "the request was not answered in time");
     }
+
+    /// <summary>A request's place, and what its lane learns from when it leaves.</summary>
+    /// <param name="Limit">Null for a ballot behind another of its key.</param>
+    internal readonly record struct Ticket(Admission.Pass Pass, AdaptiveLimit? Limit, TimeSpan Began, bool WasUnloaded);
 }

@@ -11,9 +11,9 @@ namespace KvHttp.Store;
 /// </summary>
 /// <param name="queue">See <see cref="NodeParts.QueueResponse"/>.</param>
 internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IThreadPoolWorkItem> queue)
-    : MinimalActorRef, IValueTaskSource<ClientReply>, IThreadPoolWorkItem
+    : MinimalActorRef, IValueTaskSource<object>, IThreadPoolWorkItem
 {
-    private ManualResetValueTaskSourceCore<ClientReply> _reply;
+    private ManualResetValueTaskSourceCore<object> _reply;
     private ITimer? _timer;
 
     /// <summary>The first message or the timeout, whichever came first.</summary>
@@ -23,32 +23,28 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IT
 
     public override IActorRefProvider Provider => ((IInternalActorRef)front).Provider;
 
-    /// <exception cref="TimeoutException">There is no answer in time.</exception>
-    public ValueTask<ClientReply> AskAsync(ClientRequest request, TimeSpan patience)
+    /// <returns>The first message; <see cref="ReceiveTimeout"/> if none comes in time.</returns>
+    public ValueTask<object> AskAsync(ClientRequest request, TimeSpan patience)
     {
         _timer = time.CreateTimer(
-            static self => ((PendingReply)self!).End(new Status.Failure(new TimeoutException())),
+            static self => ((PendingReply)self!).End(ReceiveTimeout.Instance),
             this, patience, Timeout.InfiniteTimeSpan);
         front.Tell(request, this);
-        return new ValueTask<ClientReply>(this, _reply.Version);
+        return new ValueTask<object>(this, _reply.Version);
     }
 
-    ClientReply IValueTaskSource<ClientReply>.GetResult(short token) => _reply.GetResult(token);
+    object IValueTaskSource<object>.GetResult(short token) => _reply.GetResult(token);
 
-    ValueTaskSourceStatus IValueTaskSource<ClientReply>.GetStatus(short token) => _reply.GetStatus(token);
+    ValueTaskSourceStatus IValueTaskSource<object>.GetStatus(short token) => _reply.GetStatus(token);
 
-    void IValueTaskSource<ClientReply>.OnCompleted(
+    void IValueTaskSource<object>.OnCompleted(
         Action<object?> continuation, object? state, short token, ValueTaskSourceOnCompletedFlags flags) =>
         _reply.OnCompleted(continuation, state, token, flags);
 
     void IThreadPoolWorkItem.Execute()
     {
         _timer?.Dispose();
-        if (_outcome is ClientReply reply)
-            _reply.SetResult(reply);
-        else
-            _reply.SetException((_outcome as Status.Failure)?.Cause
-                ?? new InvalidOperationException($"unexpected reply from a coordinator: {_outcome}"));
+        _reply.SetResult(_outcome!);
     }
 
     protected override void TellInternal(object message, IActorRef? sender) => End(message);

@@ -28,6 +28,8 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
 
     /// <summary>Pays for the request's values until its coordinator has ended; null = they are not charged.</summary>
     public MemoryLease? Memory { get; init; }
+
+    internal bool NeedsBallot => this is AddEntity || Condition is not null;
 }
 
 /// <param name="ExpiresAt">When the value expires, in milliseconds since the Unix epoch; null = never.</param>

@@ -8,7 +8,7 @@ using KvNode.Requests;
 namespace KvNode.Hosting;
 
 /// <summary>Gives each of the front's requests the coordinator of its kind.</summary>
-internal sealed class Coordinators : ICoordinators
+internal sealed class Coordinators : IBatchCoordinators
 {
     private readonly Replication _shared;
     private readonly Balloting _ballots;
@@ -18,10 +18,13 @@ internal sealed class Coordinators : ICoordinators
     /// <summary>Null until the first request.</summary>
     private volatile RequestParent? _parent;
 
+    /// <summary>The open requests of batches, less the one that each batch's actor stands for.</summary>
+    private int _sharers;
+
     public Coordinators(Balloting ballots, RangeSource ranges) =>
         (_shared, _ballots, _ranges, _finishByBallot) = (ballots.Shared, ballots, ranges, FinishByBallot);
 
-    public int Count => _parent?.Count ?? 0;
+    public int Count => (_parent?.Count ?? 0) + Volatile.Read(ref _sharers);
 
     /// <inheritdoc cref="RequestParent.Ended"/>
     public Task Ended => _parent?.Ended ?? Task.CompletedTask;
@@ -31,10 +34,27 @@ internal sealed class Coordinators : ICoordinators
         var parent = _parent ??= new RequestParent(front);
         if (request is GetEntity get)
             parent.Spawn(ReadCoordinator.Props(get, replyTo, _shared), held: request.Memory?.Share());
-        else if (request is not AddEntity && request.Condition is null)
+        else if (!request.NeedsBallot)
             StartWrite(request, WriteCoordinator.Props(request, replyTo, _shared, _finishByBallot));
         else
             StartWrite(request, new BallotPlan(request, replyTo, _ballots).ToProps());
+    }
+
+    public void Start(IActorContext front, IReadOnlyList<BatchedRequest> requests)
+    {
+        var plain = new List<BatchedRequest>(requests.Count);
+        foreach (var one in requests)
+        {
+            if (one.Request.NeedsBallot || requests.Count == 1)
+                Start(front, one.Request, one.ReplyTo);
+            else
+                plain.Add(one);
+        }
+
+        if (plain.Count == 0)
+            return;
+        var plan = new BatchPlan(plain, _shared, _finishByBallot, change => Interlocked.Add(ref _sharers, change));
+        (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), mayBlock: true, held: plan);
     }
 
     public void StopAll() => _parent?.Stop();

@@ -80,6 +80,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         var parts = new NodeParts
         {
             Front = front,
+            FrontTakesBatches = true,
             Reporter = reporter,
             Health = new NodeHealth(node.Status),
             Traffic = traffic,

@@ -112,15 +112,22 @@ public sealed record ListenerSettings
         SpareConnections = reader.Number("kv.http.spare-connections", 1, int.MaxValue),
         AllowedOrigins = reader.List(OriginsKey).Select(origin => OriginOf(origin, reader)).ToArray(),
         CheckOriginEverywhere = reader.Switch("kv.http.check-origin-everywhere"),
-        Batch = new BatchSettings
+        Batch = ReadBatch(reader),
+    };
+
+    private static BatchSettings ReadBatch(SettingsReader reader)
+    {
+        var batch = new BatchSettings
         {
             MaxOperations = reader.Number("kv.batch.max-operations", 1, 10_000),
             MaxBodySize = reader.Size("kv.batch.max-body-size", 1, 256 << 20),
             MaxResultSize = reader.Size("kv.batch.max-result-size", 1, 256 << 20),
             MaxOpen = reader.Number("kv.batch.max-open", 1, int.MaxValue),
-            Concurrency = reader.Number("kv.batch.concurrency", 1, int.MaxValue),
-        },
-    };
+        };
+        return reader.NumberOr("auto", "kv.batch.concurrency", 1, int.MaxValue) is { } concurrency
+            ? batch with { Concurrency = concurrency }
+            : batch;
+    }
 
     /// <summary>Spells an origin as browsers do: in lower case, without a default port or a final slash.</summary>
     private static string OriginOf(string text, SettingsReader reader)

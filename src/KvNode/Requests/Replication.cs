@@ -8,7 +8,7 @@ namespace KvNode.Requests;
 
 /// <summary>
 /// What all the coordinators of a node share. Read <see cref="PlainWrite"/> next, then
-/// <see cref="ReadCoordinator"/>.
+/// <see cref="PlainRead"/>.
 /// </summary>
 public sealed record Replication(
     PeerTable Peers,

@@ -6,14 +6,14 @@ namespace KvNode.Requests;
 /// </summary>
 internal struct ReplyGuard
 {
-    public bool IsAnswered { get; private set; }
+    private bool _isAnswered;
 
     /// <summary>Call this before sending the answer, or handing the request to another coordinator.</summary>
     /// <exception cref="InvalidOperationException">It was called before.</exception>
     public void MarkAnswered()
     {
-        if (IsAnswered)
+        if (_isAnswered)
             throw new InvalidOperationException("a coordinator tried to answer its request twice");
-        IsAnswered = true;
+        _isAnswered = true;
     }
 }

@@ -48,6 +48,40 @@ public sealed class BatchLimitTests
         Assert.Equal("201", (await waiting).Outcomes());
     }
 
+    [Theory]
+    [InlineData("put", null, 8192, 200)]
+    [InlineData("put", null, 2048, 64)]
+    [InlineData("put", null, 64, 32)]
+    [InlineData("put", 32, 8192, 32)]
+    [InlineData("get", null, 8192, 32)]
+    public async Task Small_writes_start_together_unless_a_limit_is_lower(
+        string operation, int? concurrency, int maxInFlight, int together)
+    {
+        await using var listener = await StartAsync(
+            concurrency is { } set ? new() { Concurrency = set } : new(),
+            all => all with { MaxInFlight = maxInFlight });
+
+        var response = await listener.PostAsync(operation == "put" ? Batch.Puts(200) : Batch.Gets(200));
+
+        Assert.DoesNotContain("503", response.Outcomes());
+        Assert.Equal((together, 200), (listener.Front.BatchSizes.First(), listener.Front.BatchSizes.Sum()));
+    }
+
+    [Fact]
+    public async Task A_silent_key_keeps_only_its_own_place_and_ends_with_an_unknown_outcome()
+    {
+        await using var listener = await StartAsync(new() { MaxOpen = 1, Concurrency = 2 });
+        var store = listener.Front.Answer;
+        listener.Front.Answer = request => request.Key.Equals(Key.Of("k1")) ? null : store(request);
+        var stuck = listener.PostAsync(Batch.Puts(4));
+        await StartedAsync(listener, 4);
+
+        Assert.Equal("201", (await listener.PostAsync(Batch.Puts(1))).Outcomes());
+
+        _time.Advance(TimeSpan.FromSeconds(10));
+        Assert.Equal("201, 504 unknown, 201, 201", (await stuck).Outcomes());
+    }
+
     [Fact]
     public async Task No_operation_starts_after_the_time_at_which_the_client_gives_up()
     {
@@ -191,6 +225,7 @@ public sealed class BatchLimitTests
     private Task<Listener> StartAsync(BatchSettings batch, Func<HttpSettings, HttpSettings>? adapt = null)
     {
         var settings = Listener.Settings with { Batch = batch, TimeProvider = _time, MinDataRate = 0 };
-        return Listener.StartAsync(adapt?.Invoke(settings) ?? settings, node => node with { Memory = _budget });
+        return Listener.StartAsync(
+            adapt?.Invoke(settings) ?? settings, node => node with { Memory = _budget, FrontTakesBatches = true });
     }
 }

@@ -6,7 +6,7 @@ using KvMessages.Replica;
 namespace KvNode.Tests.Requests;
 
 /// <summary>Reads of a key whose version the coordinator's node has in its cache.</summary>
-public sealed class ConfirmedReadTests : ActorTest
+public class ConfirmedReadTests : ActorTest
 {
     private static readonly Entry Cached = Value(5);
 
@@ -70,4 +70,6 @@ public sealed class ConfirmedReadTests : ActorTest
     }
 
     private static Entry Value(int version) => Entry.Put(Stage.Key, Version.Of(version, 0, 0), new byte[1]);
+
+    public sealed class InBatch : ConfirmedReadTests, IInBatch;
 }

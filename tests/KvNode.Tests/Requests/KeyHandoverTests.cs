@@ -10,7 +10,7 @@ using KvNode.Tests.Ring;
 namespace KvNode.Tests.Requests;
 
 /// <summary>The ring has switched from <c>c:1</c> to <c>d:1</c>, which has not caught up yet.</summary>
-public sealed class KeyHandoverTests : ActorTest
+public class KeyHandoverTests : ActorTest
 {
     private static readonly Entry Late = Entry.Put(Stage.Key, Version.Of(5, 0, 0), "late"u8.ToArray());
 
@@ -102,4 +102,6 @@ public sealed class KeyHandoverTests : ActorTest
         _stage.ProbeOf(node).Reply(reply);
         return request;
     }
+
+    public sealed class InBatch : KeyHandoverTests, IInBatch;
 }

@@ -10,7 +10,7 @@ using KvNode.Tests.Ring;
 namespace KvNode.Tests.Requests;
 
 /// <summary>The ring changes while a coordinator is at work.</summary>
-public sealed class OtherRingTests : ActorTest
+public class OtherRingTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
 
@@ -189,4 +189,6 @@ public sealed class OtherRingTests : ActorTest
         replica.Reply(new Journaled(version));
         return version;
     }
+
+    public sealed class InBatch : OtherRingTests, IInBatch;
 }

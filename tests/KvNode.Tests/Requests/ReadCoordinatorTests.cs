@@ -6,7 +6,7 @@ using KvNode.Requests;
 
 namespace KvNode.Tests.Requests;
 
-public sealed class ReadCoordinatorTests : ActorTest
+public class ReadCoordinatorTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
 
@@ -239,4 +239,6 @@ public sealed class ReadCoordinatorTests : ActorTest
         AwaitCondition(() => Array.Exists(probes, condition));
         return probes.First(probe => condition(probe));
     }
+
+    public sealed class InBatch : ReadCoordinatorTests, IInBatch;
 }

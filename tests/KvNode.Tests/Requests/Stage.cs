@@ -86,22 +86,26 @@ internal sealed class Stage
 
     public TestProbe ProbeOf(string member) => _probes[member];
 
-    public IActorRef Put(Quorum quorum, string value = "v", TimeSpan? timeout = null) => Start(WriteCoordinator.Props(
-        new PutEntity(Key, quorum, timeout ?? Deadline, System.Text.Encoding.UTF8.GetBytes(value), null),
-        Client.Ref, Shared, NoBallot));
-
-    public IActorRef Delete(Quorum quorum) =>
-        Start(WriteCoordinator.Props(new DeleteEntity(Key, quorum, Deadline), Client.Ref, Shared, NoBallot));
-
-    public IActorRef Get(Quorum quorum, TimeSpan? timeout = null) =>
-        Start(ReadCoordinator.Props(new GetEntity(Key, quorum, timeout ?? Deadline), Client.Ref, Shared));
-
-    private static void NoBallot(UnfinishedWrite write) =>
+    public static void NoBallot(UnfinishedWrite write) =>
         throw new InvalidOperationException("the write needs a ballot, and the test has none");
 
-    private IActorRef Start(Props props)
+    public IActorRef Put(Quorum quorum, string value = "v", TimeSpan? timeout = null) =>
+        Start(new PutEntity(Key, quorum, timeout ?? Deadline, System.Text.Encoding.UTF8.GetBytes(value), null));
+
+    public IActorRef Delete(Quorum quorum) => Start(new DeleteEntity(Key, quorum, Deadline));
+
+    public IActorRef Get(Quorum quorum, TimeSpan? timeout = null) =>
+        Start(new GetEntity(Key, quorum, timeout ?? Deadline));
+
+    private IActorRef Start(ClientRequest request)
     {
-        var coordinator = _kit.Sys.ActorOf(props);
+        var coordinator = _kit.Sys.ActorOf(request switch
+        {
+            _ when _kit is IInBatch =>
+                Props.CreateBy(new BatchPlan([new(request, Client.Ref)], Shared, NoBallot, countSharers: _ => { })),
+            GetEntity get => ReadCoordinator.Props(get, Client.Ref, Shared),
+            _ => WriteCoordinator.Props(request, Client.Ref, Shared, NoBallot),
+        });
         _kit.Watch(coordinator);
         return coordinator;
     }

@@ -5,7 +5,7 @@ using KvMessages.Replica;
 namespace KvNode.Tests.Requests;
 
 /// <summary>Plain writes of large values, and while <c>c:1</c> is down.</summary>
-public sealed class VersionProbeTests : ActorTest
+public class VersionProbeTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
     private static readonly Version Ahead = Version.Of(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds() + 50_000, 0, 1);
@@ -109,4 +109,6 @@ public sealed class VersionProbeTests : ActorTest
         _stage.ProbeOf(address).Reply(reply);
         return request;
     }
+
+    public sealed class InBatch : VersionProbeTests, IInBatch;
 }

@@ -5,7 +5,7 @@ using KvNode.Clock;
 
 namespace KvNode.Tests.Requests;
 
-public sealed class WriteCoordinatorTests : ActorTest
+public class WriteCoordinatorTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
 
@@ -262,4 +262,6 @@ public sealed class WriteCoordinatorTests : ActorTest
         _stage.Replicas[replica].ExpectMsg<WriteReplica>();
         _stage.Replicas[replica].Reply(reply);
     }
+
+    public sealed class InBatch : WriteCoordinatorTests, IInBatch;
 }

@@ -5,7 +5,7 @@ using KvMessages.Replica;
 namespace KvNode.Tests.Requests;
 
 /// <summary>What a coordinator leaves for replicas that have missed its write.</summary>
-public sealed class WriteHintTests : ActorTest
+public class WriteHintTests : ActorTest
 {
     private static readonly Quorum TwoOfThree = new(2, 3);
 
@@ -119,4 +119,6 @@ public sealed class WriteHintTests : ActorTest
         _stage.Replicas[replica].ExpectMsg<WriteReplica>();
         _stage.Replicas[replica].Reply(reply);
     }
+
+    public sealed class InBatch : WriteHintTests, IInBatch;
 }

@@ -24,6 +24,13 @@ internal sealed class RequestTimer : ICanTell
         scheduler.ScheduleTellOnce(_due is null ? delay : FirstStep, this, message, ActorRefs.NoSender);
     }
 
+    /// <param name="due">By the scheduler's monotonic clock; it may have passed.</param>
+    public static RequestTimer At(IScheduler scheduler, TimeSpan due, IActorRef receiver, object message)
+    {
+        var delay = due - scheduler.MonotonicClock;
+        return new RequestTimer(scheduler, delay > TimeSpan.Zero ? delay : TimeSpan.Zero, receiver, message);
+    }
+
     public void Cancel() => _receiver = null;
 
     void ICanTell.Tell(object message, IActorRef? sender)

@@ -3,11 +3,12 @@ using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Peers;
+using KvNode.Peers.Health;
 using KvNode.Ring;
 
 namespace KvNode.Requests;
 
-/// <summary>The arguments of a <see cref="ReplicaAsk"/> or an <see cref="OwnAsk"/>.</summary>
+/// <summary>One request to one replica, and the arguments of its <see cref="ReplicaAsk"/>.</summary>
 internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round, int replica)
     : IActorProducer<ReplicaAsk>
 {
@@ -32,6 +33,9 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     /// <summary>Whom to ask on that node; null = its replicas.</summary>
     public IActorRef? Server { get; init; }
 
+    /// <summary>What the replica has replied to an earlier asker; null = the request is new.</summary>
+    public OtherRing? TurnedAway { get; private init; }
+
     /// <summary>Whether a read waits for the answer.</summary>
     public bool IsOfRead => Request is ReadReplica or WriteReplica { IsWriteBack: true, MustHold: false };
 
@@ -42,8 +46,6 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
         ReplaceReplica replace => replace.Entry.Value.Length,
         _ => 0,
     };
-
-    public IActorRef Target => Server ?? Peer.Replicas;
 
     public int Round { get; } = round;
 
@@ -57,6 +59,27 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
         span?.SetTag("server.address", Peer.Member.Address);
         return span;
     }
+
+    /// <summary>Registers the request first, so that its asker is told if the peer is lost in between.</summary>
+    /// <param name="message">The <see cref="Request"/>, or the <see cref="Renewed"/> one.</param>
+    /// <returns>Null, or why it was not sent.</returns>
+    public NotAsked? Send(ReplicaRequest message, PendingRequest open, Activity? span)
+    {
+        if (!Peer.TryBegin(open, out var refusal))
+            return new NotAsked(refusal!);
+        (Server ?? Peer.Replicas).Tell(span is null ? message : message with { Trace = span.Id }, open.Asker);
+        return null;
+    }
+
+    /// <summary>The arguments with which a <see cref="ReplicaAsk"/> takes over after this reply.</summary>
+    public AskArguments After(OtherRing reply) => new(Peer, Request, Round, Replica)
+    {
+        Ring = Ring,
+        Shared = Shared,
+        Span = Span,
+        Server = Server,
+        TurnedAway = reply,
+    };
 
     public ActorBase Produce() => new ReplicaAsk(this);
 }

@@ -31,11 +31,8 @@ internal sealed class OwnAsk : MinimalActorRef
 
     public void Begin()
     {
-        var request = _arguments.Request;
-        if (_arguments.Peer.TryBegin(_open, out var refusal))
-            _arguments.Target.Tell(_span is null ? request : request with { Trace = _span.Id }, this);
-        else
-            Finish(new NotAsked(refusal!));
+        if (_arguments.Send(_arguments.Request, _open, _span) is { } refusal)
+            Finish(refusal);
     }
 
     /// <summary>Nobody waits for the answer any more.</summary>

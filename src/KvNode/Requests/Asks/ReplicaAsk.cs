@@ -38,7 +38,13 @@ internal sealed class ReplicaAsk : UntypedActor
 
     public static Props Props(AskArguments arguments) => Akka.Actor.Props.CreateBy(arguments);
 
-    protected override void PreStart() => Ask(_arguments.Request);
+    protected override void PreStart()
+    {
+        if (_arguments.TurnedAway is { } other)
+            OnOtherRing(other);
+        else
+            Ask(_arguments.Request);
+    }
 
     protected override void OnReceive(object message)
     {
@@ -83,11 +89,8 @@ internal sealed class ReplicaAsk : UntypedActor
 
     private void Ask(ReplicaRequest request)
     {
-        // Register the request before sending it, so that this actor is told if the peer is lost in between.
-        if (_arguments.Peer.TryBegin(_open, out var refusal))
-            _arguments.Target.Tell(_span is null ? request : request with { Trace = _span.Id }, Self);
-        else
-            Finish(new NotAsked(refusal!));
+        if (_arguments.Send(request, _open, _span) is { } refusal)
+            Finish(refusal);
     }
 
     /// <summary>Schedules a retry; meanwhile the two nodes exchange their ring states.</summary>

@@ -8,13 +8,22 @@ using KvNode.Ring;
 namespace KvNode.Requests;
 
 /// <summary>The replica requests of one coordinator; each is answered by a <see cref="ReplicaAnswer"/>.</summary>
-/// <param name="context">The coordinator's context.</param>
-internal sealed class ReplicaAsks(IActorContext context, Replication shared, ClientRequest request)
+internal sealed class ReplicaAsks(ActorSystem system, IActorRef coordinator, Replication shared, ClientRequest request)
 {
-    private readonly RequestParent _actors = new(context);
-    private readonly IActorRef _coordinator = context.Self;
-    private readonly List<OwnAsk> _own = [];
+    private RequestParent? _actors;
+    private List<OwnAsk>? _own;
     private (HashRing Ring, IActorRef Actor)? _handover;
+
+    /// <param name="context">The coordinator's context.</param>
+    public ReplicaAsks(IActorContext context, Replication shared, ClientRequest request)
+        : this(context.System, context.Self, shared, request)
+    {
+    }
+
+    /// <summary>Passes a request to the batch's <see cref="NodeAsk"/>; null outside a batch.</summary>
+    public Action<AskArguments>? AskInBatch { get; init; }
+
+    private RequestParent Actors => _actors ??= new RequestParent(RequestActors.Of(system), coordinator);
 
     /// <param name="peer">Null if the ring has no node for this replica.</param>
     /// <param name="ring">The ring from which the replica was chosen.</param>
@@ -22,13 +31,15 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
     {
         if (peer is null)
         {
-            _coordinator.Tell(new ReplicaAnswer(round, replica, NotAsked.NoSuchNode), _coordinator);
+            coordinator.Tell(new ReplicaAnswer(round, replica, NotAsked.NoSuchNode), coordinator);
             return;
         }
 
         var arguments = new AskArguments(peer, message, round, replica) { Ring = ring, Shared = shared, Span = span };
         if (ring.Former is not null && HasMoved(ring))
-            HandoverIn(ring, message.Deadline).Tell(arguments, _coordinator);
+            HandoverIn(ring, message.Deadline).Tell(arguments, coordinator);
+        else if (AskInBatch is not null)
+            AskInBatch(arguments);
         else
             AskWithoutHandover(arguments);
     }
@@ -42,21 +53,21 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
             return;
         }
 
-        var ask = new OwnAsk(arguments, _coordinator);
-        _own.Add(ask);
+        var ask = new OwnAsk(arguments, coordinator);
+        (_own ??= []).Add(ask);
         ask.Begin();
     }
 
-    public void AskByActor(AskArguments arguments) => _actors.Spawn(ReplicaAsk.Props(arguments));
+    public void AskByActor(AskArguments arguments) => Actors.Spawn(ReplicaAsk.Props(arguments));
 
     /// <summary>Starts an actor that asks on the coordinator's behalf, and is stopped with it.</summary>
-    public void Spawn(Props props) => _actors.Spawn(props);
+    public void Spawn(Props props) => Actors.Spawn(props);
 
     /// <summary>Abandons the open requests when the coordinator stops.</summary>
     public void GiveUp()
     {
-        _actors.Stop();
-        _own.ForEach(ask => ask.GiveUp());
+        _actors?.Stop();
+        _own?.ForEach(ask => ask.GiveUp());
     }
 
     private bool HasMoved(HashRing ring) => !FormerQuorums.AreUnchanged(
@@ -65,7 +76,7 @@ internal sealed class ReplicaAsks(IActorContext context, Replication shared, Cli
     private IActorRef HandoverIn(HashRing ring, TimeSpan deadline)
     {
         if (_handover?.Ring != ring)
-            _handover = (ring, _actors.Spawn(KeyHandover.Props(shared, request, ring, deadline)));
+            _handover = (ring, Actors.Spawn(KeyHandover.Props(shared, request, ring, deadline)));
         return _handover.Value.Actor;
     }
 }

@@ -1,40 +1,76 @@
+using System.Diagnostics.CodeAnalysis;
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Ring;
+using KvNode.Settings;
 
 namespace KvNode.Requests;
 
-/// <summary>The arguments of a <see cref="ReadCoordinator"/>.</summary>
-internal sealed class ReadPlan(
-    GetEntity request, IActorRef replyTo, Replication shared, HashRing ring, DirectedRead? directed = null)
-    : IActorProducer<ReadCoordinator>
+/// <summary>One read's request, and the nodes that it goes to.</summary>
+internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
 {
-    public GetEntity Request { get; } = request;
+    public ReadPlan(
+        GetEntity request, IActorRef replyTo, Replication shared, HashRing ring, DirectedRead? directed = null)
+    {
+        (Request, ReplyTo, Shared, Directed) = (request, replyTo, shared, directed);
+        ChooseFrom(ring);
+    }
 
-    public IActorRef ReplyTo { get; } = replyTo;
+    public GetEntity Request { get; }
 
-    public Replication Shared { get; } = shared;
+    public IActorRef ReplyTo { get; }
 
-    /// <summary>The ring from which the replicas were chosen.</summary>
-    public HashRing Ring { get; } = ring;
-
-    public Quorum Quorum { get; } = shared.Settings.QuorumOf(request, ring);
-
-    /// <summary>The nodes to ask, in order; fewer than requested if the ring has shrunk.</summary>
-    public Peer[] Replicas { get; } = ReadOrder.Of(
-        ring.Owners(request.Key.Partition, shared.Settings.QuorumOf(request, ring).From), shared.Peers,
-        directed?.First);
+    public Replication Shared { get; }
 
     /// <summary>Null for a client's read.</summary>
-    public DirectedRead? Directed { get; } = directed;
+    public DirectedRead? Directed { get; }
 
-    /// <summary>The same request on the current ring.</summary>
-    public ReadPlan Renewed() => new(Request, ReplyTo, Shared, Shared.Ring, Directed);
+    /// <summary>The ring from which the replicas were chosen.</summary>
+    public HashRing Ring { get; private set; }
+
+    public Quorum Quorum { get; private set; }
+
+    /// <summary>The nodes to ask, in order; fewer than requested if the ring has shrunk.</summary>
+    public Peer[] Replicas { get; private set; }
+
+    public ulong RingVersion => Shared.VersionOf(Ring);
+
+    public ReplicationSettings Settings => Shared.Settings;
+
+    public ExtraAsks Extra => Shared.Extra;
+
+    public bool Insists => Directed is { Insists: true };
+
+    public Version ExpectedHere =>
+        Quorum.Ack > 1 && Replicas[0] == Shared.Peers.Self ? Shared.CachedVersion(Request.Key) : Version.None;
+
+    public long ExpiryTime => Shared.Clock.Expiry.Now;
+
+    public TimeSpan OwnMedian => Shared.Peers.Self.ReadMedian;
+
+    /// <returns>Null if the ring has no node for this replica.</returns>
+    public Peer? PeerAt(int replica) => replica < Replicas.Length ? Replicas[replica] : null;
+
+    public TimeSpan Percentile95Of(int replica) => PeerAt(replica)?.ReadPercentile95 ?? TimeSpan.Zero;
+
+    public string NameOf(int replica) => PeerAt(replica)?.Member.Address ?? "missing replica";
+
+    public void Observe(Version seen) => Shared.Clock.TryObserve(seen);
+
+    public void Renew() => ChooseFrom(Shared.Ring);
 
     public ActorBase Produce() => new ReadCoordinator(this);
+
+    [MemberNotNull(nameof(Ring), nameof(Replicas))]
+    private void ChooseFrom(HashRing ring)
+    {
+        Ring = ring;
+        Quorum = Settings.QuorumOf(Request, ring);
+        Replicas = ReadOrder.Of(ring.Owners(Request.Key.Partition, Quorum.From), Shared.Peers, Directed?.First);
+    }
 }
 
 /// <summary>A quorum read that begins with a given replica, and answers with a <see cref="ReadOutcome"/>.</summary>

@@ -11,7 +11,7 @@ internal static class ReadMutants
             "write-back-skipped",
             "A quorum read returns an entry that one replica holds, without a write-back",
             new Edit(
-                "src/KvNode/Requests/Reads/ReadCoordinator.cs",
+                "src/KvNode/Requests/Reads/PlainRead.cs",
                 "WriteBack(replica, _quorum.Newest!);",
                 "_quorum = _quorum.Add(replica, new Journaled(_quorum.Newest!.Version));"))
         {

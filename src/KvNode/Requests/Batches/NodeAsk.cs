@@ -1,0 +1,138 @@
+using System.Diagnostics;
+using Akka.Actor;
+using KvMessages.Replica;
+using KvNode.Peers;
+using KvNode.Peers.Health;
+
+namespace KvNode.Requests;
+
+/// <summary>
+/// Sends one node all replica requests of a batch: the counterpart of <see cref="ReplicaAsk"/>. The node answers each
+/// on its own. Answers that arrive while the coordinator is busy go to it together, but none waits for another.
+/// </summary>
+internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
+{
+    private readonly IActorRef _self = Context.Self;
+
+    /// <summary>By their number; null once answered.</summary>
+    private readonly List<Call?> _calls = [];
+
+    private List<(int Index, object Answer)>? _answers;
+    private bool _isCoordinatorReady = true;
+
+    public static Props Props(Peer peer, Replication shared) => Akka.Actor.Props.CreateBy(new Producer(peer, shared));
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case Replied replied:
+                OnReply(replied.Number, replied.Message);
+                break;
+            case Requests requests:
+                _calls.EnsureCapacity(_calls.Count + requests.Items.Count);
+                foreach (var (index, ask) in requests.Items)
+                    Ask(index, ask);
+                break;
+            case Ready:
+                _isCoordinatorReady = true;
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+
+        if (!_isCoordinatorReady || _answers is null)
+            return;
+        Context.Parent.Tell(new Answers(_answers), _self);
+        (_answers, _isCoordinatorReady) = (null, false);
+    }
+
+    protected override void PostStop()
+    {
+        var now = Context.System.Scheduler.MonotonicClock;
+        foreach (var unanswered in _calls)
+        {
+            if (unanswered is not { } call)
+                continue;
+            if (call.Ask.Request.Deadline <= now && peer != shared.Peers.Self)
+                peer.TimedOut(call.Open, shared.Settings.SlowAfter);
+            else
+                peer.GivenUp(call.Open);
+            call.Span?.Dispose();
+        }
+    }
+
+    private void Ask(int index, AskArguments ask)
+    {
+        var open = new PendingRequest(new Asker(_self, _calls.Count), ask.IsOfRead)
+        {
+            Bytes = peer == shared.Peers.Self ? 0 : ask.Bytes,
+        };
+        var call = new Call(index, ask, open, ask.BeginSpan());
+        if (ask.Send(ask.Request, open, call.Span) is { } refusal)
+            Finish(call, refusal);
+        else
+            _calls.Add(call);
+    }
+
+    private void OnReply(int number, object message)
+    {
+        if (_calls[number] is not { } call)
+            return;
+        _calls[number] = null;
+        if (message is PeerLost lost)
+        {
+            Finish(call, new ReplicaFailed(lost.Reason));
+            return;
+        }
+
+        peer.Answered(call.Open, wasRead: message is Held or Confirmed);
+        Finish(call, (ReplicaReply)message);
+    }
+
+    private void Finish(Call call, ReplicaReply reply)
+    {
+        call.Span?.SetTag("kv.answer", reply.GetType().Name);
+        call.Span?.Dispose();
+        object answer = reply is OtherRing other
+            ? call.Ask.After(other)
+            : new ReplicaAnswer(call.Ask.Round, call.Ask.Replica, reply);
+        (_answers ??= []).Add((call.Index, answer));
+    }
+
+    /// <param name="Items">Each with the position of its client request in the batch.</param>
+    internal sealed record Requests(List<(int Index, AskArguments Ask)> Items) : INoSerializationVerificationNeeded;
+
+    /// <param name="Items">
+    /// Each a <see cref="ReplicaAnswer"/>, or the <see cref="AskArguments"/> with which a <see cref="ReplicaAsk"/> is
+    /// to ask again.
+    /// </param>
+    internal sealed record Answers(List<(int Index, object Answer)> Items) : INoSerializationVerificationNeeded;
+
+    /// <summary>The coordinator has counted the last <see cref="Answers"/>.</summary>
+    internal sealed class Ready : INoSerializationVerificationNeeded
+    {
+        public static readonly Ready Instance = new();
+    }
+
+    private readonly record struct Call(int Index, AskArguments Ask, PendingRequest Open, Activity? Span);
+
+    private sealed record Replied(int Number, object Message) : INoSerializationVerificationNeeded;
+
+    /// <summary>A reply does not name its request, so each request has a sender of its own.</summary>
+    private sealed class Asker(IActorRef owner, int number) : MinimalActorRef
+    {
+        public override ActorPath Path => owner.Path;
+
+        public override IActorRefProvider Provider => ((IInternalActorRef)owner).Provider;
+
+        protected override void TellInternal(object message, IActorRef? sender) =>
+            owner.Tell(new Replied(number, message), sender);
+    }
+
+    private sealed class Producer(Peer peer, Replication shared) : IActorProducer<NodeAsk>
+    {
+        public ActorBase Produce() => new NodeAsk(peer, shared);
+    }
+}

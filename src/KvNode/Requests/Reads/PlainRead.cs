@@ -1,0 +1,204 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+
+namespace KvNode.Requests;
+
+/// <summary>
+/// The rules of one GET. It asks the <c>ack</c> replicas expected to answer fastest, and one more for each that fails
+/// or is slow. It writes the newest entry back to the stale ones, answers the client, and then waits for all that were
+/// asked. After some reads the other replicas are asked as well, so that they do not stay stale.
+/// <see cref="ReadQuorum"/> counts the answers.
+/// </summary>
+/// <param name="until">The deadline, by the host's clock.</param>
+internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
+{
+    private ReadQuorum _quorum = new(plan.Quorum);
+    private ReadReplica _read = new(plan.Request.Key) { Ring = plan.RingVersion, Deadline = until };
+    private Stage _stage;
+    private bool _peerLacksMemory;
+
+    /// <summary>A new round begins only when the ring's members change.</summary>
+    private int _round = 1;
+
+    private enum Stage : byte
+    {
+        Asking,
+
+        /// <summary>The client has its answer. Late replicas may still be repaired.</summary>
+        Answered,
+
+        Done,
+    }
+
+    public bool IsDone => _stage == Stage.Done;
+
+    /// <inheritdoc cref="ReadQuorum.Newest"/>
+    public Entry? Newest => _quorum.Newest;
+
+    private bool MayHedge => _stage == Stage.Asking && _quorum.Unasked > 0;
+
+    private Unavailable NoMemory => new(MemoryLease.Refusal, plan.Settings.RetryAfter);
+
+    /// <inheritdoc cref="ReadQuorum.HasHeard"/>
+    public bool HasHeard(int replica) => _quorum.HasHeard(replica);
+
+    public void Start()
+    {
+        plan.Extra.Earn(plan.Quorum.Ack);
+        Proceed(plan.ExpectedHere);
+        Schedule();
+    }
+
+    public void OnAnswer(ReplicaAnswer answer)
+    {
+        if (answer.Round != _round)
+            return;
+        if (_stage == Stage.Asking && answer.IsMoved)
+            Move();
+        else if (answer.Reply is Held { Entry: { } entry } && !TryCharge(entry))
+            EndWithoutMemory();
+        else
+            Count(answer);
+    }
+
+    public void OnHedgeDue()
+    {
+        if (MayHedge && !(plan.Insists && _quorum.IsOutstanding(0)) && plan.Extra.TryHedge())
+            TryAskOneMore();
+        Schedule();
+    }
+
+    public void OnDeadline()
+    {
+        _quorum = _quorum.GiveUp(Deadline.Explain(plan.Request.Timeout));
+        Proceed();
+    }
+
+    /// <summary>A value's size is known only once a replica has sent it. The response holds a second copy.</summary>
+    private bool TryCharge(Entry entry) =>
+        entry.Value.Length <= MemoryBudget.SmallValue
+        || plan.Request.Memory?.TryGrowTo(2L * entry.Value.Length) != false;
+
+    private void EndWithoutMemory()
+    {
+        if (_stage == Stage.Asking)
+            Answer(NoMemory);
+        _stage = Stage.Done;
+    }
+
+    private void Count(ReplicaAnswer answer)
+    {
+        _peerLacksMemory |= answer.Reply is ReplicaFailed { Kind: FailureKind.OutOfMemory };
+        if (answer.Reply is Held { Entry: { } entry })
+            plan.Observe(entry.Version);
+        else if (answer.Reply is Journaled)
+            plan.Extra.CountWriteBack();
+        _quorum = _quorum.Add(answer.Replica, answer.Reply);
+        Proceed();
+    }
+
+    /// <summary>The ring's members have changed: starts over with the key's new replicas.</summary>
+    private void Move()
+    {
+        plan.Renew();
+        _read = _read with { Ring = plan.RingVersion };
+        _quorum = new ReadQuorum(plan.Quorum);
+        _round++;
+        Proceed();
+    }
+
+    /// <param name="expected">Only for the first requests, since the value may never come.</param>
+    private void Proceed(Version expected = default)
+    {
+        for (; ; )
+        {
+            (_quorum, var action, var replica) = _quorum.Next();
+            switch (action)
+            {
+                case ReadAction.Ask:
+                    Read(replica, replica > 0 ? expected : Version.None);
+                    break;
+                case ReadAction.WriteBack:
+                    WriteBack(replica, _quorum.Newest!);
+                    break;
+                case ReadAction.Answer:
+                    Answer(_quorum.Response(plan.ExpiryTime, plan.NameOf));
+                    break;
+                default:
+                    if (_stage == Stage.Answered && _quorum.IsComplete)
+                        _stage = Stage.Done;
+                    return;
+            }
+        }
+    }
+
+    private void Answer(ClientReply reply)
+    {
+        _stage = Stage.Answered;
+        if (_peerLacksMemory && reply is NotEnoughReplicas)
+        {
+            plan.Request.Memory?.Lacked = MemoryLease.UnknownSize;
+            reply = NoMemory;
+        }
+
+        host.Answer(reply);
+        if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
+            && plan.Extra.TryCompare(others, plan.OwnMedian))
+        {
+            while (TryAskOneMore())
+            {
+                // The condition asks every remaining replica.
+            }
+        }
+    }
+
+    private bool TryAskOneMore()
+    {
+        if (!_quorum.TryHedge(out _quorum, out var replica))
+            return false;
+        Read(replica, Version.None);
+        return true;
+    }
+
+    private void Read(int replica, Version expected)
+    {
+        var known = _quorum.Newest is { IsTombstone: false } value ? value.Version : expected;
+        host.Ask(_round, replica, known == Version.None ? _read : _read with { Known = known });
+    }
+
+    private void WriteBack(int replica, Entry newest)
+    {
+        var write = new WriteReplica(newest, IsWriteBack: true) { Ring = plan.RingVersion, Deadline = _read.Deadline };
+        host.Ask(_round, replica, write);
+    }
+
+    /// <summary>One timer: for the next hedge while there is somebody left to ask, then for the deadline.</summary>
+    private void Schedule()
+    {
+        var (now, hedge) = (host.Now, HedgeAfter());
+        if (MayHedge && hedge < _read.Deadline - now)
+            host.ScheduleHedge(now + hedge);
+        else
+            host.ScheduleDeadline();
+    }
+
+    /// <summary>
+    /// Unless configured, the highest 95th percentile among the outstanding replicas. It is capped, or a replica that
+    /// is always slow would switch hedging off.
+    /// </summary>
+    private TimeSpan HedgeAfter()
+    {
+        var settings = plan.Settings.Reads;
+        if (settings.HedgeAfter is { } configured)
+            return configured;
+        var hedge = settings.HedgeAfterMin;
+        for (var replica = 0; replica < _quorum.Quorum.From; replica++)
+        {
+            if (_quorum.IsOutstanding(replica) && plan.Percentile95Of(replica) is var latency && latency > hedge)
+                hedge = latency;
+        }
+
+        return hedge < settings.HedgeAfterMax ? hedge : settings.HedgeAfterMax;
+    }
+}

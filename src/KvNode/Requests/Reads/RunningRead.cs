@@ -1,0 +1,79 @@
+using System.Diagnostics;
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+
+namespace KvNode.Requests;
+
+/// <summary>Carries the messages of a <see cref="PlainRead"/>, alone or in a batch.</summary>
+internal sealed class RunningRead : IRunningRequest, IReadHost
+{
+    private readonly ReadPlan _plan;
+    private readonly ICoordinator _coordinator;
+    private readonly PlainRead _read;
+    private readonly Activity? _span;
+    private ReplyGuard _reply;
+
+    public RunningRead(ReadPlan plan, ICoordinator coordinator)
+    {
+        (_plan, _coordinator) = (plan, coordinator);
+        _read = new PlainRead(plan, this, coordinator.Until);
+        _span = Spans.BeginUnder(plan.Request.Span, "kv.read", ActivityKind.Internal);
+    }
+
+    public bool IsDone => _read.IsDone;
+
+    TimeSpan IReadHost.Now => _coordinator.Now;
+
+    public void Start() => _read.Start();
+
+    public bool Receive(object message)
+    {
+        switch (message)
+        {
+            case ReplicaAnswer answer:
+                _read.OnAnswer(answer);
+                return true;
+            case HedgeDue:
+                _read.OnHedgeDue();
+                return true;
+            case AskArguments again:
+                _coordinator.Asks.AskByActor(again);
+                return true;
+            case Deadline:
+                _read.OnDeadline();
+                return true;
+            default:
+                return false;
+        }
+    }
+
+    public void End()
+    {
+        _coordinator.Asks.GiveUp();
+        _span?.Dispose();
+    }
+
+    void IReadHost.ScheduleHedge(TimeSpan due) => _coordinator.Schedule(due, HedgeDue.Instance);
+
+    void IReadHost.ScheduleDeadline() => _coordinator.Schedule(_coordinator.Until, Deadline.Passed);
+
+    void IReadHost.Ask(int round, int replica, ReplicaRequest request) =>
+        _coordinator.Asks.Ask(_plan.PeerAt(replica), _plan.Ring, request, round, replica, _span);
+
+    void IReadHost.Answer(ClientReply reply)
+    {
+        _reply.MarkAnswered();
+        _plan.ReplyTo.Tell(_plan.Directed is null ? reply : OutcomeOf(reply), _coordinator.Self);
+    }
+
+    private ReadOutcome OutcomeOf(ClientReply reply) => new(
+        reply, _read.Newest is { } newest ? Change.Of(newest) : null,
+        [.. _plan.Replicas.Where((_, replica) => _read.HasHeard(replica)).Select(peer => peer.Member.Ordinal)]);
+
+    private sealed class HedgeDue : INoSerializationVerificationNeeded
+    {
+        public static readonly HedgeDue Instance = new();
+    }
+}

@@ -1,0 +1,51 @@
+using Akka.Actor;
+using KvMessages.Client;
+
+namespace KvNode.Requests;
+
+/// <summary>An actor that runs one request, and stops with it.</summary>
+internal abstract class SingleCoordinator : UntypedActor, ICoordinator
+{
+    private readonly IScheduler _scheduler = Context.System.Scheduler;
+    private RequestTimer? _timer;
+
+    protected SingleCoordinator(ClientRequest request, Replication shared) =>
+        (Asks, Until) = (new ReplicaAsks(Context, shared, request), Now + request.Timeout);
+
+    public ReplicaAsks Asks { get; }
+
+    public TimeSpan Until { get; }
+
+    public TimeSpan Now => _scheduler.MonotonicClock;
+
+    IActorRef ICoordinator.Self => Self;
+
+    protected abstract IRunningRequest Request { get; }
+
+    public void Schedule(TimeSpan due, object message) => _timer = RequestTimer.At(_scheduler, due, Self, message);
+
+    protected override void PreStart()
+    {
+        Request.Start();
+        StopIfDone();
+    }
+
+    protected override void OnReceive(object message)
+    {
+        if (!Request.Receive(message))
+            Unhandled(message);
+        StopIfDone();
+    }
+
+    protected override void PostStop()
+    {
+        _timer?.Cancel();
+        Request.End();
+    }
+
+    private void StopIfDone()
+    {
+        if (Request.IsDone)
+            Context.Stop(Self);
+    }
+}
