@@ -46,7 +46,8 @@ public static class Timeline
     private static IEnumerable<string> Lines(IEnumerable<TimelineRow> rows, List<(int Client, int Width)> lanes)
     {
         yield return "          ms  " + string.Concat(lanes.Select(lane => $"c{lane.Client}".PadRight(lane.Width)));
-        var busy = new HashSet<int>();
+        // A client is listed once for each open operation of its batch.
+        var busy = new List<int>();
         foreach (var row in rows)
         {
             if (row is { Client: { } client, IsEnd: false })
@@ -60,7 +61,7 @@ public static class Timeline
         }
     }
 
-    private static string Cell(int client, TimelineRow row, HashSet<int> busy) =>
+    private static string Cell(int client, TimelineRow row, List<int> busy) =>
         client == row.Client ? row.Text
         : busy.Contains(client) ? "│"
         : "";

@@ -33,6 +33,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether the runs with conditional writes have counters too.</summary>
     public bool HasIncrements { get; init; }
 
+    /// <summary>Whether clients send batches too.</summary>
+    public bool HasBatches { get; init; }
+
     /// <summary>Whether only one node fails at a time.</summary>
     public bool IsCalm { get; init; }
 

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvHistory;
+using KvHistory.Promises;
 using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
@@ -39,6 +40,11 @@ internal sealed class MeteredRing : IDisposable
     public IReadOnlyList<Machine> Machines => _cluster.Machines;
 
     public HashRing Ring => Machines[0].Node!.Replication.Ring;
+
+    public IReadOnlyList<int> ReplicasOf(Key key) => _cluster.ReplicasOf(key.ToString(), copies: 3);
+
+    public IReadOnlyList<ReplicaSnapshot> Inspect(IEnumerable<Key> keys) =>
+        new ReplicaInspector(World, _cluster).Read([.. keys.Select(key => key.ToString())]);
 
     public static Key[] Keys(int count) => [.. Enumerable.Range(0, count).Select(i => Key.Of($"k/{i:d5}"))];
 

@@ -76,6 +76,30 @@ public sealed class PlanTests
     }
 
     [Fact]
+    public void Batches_only_add_operations_and_have_each_key_once()
+    {
+        var options = new RunOptions { Seed = 7, Conditions = ConditionUse.Mixed };
+        var (plain, batched) = (Plan.Of(options), Plan.Of(options with { HasBatches = true }));
+        var batches = PlannedBatch.Gather([.. batched.Requests]).OfType<PlannedBatch>().ToList();
+
+        Assert.Empty(plain.Operations.Except(batched.Operations.Select(one => one with { Batch = null })));
+        Assert.Equal(plain.Faults.Select(fault => $"{fault}"), batched.Faults.Select(fault => $"{fault}"));
+        Assert.Distinct(batched.Elements.Select(element => element.Number));
+        Assert.NotEmpty(batches);
+        Assert.All(batches, batch => Assert.Distinct(batch.Operations.Select(one => one.Key)));
+    }
+
+    [Fact]
+    public void What_a_shrinker_leaves_of_a_batch_is_still_one_batch()
+    {
+        var plan = Plan.Of(new RunOptions { Seed = 7, HasBatches = true });
+        var whole = PlannedBatch.Gather([.. plan.Requests]).OfType<PlannedBatch>().MaxBy(one => one.Operations.Count)!;
+        var rest = whole.Operations.Where(one => one.Number != one.Batch).Skip(1).ToList();
+
+        Assert.Equal(rest, Assert.IsType<PlannedBatch>(Assert.Single(PlannedBatch.Gather(rest))).Operations);
+    }
+
+    [Fact]
     public void A_node_alone_has_no_network_that_could_be_bad()
     {
         const FaultKinds OfLinks = FaultKinds.Partition | FaultKinds.Network | FaultKinds.Congestion;

@@ -53,6 +53,7 @@ internal sealed class Search
             "--conditions", mutant.HasConditions ? "mixed" : "none",
             "--watches", mutant.HasWatches.ToString(),
             "--increments", mutant.HasIncrements.ToString(),
+            "--batches", mutant.HasBatches.ToString(),
             "--calm", mutant.IsCalm.ToString(),
             "--zones", mutant.HasZones.ToString(),
             "--slow", "false",

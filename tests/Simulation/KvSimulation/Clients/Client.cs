@@ -55,7 +55,9 @@ internal sealed class Client
     {
         _busy = _due.TryDequeue(out var request);
         if (request is PlannedOperation operation)
-            Try(operation, attempt: 0);
+            Try([operation], attempt: 0);
+        else if (request is PlannedBatch batch)
+            Try(batch.Operations, attempt: 0);
         else if (request is PlannedRange range)
             _service.Read(range, Finish);
     }
@@ -67,27 +69,33 @@ internal sealed class Client
         Next();
     }
 
-    private void Try(PlannedOperation operation, int attempt)
+    /// <summary>When all have ended, those that failed are tried again together.</summary>
+    private void Try(IReadOnlyList<PlannedOperation> operations, int attempt)
     {
-        var start = _world.Ticks;
-        var call = new Call(operation, operation.ValueOf(attempt), _tags.ConditionOf(operation));
-        _service.Ask(call, answer => Finish(call, attempt, start, answer));
+        var (start, open, again) = (_world.Ticks, operations.Count, new List<PlannedOperation>());
+        Call[] calls = [.. operations.Select(one => new Call(one, one.ValueOf(attempt), _tags.ConditionOf(one)))];
+        _service.Ask(calls, (call, answer) =>
+        {
+            Learn(call, start, answer);
+            if (answer.Outcome is not Outcome.Acknowledged && attempt < call.Planned.Retries)
+                again.Add(call.Planned);
+            if (--open > 0)
+                return;
+            if (again.Count > 0)
+                Try(again, attempt + 1);
+            else
+                Next();
+        });
     }
 
-    private void Finish(Call call, int attempt, long start, Answer answer)
+    private void Learn(Call call, long start, Answer answer)
     {
-        if (answer.Outcome is { } outcome)
-        {
-            var operation = Record(call, start, answer, outcome);
-            _history.Add(operation);
-            _tags.Learn(operation);
-            Ended?.Invoke(call.Planned, operation, answer);
-        }
-
-        if (answer.Outcome is not Outcome.Acknowledged && attempt < call.Planned.Retries)
-            Try(call.Planned, attempt + 1);
-        else
-            Next();
+        if (answer.Outcome is not { } outcome)
+            return;
+        var operation = Record(call, start, answer, outcome);
+        _history.Add(operation);
+        _tags.Learn(operation);
+        Ended?.Invoke(call.Planned, operation, answer);
     }
 
     private Operation Record(Call call, long start, Answer answer, Outcome outcome) => new()

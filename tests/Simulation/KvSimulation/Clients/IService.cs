@@ -6,8 +6,8 @@ namespace KvSimulation.Clients;
 /// <summary>The store as a client sees it.</summary>
 internal interface IService
 {
-    /// <summary>Makes a call; <paramref name="answer"/> is called exactly once, later.</summary>
-    void Ask(Call call, Action<Answer> answer);
+    /// <summary>Makes one call, or those of a batch. Each gets exactly one <paramref name="answer"/>, later.</summary>
+    void Ask(IReadOnlyList<Call> calls, Action<Call, Answer> answer);
 
     /// <summary>
     /// Reads a range; <paramref name="done"/> is called exactly once, later, with nothing when nobody could be asked.

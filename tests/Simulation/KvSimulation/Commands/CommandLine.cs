@@ -46,6 +46,9 @@ internal static class CommandLine
     private static readonly Option<bool?> Increments =
         new("--increments") { Description = "whether runs with conditions have counters too [default: drawn]" };
 
+    private static readonly Option<bool?> Batches =
+        new("--batches") { Description = "whether clients send batches too [default: drawn]" };
+
     private static readonly Option<bool?> Calm =
         new("--calm") { Description = "whether members are fixed, and only one fails at a time [default: drawn]" };
 
@@ -110,8 +113,8 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Members, Copies, Spares, Conditions, Watches, Increments, Calm, Zones, Slow, RoundTrip, Sync, SlowNodes,
-            Shrink, UntilObjection, Serve,
+            Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
+            SlowNodes, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -167,6 +170,7 @@ internal static class CommandLine
             Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,
             Watches = watches ?? drawn.Watches,
             Increments = parsed.GetValue(Increments) ?? drawn.Increments,
+            HasBatches = parsed.GetValue(Batches) ?? BatchPlanner.IsDrawn(seed),
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,
             Rate = parsed.GetValue(Rate) ?? drawn.Rate,

@@ -11,7 +11,7 @@ internal sealed class BriefPlanner(RunOptions options)
 {
     public const string KeyPrefix = "brief";
 
-    private const int Keys = 3;
+    public const int Keys = 3;
 
     /// <summary>So many times fewer than of the other operations.</summary>
     private const int Rarer = 8;

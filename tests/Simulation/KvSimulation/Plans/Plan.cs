@@ -37,6 +37,8 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new RoutinePlanner(options).Plan(),
             .. new ZonePlanner(options).Plan(),
         ];
+        if (options.HasBatches)
+            elements = new BatchPlanner(options).Extend(elements);
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }
 

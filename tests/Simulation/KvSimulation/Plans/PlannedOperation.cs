@@ -36,8 +36,8 @@ internal sealed record PlannedOperation(
     /// <inheritdoc cref="Operation.NeedsBallot"/>
     public bool NeedsBallot => Condition != PlannedCondition.None || Kind == OperationKind.Add;
 
-    /// <summary>It begins only when, after its time, the new owners of a move are catching up.</summary>
-    public bool AwaitsSwitch { get; init; }
+    /// <summary>Operations with the same number here are sent as one batch; null = it is sent alone.</summary>
+    public int? Batch { get; init; }
 
     /// <summary>
     /// It leaves <c>from</c> to the node, and a majority's <c>ack</c> too. The history has it with

@@ -52,6 +52,8 @@ internal sealed record RunOptions
     /// <inheritdoc cref="HasConditions"/>
     public bool HasWatches => Watches && Members is not { DefaultShare: 0 };
 
+    public bool HasBatches { get; init; }
+
     public bool LongGrace { get; init; }
 
     /// <summary>Only where no tombstone is collected can a stream get through a move without a reset.</summary>
@@ -115,6 +117,7 @@ internal sealed record RunOptions
     /// <summary>By name, for the history's head.</summary>
     public IReadOnlyDictionary<string, string> Describe() => new Dictionary<string, string>
     {
+        ["batches"] = HasBatches ? "true" : "false",
         ["beat"] = Text(Beat.TotalSeconds),
         ["calm"] = IsCalm ? "true" : "false",
         ["clients"] = Text(Clients),

@@ -17,11 +17,13 @@ internal sealed class Cluster : IService
     private readonly SimulationWorld _world;
     private readonly SimulationRandom _ways;
     private readonly RunOptions _options;
+    private readonly ReplyTally _replies;
 
     public Cluster(SimulationWorld world, RunOptions options, History history, TextWriter? log = null)
     {
         _world = world;
         _options = options;
+        _replies = new ReplyTally(this, options);
         _ways = world.Random("clients' ways");
         Answers = new AnswerChecker(world, options.Latencies.Sync);
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
@@ -104,21 +106,18 @@ internal sealed class Cluster : IService
         return [.. replicas.Select(replica => MachineAt(replica.Address).Number).Order()];
     }
 
-    public void Ask(Call call, Action<Answer> answer)
+    public void Ask(IReadOnlyList<Call> calls, Action<Call, Answer> answer)
     {
-        if (Choose(call.Planned, call.Planned.UsesDefaults) is not { } machine)
+        if (Choose(calls[0].Planned, calls[0].Planned.UsesDefaults) is not { } machine)
         {
             // As long as a client waits for a connection before it gives up.
-            _world.After(LongestWay, () => answer(Answer.NobodyThere));
+            foreach (var call in calls)
+                _world.After(LongestWay, () => answer(call, Answer.NobodyThere));
             return;
         }
 
-        var process = machine.Hardware.Process;
-        var (request, withTimes) = (ClientCalls.RequestOf(call), Expiry.Observe(call, machine));
-        var open = new OpenCall(_world, machine.Number, told => answer(withTimes(told)));
-        open.GiveUpAfter(call.Planned.Patience);
-        process.Died += () => _world.After(Way(), open.Break);
-        _world.After(Way(), () => Deliver(machine, request, open), process);
+        var sent = calls.Select(call => Open(machine, call, answer)).ToList();
+        _world.After(Way(), () => Deliver(machine, sent), machine.Hardware.Process);
     }
 
     public void Read(PlannedRange range, Action<RangeRead?> done)
@@ -152,56 +151,53 @@ internal sealed class Cluster : IService
         open.Ask(usesDefaults && range.IsCluster ? request with { Given = new Quorum(0, 0) } : request);
     }
 
-    private void Deliver(Machine machine, ClientRequest request, OpenCall open)
+    private SentCall Open(Machine machine, Call call, Action<Call, Answer> answer)
     {
-        if (!machine.IsUp)
+        var withTimes = Expiry.Observe(call, machine);
+        var open = new OpenCall(_world, machine.Number, told => answer(call, withTimes(told)));
+        open.GiveUpAfter(call.Planned.Patience);
+        machine.Hardware.Process.Died += () => _world.After(Way(), open.Break);
+        return new SentCall(ClientCalls.RequestOf(call), open, IsBatched: call.Planned.Batch is not null);
+    }
+
+    private void Deliver(Machine machine, List<SentCall> calls)
+    {
+        if (machine.Node?.Replication.Ring is not { } ring)
         {
-            open.Break();
+            calls.ForEach(call => call.Open.Break());
             return;
         }
 
         Progress.NoteLevel(_world.Now);
-        var asked = machine.Ask(request);
-        Answers.Observe(machine, request, asked);
-        asked.ContinueWith(
-            reply => Return(machine, request, open, reply),
-            CancellationToken.None,
-            TaskContinuationOptions.ExecuteSynchronously,
-            TaskScheduler.Default);
+        Reached.Add("batch", calls[0].IsBatched ? 1 : 0);
+        var replies = calls[0].IsBatched
+            ? machine.AskBatch(calls.Select(call => call.Request))
+            : [machine.Ask(calls.Single().Request)];
+        foreach (var (call, asked) in calls.Zip(replies))
+        {
+            Answers.Observe(machine, call.Request, asked);
+            asked.ContinueWith(
+                reply => Return(machine, call, reply, ring),
+                CancellationToken.None,
+                TaskContinuationOptions.ExecuteSynchronously,
+                TaskScheduler.Default);
+        }
     }
 
-    private void Return(Machine machine, ClientRequest request, OpenCall open, Task<ClientReply> reply)
+    /// <summary>A batch's replies travel singly, which leaves the checkers less leeway than one response.</summary>
+    private void Return(Machine machine, SentCall call, Task<ClientReply> reply, HashRing askedIn)
     {
         if (!reply.IsCompletedSuccessfully)
         {
-            open.Break();
+            call.Open.Break();
             return;
         }
 
         Answered?.Invoke(reply.Result);
-        if (reply.Result is Written or Found or NotFound && machine.Node?.Replication.Ring is { IsMoving: true } ring)
-            Reached.Add(ring.Former is null ? "served while copying" : "served while catching up");
-        if (request is AddEntity or { Condition: not null })
-            Count(request is AddEntity ? "increment" : "conditional", machine, reply.Result);
-        _world.After(Way(), () => open.Answer(ClientCalls.AnswerOf(machine.Number, reply.Result)));
-    }
-
-    private void Count(string kind, Machine machine, ClientReply reply)
-    {
-        var outcome = reply switch
-        {
-            Added { Tag: null } => "applied in a group",
-            Written or Added => "applied",
-            NotAdded refusal => refusal.Reason == AddRefusal.Overflow ? "overflow" : "no number",
-            ConditionFailed => "refused",
-            NotEnoughReplicas { OutcomeUnknown: true } => "unknown",
-            _ => "not applied",
-        };
-        Reached.Add($"{kind}: {outcome}");
-        if (machine.Node?.Replication.Ring.Former is not null)
-            Reached.Add($"{kind}: {outcome} while catching up");
-        if (_options.Members is not null && Members.Any(member => !Rings.IsWhole(member)))
-            Reached.Add($"{kind}: {outcome} during a refill");
+        _replies.Count(machine, call.Request, reply.Result);
+        if (call.IsBatched)
+            _replies.CountBatched(machine, call.Request, reply.Result, askedIn);
+        _world.After(Way(), () => call.Open.Answer(ClientCalls.AnswerOf(machine.Number, reply.Result)));
     }
 
     /// <summary>Every tenth client knows nothing of joins and leaves. HTTP refuses more replicas than nodes.</summary>
@@ -223,4 +219,6 @@ internal sealed class Cluster : IService
 
     /// <summary>Draws how long a message takes between a client and a node.</summary>
     public TimeSpan Way() => _ways.Between(ShortestWay, LongestWay);
+
+    private sealed record SentCall(ClientRequest Request, OpenCall Open, bool IsBatched);
 }

@@ -190,6 +190,15 @@ internal sealed class Machine
         return reply;
     }
 
+    /// <summary>Sends the requests to the node's front as one batch.</summary>
+    public Task<ClientReply>[] AskBatch(IEnumerable<ClientRequest> requests)
+    {
+        var batch = new BatchCollector(Node!.Front);
+        Task<ClientReply>[] replies = [.. requests.Select(request => Ask(request, batch))];
+        batch.Send();
+        return replies;
+    }
+
     private void OnStarted(SimulatedProcess process, Task<NodeHost> start)
     {
         if (process.IsDead)

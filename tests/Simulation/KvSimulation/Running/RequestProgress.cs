@@ -43,7 +43,7 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
         var deadline = options.Latencies.Deadline(rounds, faulty.Count > 0);
         if (planned.Timeout >= deadline && planned.Patience > planned.Timeout && HasQuorum(operation, faulty)
             && (!operation.NeedsBallot || _ballotsSince + options.Latencies.Round < start))
-            _due.Add(new Due(operation, faulty, answer.Reason));
+            _due.Add(new Due(operation, faulty, answer.Reason, IsBatched: planned.Batch is not null));
     }
 
     /// <summary>The range has just ended.</summary>
@@ -60,9 +60,11 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     /// <summary>Call it once, when all operations have ended: only then is it known which were contended.</summary>
     public IReadOnlyList<string> Judge()
     {
-        foreach (var (operation, faulty, reason) in _due.Where(due => !_contention.Affects(due.Operation)))
+        foreach (var (operation, faulty, reason, isBatched) in _due.Where(due => !_contention.Affects(due.Operation)))
         {
             Count(KindOf(operation), faulty);
+            if (isBatched)
+                cluster.Reached.Add(faulty.Count > 0 ? "progress: batched beside a fault" : "progress: batched");
             if (!operation.IsDecided)
                 Object($"{operation}: {reason}", faulty);
         }
@@ -110,5 +112,5 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     private void Object(string request, IReadOnlyList<int> faulty) =>
         _objections.Add($"no progress (faulty nodes: [{string.Join(", ", faulty)}]): {request}");
 
-    private sealed record Due(Operation Operation, IReadOnlyList<int> Faulty, string? Reason);
+    private sealed record Due(Operation Operation, IReadOnlyList<int> Faulty, string? Reason, bool IsBatched);
 }

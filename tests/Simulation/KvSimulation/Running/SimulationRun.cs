@@ -144,12 +144,12 @@ internal sealed class SimulationRun
 
     private void PlanRequests()
     {
-        var timed = _plan.Requests.Where(request => request is not PlannedOperation { AwaitsSwitch: true }).ToList();
+        var bySwitch = PlannedBatch.Gather([.. _plan.Requests]).ToLookup(request => request.AwaitsSwitch);
         for (var client = 0; client < _clients.Length; client++)
-            _clients[client].Plan(timed.Where(request => request.Client == client));
+            _clients[client].Plan(bySwitch[false].Where(request => request.Client == client));
         _watchers.Plan(_plan.Requests.OfType<PlannedWatch>());
-        new SwitchTrigger(_world, _cluster, operation => _clients[operation.Client].Take(operation))
-            .Plan(_plan.Operations.Where(operation => operation.AwaitsSwitch), _plan.Options.Length);
+        new SwitchTrigger(_world, _cluster, request => _clients[request.Client].Take(request))
+            .Plan(bySwitch[true], _plan.Options.Length);
     }
 
     private void Start()

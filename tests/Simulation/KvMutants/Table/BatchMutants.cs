@@ -1,0 +1,45 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs in what the operations of a batch share: the asks and the timer.</summary>
+internal static class BatchMutants
+{
+    private const string Coordinator = "src/KvNode/Requests/Batches/BatchCoordinator.cs";
+    private const string Ask = "src/KvNode/Requests/Batches/NodeAsk.cs";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "batch-replies-matched-in-order",
+            "A node's reply is taken for that of the batch's oldest open request",
+            new Edit(
+                Ask,
+                "OnReply(replied.Number,",
+                "OnReply(Math.Max(0, _calls.FindIndex(call => call is not null)),"))
+        {
+            HasBatches = true,
+            Limit = 5,
+        },
+        new(
+            "batch-deadline-ends-one-operation",
+            "A batch's deadline ends only the first of its open operations",
+            new Edit(
+                Coordinator,
+                "Advance(index, scheduled.Message);",
+                "Advance(index, scheduled.Message); if (scheduled.Message is Deadline) break;"))
+        {
+            HasBatches = true,
+            Says = "has not answered within",
+            Limit = 15,
+        },
+        new(
+            "batch-keeps-late-answers",
+            "Answers that arrive while the batch's coordinator is busy are passed on only with the next one",
+            new Edit(Ask, "case Ready:", "case Ready: _isCoordinatorReady = true; return; case null:"))
+        {
+            HasBatches = true,
+            IsCalm = true,
+            Says = "no progress",
+            Limit = 10,
+        },
+    ];
+}
