@@ -1,7 +1,6 @@
 -- Batches of 100 puts, with the keys of put.lua and values of 9 bytes.
 local here = debug.getinfo(1, "S").source:match("^@(.*/)") or "./"
 dofile(here .. "keys.lua")
-dofile(here .. "report.lua")
 
 local SIZE = 100
 local headers = { ["Content-Type"] = "application/json" }

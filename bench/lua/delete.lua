@@ -1,7 +1,6 @@
 -- DELETE of random keys.
 local here = debug.getinfo(1, "S").source:match("^@(.*/)") or "./"
 dofile(here .. "keys.lua")
-dofile(here .. "report.lua")
 
 function request()
   return wrk.format("DELETE", random_path())

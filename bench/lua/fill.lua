@@ -1,7 +1,6 @@
 -- PUT of every key once, in turn; ends wrk when all are answered. For one thread (-t 1): a counter is a thread's own.
 local here = debug.getinfo(1, "S").source:match("^@(.*/)") or "./"
 dofile(here .. "keys.lua")
-dofile(here .. "report.lua")
 
 local ffi = require("ffi")
 ffi.cdef("int getpid(void); int kill(int pid, int signal);")

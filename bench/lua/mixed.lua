@@ -1,7 +1,6 @@
 -- 70 % GET, 25 % PUT, 5 % DELETE. Deleted keys answer 404: counted as status errors.
 local here = debug.getinfo(1, "S").source:match("^@(.*/)") or "./"
 dofile(here .. "keys.lua")
-dofile(here .. "report.lua")
 
 function request()
   local draw = math.random(1, 100)

@@ -3,8 +3,8 @@ using System.Text;
 namespace KvBench.Clients;
 
 /// <summary>
-/// Encodes the headers of one connection's gRPC calls in HPACK (RFC 7541). A call that repeats the last one's path
-/// refers to the server's table, which saves the server from decoding strings.
+/// Encodes the headers of one connection's gRPC calls in HPACK (RFC 7541). A call that repeats a path refers to the
+/// server's table, which saves the server from decoding strings. That table has room for 16 paths.
 /// </summary>
 internal sealed class CallHeaders(string authority)
 {
@@ -19,19 +19,24 @@ internal sealed class CallHeaders(string authority)
     private const byte ContentType = 31;
     private const byte Newest = 62;
 
-    private static readonly byte[] Repetition =
-    [
-        Indexed | MethodPost, Indexed | SchemeHttp,
-        Indexed | (Newest + 3), Indexed | (Newest + 2), Indexed | (Newest + 1), Indexed | Newest,
-    ];
+    private const int RowsPerPath = 4;
 
-    private string? _lastPath;
+    /// <summary>Newest first, as in the server's table.</summary>
+    private readonly List<string> _paths = [];
 
     public byte[] For(string path)
     {
-        if (path == _lastPath)
-            return Repetition;
-        _lastPath = path;
+        if (_paths.IndexOf(path) is >= 0 and var age)
+        {
+            var row = Indexed | (Newest + age * RowsPerPath);
+            return
+            [
+                Indexed | MethodPost, Indexed | SchemeHttp,
+                (byte)(row + 3), (byte)(row + 2), (byte)(row + 1), (byte)row,
+            ];
+        }
+
+        _paths.Insert(0, path);
         return
         [
             Indexed | MethodPost, Indexed | SchemeHttp,

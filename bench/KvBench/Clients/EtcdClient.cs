@@ -4,7 +4,8 @@ using KvBench.Clients.Etcd;
 namespace KvBench.Clients;
 
 /// <summary>Asks etcd over gRPC.</summary>
-internal sealed class EtcdClient : StoreClient
+/// <param name="channel">May be shared with other clients; the first to be disposed closes it.</param>
+internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
 {
     private const string Service = "/etcdserverpb.KV/";
 
@@ -12,20 +13,13 @@ internal sealed class EtcdClient : StoreClient
     private static readonly MessageParser<RangeReply> RangeReplies = RangeReply.Parser.WithDiscardUnknownFields(true);
     private static readonly MessageParser<TxnReply> TxnReplies = TxnReply.Parser.WithDiscardUnknownFields(true);
 
-    private readonly GrpcChannel _channel;
+    private readonly GrpcCall _call = new();
 
-    /// <summary>Null during a compaction.</summary>
-    private Request? _request;
-
-    /// <summary>Of this connection's last write, and so the <c>mod_revision</c> of the key that it wrote.</summary>
+    /// <summary>Of this client's last write, and so the <c>mod_revision</c> of the key that it wrote.</summary>
     private long _revision;
 
-    public EtcdClient(Uri member)
-        : base(member) => _channel = new GrpcChannel(Wire, member.Authority);
-
-    public override void Send(Request request)
+    public async ValueTask<Answer> Ask(Request request)
     {
-        _request = request;
         (string Path, IMessage Message) call = request switch
         {
             Get get => (Service + "Range", new RangeCall { Key = ByteString.CopyFromUtf8(get.Key) }),
@@ -34,22 +28,15 @@ internal sealed class EtcdClient : StoreClient
             Batch batch => (Service + "Txn", new TxnCall { Steps = { batch.Puts.Select(StepOf) } }),
             _ => throw new ArgumentOutOfRangeException(nameof(request), request, "etcd has no call for this request"),
         };
-        _channel.Call(call.Path, call.Message);
+        var answer = await channel.Call(_call, call.Path, call.Message);
+        return answer.IsSuccess ? Judge(request, _call.Reply) : answer;
     }
 
-    public override Answer? Receive() => _channel.Receive() switch
-    {
-        { Failure: null } => Judge(_channel.Reply),
-        var failedOrIncomplete => failedOrIncomplete,
-    };
+    /// <summary>Drops the revisions before this client's last write, and waits until they are gone.</summary>
+    public Task<Answer> Compact() =>
+        channel.Call(_call, Service + "Compact", new CompactCall { Revision = _revision, Physical = true });
 
-    /// <summary>Drops the revisions before this connection's last write, and waits until they are gone.</summary>
-    public Answer Compact()
-    {
-        _request = null;
-        _channel.Call(Service + "Compact", new CompactCall { Revision = _revision, Physical = true });
-        return AwaitAnswer();
-    }
+    public void Dispose() => channel.Dispose();
 
     private static PutCall CallOf(Put put) =>
         new() { Key = ByteString.CopyFromUtf8(put.Key), Value = UnsafeByteOperations.UnsafeWrap(put.Value) };
@@ -65,12 +52,12 @@ internal sealed class EtcdClient : StoreClient
         Steps = { new Step { Put = put } },
     };
 
-    private Answer Judge(ReadOnlySpan<byte> reply)
+    private Answer Judge(Request request, ReadOnlySpan<byte> reply)
     {
-        switch (_request)
+        switch (request)
         {
-            case Get get when RangeReplies.ParseFrom(reply).Entries.Count != 1:
-                return new Answer($"{get.Key} has no value");
+            case Get when RangeReplies.ParseFrom(reply).Entries.Count != 1:
+                return new Answer("the key has no value");
             case Put:
                 _revision = PutReplies.ParseFrom(reply).Header.Revision;
                 break;

@@ -1,98 +1,102 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using KvBench.OpenLoop;
+using System.Text.RegularExpressions;
+using KvTesting.Secure;
 
 namespace KvBench.Clients;
 
-/// <summary>Asks one of our nodes over HTTP/1.1.</summary>
+/// <summary>Asks one of our nodes over HTTP/1.1, for much less processor time than HttpClient takes.</summary>
 /// <param name="query">Appended to the query string of each request for one key.</param>
-internal sealed class NodeClient(Uri node, string query = "") : StoreClient(node)
+internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, string query = "") : IStoreClient
 {
+    /// <summary>A connection that was unused for longer is replaced, since the node may have closed it.</summary>
+    private const int IdleMilliseconds = 20_000;
+
     private readonly ArrayBufferWriter<byte> _output = new();
-    private readonly ArrayBufferWriter<byte> _json = new();
-    private readonly ArrayBufferWriter<byte> _chunks = new();
+    private readonly ArrayBufferWriter<byte> _body = new();
 
-    private Request? _request;
+    private readonly string _head =
+        " HTTP/1.1\r\nHost: kv\r\n" + (secure is null ? "" : $"Authorization: Bearer {secure.AdminKey}\r\n");
 
-    /// <summary>The <c>ETag</c> of this connection's last write.</summary>
+    private Wire? _wire;
+    private long _usableUntil;
+
+    /// <summary>The <c>ETag</c> of this client's last write.</summary>
     private string _tag = "";
 
-    public override void Send(Request request)
+    public async ValueTask<Answer> Ask(Request request)
     {
-        _request = request;
-        switch (request)
+        try
         {
-            case Get get:
-                Send($"GET /v0/entity?id={get.Key}{query} HTTP/1.1\r\nHost: kv\r\n\r\n", []);
-                break;
-            case Put put:
-                SendPut(put, "");
-                break;
-            case PutIfUnchanged write:
-                SendPut(write.Put, $"If-Match: {_tag}\r\n");
-                break;
-            case Batch batch:
-                SendBatch(batch);
-                break;
-            default:
-                throw new ArgumentOutOfRangeException(nameof(request), request, "a node has no route for this request");
+            if (_wire is null || Environment.TickCount64 > _usableUntil)
+            {
+                _wire?.Dispose();
+                _wire = new Wire();
+                await _wire.Connect(node, secure?.CaFile);
+            }
+
+            await _wire.Write(Encode(request));
+            while (true)
+            {
+                await _wire.Read();
+                if (TakeAnswer(_wire, request) is { } answer)
+                    return answer;
+            }
+        }
+        catch (Exception error) when (Wire.IsBreak(error))
+        {
+            _usableUntil = 0;
+            return new Answer(error.Message);
         }
     }
 
-    public override Answer? Receive()
+    public void Dispose() => _wire?.Dispose();
+
+    private Answer? TakeAnswer(Wire wire, Request request)
     {
-        Wire.Read();
-        _chunks.ResetWrittenCount();
-        var length = Chunks.AreAnnounced(Wire.Unread)
-            ? Chunks.Read(Wire.Unread, _chunks)
-            : HttpWire.LengthOf(Wire.Unread);
-        if (Wire.Unread.Length < length)
+        var response = HttpResponse.Read(wire.Unread, _body);
+        if (response.Length == 0)
             return null;
-        var answer = Judge(Wire.Unread[..length]);
-        Wire.Consume(length);
-        return answer;
-    }
+        wire.Consume(response.Length);
+        _usableUntil = response.ClosesConnection ? 0 : Environment.TickCount64 + IdleMilliseconds;
+        var isWrite = request is Put or PutIfUnchanged;
+        if (response.Status != (isWrite ? 201 : 200))
+        {
+            var reason = Particulars().Replace(Encoding.UTF8.GetString(response.Body), "#").ReplaceLineEndings(" ");
+            return new Answer($"{request.GetType().Name} got {response.Status} {reason}", response.Status == 503);
+        }
 
-    private static string TagOf(ReadOnlySpan<byte> response)
-    {
-        var name = "\r\nETag: "u8;
-        var at = response.IndexOf(name);
-        if (at < 0)
-            throw new IOException("the answer to a write has no ETag");
-        var rest = response[(at + name.Length)..];
-        return Encoding.ASCII.GetString(rest[..rest.IndexOf((byte)'\r')]);
-    }
-
-    private Answer Judge(ReadOnlySpan<byte> response)
-    {
-        var isWrite = _request is Put or PutIfUnchanged;
-        var status = HttpWire.StatusOf(response);
-        if (status != (isWrite ? 201 : 200))
-            return new Answer($"HTTP status {status}");
         if (isWrite)
-            _tag = TagOf(response);
+            _tag = Encoding.ASCII.GetString(response.Tag);
 
         // A batch gets 200 even if its puts fail.
-        var content = _chunks.WrittenCount > 0 ? _chunks.WrittenSpan : response;
-        return _request is Batch batch && content.Count("\"status\":201"u8) != batch.Puts.Count
+        return request is Batch batch && response.Body.Count("\"status\":201"u8) != batch.Puts.Count
             ? new Answer("a put of the batch did not get 201")
             : Answer.Success;
     }
 
-    private void SendPut(Put put, string condition) => Send(
-        $"PUT /v0/entity?id={put.Key}{query} HTTP/1.1\r\nHost: kv\r\n{condition}"
-        + $"Content-Length: {put.Value.Length}\r\n\r\n",
+    private ReadOnlyMemory<byte> Encode(Request request) => request switch
+    {
+        Get get => Encode($"GET /v0/entity?id={get.Key}{query}{_head}\r\n", []),
+        Put put => Encode(put, ""),
+        PutIfUnchanged write => Encode(write.Put, $"If-Match: {_tag}\r\n"),
+        Batch batch => Encode(batch.Puts),
+        _ => throw new ArgumentOutOfRangeException(nameof(request), request, "a node has no route for this request"),
+    };
+
+    private ReadOnlyMemory<byte> Encode(Put put, string condition) => Encode(
+        $"PUT /v0/entity?id={put.Key}{query}{_head}{condition}Content-Length: {put.Value.Length}\r\n\r\n",
         put.Value.Span);
 
-    private void SendBatch(Batch batch)
+    private ReadOnlyMemory<byte> Encode(IReadOnlyList<Put> puts)
     {
-        _json.ResetWrittenCount();
-        using (var json = new Utf8JsonWriter(_json))
+        _body.ResetWrittenCount();
+        using (var json = new Utf8JsonWriter(_body))
         {
             json.WriteStartObject();
             json.WriteStartArray("operations"u8);
-            foreach (var put in batch.Puts)
+            foreach (var put in puts)
             {
                 json.WriteStartObject();
                 json.WriteString("op"u8, "put"u8);
@@ -105,17 +109,20 @@ internal sealed class NodeClient(Uri node, string query = "") : StoreClient(node
             json.WriteEndObject();
         }
 
-        Send(
-            "POST /v0/batch HTTP/1.1\r\nHost: kv\r\nContent-Type: application/json\r\n"
-            + $"Content-Length: {_json.WrittenCount}\r\n\r\n",
-            _json.WrittenSpan);
+        return Encode(
+            $"POST /v0/batch{_head}Content-Type: application/json\r\nContent-Length: {_body.WrittenCount}\r\n\r\n",
+            _body.WrittenSpan);
     }
 
-    private void Send(string head, ReadOnlySpan<byte> body)
+    private ReadOnlyMemory<byte> Encode(string head, ReadOnlySpan<byte> body)
     {
         _output.ResetWrittenCount();
         Encoding.ASCII.GetBytes(head, _output);
         _output.Write(body);
-        Wire.Write(_output.WrittenSpan);
+        return _output.WrittenMemory;
     }
+
+    /// <summary>Keys, versions and addresses, which would make each failure a reason of its own.</summary>
+    [GeneratedRegex(@"[\w.:-]*\d\d[\w.:-]*")]
+    private static partial Regex Particulars();
 }

@@ -21,34 +21,27 @@ internal sealed class ReplyHeaders
         GrpcStatus,
     }
 
-    public bool IsHttpOk { get; private set; }
-
-    /// <summary>Null until the server has sent one.</summary>
-    public string? GrpcStatus { get; private set; }
-
     private static ReadOnlySpan<byte> HuffmanGrpcStatus => [0x9a, 0xca, 0xc8, 0xb2, 0x12, 0x34, 0xda, 0x8f];
 
-    public void BeginReply() => (IsHttpOk, GrpcStatus) = (false, null);
-
-    public void Read(ReadOnlySpan<byte> block)
+    public void Read(ReadOnlySpan<byte> block, GrpcCall call)
     {
         while (!block.IsEmpty)
         {
             switch (block[0])
             {
                 case >= 0x80:
-                    Note(Row(ReadInteger(ref block, bits: 7)));
+                    Note(call, Row(ReadInteger(ref block, bits: 7)));
                     break;
                 case >= 0x40:
                     _table.Add(ReadLiteral(ref block, bits: 6));
-                    Note(_table[^1]);
+                    Note(call, _table[^1]);
                     break;
                 case >= 0x20:
                     // A new size of the table, which only evicts.
                     ReadInteger(ref block, bits: 5);
                     break;
                 default:
-                    Note(ReadLiteral(ref block, bits: 4));
+                    Note(call, ReadLiteral(ref block, bits: 4));
                     break;
             }
         }
@@ -97,12 +90,12 @@ internal sealed class ReplyHeaders
         _ => _table[^(index - StaticRows)],
     };
 
-    private void Note(Field field)
+    private static void Note(GrpcCall call, Field field)
     {
         if (field.Name == Name.HttpStatus)
-            IsHttpOk = field.Value == "200";
+            call.IsHttpOk = field.Value == "200";
         else if (field.Name == Name.GrpcStatus)
-            GrpcStatus = field.Value;
+            call.GrpcStatus = field.Value;
     }
 
     private readonly record struct Field(Name Name, string Value);

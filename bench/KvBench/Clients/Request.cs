@@ -8,7 +8,7 @@ internal sealed record Get(string Key) : Request;
 
 internal sealed record Put(string Key, ReadOnlyMemory<byte> Value) : Request;
 
-/// <summary>Succeeds only if the key is as the last write of the same connection left it.</summary>
+/// <summary>Succeeds only if the key is as the last write of the same client left it.</summary>
 internal sealed record PutIfUnchanged(Put Put) : Request;
 
 /// <summary>Succeeds only if all its puts do. They have distinct keys.</summary>

@@ -3,18 +3,19 @@ using System.Xml.Linq;
 namespace KvBench.Comparison;
 
 /// <summary>
-/// The result as an SVG bar chart. Each row has its own scale. The colours are mid-tones without a background, since an
-/// embedded image cannot know whether its page is light or dark.
+/// The first two rings as an SVG bar chart. Each row has its own scale. The colours are mid-tones without a background,
+/// since an embedded image cannot know whether its page is light or dark.
 /// </summary>
 internal static class ComparisonChart
 {
     // In pixels.
-    private const int Width = 720;
-    private const int BarsLeft = 290;
+    private const int Width = 760;
+    private const int BarsLeft = 330;
     private const int LongestBar = 300;
     private const int BarHeight = 13;
     private const int BarPitch = 15;
-    private const int RowGap = 12;
+    private const int RowHeight = 42;
+    private const int HeadingHeight = 24;
     private const int LegendHeight = 36;
 
     private const string Ink = "#747d88";
@@ -24,27 +25,25 @@ internal static class ComparisonChart
 
     public static string Draw(ComparisonResult result)
     {
-        var rows = RowsOf(result).ToList();
-        var rowHeight = result.Sides.Count * BarPitch + RowGap;
-        var height = LegendHeight + rows.Count * rowHeight;
+        var groups = result.Rows.ToLookup(row => row.Runs is null ? "Less is better" : "More is better");
+        var height = LegendHeight + groups.Count * HeadingHeight + result.Rows.Count * RowHeight;
         var chart = Element(
             "svg", ("width", Width), ("height", height), ("viewBox", $"0 0 {Width} {height}"), ("role", "img"),
             ("font-family", "system-ui, sans-serif"), ("font-size", 13), ("fill", Ink));
-        chart.Add(new XElement(Svg + "title", $"Speed and idle cost: {string.Join(" and ", result.Sides)}"));
-        chart.Add(Legend(result.Sides));
-        chart.Add(rows.Select((row, index) => Draw(row, LegendHeight + index * rowHeight)));
+        chart.Add(new XElement(Svg + "title", $"{result.Rings[0]} beside {result.Rings[1]}"));
+        chart.Add(Legend(result.Rings.Take(Colours.Length)));
+        var top = LegendHeight;
+        foreach (var rows in groups)
+        {
+            chart.Add(Text(rows.Key, BarsLeft, top));
+            chart.Add(rows.Select((row, index) => Draw(row, top + HeadingHeight + index * RowHeight)));
+            top += HeadingHeight + rows.Count() * RowHeight;
+        }
+
         return chart + "\n";
     }
 
-    private static IEnumerable<Row> RowsOf(ComparisonResult result)
-    {
-        foreach (var (load, tallies) in result.Loads)
-            yield return new Row(load.Title, [.. tallies.Select(tally => tally.Rate)], rate => $"{rate:N0}/s");
-        if (result.Idle is { } idle)
-            yield return new Row($"{result.IdleTitle} (less is better)", idle, share => $"{share:P1} of a core");
-    }
-
-    private static IEnumerable<XElement> Legend(IReadOnlyList<string> sides)
+    private static IEnumerable<XElement> Legend(IEnumerable<string> sides)
     {
         foreach (var (side, name) in sides.Index())
         {
@@ -56,12 +55,13 @@ internal static class ComparisonChart
 
     private static IEnumerable<XElement> Draw(Row row, int top)
     {
-        yield return Text(row.Title, BarsLeft - 10, top + (row.Values.Count - 1) * BarPitch / 2, anchor: "end");
-        foreach (var (side, value) in row.Values.Index())
+        var means = row.Samples.Take(Colours.Length).Select(samples => samples.Average()).ToList();
+        yield return Text(row.Title, BarsLeft - 10, top + BarPitch / 2, anchor: "end");
+        foreach (var (side, value) in means.Index())
         {
-            var length = value > 0 ? (int)Math.Round(LongestBar * value / row.Values.Max()) : 0;
+            var length = value > 0 ? (int)Math.Round(LongestBar * value / means.Max()) : 0;
             yield return Bar(side, BarsLeft, top + side * BarPitch, length);
-            yield return Text(row.Label(value), BarsLeft + length + 6, top + side * BarPitch);
+            yield return Text(row.Show(value), BarsLeft + length + 6, top + side * BarPitch);
         }
     }
 
@@ -78,6 +78,4 @@ internal static class ComparisonChart
 
     private static XElement Element(string name, params (string Name, object Value)[] attributes) =>
         new(Svg + name, attributes.Select(attribute => new XAttribute(attribute.Name, attribute.Value)));
-
-    private sealed record Row(string Title, IReadOnlyList<double> Values, Func<double, string> Label);
 }

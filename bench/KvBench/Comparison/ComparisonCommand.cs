@@ -1,119 +1,80 @@
 using System.CommandLine;
-using Calibration;
+using KvBench.Rings;
 
 namespace KvBench.Comparison;
 
-/// <summary>The default command and its own options.</summary>
+/// <summary>The default command: which rings it compares, and how.</summary>
 internal static class ComparisonCommand
 {
-    private const int DefaultKeys = 100_000;
-
-    private static readonly Option<int> Seconds = Number("--seconds", "length of each measured window", 3, least: 1);
-    private static readonly Option<int> Rounds = Number("--rounds", "windows for each side and load", 4, least: 1);
-    private static readonly Option<int> Nodes = Number("--nodes", "nodes on each side", 3, least: 3);
-
-    private static readonly Option<int> WarmUp =
-        Number("--warm-up", "seconds of load before the first window; etcd gets a quarter", 45, least: 0);
-
-    private static readonly Option<int> Keys =
-        Number("--keys", "how many keys have small values", DefaultKeys, least: Workloads.BatchSize);
-
-    private static readonly Option<string[]> Only = new Option<string[]>("--only")
+    public static Command Create()
     {
-        Description = "measure only these rows",
-        AllowMultipleArgumentsPerToken = true,
-    }.AcceptOnlyFromAmong([.. new Workloads(DefaultKeys).All.Select(load => load.Name), ComparisonOptions.Idle]);
-
-    private static readonly Option<FileInfo> Baseline = new Option<FileInfo>("--baseline")
-    {
-        Description = "the published KvNode.dll of another build, which takes etcd's place",
-    }.AcceptExistingOnly();
-
-    private static readonly Option<FileInfo> Build = new Option<FileInfo>("--build")
-    {
-        Description = "a published KvNode.dll to measure instead of this repository's",
-    }.AcceptExistingOnly();
-
-    private static readonly Option<string?> Chart =
-        new("--chart") { Description = "also draw a chart in this SVG file" };
-
-    /// <param name="output">An option that other commands have, too.</param>
-    /// <param name="root">The repository.</param>
-    /// <param name="report">Takes the result.</param>
-    public static RootCommand Create(Option output, Func<string> root, Func<ParseResult, string, Task> report)
-    {
-        var command = new RootCommand("Compares a ring of our nodes with etcd, in turn and under the same loads.")
+        var options = new CommandOptions(new RootCommand(
+            "Compares a ring of our nodes with etcd, or with variants of itself, in turn and under the same loads."));
+        var only = options.Add(
+            new Option<string[]>("--only") { AllowMultipleArgumentsPerToken = true }
+                .AcceptOnlyFromAmong([.. ComparisonOptions.Rows]),
+            "measure only these rows");
+        var seconds = options.OptionalNumber("--seconds", "length of each turn [default: 3; without etcd 10]");
+        var rounds = options.OptionalNumber("--rounds", "turns for each ring and row [default: 4; without etcd 8]");
+        var warmUp = options.Seconds(60, "--warm-up", "seconds of load before the first turn; etcd gets a quarter");
+        var keys = options.Number("--keys", "keys with small values, and YCSB's records", 100_000, Workloads.BatchSize);
+        var newRings = Rings(options);
+        var chart = options.Add(new Option<string>("--chart"), "also draw a chart in this SVG file");
+        return options.Runs(async () =>
         {
-            Only, Seconds, Rounds, WarmUp, Keys, Nodes, Baseline, Build, Chart, output,
-        };
-        command.SetAction(async (parsed, cancellation) =>
-        {
-            var options = OptionsOf(parsed);
-            var result = await Compare(root(), options, cancellation);
-            await report(parsed, new ComparisonTables(result).ToMarkdown() + Notes(result, options));
-            if (parsed.GetValue(Chart) is { } file)
-                await File.WriteAllTextAsync(file, ComparisonChart.Draw(result), cancellation);
+            var rings = newRings();
+            var hasEtcd = rings.Any(ring => ring is EtcdRing);
+            var plan = new ComparisonOptions(
+                TimeSpan.FromSeconds(seconds() ?? (hasEtcd ? 3 : 10)), rounds() ?? (hasEtcd ? 4 : 8), warmUp(), keys(),
+                only() ?? [], TriesWays: hasEtcd);
+            var result = await Compare(rings, plan, options.Cancellation);
+            if (chart() is { } file)
+                await File.WriteAllTextAsync(file, ComparisonChart.Draw(result));
+            return new ComparisonTables(result).ToMarkdown();
         });
-        return command;
     }
+
+    /// <summary>Variants come with a control: a second ring like the first, which shows what chance does.</summary>
+    private static Func<List<Ring>> Rings(CommandOptions options)
+    {
+        var nodes = options.Number("--nodes", "nodes in each ring", 3, least: 3);
+        var build = options.Add(Existing("--build"), "a published KvNode.dll to measure instead of this repository's");
+        var baseline = options.Add(Existing("--baseline"), "a variant: the published KvNode.dll of another build");
+        var variants = options.Settings("a variant with these settings, as 'key=value;key=value'; may be repeated");
+        var secure = options.Add(new Option<bool>("--secure"), "a variant whose nodes run with --secure");
+        var etcd = options.Add(new Option<bool>("--etcd"), "measure etcd even if there are variants");
+        return () =>
+        {
+            var (usual, ours) = (new RingOptions { Nodes = nodes() }, build()?.FullName ?? NodeRing.OwnBuild);
+            List<Ring> others =
+                [.. variants().Select(set => new NodeRing(set, usual with { Settings = set.Split(';') }, ours))];
+            if (baseline() is { } other)
+                others.Add(new NodeRing("baseline", usual, other.FullName));
+            if (secure())
+                others.Add(new NodeRing("secure", usual with { IsSecure = true }, ours));
+            var wantsEtcd = etcd() || others.Count == 0;
+            if (wantsEtcd && !EtcdRing.IsInstalled)
+                Console.WriteLine("etcd is not installed, and is left out (Debian: apt-get install etcd-server)");
+            if (others.Count > 0 || !EtcdRing.IsInstalled)
+                others.Add(new NodeRing("control", usual, ours));
+            if (wantsEtcd && EtcdRing.IsInstalled)
+                others.Insert(0, new EtcdRing(nodes()));
+            return [new NodeRing(NodeRing.Product, usual, ours), .. others];
+        };
+    }
+
+    private static Option<FileInfo> Existing(string name) => new Option<FileInfo>(name).AcceptExistingOnly();
 
     private static async Task<ComparisonResult> Compare(
-        string root, ComparisonOptions options, CancellationToken cancellation)
+        List<Ring> rings, ComparisonOptions options, CancellationToken cancellation)
     {
-        using var ours = new Cluster(root) { Build = options.Build };
-        using var theirs = new Cluster(root) { Build = options.Baseline };
-        await ours.StartNodes(options.Nodes);
-        List<Side> sides = [new NodeSide("Akka.Kv", ours.Nodes)];
-        if (options.Baseline is not null)
+        try
         {
-            await theirs.StartNodes(options.Nodes);
-            sides.Add(new NodeSide("baseline", theirs.Nodes));
+            return await new ComparisonBenchmark(rings, options).Run().WaitAsync(cancellation);
         }
-        else if (EtcdRing.IsInstalled)
+        finally
         {
-            sides.Add(new EtcdSide(await theirs.StartEtcd(options.Nodes)));
+            await Task.WhenAll(rings.Select(ring => ring.DisposeAsync().AsTask()));
         }
-
-        return await new ComparisonBenchmark(sides, options, cancellation).Run();
-    }
-
-    private static string Notes(ComparisonResult result, ComparisonOptions options)
-    {
-        var asked = (result.Sides.Count, options.Baseline) switch
-        {
-            (1, _) => "etcd is not installed, so only our side was measured (Debian: apt-get install etcd-server).",
-            (_, null) => "Our first node is asked over HTTP/1.1, and etcd's leader over gRPC.",
-            _ => $"The first node of each ring is asked. The baseline is {options.Baseline}.",
-        };
-        return $"""
-
-            {asked}
-            Processor time is that of all nodes, or of the load generator, for one request or one entry of a batch.
-            Cache-line hand-over: {CacheLine.HandOversPerSecond() / 1e6:F1} M/s.
-
-            """;
-    }
-
-    private static ComparisonOptions OptionsOf(ParseResult parsed) => new()
-    {
-        Window = TimeSpan.FromSeconds(parsed.GetValue(Seconds)),
-        Rounds = parsed.GetValue(Rounds),
-        WarmUp = TimeSpan.FromSeconds(parsed.GetValue(WarmUp)),
-        Keys = parsed.GetValue(Keys),
-        Nodes = parsed.GetValue(Nodes),
-        Only = parsed.GetValue(Only) ?? [],
-        Build = parsed.GetValue(Build)?.FullName,
-        Baseline = parsed.GetValue(Baseline)?.FullName,
-    };
-
-    private static Option<int> Number(string name, string description, int usual, int least)
-    {
-        var option = new Option<int>(name) { Description = description, DefaultValueFactory = _ => usual };
-        option.Validators.Add(result =>
-        {
-            if (result.Tokens is [var token] && int.TryParse(token.Value, out var number) && number < least)
-                result.AddError($"{name} must be at least {least}");
-        });
-        return option;
     }
 }

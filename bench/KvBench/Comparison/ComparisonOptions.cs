@@ -1,32 +1,18 @@
 namespace KvBench.Comparison;
 
 /// <summary>What to compare, and for how long.</summary>
-internal sealed record ComparisonOptions
+/// <param name="Rounds">The turns of each ring for each row.</param>
+/// <param name="WarmUp">How long a ring of ours works before its first turn, under all loads together.</param>
+/// <param name="Only">The names of the rows; empty = all.</param>
+/// <param name="TriesWays">Whether each store gets its fastest way to connect, rather than its usual one.</param>
+internal sealed record ComparisonOptions(
+    TimeSpan Turn, int Rounds, TimeSpan WarmUp, int Keys, IReadOnlyList<string> Only, bool TriesWays)
 {
-    /// <summary>The name of the row without a load.</summary>
     public const string Idle = "idle";
+    public const string Faults = "faults";
+    public const string Start = "start";
 
-    /// <summary>The measured part of a turn.</summary>
-    public required TimeSpan Window { get; init; }
-
-    /// <summary>The turns of each side under each load.</summary>
-    public required int Rounds { get; init; }
-
-    /// <summary>How long a ring of ours works before its first turn, under all loads together.</summary>
-    public required TimeSpan WarmUp { get; init; }
-
-    public required int Keys { get; init; }
-
-    public required int Nodes { get; init; }
-
-    /// <summary>The names of the rows; empty = all.</summary>
-    public required IReadOnlyList<string> Only { get; init; }
-
-    /// <summary>The <c>KvNode.dll</c> of our side; null = this repository's.</summary>
-    public required string? Build { get; init; }
-
-    /// <summary>The <c>KvNode.dll</c> that takes etcd's place; null = none.</summary>
-    public required string? Baseline { get; init; }
+    public static IEnumerable<string> Rows => [.. Workloads.ByName(Workloads.BatchSize).Keys, Idle, Faults, Start];
 
     public bool Includes(string row) => Only.Count == 0 || Only.Contains(row);
 }

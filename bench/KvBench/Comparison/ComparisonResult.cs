@@ -1,12 +1,33 @@
+using KvBench.Loads;
+using KvBench.Rings;
+
 namespace KvBench.Comparison;
 
-/// <summary>Every list in it has one item a side: ours, and then the other if there is one.</summary>
-/// <param name="Sides">Their names.</param>
-/// <param name="Idle">The share of one core that all servers use without a load; null = not measured.</param>
-internal sealed record ComparisonResult(
-    IReadOnlyList<string> Sides, int Nodes, IReadOnlyList<LoadRow> Loads, IReadOnlyList<double>? Idle)
+/// <param name="Rings">Their names, ours first. The lists in a row have the same order.</param>
+internal sealed record ComparisonResult(IReadOnlyList<string> Rings)
 {
-    public string IdleTitle => $"idle, all {Nodes} nodes";
+    public List<Row> Rows { get; } = [];
+
+    /// <summary>The short runs that chose each store's way.</summary>
+    public List<LoadRun> Trials { get; } = [];
 }
 
-internal sealed record LoadRow(Workload Load, IReadOnlyList<Tally> Tallies);
+/// <param name="Show">Writes a figure with its unit.</param>
+/// <param name="Samples">For each ring, the figure of each round.</param>
+/// <param name="Runs">Null unless the figure is the rate of a load.</param>
+internal sealed record Row(string Title, Func<double, string> Show, double[][] Samples, LoadRun[]? Runs = null)
+{
+    public static Row Of(LoadRun[] runs) => new(
+        runs[0].Load.Title, rate => $"{rate:N0}/s", [.. runs.Select(run => run.Each(turn => turn.Rate))], runs);
+}
+
+/// <summary>The turns of one ring under one load.</summary>
+internal sealed record LoadRun(Ring Ring, Workload Load, Way Way)
+{
+    public Tally Tally { get; } = new(Load.Entries);
+
+    /// <summary>The resident memory of a node after each turn.</summary>
+    public List<double> Mebibytes { get; } = [];
+
+    public double[] Each(Func<Turn, double> figure) => [.. Tally.Turns.Select(figure)];
+}

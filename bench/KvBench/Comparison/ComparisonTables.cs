@@ -1,72 +1,94 @@
 namespace KvBench.Comparison;
 
-/// <summary>The result in Markdown: a table of speed and processor time, and one of latencies.</summary>
+/// <summary>The result in Markdown: our ring beside each other one, and then the details of every load.</summary>
 internal sealed class ComparisonTables(ComparisonResult result)
 {
-    private bool HasRatio => result.Sides.Count > 1;
+    private const string Legend = """
+        Figures are means of the rounds. A ratio is our figure over the other's, with its standard error.
+        Loads have 64 callers unless stated; each has a connection of its own unless they are multiplexed.
+        Times in µs are processor time for one request or entry: of all nodes, or of the load generator.
+        "No write" is the longest time without a successful write for a client of a healthy node.
+        Those clients give up a request after 300 ms, and all servers have their default timers.
 
-    public string ToMarkdown() => result.Loads.Count == 0 ? Speeds() : $"{Speeds()}\n{Latencies()}\n{Failures()}";
+        """;
 
-    private static string Microseconds(double time) => time < 100 ? $"{time:F1} us" : $"{time:N0} us";
-
-    private static string Milliseconds(double time) => time < 10 ? $"{time:F2} ms" : $"{time:N1} ms";
-
-    private static string[] Ratios(Tally ours, Tally theirs)
+    public string ToMarkdown()
     {
-        var rounds = ours.Rates.Zip(theirs.Rates, (our, their) => our / their).ToList();
-        return [$"{ours.Rate / theirs.Rate:F2}", $"{rounds.Min():F2} to {rounds.Max():F2}"];
+        var runs = result.Rows.SelectMany(row => row.Runs ?? []).ToList();
+        string[] parts =
+        [
+            .. Enumerable.Range(1, result.Rings.Count - 1).Select(Beside), Legend,
+            Details("load", runs), Details("trial", result.Trials),
+        ];
+        return string.Join('\n', parts.Where(part => part != ""));
     }
 
-    private IEnumerable<string> ForEachSide(string column) => result.Sides.Select(side => $"{column}: {side}");
-
-    private string Speeds()
+    /// <summary>The ratio of the means. Its error pairs the samples of a round, which met the same machine.</summary>
+    private static string Ratio(double[] ours, double[] theirs)
     {
-        string[] ratios = HasRatio ? ["ratio", "in single rounds"] : [];
-        var table = Markdown.Table(["load", .. result.Sides, .. ratios, .. ForEachSide("processor time")]);
-        foreach (var (load, tallies) in result.Loads)
-        {
-            table.AddRow(
-            [
-                load.Title, .. tallies.Select(tally => $"{tally.Rate:N0}/s"),
-                .. HasRatio ? Ratios(tallies[0], tallies[1]) : [],
-                .. tallies.Select(tally => Microseconds(tally.ServerTime)),
-            ]);
-        }
-
-        if (result.Idle is { } idle)
-        {
-            string[] ratio = HasRatio ? [$"{idle[0] / idle[1]:F2}", ""] : [];
-            var shares = idle.Select(share => $"{share:P1} of a core");
-            table.AddRow([result.IdleTitle, .. shares, .. ratio, .. idle.Select(_ => "")]);
-        }
-
-        return table.ToMarkDownString();
+        var (ratio, rounds) = (ours.Sum() / theirs.Sum(), ours.Length);
+        var squares = ours.Zip(theirs, (our, their) => Math.Pow(our - ratio * their, 2)).Sum();
+        return rounds == 1
+            ? $"{ratio:F2}"
+            : $"{ratio:F2} ± {Math.Sqrt(squares / (rounds - 1) / rounds) / theirs.Average():F3}";
     }
 
-    private string Latencies()
+    private static string Figure(Row row, double[] samples) => row.Show(samples.Average())
+        + (row.Runs is null && samples.Length > 1 ? $" (at most {row.Show(samples.Max())})" : "");
+
+    private static string Short(double number) => number < 10 ? $"{number:F1}" : $"{number:N0}";
+
+    private static string[] Costs(LoadRun ours, LoadRun theirs)
+    {
+        var (our, their) = (ours.Each(turn => turn.ServerTime), theirs.Each(turn => turn.ServerTime));
+        return
+        [
+            $"{Short(our.Average())} / {Short(their.Average())}", Ratio(our, their),
+            Both(run => Short(run.Tally.Latency(99))), Both(run => $"{run.Tally.Failed:N0}"), Both(run => run.Way.Name),
+        ];
+
+        string Both(Func<LoadRun, string> figure) => $"{figure(ours)} / {figure(theirs)}";
+    }
+
+    private static string Details(string kind, List<LoadRun> runs)
     {
         var table = Markdown.Table(
-            ["load", .. ForEachSide("p50"), .. ForEachSide("p99"), .. ForEachSide("generator's time")]);
-        foreach (var (load, tallies) in result.Loads)
+            kind, "ring", "sent to", "a second", "p50 ms", "p99", "p99.9", "max", "generator's µs", "MiB a node");
+        foreach (var run in runs)
         {
+            var tally = run.Tally;
+            table.AddRow(
+                run.Load.Title, run.Ring.Name, run.Way.Name, $"{run.Each(turn => turn.Rate).Average():N0}",
+                Short(tally.Latency(50)), Short(tally.Latency(99)), Short(tally.Latency(99.9)),
+                Short(tally.Latency(100)), Short(tally.Total.GeneratorTime), $"{run.Mebibytes.Average():N0}");
+        }
+
+        return runs.Count == 0 ? "" : $"{table.ToMarkDownString()}\n{Failures(runs)}";
+    }
+
+    private static string Failures(List<LoadRun> runs)
+    {
+        var lines = string.Concat(
+            from run in runs
+            from failure in run.Tally.Failures
+            select $"- {run.Load.Title}, {run.Ring.Name}, {run.Way.Name}: {failure.Value:N0} ({failure.Key.Trim()})\n");
+        return lines == "" ? "No request failed.\n" : $"Failed requests, which do not count:\n\n{lines}";
+    }
+
+    private string Beside(int other)
+    {
+        string[] costs = ["µs", "ratio of µs", "p99 ms", "failed", "sent to"];
+        var table = Markdown.Table(["", result.Rings[0], result.Rings[other], "ratio", .. costs]);
+        foreach (var row in result.Rows)
+        {
+            var (ours, theirs) = (row.Samples[0], row.Samples[other]);
             table.AddRow(
             [
-                load.Title, .. tallies.Select(tally => Milliseconds(tally.Latency(50))),
-                .. tallies.Select(tally => Milliseconds(tally.Latency(99))),
-                .. tallies.Select(tally => Microseconds(tally.GeneratorTime)),
+                row.Title, Figure(row, ours), Figure(row, theirs), Ratio(ours, theirs),
+                .. row.Runs is { } runs ? Costs(runs[0], runs[other]) : costs.Select(_ => ""),
             ]);
         }
 
         return table.ToMarkDownString();
-    }
-
-    private string Failures()
-    {
-        var lines = string.Concat(
-            from row in result.Loads
-            from side in result.Sides.Zip(row.Tallies, (name, tally) => (Name: name, tally.Failures))
-            from failure in side.Failures
-            select $"- {row.Load.Title}, {side.Name}: {failure.Value:N0} ({failure.Key})\n");
-        return lines == "" ? "No request failed.\n" : $"Failed requests, which do not count:\n\n{lines}";
     }
 }

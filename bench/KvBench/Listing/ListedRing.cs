@@ -2,29 +2,30 @@ using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text.Json;
+using KvBench.Rings;
 
 namespace KvBench.Listing;
 
 /// <summary>Three nodes that each hold all keys, under one prefix, with random values of 100 bytes.</summary>
-internal sealed class ListedRing(string root, int keys) : IDisposable
+internal sealed class ListedRing(int keys) : IAsyncDisposable
 {
     private const int BatchSize = 250;
     private const int MaxTries = 10;
 
-    private readonly Cluster _cluster = new(root);
+    private readonly NodeRing _ring = new();
     private readonly HttpClient _http = new();
 
     public int Keys => keys;
 
     /// <summary>Of all nodes together.</summary>
-    public TimeSpan Processor => TimeSpan.FromTicks(_cluster.Nodes.Sum(node => node.Processor.Ticks));
+    public TimeSpan Processor => _ring.Processor;
 
-    private Uri AnyNode => _cluster.Nodes[Random.Shared.Next(_cluster.Nodes.Count)].Url;
+    private Uri AnyNode => _ring.Nodes[Random.Shared.Next(_ring.Nodes.Count)].Url;
 
     /// <summary>Writes in random order, so that the state's files overlap as they do in use.</summary>
     public async Task StartAndFill()
     {
-        await _cluster.StartNodes(3);
+        await _ring.Start();
         await Parallel.ForEachAsync(
             Enumerable.Range(0, keys).Shuffle().Select(KeyOf).Chunk(BatchSize),
             new ParallelOptions { MaxDegreeOfParallelism = 12 }, (batch, _) => Store(batch));
@@ -45,10 +46,10 @@ internal sealed class ListedRing(string root, int keys) : IDisposable
             : throw new InvalidOperationException($"the page {query} has the wrong keys");
     }
 
-    public void Dispose()
+    public ValueTask DisposeAsync()
     {
         _http.Dispose();
-        _cluster.Dispose();
+        return _ring.DisposeAsync();
     }
 
     private static string KeyOf(int number) => $"user/{number:D10}";

@@ -5,11 +5,12 @@ internal static class ListingBenchmark
 {
     private const int Rounds = 5;
     private const int WarmUpRounds = 3;
-    private const int PagesPerRound = 200;
 
-    public static async Task<string> Run(string root, int[] sizes)
+    private static readonly int PagesPerRound = Scale.Count(200);
+
+    public static async Task<string> Run(int[] sizes)
     {
-        var rings = Array.ConvertAll(sizes, keys => new ListedRing(root, keys));
+        var rings = Array.ConvertAll(sizes, keys => new ListedRing(keys));
         try
         {
             foreach (var ring in rings)
@@ -18,7 +19,8 @@ internal static class ListingBenchmark
         }
         finally
         {
-            Array.ForEach(rings, ring => ring.Dispose());
+            foreach (var ring in rings)
+                await ring.DisposeAsync();
         }
     }
 

@@ -1,50 +1,47 @@
-using ConsoleTables;
-using KvBench.OpenLoop;
-using KvBench.Storage;
+using KvBench.Loads;
+using KvBench.Rings;
 
 namespace KvBench.Moves;
 
 /// <summary>The latency of a steady load, half PUT and half GET, while a fourth node joins and leaves again.</summary>
-/// <param name="rate">Requests a second.</param>
-internal sealed class MoveBenchmark(string root, DataSet data, double rate, string[] settings)
+internal static class MoveBenchmark
 {
-    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan WarmUp = Scale.Seconds(15);
+    private static readonly TimeSpan Quiet = Scale.Seconds(5);
 
-    private readonly RequestMix _mix = new(puts: 0.5);
-    private readonly ConsoleTable _table = Markdown.Table("phase", "s", "p50 ms", "p99 ms", "errors");
-
-    public async Task<string> Run()
+    /// <param name="rate">Requests a second.</param>
+    public static async Task<string> Run(double rate, string[] settings)
     {
-        using var ring = new OperatedRing(root, settings);
-        await ring.Start(3, data);
-        await ring.AddSpare();
-        using var load = new PacedLoad(ring.Url, connections: 64);
-        load.Run(_mix, rate, WarmUp);
-        Add("quiet", load.Run(_mix, rate, Quiet));
+        await using var ring = new NodeRing(3, settings);
+        await using var spare = new NodeRing(1, settings);
+        await Task.WhenAll(ring.Start(), spare.Start());
+        await ring.Fill(DataSet.Usual with { ValueSize = 1_000 });
+        using var load = new PacedLoad(servers: 1, ring.Connect, DataSet.Usual.Mix("steady", puts: 0.5));
+        await load.Run(rate, WarmUp);
+        List<(string, Timeline)> phases = [("quiet", await load.Run(rate, Quiet))];
         foreach (var command in (string[])["join", "leave"])
         {
-            var (move, exchanges) = (Move(ring, command), new List<Exchange>());
-            while (!move.IsCompleted)
-                exchanges.AddRange(load.Run(_mix, rate, Window));
-            await move;
-            Add(command, exchanges);
-            Add("quiet", load.Run(_mix, rate, Quiet));
+            phases.Add((command, await load.Run(rate, Move(ring, command, spare.Nodes[0]))));
+            phases.Add(("quiet", await load.Run(rate, Quiet)));
         }
 
-        return _table.ToMarkDownString();
+        await load.Finish();
+        var table = Markdown.Table("phase", "s", "p50 ms", "p99 ms", "errors");
+        foreach (var (name, phase) in phases)
+        {
+            table.AddRow(
+                name, $"{phase.Length.TotalSeconds:F0}", $"{phase.Latency(50):F1}", $"{phase.Latency(99):F1}",
+                phase.Failed);
+        }
+
+        return table.ToMarkDownString();
     }
 
-    private static async Task Move(OperatedRing ring, string command)
+    private static async Task Move(NodeRing ring, string command, Node spare)
     {
-        await ring.Command(command, ring.AddressOf(3));
+        Console.WriteLine(await ring.Command(command, spare.Address));
         await ring.Command("moves", "--wait");
-        if (command == "leave")
-            await ring.Nodes[3].End(Signal.Terminate);
+        if (command == "leave" && spare.IsRunning)
+            await spare.Stop();
     }
-
-    private void Add(string phase, List<Exchange> exchanges) => _table.AddRow(
-        phase, $"{exchanges.Count / rate:F0}", $"{Timeline.Percentile(exchanges, 0.5):F1}",
-        $"{Timeline.Percentile(exchanges, 0.99):F1}", exchanges.Count(exchange => exchange.Status is not (200 or 201)));
 }

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using ConsoleTables;
-using KvBench.OpenLoop;
-using KvBench.Storage;
+using KvBench.Loads;
+using KvBench.Rings;
 
 namespace KvBench.Moves;
 
@@ -12,50 +12,43 @@ namespace KvBench.Moves;
 /// PUT and half GET. The time runs from the start of its process until it is ready.
 /// </summary>
 /// <param name="rate">Requests a second.</param>
-internal sealed partial class RefillBenchmark(string root, DataSet data, double rate, string[] settings)
+internal sealed partial class RefillBenchmark(DataSet data, double rate, string[] settings)
 {
     private const int Partitions = 256;
 
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan WarmUp = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Window = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WarmUp = Scale.Seconds(10);
+    private static readonly TimeSpan Quiet = Scale.Seconds(5);
 
-    private readonly RequestMix _mix = new(puts: 0.5);
     private readonly ConsoleTable _table =
         Markdown.Table("phase", "s", "MB/s", "MB/s, second half", "p50 ms", "p99 ms", "errors");
 
     public async Task<string> Run()
     {
-        using var ring = new OperatedRing(root, settings);
-        await ring.Start(3, data);
-        var node = ring.Nodes[2];
-        await Empty(node);
-        Add("refill, idle", await Refill(node), []);
+        await using var ring = new NodeRing(3, settings);
+        await ring.Start();
+        await ring.Fill(data);
+        Add("refill, idle", await Refill(ring), null);
 
-        using var load = new PacedLoad(ring.Url, connections: 64);
-        load.Run(_mix, rate, WarmUp);
-        Add("load alone", null, load.Run(_mix, rate, Quiet));
-        await Empty(node);
-        var (refill, exchanges) = (Refill(node), new List<Exchange>());
-        while (!refill.IsCompleted)
-            exchanges.AddRange(load.Run(_mix, rate, Window));
-        Add("refill under load", await refill, exchanges);
+        var busy = new DataSet(Math.Min(data.Count, DataSet.Usual.Count));
+        using var load = new PacedLoad(servers: 1, ring.Connect, busy.Mix("steady", puts: 0.5));
+        await load.Run(rate, WarmUp);
+        var alone = await load.Run(rate, Quiet);
+        var refill = Refill(ring);
+        var meanwhile = await load.Run(rate, refill);
+        await load.Finish();
+        Add("load alone", null, alone);
+        Add("refill under load", await refill, meanwhile);
         return _table.ToMarkDownString();
     }
 
-    private static async Task Empty(StorageNode node)
+    private static async Task<Refilled> Refill(NodeRing ring)
     {
-        await node.End(Signal.Kill);
-        Directory.Delete(node.Data, recursive: true);
-    }
-
-    private static async Task<Refilled> Refill(StorageNode node)
-    {
-        var clock = Stopwatch.StartNew();
-        node.Start();
-        await node.Server.WaitUntilAnswering("/health/live");
-        using var http = new HttpClient { BaseAddress = node.Server.Url };
+        await ring.Wipe(2);
+        var (node, clock) = (ring.Nodes[2], Stopwatch.StartNew());
+        ring.Cluster.Launch(node);
+        await Eventually.Holds(() => node.Process.Output.Contains("Listening on"), "the emptied node listening");
+        using var http = new HttpClient { BaseAddress = node.Url };
         (TimeSpan At, int Left)? half = null;
         while (await PartitionsLeft(http) is > 0 and var left)
         {
@@ -65,9 +58,7 @@ internal sealed partial class RefillBenchmark(string root, DataSet data, double 
         }
 
         var took = clock.Elapsed;
-        var copied = (await http.GetStringAsync("/metrics")).Split('\n')
-            .Single(line => line.StartsWith("kv_repair_copied_bytes_total ", StringComparison.Ordinal));
-        var megabytes = double.Parse(copied.Split(' ')[1], CultureInfo.InvariantCulture) / 1e6;
+        var megabytes = await Ring.Metric(node.Url, "kv_repair_copied_bytes_total") / 1e6;
         return new Refilled(
             took.TotalSeconds, megabytes / took.TotalSeconds,
             megabytes * half?.Left / Partitions / (took - half?.At)?.TotalSeconds);
@@ -83,12 +74,9 @@ internal sealed partial class RefillBenchmark(string root, DataSet data, double 
                 : Partitions;
     }
 
-    private void Add(string phase, Refilled? refill, List<Exchange> exchanges) => _table.AddRow(
-        phase, $"{refill?.Seconds:F1}", $"{refill?.Rate:F1}", $"{refill?.LateRate:F1}", Latency(exchanges, 0.5),
-        Latency(exchanges, 0.99), exchanges.Count(exchange => exchange.Status is not (200 or 201)));
-
-    private static string Latency(List<Exchange> exchanges, double share) =>
-        exchanges.Count == 0 ? "" : $"{Timeline.Percentile(exchanges, share):F1}";
+    private void Add(string phase, Refilled? refill, Timeline? load) => _table.AddRow(
+        phase, $"{refill?.Seconds:F1}", $"{refill?.Rate:F1}", $"{refill?.LateRate:F1}", $"{load?.Latency(50):F1}",
+        $"{load?.Latency(99):F1}", $"{load?.Failed}");
 
     [GeneratedRegex(@"(?<count>\d+) partitions? left")]
     private static partial Regex Left();

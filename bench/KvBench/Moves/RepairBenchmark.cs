@@ -1,5 +1,6 @@
 using System.Net.NetworkInformation;
-using KvBench.Storage;
+using KvBench.Loads;
+using KvBench.Rings;
 
 namespace KvBench.Moves;
 
@@ -8,13 +9,15 @@ internal static class RepairBenchmark
 {
     private const int Differing = 10;
 
-    public static async Task<string> Run(string root, DataSet data)
+    public static async Task<string> Run(DataSet data)
     {
-        using var ring = new OperatedRing(root, "kv.cluster.enabled=off", "kv.repair.interval=off");
-        await ring.Start(2, data);
+        await using var ring = new NodeRing(2, "kv.cluster.enabled=off", "kv.repair.interval=off");
+        await ring.Start();
+        await ring.Fill(data);
+        await ring.Settle();
         var table = Markdown.Table("round", "KB on loopback", "processor s, busiest node", "result");
         await Round("first");
-        using var http = new HttpClient { BaseAddress = ring.Url };
+        using var http = new HttpClient { BaseAddress = ring.Nodes[0].Url };
         for (var key = 1; key <= Differing; key++)
         {
             using var value = new StringContent("newer");
@@ -28,9 +31,9 @@ internal static class RepairBenchmark
 
         async Task Round(string name)
         {
-            var (sent, used) = (LoopbackBytes(), ring.Nodes.ConvertAll(node => node.Server.Processor));
+            var (sent, used) = (LoopbackBytes(), ring.Processes.Select(node => node.Processor).ToList());
             var said = await ring.Command("repair");
-            var processor = ring.Nodes.Zip(used, (node, before) => node.Server.Processor - before).Max();
+            var processor = ring.Processes.Zip(used, (node, before) => node.Processor - before).Max();
             table.AddRow(name, (LoopbackBytes() - sent) / 1000, $"{processor.TotalSeconds:F2}", said);
         }
     }

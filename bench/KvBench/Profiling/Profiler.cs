@@ -1,4 +1,5 @@
-using System.Text;
+using KvBench.Loads;
+using KvBench.Rings;
 
 namespace KvBench.Profiling;
 
@@ -6,46 +7,36 @@ namespace KvBench.Profiling;
 /// Processor and allocation profile of three nodes under each load: the first node coordinates, all three are replicas.
 /// The two are taken one after the other, so that neither shows the other's cost.
 /// </summary>
-internal sealed class Profiler(BenchOptions options, string root) : IDisposable
+internal sealed class Profiler(TimeSpan turn, int connections)
 {
-    private static readonly string[] Loads = ["put", "get"];
-    private readonly Cluster _cluster = new(root);
-    private readonly Wrk _wrk = Wrk.With(root, options.Connections);
-
     public async Task<string> Run()
     {
+        await using var ring = new NodeRing();
+        ring.SetVariable("DOTNET_PerfMapEnabled", "1");
         // perf finds the names of compiled C# only where code is mapped once.
-        await _cluster.StartNodes(3, ("DOTNET_PerfMapEnabled", "1"), ("DOTNET_EnableWriteXorExecute", "0"));
-        var node = _cluster.Nodes[0];
-        Console.WriteLine("filling and warming up");
-        await Filler.Fill(node.Url, options.Connections);
-        var text = new StringBuilder();
-        foreach (var load in Loads)
-        {
-            await _wrk.Run(load, node.Url, TimeSpan.FromSeconds(options.Seconds));
-            text.Append(await Profile(load, node));
-        }
-
-        return text.ToString();
+        ring.SetVariable("DOTNET_EnableWriteXorExecute", "0");
+        await ring.Start();
+        await ring.Fill(DataSet.Usual);
+        return await Profile(ring, DataSet.Usual.Puts with { Callers = connections })
+            + await Profile(ring, DataSet.Usual.Gets with { Callers = connections });
     }
 
-    public void Dispose() => _cluster.Dispose();
-
-    private async Task<string> Profile(string load, Server node)
+    private async Task<string> Profile(Ring ring, Workload load)
     {
-        var duration = TimeSpan.FromSeconds(options.Seconds);
-        var processes = _cluster.Nodes.Select(server => server.ProcessId);
-        var processor = ProcessorProfile.Record(processes, duration, _cluster.TemporaryFile($"perf-{load}.data"));
-        await _wrk.Run(load, node.Url, duration);
-        var allocation = AllocationProfile.Record(node.ProcessId, duration);
-        var result = await _wrk.Run(load, node.Url, duration);
+        using var folder = new TestFolder();
+        await ring.Load(load, Task.Delay(Scale.Seconds(30)));
+        var processor = ProcessorProfile.Record(
+            ring.Processes.Select(node => node.Id), turn, Path.Combine(folder.Path, "perf.data"));
+        await ring.Load(load, processor);
+        var allocation = AllocationProfile.Record(ring.ProcessOf(0).Id, turn);
+        var tally = await ring.Load(load, Task.Delay(turn));
         return $"""
-            ## {load.ToUpperInvariant()} 2/3: processor, all three nodes
+            ## {load.Title} 2/3: processor, all three nodes
 
             {(await processor).ToMarkdown()}
-            ## {load.ToUpperInvariant()} 2/3: allocation, the coordinating node
+            ## {load.Title} 2/3: allocation, the coordinating node
 
-            {(await allocation).ToMarkdown(result.RequestsPerSecond * options.Seconds)}
+            {(await allocation).ToMarkdown(tally.Total.Entries)}
 
             """;
     }

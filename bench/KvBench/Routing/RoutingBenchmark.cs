@@ -1,11 +1,12 @@
 using System.Net.Http.Json;
 using Akka.Kv.Client;
-using Calibration;
+using KvBench.Loads;
+using KvBench.Rings;
 
 namespace KvBench.Routing;
 
 /// <summary>Measures one ring through a .NET client in each zone, with and without routing, in turn.</summary>
-internal sealed class RoutingBenchmark(string root, TimeSpan window, TimeSpan warmUp, int rounds)
+internal sealed class RoutingBenchmark(TimeSpan window, TimeSpan warmUp, int rounds)
 {
     private const int Keys = 1000;
     private const int CallersPerZone = 21;
@@ -14,32 +15,31 @@ internal sealed class RoutingBenchmark(string root, TimeSpan window, TimeSpan wa
 
     public async Task<string> Run()
     {
-        using var ring = new Cluster(root) { Zones = Zones };
+        var options = new RingOptions { Nodes = 9, Zones = Zones };
+        await using var ring = new NodeRing(NodeRing.Product, options, NodeRing.OwnBuild);
         // With profile-guided compilation, nine nodes on a few cores would take many minutes to warm up.
-        await ring.StartNodes(9, ("DOTNET_TieredPGO", "0"));
+        ring.SetVariable("DOTNET_TieredPGO", "0");
+        await ring.Start();
         await Eventually.Holds(() => IsPlacedByZones(ring), "a copy of each partition in each zone");
         KvClient[] plain = Clients(ring, prefersReplicas: false), routed = Clients(ring, prefersReplicas: true);
-        (string Name, ClientLoad Load)[] loads =
+        (string Name, ClosedLoop Loop, Tally Tally)[] loads =
         [
-            ("PUT", Load(ring, plain, Put)), ("PUT, routed", Load(ring, routed, Put)),
-            ("GET", Load(ring, plain, Get)), ("GET, routed", Load(ring, routed, Get)),
+            ("PUT", Load(plain, Put), new()), ("PUT, routed", Load(routed, Put), new()),
+            ("GET", Load(plain, Get), new()), ("GET, routed", Load(routed, Get), new()),
         ];
 
         Console.WriteLine("warming up");
-        await InTurn(load => load.WarmUp(warmUp / (rounds * loads.Length)));
-        await InTurn(load => load.Measure(window));
+        var turns = Enumerable.Repeat(loads, rounds).SelectMany(round => round).ToList();
+        foreach (var (_, loop, _) in turns)
+            await loop.Run(warmUp / turns.Count);
+        foreach (var (_, loop, tally) in turns)
+            await ring.Measure(loop, window, tally);
         Array.ForEach([.. plain, .. routed], kv => kv.Dispose());
 
         var table = Markdown.Table("load", "requests/s", "us of processor time", "errors");
-        foreach (var (name, load) in loads)
-            table.AddRow(name, $"{load.PerSecond:N0}", $"{load.Microseconds:N0}", load.Errors);
-        return $"{table.ToMarkDownString()}\nCache-line hand-over: {CacheLine.HandOversPerSecond() / 1e6:F1} M/s.\n";
-
-        async Task InTurn(Func<ClientLoad, Task> run)
-        {
-            foreach (var (_, load) in Enumerable.Repeat(loads, rounds).SelectMany(round => round))
-                await run(load);
-        }
+        foreach (var (name, _, tally) in loads)
+            table.AddRow(name, $"{tally.Total.Rate:N0}", $"{tally.Total.ServerTime:N0}", tally.Failed);
+        return table.ToMarkDownString();
     }
 
     private static Task Put(KvClient kv) => kv.PutAsync(AnyKey(), "a value");
@@ -48,14 +48,14 @@ internal sealed class RoutingBenchmark(string root, TimeSpan window, TimeSpan wa
 
     private static string AnyKey() => $"key{Random.Shared.Next(Keys)}";
 
-    private static ClientLoad Load(Cluster ring, KvClient[] clients, Func<KvClient, Task> call) =>
-        ClientLoad.OfCalls(ring.Nodes, [.. clients.SelectMany(kv => Enumerable.Repeat(kv, CallersPerZone))], call);
+    private static ClosedLoop Load(KvClient[] clients, Func<KvClient, Task> call) =>
+        ClosedLoop.Of(clients.SelectMany(kv => Enumerable.Repeat(kv, CallersPerZone)), call);
 
-    private static KvClient[] Clients(Cluster ring, bool prefersReplicas) => Array.ConvertAll(Zones, zone =>
+    private static KvClient[] Clients(NodeRing ring, bool prefersReplicas) => Array.ConvertAll(Zones, zone =>
         new KvClient(new KvClientOptions { PreferReplicas = prefersReplicas, Zone = zone }
             .WithNodes(ring.Nodes.Select(node => node.Url.AbsoluteUri))));
 
-    private static async Task<bool> IsPlacedByZones(Cluster ring)
+    private static async Task<bool> IsPlacedByZones(NodeRing ring)
     {
         using var http = new HttpClient();
         var shares = await Task.WhenAll(

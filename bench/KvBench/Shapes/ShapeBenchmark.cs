@@ -1,76 +1,64 @@
-using Calibration;
 using ConsoleTables;
-using KvBench.Storage;
+using KvBench.Loads;
+using KvBench.Rings;
 
 namespace KvBench.Shapes;
 
 /// <summary>Measures other numbers of connections, sizes of values and rings, in turn with the usual load.</summary>
-internal sealed class ShapeBenchmark(string root, int seconds, int rounds)
+internal sealed class ShapeBenchmark(TimeSpan turn, int rounds)
 {
-    /// <summary>For each node: nodes that share the cores also take longer to optimize their code.</summary>
-    private const int WarmUpSeconds = 5;
-
-    private static readonly string[] Loads = ["put", "get"];
-
     private readonly ConsoleTable _table = Markdown.Table(
         "load", "nodes", "value bytes", "connections", "requests/s", "of the usual", "us of processor time",
         "of the usual time", "p50 ms", "p99 ms", "errors");
 
     public async Task<string> Run(IEnumerable<Shape> shapes)
     {
-        using var usual = await Start(Shape.Usual);
-        await WarmUp(usual, Shape.Usual);
+        await using var usual = RingOf(Shape.Usual);
+        await Prepare(usual, Shape.Usual);
         foreach (var shape in shapes)
         {
-            using var own = shape.HasUsualRing ? null : await Start(shape);
-            await WarmUp(own ?? usual, shape);
+            await using var own = shape.HasUsualRing ? null : RingOf(shape);
+            await Prepare(own ?? usual, shape);
             foreach (var connections in shape.Connections)
             {
-                foreach (var load in Loads)
-                    await Compare(usual, own ?? usual, shape, connections, load);
+                await Compare(usual, DataSet.Usual.Puts, own ?? usual, shape.Data.Puts with { Callers = connections });
+                await Compare(usual, DataSet.Usual.Gets, own ?? usual, shape.Data.Gets with { Callers = connections });
             }
         }
 
-        return $"{_table.ToMarkDownString()}\nCache-line hand-over: {CacheLine.HandOversPerSecond() / 1e6:F1} M/s.\n";
+        return _table.ToMarkDownString();
     }
 
-    private async Task<StorageRing> Start(Shape shape)
+    private static NodeRing RingOf(Shape shape) => new(shape.Nodes) { SettlingLimit = Scale.Seconds(300) };
+
+    /// <summary>
+    /// Warms up with the shape's own connections, since a single one takes other paths through the code. More nodes on
+    /// the same cores need longer.
+    /// </summary>
+    private static async Task Prepare(Ring ring, Shape shape)
     {
-        Console.WriteLine($"starting {shape.Nodes} nodes for {shape.Data.LiveBytes:N0} bytes");
-        var ring = await StorageRing.Start(root, shape.Nodes, settings: [], shape.Data, shape.Connections[0]);
-        try
-        {
-            await ring.Fill();
-            return ring;
-        }
-        catch
-        {
-            ring.Dispose();
-            throw;
-        }
+        Console.WriteLine($"preparing {shape.Nodes} nodes for {shape.Data.LiveBytes():N0} bytes");
+        await ring.Start();
+        await ring.Fill(shape.Data);
+        var load = shape.Data.Mix("warm-up", puts: 0.5) with { Callers = shape.Connections[0] };
+        await ring.Load(load, Task.Delay(Scale.Seconds(15 * shape.Nodes)));
+        await ring.Settle();
     }
 
-    /// <summary>With the shape's own connections, since a single one takes other paths through the code.</summary>
-    private static async Task WarmUp(StorageRing ring, Shape shape)
+    private async Task Compare(Ring usualRing, Workload usualLoad, Ring ring, Workload load)
     {
-        foreach (var load in Loads)
-            await ring.Measure(load, WarmUpSeconds * shape.Nodes, shape.Connections[0]);
-    }
-
-    private async Task Compare(StorageRing usual, StorageRing ring, Shape shape, int connections, string load)
-    {
-        var (reference, subject) = (new Series(), new Series());
+        var (reference, subject) = (new Tally(), new Tally());
         for (var round = 1; round <= rounds; round++)
         {
-            reference.Add(await usual.Measure(load, seconds));
-            subject.Add(await ring.Measure(load, seconds, connections));
+            await usualRing.Measure(usualLoad, turn, reference);
+            await ring.Measure(load, turn, subject);
         }
 
+        var (usual, total) = (reference.Total, subject.Total);
         _table.AddRow(
-            load.ToUpperInvariant(), shape.Nodes, shape.Data.ValueSize is > 0 and var size ? $"{size:N0}" : "6 to 9",
-            connections, $"{subject.RequestsPerSecond:N0}",
-            $"{subject.RequestsPerSecond / reference.RequestsPerSecond:F2}", $"{subject.Microseconds:N0}",
-            $"{subject.Microseconds / reference.Microseconds:F2}", $"{subject.Median.P50:F2}",
-            $"{subject.Median.P99:F1}", subject.Errors);
+            load.Title, ring.Size, load.Data?.ValueSize is > 0 and var size ? $"{size:N0}" : "6 to 9", load.Callers,
+            $"{total.SustainedRate:N0}", $"{total.SustainedRate / usual.SustainedRate:F2}", $"{total.ServerTime:N0}",
+            $"{total.ServerTime / usual.ServerTime:F2}", $"{subject.Latency(50):F2}", $"{subject.Latency(99):F1}",
+            subject.Failed);
     }
 }

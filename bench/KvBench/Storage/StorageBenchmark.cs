@@ -1,5 +1,6 @@
-using System.Globalization;
-using Calibration;
+using ConsoleTables;
+using KvBench.Loads;
+using KvBench.Rings;
 
 namespace KvBench.Storage;
 
@@ -7,11 +8,10 @@ namespace KvBench.Storage;
 /// Measures the store with growing data sets, in turn with a store that holds everything in memory and never flushes.
 /// Only the ratios carry over to other machines.
 /// </summary>
-internal sealed class StorageBenchmark(StorageOptions options, string root)
+/// <param name="tenTimes">Whether memtables and caches get a tenth of the data's size, or their defaults.</param>
+internal sealed class StorageBenchmark(int nodes, int connections, TimeSpan turn, int rounds, bool tenTimes)
 {
-    private const long ReferenceEntries = 10_000;
-    private const int WarmUpSeconds = 15;
-    private const int KillAfterSeconds = 5;
+    private static readonly TimeSpan Compacting = Scale.Seconds(300);
 
     /// <summary>These settings put the limits out of the load's reach.</summary>
     private static readonly string[] InMemory =
@@ -19,49 +19,32 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
         "kv.storage.memtable-size=2047MiB", "kv.storage.flush-after-events=2147483647", "kv.storage.flush-interval=1h",
     ];
 
-    private readonly StorageTable _table = new();
+    private readonly ConsoleTable _speeds = Markdown.Table(
+        "entries", "load", "in memory /s", "/s", "ratio", "in memory us", "us", "p50 ms", "p99 ms", "errors");
 
-    public async Task<string> Run()
-    {
-        foreach (var entries in options.Entries)
-            _table.Add(await Measure(new DataSet(entries, options.ValueSize)));
-        return _table.ToMarkdown() + string.Create(CultureInfo.InvariantCulture,
-            $"\nCache-line hand-over: {CacheLine.HandOversPerSecond() / 1e6:F1} M/s.\n");
-    }
+    private readonly ConsoleTable _needs = Markdown.Table(
+        "entries", "data MB", "disk MB", "per live byte", "resident MiB", "ready after TERM s", "KILL s");
 
-    private async Task<SizeResult> Measure(DataSet data)
+    public async Task<string> Run(IEnumerable<DataSet> sizes)
     {
-        var result = new SizeResult(data);
-        using var reference = await StartRing(InMemory, data with { Count = ReferenceEntries });
-        using var subject = await StartRing(SettingsFor(data), data);
-        await reference.Fill();
-        Console.WriteLine($"filling {data.Count:N0} keys, {data.LiveBytes:N0} bytes");
-        result.FillPerSecond = await subject.Fill();
-        Console.WriteLine($"  {result.FillPerSecond:N0}/s");
-        await WarmUp(reference);
-        await WarmUp(subject);
-        for (var round = 1; round <= options.Windows.Rounds; round++)
+        foreach (var data in sizes)
         {
-            foreach (var load in new[] { "put", "get" })
-            {
-                result.Reference[load].Add(await reference.Measure(load, options.Windows.Seconds));
-                result.Subject[load].Add(await subject.Measure(load, options.Windows.Seconds));
-            }
+            var cached = data with { Count = Scale.Count(10_000) };
+            await using var reference = new NodeRing(nodes, InMemory);
+            await using var ring = new NodeRing(nodes, tenTimes ? ATenthOf(data) : []) { SettlingLimit = Compacting };
+            await Prepare(reference, cached);
+            await Prepare(ring, data);
+            await Compare(reference, cached.Puts, ring, data.Puts);
+            await Compare(reference, cached.Gets, ring, data.Gets);
+            await Restart(ring, data);
         }
 
-        result.Memory = subject.First.Server.Memory;
-        await Restart(subject, result);
-        return result;
+        return $"{_speeds.ToMarkDownString()}\n{_needs.ToMarkDownString()}";
     }
 
-    private Task<StorageRing> StartRing(IReadOnlyList<string> settings, DataSet data) =>
-        StorageRing.Start(root, options.Nodes, settings, data, options.Windows.Connections);
-
-    private string[] SettingsFor(DataSet data)
+    private static string[] ATenthOf(DataSet data)
     {
-        if (!options.TenTimes)
-            return [];
-        var memory = data.LiveBytes / 10;
+        var memory = data.LiveBytes() / 10;
         return
         [
             $"kv.storage.memtable-size={memory / 2}",
@@ -71,22 +54,49 @@ internal sealed class StorageBenchmark(StorageOptions options, string root)
         ];
     }
 
-    private static async Task WarmUp(StorageRing ring)
+    private async Task Prepare(Ring ring, DataSet data)
     {
-        await ring.Load("put", WarmUpSeconds);
-        await ring.Load("get", WarmUpSeconds);
+        Console.WriteLine($"filling {data.Count:N0} keys and warming up");
+        await ring.Start();
+        await ring.Fill(data);
+        await ring.Load(data.Mix("warm-up", puts: 0.5) with { Callers = connections }, Task.Delay(Scale.Seconds(30)));
         await ring.Settle();
     }
 
-    private static async Task Restart(StorageRing ring, SizeResult result)
+    private async Task Compare(Ring reference, Workload cachedLoad, Ring ring, Workload load)
     {
-        await ring.First.End(Signal.Terminate);
-        result.DiskBytes = ring.First.DiskBytes;
-        result.ReadyAfterStop = await ring.First.StartAndWait();
-        var load = ring.Load("put", KillAfterSeconds + 1);
-        await Task.Delay(TimeSpan.FromSeconds(KillAfterSeconds));
-        await ring.First.End(Signal.Kill);
-        await load;
-        result.ReadyAfterKill = await ring.First.StartAndWait();
+        var (cached, tally) = (new Tally(), new Tally());
+        for (var round = 1; round <= rounds; round++)
+        {
+            await reference.Measure(cachedLoad with { Callers = connections }, turn, cached);
+            await ring.Measure(load with { Callers = connections }, turn, tally);
+        }
+
+        var (best, rate) = (cached.Total.SustainedRate, tally.Total.SustainedRate);
+        _speeds.AddRow(
+            $"{load.Data?.Count:N0}", load.Title, $"{best:N0}", $"{rate:N0}", $"{rate / best:F2}",
+            $"{cached.Total.ServerTime:F0}", $"{tally.Total.ServerTime:F0}", $"{tally.Latency(50):F1}",
+            $"{tally.Latency(99):F1}", tally.Failed);
+    }
+
+    /// <summary>The files are measured after a stop, which flushes the memory to them.</summary>
+    private async Task Restart(NodeRing ring, DataSet data)
+    {
+        var (node, memory, live) = (ring.Nodes[0], ring.Mebibytes, data.LiveBytes() / 1e6);
+        await node.Stop();
+        var disk = new DirectoryInfo(node.DataFolder).EnumerateFiles("*", SearchOption.AllDirectories)
+            .Sum(file => file.Length) / 1e6;
+        var afterStop = await ring.Cluster.Restart(node);
+        await ring.Load(data.Puts with { Callers = connections }, KillSoon());
+        var afterKill = await ring.Cluster.Restart(node);
+        _needs.AddRow(
+            $"{data.Count:N0}", $"{live:F1}", $"{disk:F1}", $"{disk / live:F2}", $"{memory:F0}",
+            $"{afterStop.TotalSeconds:F1}", $"{afterKill.TotalSeconds:F1}");
+
+        async Task KillSoon()
+        {
+            await Task.Delay(Scale.Seconds(5));
+            await node.Kill();
+        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ConsoleTables;
+using KvBench.Rings;
 
 namespace KvBench.Watches;
 
@@ -8,10 +9,10 @@ namespace KvBench.Watches;
 /// process keeps the memory that it has once needed. A young node's own load keeps falling, so costs are compared with
 /// a control ring of the same age, in the same window.
 /// </summary>
-internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, int idle)
+internal sealed class WatchBenchmark(TimeSpan window, int writes, int idle)
 {
     /// <summary>Lets the work of starting subside before processor time is counted.</summary>
-    private static readonly TimeSpan Settling = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Settling = Scale.Seconds(20);
 
     private readonly ConsoleTable _latencies = Markdown.Table("watch", "idle watches", "p50 ms", "p90 ms", "max ms");
 
@@ -22,17 +23,17 @@ internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, i
     {
         foreach (var kind in kinds)
             await Measure(kind);
-        return $"From sending a PUT to its watcher on another node (target: 100 ms at the median):\n\n"
+        return "From sending a PUT to its watcher on another node:\n\n"
             + $"{_latencies.ToMarkDownString()}\n"
-            + $"{idle:N0} idle watches (targets for 1,000: 5 % of a core, 50 MB):\n\n{_costs.ToMarkDownString()}";
+            + $"{idle:N0} idle watches:\n\n{_costs.ToMarkDownString()}";
     }
 
     private async Task Measure(WatchKind kind)
     {
         Console.WriteLine($"measuring: {kind}");
-        using var ring = new Cluster(root);
-        using var control = new Cluster(root);
-        await Task.WhenAll(ring.StartNodes(3), control.StartNodes(3));
+        await using var ring = new NodeRing();
+        await using var control = new NodeRing();
+        await Task.WhenAll(ring.Start(), control.Start());
         using var writing = new HttpClient { BaseAddress = ring.Nodes[0].Url };
         using var watching = new HttpClient { BaseAddress = ring.Nodes[1].Url, Timeout = Timeout.InfiniteTimeSpan };
         await TimeWrites(writing, watching, kind, beside: 0);
@@ -44,7 +45,7 @@ internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, i
             await Task.WhenAll(watchers.TakeLast(group.Length).Select(watcher => watcher.Opened()));
         }
 
-        var usage = await Task.WhenAll(UsageOf(control.Nodes), UsageOf(ring.Nodes));
+        var usage = await Task.WhenAll(UsageOf(control.Processes), UsageOf(ring.Processes));
         foreach (var (node, (bare, watched)) in usage[0].Zip(usage[1]).Index().Skip(1))
         {
             _costs.AddRow(
@@ -76,7 +77,7 @@ internal sealed class WatchBenchmark(string root, TimeSpan window, int writes, i
         _latencies.AddRow(kind, beside, $"{times[writes / 2]:F0}", $"{times[writes * 9 / 10]:F0}", $"{times[^1]:F0}");
     }
 
-    private async Task<(double Percent, double Megabytes)[]> UsageOf(IReadOnlyList<Server> nodes)
+    private async Task<(double Percent, double Megabytes)[]> UsageOf(IEnumerable<ChildProcess> nodes)
     {
         await Task.Delay(Settling);
         var (before, clock) = (nodes.Select(node => node.Processor).ToList(), Stopwatch.StartNew());

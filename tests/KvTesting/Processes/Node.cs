@@ -33,6 +33,9 @@ public sealed class Node(string name, string dataFolder) : IDisposable
     /// <summary>The zone that the next launch names; null = none.</summary>
     public string? Zone { get; set; }
 
+    /// <summary>Whether it runs as in production, without the time limits and the tuning for tests.</summary>
+    public bool IsMeasured { get; set; }
+
     /// <summary>Added to the environment at each launch.</summary>
     public Dictionary<string, string> Variables { get; } = [];
 
@@ -57,8 +60,8 @@ public sealed class Node(string name, string dataFolder) : IDisposable
             "--http-port", HttpPort.ToString(CultureInfo.InvariantCulture),
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
-            "--data", DataFolder, "--peers", peers, .. zone, .. BusyMachine.Arguments, .. more,
-        ], Variables);
+            "--data", DataFolder, "--peers", peers, .. zone, .. IsMeasured ? [] : BusyMachine.Arguments, .. more,
+        ], Variables, isShortLived: !IsMeasured);
     }
 
     /// <summary>Waits until the node says that it is ready; returns how long that took.</summary>

@@ -1,0 +1,8 @@
+namespace KvBench.Clients;
+
+/// <summary>Asks one server, one request at a time. It connects at the first; disposal fails an open one.</summary>
+internal interface IStoreClient : IDisposable
+{
+    /// <summary>A broken connection is a failed answer, not an exception.</summary>
+    ValueTask<Answer> Ask(Request request);
+}

@@ -1,0 +1,76 @@
+using System.CommandLine;
+using Calibration;
+
+namespace KvBench;
+
+/// <summary>Adds options to a command. Each method returns a way to read the option while the command runs.</summary>
+internal sealed class CommandOptions(Command command)
+{
+    private ParseResult? _parsed;
+
+    /// <summary>Set by Ctrl+C.</summary>
+    public CancellationToken Cancellation { get; private set; }
+
+    public Func<T?> Add<T>(Option<T> option, string description)
+    {
+        option.Description = description;
+        command.Add(option);
+        return () => _parsed!.GetValue(option);
+    }
+
+    public Func<int> Number(string name, string description, int usual, int least = 1) =>
+        Add(AtLeast(least, new Option<int>(name) { DefaultValueFactory = _ => usual }), description);
+
+    public Func<int?> OptionalNumber(string name, string description) =>
+        Add(AtLeast(1, new Option<int?>(name)), description);
+
+    public Func<int[]> Numbers(string name, string description, int[] usual, int least = 1)
+    {
+        var option = new Option<int[]>(name)
+        {
+            DefaultValueFactory = _ => usual,
+            AllowMultipleArgumentsPerToken = true,
+        };
+        return Add(AtLeast(least, option), description)!;
+    }
+
+    public Func<TimeSpan> Seconds(int usual, string name = "--seconds", string description = "length of each turn")
+    {
+        var seconds = Number(name, description, usual);
+        return () => TimeSpan.FromSeconds(seconds());
+    }
+
+    public Func<int> Rounds(int usual) => Number("--rounds", "how often each load is measured", usual);
+
+    public Func<int> Connections() => Number("--connections", "open connections", 64);
+
+    public Func<int> Rate(int usual) => Number("--rate", "requests a second", usual);
+
+    public Func<string[]> Settings(string description = "key=value for the nodes") =>
+        Add(new Option<string[]>("--set"), description)!;
+
+    /// <param name="measure">Returns a report in Markdown.</param>
+    public Command Runs(Func<Task<string>> measure)
+    {
+        var output = Add(new Option<string>("--output"), "also write the report to this Markdown file");
+        command.SetAction(async (parsed, cancellation) =>
+        {
+            (_parsed, Cancellation) = (parsed, cancellation);
+            var report = $"{await measure()}\nCache-line hand-over: {CacheLine.HandOversPerSecond() / 1e6:F1} M/s.\n";
+            Console.WriteLine(report);
+            if (output() is { } file)
+                await File.WriteAllTextAsync(file, report, cancellation);
+        });
+        return command;
+    }
+
+    private static Option<T> AtLeast<T>(int least, Option<T> option)
+    {
+        option.Validators.Add(result =>
+        {
+            if (result.Tokens.Any(token => int.TryParse(token.Value, out var number) && number < least))
+                result.AddError($"{option.Name} must be at least {least}");
+        });
+        return option;
+    }
+}

@@ -1,0 +1,65 @@
+using System.Diagnostics;
+using Akka.Kv.Client;
+using KvBench.Clients;
+
+namespace KvBench.Loads;
+
+/// <summary>A load in which each caller sends its next request when the last is answered.</summary>
+/// <param name="callers">Each makes one request.</param>
+internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
+{
+    /// <summary>A request that is still open so long after the end of its turn ends the benchmark.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    /// <summary>Keeps the callers of a dead server from spinning.</summary>
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(5);
+
+    /// <summary>Callers that use the .NET client.</summary>
+    public static ClosedLoop Of(IEnumerable<KvClient> clients, Func<KvClient, Task> call) =>
+        new([.. clients.Select<KvClient, Func<ValueTask<Answer>>>(kv => () => AnswerOf(call(kv)))]);
+
+    /// <param name="tally">Null = the turn is not measured.</param>
+    public Task Run(TimeSpan length, Tally? tally = null) => Run(Task.Delay(length), tally ?? new Tally());
+
+    /// <summary>Sends requests until a task ends. The turn lasts until the last of them is answered.</summary>
+    /// <exception cref="TimeoutException">The store has stopped answering.</exception>
+    public async Task Run(Task end, Tally tally)
+    {
+        var (clock, before) = (Stopwatch.StartNew(), Environment.CpuUsage.TotalTime);
+        var calling = Task.WhenAll(callers.Select(caller => Repeat(caller, end, tally)));
+        await end;
+        await calling.WaitAsync(Patience);
+        tally.EndTurn(clock.Elapsed, Environment.CpuUsage.TotalTime - before);
+        // Leaves the sockets' thread.
+        await Task.Yield();
+    }
+
+    private static async Task Repeat(Func<ValueTask<Answer>> call, Task end, Tally tally)
+    {
+        var lastSuccess = Stopwatch.GetTimestamp();
+        while (!end.IsCompleted)
+        {
+            var sent = Stopwatch.GetTimestamp();
+            var answer = await call();
+            var now = Stopwatch.GetTimestamp();
+            tally.Add(answer, Stopwatch.GetElapsedTime(sent, now), Stopwatch.GetElapsedTime(lastSuccess, now));
+            if (answer.IsSuccess)
+                lastSuccess = now;
+            else
+                await Task.Delay(PauseAfterFailure);
+        }
+    }
+
+    private static async ValueTask<Answer> AnswerOf(Task call)
+    {
+        try
+        {
+            await call;
+            return Answer.Success;
+        }
+        catch (KvException error) when (error is not KvRefusedException)
+        {
+            return new Answer(error.GetType().Name);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using KvBench.Clients;
+
+namespace KvBench.Loads;
+
+/// <summary>
+/// Sends requests at a fixed rate, whatever the answers, as many independent clients do. Latency counts from the moment
+/// a request was due (as in wrk2), which avoids coordinated omission.
+/// </summary>
+/// <param name="servers">How many are asked, in turn.</param>
+/// <param name="connect">Makes a client for the server with this index.</param>
+internal sealed class PacedLoad(int servers, Func<int, IStoreClient> connect, Workload load) : IDisposable
+{
+    /// <summary>
+    /// For each server. A request fails at once if none is free: after waiting, it would reach the node just before its
+    /// client gives up.
+    /// </summary>
+    private const int Connections = 4_000;
+
+    /// <summary>
+    /// A later answer counts as a failure. Its connection stays open, because thousands of reconnects a second would
+    /// take more processor time than the nodes do.
+    /// </summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+
+    private static readonly Answer Unanswered = new("no answer in time");
+
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly Random _random = new(1);
+
+    private readonly ConcurrentStack<IStoreClient>[] _idle =
+    [
+        .. Enumerable.Range(0, servers).Select(server =>
+            new ConcurrentStack<IStoreClient>(Enumerable.Repeat(server, Connections).Select(connect))),
+    ];
+
+    public Task<Timeline> Run(double rate, TimeSpan length) => Run(rate, Task.Delay(length));
+
+    /// <summary>
+    /// Sends so many requests a second until a task ends. The last answers may still be due, so that the next phase
+    /// follows without a gap: call <see cref="Finish"/> before reading the result.
+    /// </summary>
+    public async Task<Timeline> Run(double rate, Task end)
+    {
+        // The timers of tasks are too coarse for the pace.
+        var timeline = await Task.Factory.StartNew(() => Pace(rate, end), TaskCreationOptions.LongRunning);
+        await end;
+        return timeline;
+    }
+
+    public Task Finish() => Eventually.Holds(() => _idle.All(idle => idle.Count == Connections), "the last answers");
+
+    public void Dispose()
+    {
+        foreach (var client in _idle.SelectMany(idle => idle))
+            client.Dispose();
+    }
+
+    private Timeline Pace(double rate, Task end)
+    {
+        var (start, done) = (_clock.Elapsed, new ConcurrentQueue<Exchange>());
+        for (var sent = 0; !end.IsCompleted; Thread.Sleep(1))
+        {
+            for (var due = (_clock.Elapsed - start).TotalSeconds * rate; sent < due; sent++)
+                _ = Ask(_idle[sent % servers], TimeSpan.FromSeconds(sent / rate));
+        }
+
+        return new Timeline(done, _clock.Elapsed - start);
+
+        async Task Ask(ConcurrentStack<IStoreClient> idle, TimeSpan due)
+        {
+            var answer = idle.TryPop(out var client) ? await client.Ask(load.Next(0, _random)) : Unanswered;
+            var took = _clock.Elapsed - start - due;
+            done.Enqueue(new Exchange(due, took, took < Patience ? answer : Unanswered));
+            if (client is not null)
+                idle.Push(client);
+        }
+    }
+}

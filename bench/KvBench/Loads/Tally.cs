@@ -1,0 +1,75 @@
+using HdrHistogram;
+using KvBench.Clients;
+
+namespace KvBench.Loads;
+
+/// <summary>What a ring did in the turns of one closed loop. Failed requests count only as such.</summary>
+/// <param name="entries">How many entries a request counts as.</param>
+internal sealed class Tally(int entries = 1)
+{
+    private readonly Lock _lock = new();
+    private readonly LongHistogram _latencies = new(TimeSpan.TicksPerHour, numberOfSignificantValueDigits: 3);
+    private readonly List<Turn> _turns = [];
+    private readonly Dictionary<string, int> _failures = [];
+
+    public IReadOnlyList<Turn> Turns => _turns;
+
+    /// <summary>All turns as one: a median would hide the rare compactions.</summary>
+    public Turn Total => _turns.Aggregate(default(Turn), (sum, turn) => sum.Plus(turn));
+
+    /// <summary>How many requests failed for each reason.</summary>
+    public IReadOnlyDictionary<string, int> Failures => _failures;
+
+    public int Failed => _failures.Values.Sum();
+
+    /// <summary>The longest time that a caller went without a success.</summary>
+    public TimeSpan LongestWait { get; private set; }
+
+    /// <summary>Of successful requests, in milliseconds; NaN if there are none.</summary>
+    public double Latency(double percentile) => _latencies.TotalCount == 0
+        ? double.NaN
+        : TimeSpan.FromTicks(_latencies.GetValueAtPercentile(percentile)).TotalMilliseconds;
+
+    /// <param name="wait">Since its caller's previous success.</param>
+    public void Add(Answer answer, TimeSpan latency, TimeSpan wait)
+    {
+        lock (_lock)
+        {
+            if (answer.Failure is { } reason)
+                _failures[reason] = _failures.GetValueOrDefault(reason) + 1;
+            else
+                _latencies.RecordValue(latency.Ticks);
+            if (wait > LongestWait)
+                LongestWait = wait;
+        }
+    }
+
+    public void EndTurn(TimeSpan length, TimeSpan generator) =>
+        _turns.Add(new Turn(_latencies.TotalCount * entries - Total.Entries, length, generator));
+
+    public void ChargeLastTurn(TimeSpan servers, TimeSpan afterwards) =>
+        _turns[^1] = _turns[^1] with { Servers = servers, Afterwards = afterwards };
+}
+
+/// <param name="Generator">The processor time of this process.</param>
+/// <param name="Servers">That of all servers during the load.</param>
+/// <param name="Afterwards">Theirs for the flushes and compactions that the load left behind.</param>
+internal readonly record struct Turn(
+    long Entries, TimeSpan Length, TimeSpan Generator, TimeSpan Servers = default, TimeSpan Afterwards = default)
+{
+    /// <summary>Entries a second.</summary>
+    public double Rate => Entries / Length.TotalSeconds;
+
+    /// <summary>The same, counting the time that all cores need for what was left behind.</summary>
+    public double SustainedRate => Entries / (Length + Afterwards / Environment.ProcessorCount).TotalSeconds;
+
+    /// <summary>Microseconds an entry.</summary>
+    public double ServerTime => (Servers + Afterwards).TotalMicroseconds / Entries;
+
+    /// <summary>Microseconds an entry.</summary>
+    public double GeneratorTime => Generator.TotalMicroseconds / Entries;
+
+    public Turn Plus(Turn other) => new(
+        Entries + other.Entries, Length + other.Length, Generator + other.Generator, Servers + other.Servers,
+        Afterwards + other.Afterwards);
+}

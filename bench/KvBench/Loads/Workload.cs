@@ -1,0 +1,40 @@
+using KvBench.Clients;
+
+namespace KvBench.Loads;
+
+/// <summary>What each caller of a load asks.</summary>
+/// <param name="Next">Draws a request for the caller with this number.</param>
+internal sealed record Workload(string Title, Func<int, Random, Request> Next)
+{
+    public int Callers { get; init; } = 64;
+
+    /// <summary>How many entries a request counts as.</summary>
+    public int Entries { get; init; } = 1;
+
+    /// <summary>What is to be stored beforehand.</summary>
+    public DataSet? Data { get; init; }
+
+    /// <summary>With the same seed, each caller asks the same keys and values in the same order.</summary>
+    public ClosedLoop Over(IEnumerable<IStoreClient> clients, int seed) =>
+        new([.. clients.Select((client, number) => Caller(client, number, new Random(seed * 1_000 + number)))]);
+
+    private Func<ValueTask<Answer>> Caller(IStoreClient client, int number, Random random)
+    {
+        var knowsVersion = false;
+        return () => Next(number, random) switch
+        {
+            PutIfUnchanged write => Conditionally(write),
+            var request => client.Ask(request),
+        };
+
+        // At first and after a failure, a plain write finds out the version.
+        async ValueTask<Answer> Conditionally(PutIfUnchanged write)
+        {
+            var answer = knowsVersion ? Answer.Success : await client.Ask(write.Put);
+            if (answer.IsSuccess)
+                answer = await client.Ask(write);
+            knowsVersion = answer.IsSuccess;
+            return answer;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+using CliWrap;
+using CliWrap.Buffered;
+using KvBench.Clients;
+
+namespace KvBench.Rings;
+
+/// <summary>A ring of our nodes, with three copies of each key and the default quorum.</summary>
+internal sealed class NodeRing : Ring
+{
+    public const string Product = "Akka.Kv";
+
+    public static readonly string OwnBuild = Repository.PathOf("artifacts/KvNode/KvNode.dll");
+
+    public NodeRing(int nodes = 3, params string[] settings)
+        : this(Product, new RingOptions { Nodes = nodes, Settings = settings }, OwnBuild)
+    {
+    }
+
+    /// <param name="build">A published <c>KvNode.dll</c>.</param>
+    public NodeRing(string name, RingOptions options, string build)
+        : base(name, options.Nodes)
+    {
+        Cluster = new Cluster(options);
+        foreach (var node in Nodes)
+            (node.Binary, node.IsMeasured) = (build, true);
+    }
+
+    public Cluster Cluster { get; }
+
+    public IReadOnlyList<Node> Nodes => Cluster.Nodes;
+
+    public override IReadOnlyList<Way> Ways { get; } = [new("one node"), new("all nodes", IsSpread: true)];
+
+    public void SetVariable(string name, string value)
+    {
+        foreach (var node in Nodes)
+            node.Variables[name] = value;
+    }
+
+    /// <summary>Runs <c>pbm kv</c> at the first node, and returns what it says.</summary>
+    public async Task<string> Command(params string[] words)
+    {
+        string[] arguments = ["-n", "19", "dotnet", KvNodeBinary.Pbm, $"127.0.0.1:{Nodes[0].PbmPort}", "kv", .. words];
+        return (await Cli.Wrap("nice").WithArguments(arguments).ExecuteBufferedAsync()).StandardOutput.Trim();
+    }
+
+    public override ChildProcess ProcessOf(int server) => Nodes[server].Process;
+
+    public override Task Start() => Cluster.StartStopped();
+
+    public override IStoreClient Connect(int server) => ClientOf(server, "");
+
+    protected override void End() => Cluster.Dispose();
+
+    protected override string FolderOf(int server) => Nodes[server].DataFolder;
+
+    /// <summary>A write that needs every node fails while any counts a peer as down.</summary>
+    protected override Task<Answer> Check() => ProbeAll(server => ClientOf(server, $"&ack={Size}&from={Size}"));
+
+    private NodeClient ClientOf(int server, string query) => new(Cluster.UrlOf(Nodes[server]), Cluster.Secure, query);
+}

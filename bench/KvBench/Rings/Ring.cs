@@ -1,0 +1,140 @@
+using System.Diagnostics;
+using KvBench.Clients;
+using KvBench.Loads;
+
+namespace KvBench.Rings;
+
+/// <summary>Servers that are measured together, ours or etcd's, with their data in a temporary folder.</summary>
+internal abstract class Ring(string name, int size) : IAsyncDisposable
+{
+    /// <summary>A server that uses less of a core than this has no work left from a load.</summary>
+    private const double QuietShare = 0.12;
+
+    private static readonly TimeSpan Sample = TimeSpan.FromMilliseconds(200);
+
+    public string Name => name;
+
+    public int Size => size;
+
+    /// <summary>How long <see cref="Settle"/> waits at most.</summary>
+    public TimeSpan SettlingLimit { get; init; } = Scale.Seconds(5);
+
+    /// <summary>How callers may connect. The first is the usual way.</summary>
+    public abstract IReadOnlyList<Way> Ways { get; }
+
+    /// <summary>Its index, as of the last <see cref="WaitUntilWhole"/>; null if the store has none.</summary>
+    public int? Leader { get; protected set; }
+
+    /// <summary>Processor time that all servers have used so far.</summary>
+    public TimeSpan Processor => TimeSpan.FromTicks(Processes.Sum(process => process.Processor.Ticks));
+
+    /// <summary>The mean resident memory of a server.</summary>
+    public double Mebibytes => Processes.Average(process => process.Memory) / (1 << 20);
+
+    public IEnumerable<ChildProcess> Processes => Enumerable.Range(0, size).Select(ProcessOf);
+
+    protected static Put Probe { get; } = new("probe", "probe"u8.ToArray());
+
+    /// <summary>A sample of a server's metrics; 0 if it has none.</summary>
+    public static async Task<double> Metric(Uri server, string series)
+    {
+        using var http = new HttpClient();
+        return (await http.GetStringAsync(new Uri(server, "/metrics"))).Split('\n')
+            .Where(line => line.StartsWith(series + " ", StringComparison.Ordinal))
+            .Sum(line => double.Parse(line[series.Length..]));
+    }
+
+    public abstract ChildProcess ProcessOf(int server);
+
+    /// <summary>Launches the servers that do not run, and waits until all are ready.</summary>
+    public abstract Task Start();
+
+    public abstract IStoreClient Connect(int server);
+
+    /// <summary>One client for each caller.</summary>
+    public virtual IStoreClient[] Connect(int callers, Way way) => [.. ServersOf(callers, way).Select(Connect)];
+
+    /// <summary>Does the upkeep that the store leaves to its operator after writes.</summary>
+    public virtual Task Tidy() => Task.CompletedTask;
+
+    public Task Kill(int server)
+    {
+        ProcessOf(server).Send(Signal.Kill);
+        return ProcessOf(server).WaitForExit(Eventually.Patience);
+    }
+
+    /// <summary>Kills a server and deletes its data.</summary>
+    public async Task Wipe(int server)
+    {
+        await Kill(server);
+        await Task.Run(() => Directory.Delete(FolderOf(server), recursive: true));
+    }
+
+    /// <summary>Stops the processes, so that they take no processor time from another ring.</summary>
+    public void Pause() => SendAll(Signal.Stop);
+
+    public Task Resume()
+    {
+        SendAll(Signal.Continue);
+        return WaitUntilWhole();
+    }
+
+    public Task WaitUntilWhole() => Eventually.Holds(
+        () => Check().WaitAsync(Eventually.Patience), answer => answer.IsSuccess, $"all servers of {name} at work",
+        Eventually.Patience, everyMs: 50);
+
+    /// <summary>Waits for work in the background, such as flushes, to end.</summary>
+    /// <returns>The processor time that it took.</returns>
+    public async Task<TimeSpan> Settle()
+    {
+        var (before, used, clock) = (Processor, TimeSpan.Zero, Stopwatch.StartNew());
+        while (clock.Elapsed < SettlingLimit && await ShareOfCore(Sample) >= QuietShare * size)
+            used = Processor - before;
+        return used;
+    }
+
+    /// <summary>How much of one core all servers use from now on, for so long.</summary>
+    public async Task<double> ShareOfCore(TimeSpan length)
+    {
+        var (before, clock) = (Processor, Stopwatch.StartNew());
+        await Task.Delay(length);
+        return (Processor - before) / clock.Elapsed;
+    }
+
+    /// <summary>Ending a process waits for its output, which only the sockets' thread can read.</summary>
+    public async ValueTask DisposeAsync() => await Task.Run(End);
+
+    protected abstract void End();
+
+    protected abstract string FolderOf(int server);
+
+    /// <summary>Succeeds if all servers work together.</summary>
+    protected abstract Task<Answer> Check();
+
+    protected IEnumerable<int> ServersOf(int callers, Way way) =>
+        Enumerable.Range(0, callers).Select(caller => way.IsSpread ? caller % size : Leader ?? 0);
+
+    /// <summary>Writes through each server in turn, until one fails.</summary>
+    protected async Task<Answer> ProbeAll(Func<int, IStoreClient> connect)
+    {
+        for (var server = 0; server < size; server++)
+        {
+            using var client = connect(server);
+            if (await client.Ask(Probe) is { IsSuccess: false } failed)
+                return failed;
+        }
+
+        return Answer.Success;
+    }
+
+    private void SendAll(int signal)
+    {
+        foreach (var process in Processes)
+            process.Send(signal);
+    }
+}
+
+/// <summary>How the callers of a <see cref="Workload"/> reach a ring.</summary>
+/// <param name="IsSpread">They are spread over all servers, rather than ask the leader or the first node.</param>
+/// <param name="IsShared">Those of a server share one connection, rather than have one each.</param>
+internal sealed record Way(string Name, bool IsSpread = false, bool IsShared = false);

@@ -1,0 +1,134 @@
+using System.CommandLine;
+using KvBench.Conditions;
+using KvBench.Listing;
+using KvBench.Loads;
+using KvBench.Moves;
+using KvBench.Outage;
+using KvBench.Overload;
+using KvBench.Profiling;
+using KvBench.Routing;
+using KvBench.Shapes;
+using KvBench.Storage;
+using KvBench.Watches;
+
+namespace KvBench;
+
+/// <summary>The command lines of all benchmarks but the comparison.</summary>
+internal static class Subcommands
+{
+    public static IEnumerable<Command> All =>
+    [
+        Shapes(Named("shapes", "other numbers of connections and nodes, and larger values")),
+        Conditions(Named("conditions", "updates and increments of one busy key, beside plain writes")),
+        Listing(Named("listing", "the cost of a page of /v0/keys, by the store's size")),
+        Watches(Named("watches", "the time from a write to its watcher, and the cost of idle watches")),
+        Routing(Named("routing", "nine nodes in three zones, with and without the client's PreferReplicas")),
+        Storage(Named("storage", "more and more data against all in memory: speed, disk, memory, restarts")),
+        Refill(Named("refill", "how fast an emptied node is refilled, idle and under load")),
+        Move(Named("move", "latency while a node joins and leaves a ring of 100 MB")),
+        Repair(Named("repair", "the traffic and processor time of a repair")),
+        Outage(Named("outage", "one of three nodes is down under full write load, and comes back")),
+        Sick(Named("sick", "one of three nodes is stopped or slow: what the others notice")),
+        Step(Named("step", "three times the load for a while: how soon the nodes recover")),
+        Profile(Named("profile", "where PUT and GET spend their processor time and memory; needs perf")),
+    ];
+
+    private static CommandOptions Named(string name, string description) => new(new Command(name, description));
+
+    private static Command Shapes(CommandOptions options)
+    {
+        var (turn, rounds) = (options.Seconds(2), options.Rounds(5));
+        string[] topics = [.. Shape.Others.Select(shape => shape.Topic).Distinct()];
+        var only = options.Add(new Option<string>("--only").AcceptOnlyFromAmong(topics), "measure one topic");
+        return options.Runs(() => new ShapeBenchmark(turn(), rounds())
+            .Run(Shape.Others.Where(shape => only() is null || shape.Topic == only())));
+    }
+
+    private static Command Conditions(CommandOptions options)
+    {
+        var (turn, rounds) = (options.Seconds(2), options.Rounds(5));
+        return options.Runs(() => ConditionBenchmark.Run(turn(), rounds()));
+    }
+
+    private static Command Listing(CommandOptions options)
+    {
+        var keys = options.Numbers(
+            "--keys", "the store sizes to compare, each on a ring of its own", [100_000, 1_000_000], least: 2_000);
+        return options.Runs(() => ListingBenchmark.Run(keys()));
+    }
+
+    private static Command Watches(CommandOptions options)
+    {
+        var window = options.Seconds(30, description: "length of each idle measurement; a long poll lasts 30 s");
+        var writes = options.Number("--writes", "writes timed for each latency", 200);
+        var idle = options.Number("--idle", "number of idle watches", 1_000);
+        var only = options.Add(new Option<WatchKind?>("--only"), "measure one kind of watch");
+        return options.Runs(() => new WatchBenchmark(window(), writes(), idle())
+            .Run(only() is { } kind ? [kind] : Enum.GetValues<WatchKind>()));
+    }
+
+    private static Command Routing(CommandOptions options)
+    {
+        var (turn, rounds) = (options.Seconds(2), options.Rounds(5));
+        var warmUp = options.Seconds(100, "--warm-up", "unmeasured seconds, for all loads together");
+        return options.Runs(() => new RoutingBenchmark(turn(), warmUp(), rounds()).Run());
+    }
+
+    private static Command Storage(CommandOptions options)
+    {
+        var (turn, rounds, connections) = (options.Seconds(10), options.Rounds(3), options.Connections());
+        var entries = options.Numbers("--entries", "the store sizes to measure", [10_000, 100_000]);
+        var size = options.Number("--value-size", "bytes of each value; 0 = 6 to 9", 0, least: 0);
+        var nodes = options.Number("--nodes", "members of the ring", 1);
+        var tenTimes = options.Add(new Option<bool>("--ten-times"), "give memtables and caches a tenth of the data");
+        return options.Runs(() => new StorageBenchmark(nodes(), connections(), turn(), rounds(), tenTimes())
+            .Run(entries().Select(count => new DataSet(count, size()))));
+    }
+
+    private static Command Refill(CommandOptions options)
+    {
+        var keys = options.Number("--keys", "how many values of 1,000 bytes are written", 200_000);
+        var (rate, settings) = (options.Rate(500), options.Settings());
+        return options.Runs(() => new RefillBenchmark(new DataSet(keys(), 1_000), rate(), settings()).Run());
+    }
+
+    private static Command Move(CommandOptions options)
+    {
+        var (rate, settings) = (options.Rate(500), options.Settings());
+        return options.Runs(() => MoveBenchmark.Run(rate(), settings()));
+    }
+
+    private static Command Repair(CommandOptions options)
+    {
+        var keys = options.Number("--keys", "how many keys are written", 1_000_000);
+        return options.Runs(() => RepairBenchmark.Run(new DataSet(keys())));
+    }
+
+    private static Command Outage(CommandOptions options)
+    {
+        var length = options.Seconds(60, description: "how long one of the nodes is down");
+        var keys = options.Number("--keys", "how many keys are written", 100_000);
+        var connections = options.Connections();
+        return options.Runs(() =>
+            new OutageBenchmark(new DataSet(keys()).Puts with { Callers = connections() }, length()).Run());
+    }
+
+    private static Command Sick(CommandOptions options)
+    {
+        var rate = options.Rate(2_000);
+        return options.Runs(() => new SickBenchmark(rate()).Run());
+    }
+
+    private static Command Step(CommandOptions options)
+    {
+        var rate = options.OptionalNumber("--rate", "requests a second [default: half of what a closed loop reaches]");
+        var load = options.Add(new Option<string>("--load").AcceptOnlyFromAmong("put", "get"), "[default: put]");
+        return options.Runs(() => StepBenchmark.Run(load() == "get" ? DataSet.Usual.Gets : DataSet.Usual.Puts, rate()));
+    }
+
+    private static Command Profile(CommandOptions options)
+    {
+        var (turn, connections) = (options.Seconds(10), options.Connections());
+        return options.Runs(() => new Profiler(turn(), connections()).Run());
+    }
+}
