@@ -88,7 +88,18 @@ internal sealed class BatchRun(
 
     private async Task AdmitValueAsync(Running running)
     {
-        running.ValuePass = await gate.AdmitValueAsync(running.Operation.Value.Length, LeftFor(running), client: null);
+        try
+        {
+            var size = running.Operation.Value.Length;
+            running.ValuePass = await gate.AdmitValueAsync(size, LeftFor(running), client: null);
+        }
+        catch (Exception error)
+        {
+            // Nobody awaits this task, and the run must not wait for the operation for ever.
+            HttpLog.RequestFailed(log, "POST", exchange.Route!, error);
+            running.ValuePass = new Admission.Pass { Refusal = "the node failed to admit the value: see its log" };
+        }
+
         _woken.Writer.TryWrite(running);
     }
 

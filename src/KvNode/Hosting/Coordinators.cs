@@ -42,25 +42,37 @@ internal sealed class Coordinators : IBatchCoordinators
 
     public void Start(IActorContext front, IReadOnlyList<BatchedRequest> requests)
     {
-        var plain = new List<BatchedRequest>(requests.Count);
+        // Reads stay apart, so that they go on while a stalled disk blocks the stamping of a write.
+        List<BatchedRequest> reads = [], writes = [];
         foreach (var one in requests)
         {
-            if (one.Request.NeedsBallot || requests.Count == 1)
+            if (one.Request.NeedsBallot)
                 Start(front, one.Request, one.ReplyTo);
             else
-                plain.Add(one);
+                (one.Request is GetEntity ? reads : writes).Add(one);
         }
 
-        if (plain.Count == 0)
-            return;
-        var plan = new BatchPlan(plain, _shared, _finishByBallot, change => Interlocked.Add(ref _sharers, change));
-        (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), mayBlock: true, held: plan);
+        StartTogether(front, reads);
+        StartTogether(front, writes);
     }
 
     public void StopAll() => _parent?.Stop();
 
     public Props OfRange(RangeEntities range, IActorRef replyTo) =>
         RangeCoordinator.Props(range, replyTo, _shared, _ranges);
+
+    private void StartTogether(IActorContext front, List<BatchedRequest> requests)
+    {
+        if (requests is [var only])
+        {
+            Start(front, only.Request, only.ReplyTo);
+        }
+        else if (requests.Count > 1)
+        {
+            var plan = new BatchPlan(requests, _shared, _finishByBallot, more => Interlocked.Add(ref _sharers, more));
+            (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), mayBlock: true, held: plan);
+        }
+    }
 
     private void FinishByBallot(UnfinishedWrite write) => StartWrite(
         write.Request, new BallotPlan(write.Request, write.ReplyTo, _ballots) { Unfinished = write }.ToProps());

@@ -50,6 +50,7 @@ public sealed class BatchCoordinatorTests : ActorTest
 
         Assert.Contains("within 30 ms", clients[2].ExpectMsg<NotEnoughReplicas>().Detail);
         Assert.Contains("within 90 ms", clients[1].ExpectMsg<NotEnoughReplicas>().Detail);
+        AwaitCondition(() => _stage.Peers.Others.All(peer => peer.Condition.InFlight == 1));
 
         Array.ForEach(_stage.Replicas, Journal);
         clients[0].ExpectMsg<Written>();

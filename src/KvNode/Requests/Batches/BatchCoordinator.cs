@@ -19,6 +19,12 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     /// <summary>Null once the request has ended.</summary>
     private readonly Slot?[] _slots = new Slot?[plan.Count];
 
+    /// <summary>All deadlines count from here, even if stamping blocks and delays the requests behind.</summary>
+    private readonly TimeSpan _startedAt = Context.System.Scheduler.MonotonicClock;
+
+    /// <summary>The requests that have ended in this turn without all of their answers.</summary>
+    private HashSet<int>? _abandoned;
+
     private RequestTimer? _timer;
     private TimeSpan _timerDue = Never;
 
@@ -29,14 +35,8 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
 
     protected override void PreStart()
     {
-        // Stamping may block, which must not postpone the deadlines of the requests behind.
-        var startedAt = Now;
         for (var index = 0; index < _slots.Length; index++)
-        {
-            _slots[index] = new Slot(this, plan, index, startedAt);
             Advance(index, message: null);
-        }
-
         EndTurn();
     }
 
@@ -46,7 +46,11 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         {
             case NodeAsk.Answers answers:
                 foreach (var (index, answer) in answers.Items)
+                {
+                    _slots[index]?.Unanswered -= 1;
                     Advance(index, answer);
+                }
+
                 Sender.Tell(NodeAsk.Ready.Instance, _self);
                 break;
             case ToRequest addressed:
@@ -67,34 +71,49 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     {
         _children.Stop();
         _timer?.Cancel();
-        foreach (var slot in _slots)
-            slot?.Request.End();
+        for (var index = 0; index < _slots.Length; index++)
+            End(index);
     }
 
     /// <param name="message">Null starts the request.</param>
     private void Advance(int index, object? message)
     {
-        if (_slots[index] is not { Request: var request })
-            return;
         try
         {
             if (message is null)
-                request.Start();
-            else if (!request.Receive(message))
+                (_slots[index] = new Slot(this, plan, index)).Request.Start();
+            else if (_slots[index]?.Request.Receive(message) == false)
                 Unhandled(message);
-            if (!request.IsDone)
+            if (_slots[index] is not { Request.IsDone: true })
                 return;
         }
         catch (Exception cause)
         {
-            // As a supervisor does with a single coordinator: log the failure, and end only that request.
-            RequestActors.Of(_system).Report(_self, cause);
+            Report(cause);
+        }
+
+        End(index);
+    }
+
+    private void End(int index)
+    {
+        if (_slots[index]?.Unanswered > 0)
+            (_abandoned ??= []).Add(index);
+        try
+        {
+            _slots[index]?.Request.End();
+        }
+        catch (Exception cause)
+        {
+            Report(cause);
         }
 
         _slots[index] = null;
-        request.End();
         plan.Release(index);
     }
+
+    /// <summary>As with a single coordinator, a failure is logged and ends only its own request.</summary>
+    private void Report(Exception cause) => RequestActors.Of(_system).Report(_self, cause);
 
     private void OnTimer(TimeSpan due)
     {
@@ -132,8 +151,11 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
             if (node.Unsent is { } asks)
                 node.Actor.Tell(new NodeAsk.Requests(asks), _self);
             node.Unsent = null;
+            if (_abandoned is not null)
+                node.Actor.Tell(new NodeAsk.Abandoned(_abandoned), _self);
         }
 
+        _abandoned = null;
         if (plan.Open == 0)
         {
             Context.Stop(_self);
@@ -166,10 +188,10 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         private readonly BatchCoordinator _batch;
         private readonly int _index;
 
-        public Slot(BatchCoordinator batch, BatchPlan plan, int index, TimeSpan startedAt)
+        public Slot(BatchCoordinator batch, BatchPlan plan, int index)
         {
             var request = plan.RequestAt(index);
-            (_batch, _index, Until) = (batch, index, startedAt + request.Timeout);
+            (_batch, _index, Until) = (batch, index, batch._startedAt + request.Timeout);
             Asks = new ReplicaAsks(batch._system, this, plan.Shared, request) { AskInBatch = Ask };
             Request = plan.Prepare(index, this);
         }
@@ -177,6 +199,9 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         public IRunningRequest Request { get; }
 
         public (TimeSpan Due, object Message)? Scheduled { get; set; }
+
+        /// <summary>Its replica requests that a <see cref="NodeAsk"/> has yet to answer.</summary>
+        public int Unanswered { get; set; }
 
         public IActorRef Self => this;
 
@@ -199,6 +224,10 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         protected override void TellInternal(object message, IActorRef? sender) =>
             _batch._self.Tell(new ToRequest(_index, message), sender);
 
-        private void Ask(AskArguments ask) => _batch.Ask(_index, ask);
+        private void Ask(AskArguments ask)
+        {
+            Unanswered++;
+            _batch.Ask(_index, ask);
+        }
     }
 }

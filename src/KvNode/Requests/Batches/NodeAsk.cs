@@ -34,6 +34,9 @@ internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
                 foreach (var (index, ask) in requests.Items)
                     Ask(index, ask);
                 break;
+            case Abandoned abandoned:
+                GiveUp(abandoned.Indexes.Contains);
+                break;
             case Ready:
                 _isCoordinatorReady = true;
                 break;
@@ -48,13 +51,17 @@ internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
         (_answers, _isCoordinatorReady) = (null, false);
     }
 
-    protected override void PostStop()
+    protected override void PostStop() => GiveUp(static _ => true);
+
+    /// <param name="hasEnded">Takes the position of a client request in the batch.</param>
+    private void GiveUp(Func<int, bool> hasEnded)
     {
         var now = Context.System.Scheduler.MonotonicClock;
-        foreach (var unanswered in _calls)
+        for (var number = 0; number < _calls.Count; number++)
         {
-            if (unanswered is not { } call)
+            if (_calls[number] is not { } call || !hasEnded(call.Index))
                 continue;
+            _calls[number] = null;
             if (call.Ask.Request.Deadline <= now && peer != shared.Peers.Self)
                 peer.TimedOut(call.Open, shared.Settings.SlowAfter);
             else
@@ -109,6 +116,9 @@ internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
     /// to ask again.
     /// </param>
     internal sealed record Answers(List<(int Index, object Answer)> Items) : INoSerializationVerificationNeeded;
+
+    /// <summary>The client requests at these positions wait for no more answers.</summary>
+    internal sealed record Abandoned(HashSet<int> Indexes) : INoSerializationVerificationNeeded;
 
     /// <summary>The coordinator has counted the last <see cref="Answers"/>.</summary>
     internal sealed class Ready : INoSerializationVerificationNeeded
