@@ -64,7 +64,6 @@ internal sealed class HintStore(
             case Tick:
                 Write();
                 Sync();
-                ScheduleSync();
                 break;
             case SyncHints:
                 Write();
@@ -75,6 +74,10 @@ internal sealed class HintStore(
                 Unhandled(message);
                 break;
         }
+
+        // Empty logs have nothing to sync or to expire.
+        if (buffer.Counters.Pending.Count > 0 && !Timers.IsTimerActive(nameof(Tick)))
+            ScheduleSync();
     }
 
     protected override void PostStop()
