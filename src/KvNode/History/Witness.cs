@@ -22,6 +22,23 @@ internal sealed class Witness(
     private long _doubted;
     private bool _isRunSaved;
 
+    public event Action? Advanced
+    {
+        add
+        {
+            journal.Advanced += value;
+            RunSaved += value;
+        }
+
+        remove
+        {
+            journal.Advanced -= value;
+            RunSaved -= value;
+        }
+    }
+
+    private event Action? RunSaved;
+
     /// <summary>The runs and the peers as they are now.</summary>
     public FolderHistory History
     {
@@ -41,6 +58,7 @@ internal sealed class Witness(
     {
         lock (_lock)
             _isRunSaved = true;
+        RunSaved?.Invoke();
     }
 
     public FolderProgress? OwnFor(string node)

@@ -39,6 +39,12 @@ internal sealed class ClockMonitor
         Poll();
     }
 
+    /// <summary>Whether the last poll found nothing wrong.</summary>
+    public bool Agree => _verdict == ClockVerdict.Agrees && _refused is null;
+
+    /// <summary>Whether a peer's clock was found to have been set since the last poll.</summary>
+    public bool HasJump { get; private set; }
+
     public PeerHello Ask(PeerHello hello) => hello with { AskedAt = _clock.Steady };
 
     /// <summary>Adds this node's time to the answer if the hello asks for it.</summary>
@@ -61,6 +67,7 @@ internal sealed class ClockMonitor
         {
             var reading = ClockReading.Of(alive.Time, asked, now);
             isNews |= !_readings.TryGetValue(peer, out var former);
+            HasJump |= !isNews && (reading.Lowest > former.Reading.Highest || reading.Highest < former.Reading.Lowest);
             // Rounded down: nodes take the latest of these from each other, so a rounding error would accumulate.
             ClockReading? ringTime = alive.RingTime is { } time ? ClockReading.Of(time, asked, now + 1) : null;
             _readings[peer] = (isNews ? reading : former.Reading.With(reading), ringTime, now);
@@ -73,6 +80,7 @@ internal sealed class ClockMonitor
     /// <summary>Compares the clocks as they are now.</summary>
     public void Poll()
     {
+        HasJump = false;
         var ring = _peers.Ring;
         var voters = _peers.Others.Where(peer => IsVoter(peer, ring)).ToList();
         var (members, own) = (voters.Count + 1, WallClock - _clock.Steady);

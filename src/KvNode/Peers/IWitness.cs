@@ -8,6 +8,9 @@ namespace KvNode.Peers;
 /// </summary>
 internal interface IWitness
 {
+    /// <summary>Raised, on any thread, when this node has new progress to report.</summary>
+    event Action? Advanced;
+
     /// <summary>What a hello or its answer tells the node of this one's progress; null = nothing yet.</summary>
     FolderProgress? OwnFor(string node);
 

@@ -48,6 +48,9 @@ public sealed class Peer
         _heardAt = time.GetTimestamp();
     }
 
+    /// <summary>Raised, on any thread, after whatever may end <see cref="IsIdle"/>, and after a restart.</summary>
+    internal event Action? Changed;
+
     public RingMember Member { get; }
 
     /// <summary>Records the seconds from each request to its answer; null = not measured.</summary>
@@ -81,6 +84,16 @@ public sealed class Peer
         {
             lock (_lock)
                 return _health.AwaitsProbe;
+        }
+    }
+
+    /// <summary>The breaker is closed, and no read latencies are left to fade.</summary>
+    internal bool IsIdle
+    {
+        get
+        {
+            lock (_lock)
+                return _health.State == HealthState.Closed && !_health.Reads.IsKnown;
         }
     }
 
@@ -128,15 +141,19 @@ public sealed class Peer
     {
         var now = _time.GetTimestamp();
         Volatile.Write(ref _heardAt, now);
+        bool isFirstRead;
         lock (_lock)
         {
             if (!Remove(request) || request.IsPoll)
                 return;
             _health.Answered();
+            isFirstRead = wasRead && !_health.Reads.IsKnown;
             if (wasRead)
                 _speed.Add(_time.GetElapsedTime(request.StartedAt, now));
         }
 
+        if (isFirstRead)
+            Changed?.Invoke();
         Answers?.Record(_time.GetElapsedTime(request.StartedAt, now).TotalSeconds, _tag);
     }
 
@@ -162,6 +179,8 @@ public sealed class Peer
             if (Remove(request) && !request.IsPoll && _time.GetElapsedTime(request.StartedAt) >= slowAfter)
                 _health.TimedOut("too slow: requests have missed their deadlines");
         }
+
+        Changed?.Invoke();
     }
 
     /// <inheritdoc cref="ReadSpeed.Fade"/>
@@ -191,6 +210,7 @@ public sealed class Peer
         var lost = new PeerLost(reason);
         foreach (var asker in askers)
             asker.Tell(lost, ActorRefs.NoSender);
+        Changed?.Invoke();
         return news;
     }
 
@@ -216,6 +236,8 @@ public sealed class Peer
             _breaks++;
             _speed.Forget();
         }
+
+        Changed?.Invoke();
     }
 
     private bool Remove(PendingRequest request)

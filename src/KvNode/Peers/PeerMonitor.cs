@@ -42,6 +42,8 @@ internal sealed class PeerMonitor(
     private readonly Greeting _greeting =
         new(node, [.. peers.Others], settings.HelloTimeout, Context.GetLogger(), settled);
 
+    private PollTimer _polls = null!;
+
     public ITimerScheduler Timers { get; set; } = null!;
 
     private TimeSpan Now => node.Time.GetElapsedTime(0);
@@ -49,6 +51,9 @@ internal sealed class PeerMonitor(
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(RemotingLifecycleEvent));
+        _polls = new PollTimer(settings, node.Time, Timers, Self);
+        peers.Changed += _polls.Notify;
+        witness.Advanced += _polls.Notify;
         _greeting.Check();
         foreach (var peer in peers.Others)
         {
@@ -56,7 +61,7 @@ internal sealed class PeerMonitor(
             Probe(peer);
         }
 
-        Timers.StartPeriodicTimer(nameof(Tick), Tick.Instance, settings.ProbeInterval);
+        _polls.Start();
         Timers.StartSingleTimer(nameof(HelloTimeout), HelloTimeout.Instance, settings.HelloTimeout);
     }
 
@@ -70,8 +75,11 @@ internal sealed class PeerMonitor(
             case PeerAlive alive:
                 Hear(alive);
                 break;
-            case Tick:
+            case PollTimer.Due:
                 Poll();
+                break;
+            case PollTimer.Changed:
+                _polls.Resume();
                 break;
             case HelloTimeout:
                 _greeting.TimeOut();
@@ -109,6 +117,8 @@ internal sealed class PeerMonitor(
 
     protected override void PostStop()
     {
+        peers.Changed -= _polls.Notify;
+        witness.Advanced -= _polls.Notify;
         // The peers learn of the last commits, and so can tell a copy that lacks them.
         foreach (var peer in peers.Others.Where(peer => peer.State != HealthState.Open))
             Probe(peer);
@@ -128,6 +138,8 @@ internal sealed class PeerMonitor(
         Heard(alive, isAnswer: true);
         _clocks.Hear(alive);
         _settings.Hear(alive);
+        if (_clocks.HasJump)
+            _polls.Resume();
     }
 
     /// <param name="isAnswer">
@@ -175,23 +187,33 @@ internal sealed class PeerMonitor(
 
     private void Poll()
     {
+        _polls.BeginPoll();
+        // Idleness begins with a probe of all peers, so that their next probes are due together.
+        var isIdle = IsSettled() && (_polls.IsIdle || peers.Others.IsEmpty || peers.Others.Any(IsProbeDue));
         peers.Self.FadeReads();
         _connections.BeginPoll();
         foreach (var peer in peers.Others)
         {
-            var schedule = ScheduleOf(peer);
-            if (schedule.IsSilent(Now, peer.Silence))
+            if (ScheduleOf(peer).IsSilent(Now, peer.Silence))
                 MarkDown(peer, $"no response for {settings.SilentAfter.TotalMilliseconds} ms");
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
-            if (schedule.IsDue(Now, peer.Silence, peer.AwaitsProbe, witness.OwnFor(peer.Member.Address)))
+            if (isIdle || IsProbeDue(peer))
                 Probe(peer);
         }
 
         _clocks.Poll();
         _greeting.Check();
+        _polls.EndPoll(isIdle && _clocks.Agree);
     }
+
+    private bool IsProbeDue(Peer peer) =>
+        ScheduleOf(peer).IsDue(Now, peer.Silence, peer.AwaitsProbe, witness.OwnFor(peer.Member.Address));
+
+    /// <summary>Whether polls have nothing to do but the routine probes.</summary>
+    private bool IsSettled() => settled.Task.IsCompleted && peers.Self.IsIdle && peers.Others.All(peer =>
+        peer.IsIdle && ScheduleOf(peer).IsSettled(Now, peer.Silence, witness.OwnFor(peer.Member.Address)));
 
     private void Lost(Address address, string reason)
     {
@@ -235,11 +257,6 @@ internal sealed class PeerMonitor(
 
     private ProbeSchedule ScheduleOf(Peer peer) =>
         _schedules.TryGetValue(peer, out var schedule) ? schedule : _schedules[peer] = new(settings);
-
-    private sealed class Tick : INoSerializationVerificationNeeded
-    {
-        public static readonly Tick Instance = new();
-    }
 
     private sealed class HelloTimeout : INoSerializationVerificationNeeded
     {

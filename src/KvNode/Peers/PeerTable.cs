@@ -21,9 +21,12 @@ public sealed class PeerTable
     public PeerTable(HashRing ring, RingMember self, Func<RingMember, Peer> peers)
     {
         _peers = peers;
-        Self = _byOrdinal[self.Ordinal] = peers(self);
+        Self = _byOrdinal[self.Ordinal] = Create(self);
         _current = TableOf(ring);
     }
+
+    /// <summary>Raised after a change of the ring, and with each <see cref="Peer.Changed"/>.</summary>
+    internal event Action? Changed;
 
     public Peer Self { get; }
 
@@ -49,13 +52,24 @@ public sealed class PeerTable
     }
 
     /// <summary>Makes this the current ring. Only one thread may call it at a time.</summary>
-    internal void Follow(HashRing ring) => _current = TableOf(ring);
+    internal void Follow(HashRing ring)
+    {
+        _current = TableOf(ring);
+        Changed?.Invoke();
+    }
+
+    private Peer Create(RingMember member)
+    {
+        var peer = _peers(member);
+        peer.Changed += () => Changed?.Invoke();
+        return peer;
+    }
 
     private Table TableOf(HashRing ring)
     {
         // Two joining nodes may have picked the same ordinal, and one has lost it.
         foreach (var member in ring.Nodes.Where(node => _byOrdinal[node.Ordinal]?.Member.Address != node.Address))
-            _byOrdinal[member.Ordinal] = _peers(member);
+            _byOrdinal[member.Ordinal] = Create(member);
         var others = ring.Nodes.Where(member => member.Address != Self.Member.Address);
         return new Table(ring, [.. others.Select(member => this[member])]);
     }

@@ -16,6 +16,9 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
     private int _openings;
     private bool _isFound;
 
+    /// <summary>Raised after <see cref="Durable"/> has changed, on the thread that changed it.</summary>
+    public event Action? Advanced;
+
     /// <summary>No crash takes the journal back before this. Zero until the first sync of this run.</summary>
     public JournalPosition Durable
     {
@@ -52,6 +55,9 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
             if (isSynced)
                 _synced = _committed;
         }
+
+        if (isSynced)
+            Advanced?.Invoke();
     }
 
     /// <summary>Syncs the journal, and counts the commits so far as durable.</summary>
@@ -65,9 +71,12 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
             return;
         lock (_lock)
         {
-            if (before.Openings == _openings)
-                _synced = before.Committed;
+            if (before.Openings != _openings || _synced == before.Committed)
+                return;
+            _synced = before.Committed;
         }
+
+        Advanced?.Invoke();
     }
 
     private JournalPosition PositionOf(string journal, long sequenceNr) =>
