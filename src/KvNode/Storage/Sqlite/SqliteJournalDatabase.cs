@@ -11,7 +11,10 @@ namespace KvNode.Storage.Sqlite;
 internal sealed class SqliteJournalDatabase : IJournalDatabase
 {
     /// <summary>SQLite's default is 1,000. A checkpoint copies each page once, however often it changed.</summary>
-    private const int CheckpointPages = 4000;
+    private const int CheckpointPages = 8000;
+
+    /// <summary>On a smaller disk the log gets half as many pages, so that it leaves the reserve to deletes.</summary>
+    private const long SmallDisk = 1L << 30;
 
     private readonly ConditionalWeakTable<object, string> _prepared = [];
     private readonly string _pragmas;
@@ -26,7 +29,7 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
         _isSynced = isSynced;
         // Without a busy timeout, a commit fails at once while a deletion holds the lock. EXTRA equals FULL in WAL
         // mode; a file that the user has named may have a rollback journal, whose removal FULL does not sync.
-        _pragmas = $"PRAGMA busy_timeout=5000; {SqliteFile.FullSync}; PRAGMA wal_autocheckpoint={CheckpointPages}; "
+        _pragmas = $"PRAGMA busy_timeout=5000; {SqliteFile.FullSync}; "
             + $"PRAGMA synchronous={(isSynced ? "EXTRA" : "NORMAL")}";
         Options = new DataOptions().UseConnectionString(provider, connection).UseAfterConnectionOpened(
             Prepare,
@@ -73,6 +76,9 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
     /// <summary>An open connection would keep the log from being merged into the file.</summary>
     public void Dispose() => SqliteConnection.ClearAllPools();
 
+    private static int CheckpointPagesOf(string path) =>
+        File.Exists(path) && new DriveInfo(path).TotalSize < SmallDisk ? CheckpointPages / 2 : CheckpointPages;
+
     private static bool TrySyncLog(string path)
     {
         try
@@ -96,9 +102,9 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
         if (_prepared.TryGetValue(native, out _))
             return;
         using var command = connection.CreateCommand();
-        command.CommandText = _pragmas;
-        command.ExecuteNonQuery();
         _path = connection.DataSource ?? "";
+        command.CommandText = $"{_pragmas}; PRAGMA wal_autocheckpoint={CheckpointPagesOf(_path)}";
+        command.ExecuteNonQuery();
         _prepared.Add(native, _pragmas);
     }
 }
