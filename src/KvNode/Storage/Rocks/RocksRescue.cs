@@ -1,7 +1,6 @@
 using System.Text;
 using Akka.Event;
 using KvMessages;
-using KvMessages.Wire;
 using KvNode.Files;
 using KvNode.Storage.Scrub;
 using RocksDbSharp;
@@ -90,7 +89,7 @@ internal static class RocksRescue
             {
                 if (copied++ % ReportEvery == 0)
                     log.Warning(StorageEvents.StateCopied, source.Place, copied - 1);
-                batch.Put(entry.Key.Utf8.Span, EntryCodec.ToBytes(entry), target.Entries);
+                RocksRow.Add(batch, target.Entries, entry);
                 ExpiryIndex.Add(batch, target.Expiry, entry);
                 if (batch.AsSpan().Length < BatchSize)
                     continue;

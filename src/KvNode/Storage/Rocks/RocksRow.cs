@@ -1,12 +1,24 @@
+using System.Buffers;
 using System.Runtime.Serialization;
 using KvMessages;
 using KvMessages.Wire;
+using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>Decodes the state's rows. RocksDB has already verified their checksums.</summary>
+/// <summary>Encodes and decodes the state's rows. RocksDB keeps and verifies their checksums.</summary>
 internal static class RocksRow
 {
+    public static void Add(WriteBatch batch, ColumnFamilyHandle family, Entry entry)
+    {
+        var size = EntryCodec.SizeOf(entry);
+        var buffer = ArrayPool<byte>.Shared.Rent(size);
+        EntryCodec.Write(entry, buffer);
+        // The batch makes its own copy.
+        batch.Put(entry.Key.Utf8.Span, buffer.AsSpan(0, size), family);
+        ArrayPool<byte>.Shared.Return(buffer);
+    }
+
     /// <exception cref="EntryDamagedException">The bytes are not a valid entry.</exception>
     public static Entry Read(string place, Key key, byte[] stored)
     {

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Wire;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Trees;
 using RocksDbSharp;
@@ -176,7 +175,7 @@ internal sealed class RocksTable : IDirectTable
             if (entry.IsPurge)
                 batch.Delete(entry.Key.Utf8.Span, _database.Entries);
             else
-                batch.Put(entry.Key.Utf8.Span, EntryCodec.ToBytes(entry), _database.Entries);
+                RocksRow.Add(batch, _database.Entries, entry);
             ExpiryIndex.Add(batch, _database.Expiry, entry);
             if (entry.Version > highest)
                 highest = entry.Version;
