@@ -15,7 +15,7 @@ using Microsoft.Extensions.Time.Testing;
 namespace KvNode.Tests.Peers;
 
 /// <summary>
-/// The <see cref="PeerMonitor"/> of an idle node, with the default settings, on the test's thread and in virtual time.
+/// The <see cref="PeerMonitor"/> of an idle node, with the default settings, in virtual time.
 /// Times are milliseconds since a routine probe.
 /// </summary>
 public sealed class IdleMonitorTests : ActorTest
@@ -167,15 +167,28 @@ public sealed class IdleMonitorTests : ActorTest
     {
         while (_now < end)
         {
+            AwaitMonitor();
             _now += Step;
             _time.Advance(Ms(Step));
             AnswerProbes();
+            AwaitMonitor();
             // Each poll compares the clocks anew.
             var before = _clock.Comparison;
             ((TestScheduler)Sys.Scheduler).Advance(Ms(Step));
+            AwaitMonitor();
             if (!ReferenceEquals(before, _clock.Comparison))
                 _polls.Add(_now);
         }
+    }
+
+    /// <summary>
+    /// The event stream watches its subscriber from another thread. While that one runs the monitor's mailbox, the
+    /// test's messages only queue, and time must not move on.
+    /// </summary>
+    private void AwaitMonitor()
+    {
+        _monitor.Tell(new Identify(_now), TestActor);
+        ExpectMsg<ActorIdentity>();
     }
 
     private void AnswerProbes()
