@@ -108,6 +108,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         await Assert.ThrowsAsync<IOException>(
             () => Start(joiner, "kv.ring.join-timeout=1ms", "akka.remote.dot-netty.tcp.connection-timeout=500ms"));
 
+        await pbm.Says($"remove {missing.Address}", "that founder may hold the only copy");
         await pbm.Says($"remove {missing.Address} --force", "is declared dead");
 
         var identity = (await Serve(first)).Identity;

@@ -68,6 +68,8 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
         ref _refusals,
         former => refusal is null ? former.Remove(subject) : former.SetItem(subject, refusal));
 
+    public bool HasRefusal(string subject) => Refusals.ContainsKey(subject);
+
     /// <summary>While a check fails, the node is not ready, but carries out all requests.</summary>
     /// <param name="check">Gives the reason, or null. Called from any thread, so it is never out of date.</param>
     public void AddCheck(Func<string?> check) => ImmutableInterlocked.Update(ref _checks, all => all.Add(check));

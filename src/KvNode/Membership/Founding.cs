@@ -25,6 +25,9 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
     /// <summary>Null unless the ring is tentative.</summary>
     public string? WhyWaiting { get; private set; }
 
+    /// <summary>Whether the node's ring is tentative; for other threads.</summary>
+    public static bool IsUnderWay(NodeStatus status) => status.HasRefusal(Subject);
+
     /// <param name="hasOffer">Whether the node is about to enter another ring.</param>
     public bool MayDrawIdentity(RingState ring, bool hasOffer) =>
         !IsTentative || (!hasOffer && _rules.WhyUnsure(ring) is null);

@@ -50,7 +50,8 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts)
         var unheard = Names(Unheard(ring));
         var founders = Names(ring.Present.Where(node => !node.IsDead).Select(node => node.Address));
         var awaited = unheard.Length > 0
-            ? $"{unheard}. Start all founders, or run 'pbm kv remove' for one that is lost for good"
+            ? $"{unheard}. Start all founders: if the ring existed before, they may hold its only data. Run "
+                + "'pbm kv remove' only for one whose disk is lost for good"
             : WhyUnsure(ring) ?? $"all founders ({founders}) to be up at the same time";
         return $"this node has a new data folder, has found no existing ring, and is waiting for {awaited}";
     }

@@ -14,6 +14,9 @@ namespace KvNode.Admin.Moves;
 /// <param name="copies">Of each key, if the ring does not hold that number.</param>
 internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copies)
 {
+    /// <summary>Whether this node began on an empty folder, and cannot tell yet whether its ring is new.</summary>
+    public bool IsFounding { get; init; }
+
     public string? WhyNotLeave(string address) => ring.State!.Find(address) switch
     {
         null => Unknown(address),
@@ -39,7 +42,7 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
                 + "only just stopped, try again in a few seconds";
         }
 
-        string[] risks = [.. new[] { RiskOfSplit(), RiskOfLoss(node.Member) }.OfType<string>()];
+        string[] risks = [.. new[] { RiskOfNewRing(), RiskOfSplit(), RiskOfLoss(node.Member) }.OfType<string>()];
         return isForced || risks.Length == 0
             ? null
             : $"{address} was not removed: {string.Join("; and ", risks)}. If it is gone for good, add --force";
@@ -70,6 +73,11 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
             ? $"{harmed} of {Key.Partitions} partitions have lost a majority of their owners, and so possibly "
                 + "acknowledged writes. If another owner is being refilled, it waits for 'pbm kv accept-loss'"
             : null;
+
+    private string? RiskOfNewRing() => IsFounding
+        ? "this node has a new data folder and has found no existing ring, so that founder may hold the only copy of "
+            + "the data, and the others would start over as an empty ring"
+        : null;
 
     private string? RiskOfSplit()
     {
