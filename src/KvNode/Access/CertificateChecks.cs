@@ -14,6 +14,8 @@ internal static class CertificateChecks
     public const string ClientAuth = "1.3.6.1.5.5.7.3.2";
     public const int MinRsaBits = 2048;
 
+    private const string EllipticCurveKey = "1.2.840.10045.2.1";
+
     public static string? Validity(X509Certificate2 certificate, DateTimeOffset now)
     {
         if (now > certificate.NotAfter.ToUniversalTime())
@@ -43,8 +45,11 @@ internal static class CertificateChecks
     {
         using var rsa = certificate.GetRSAPublicKey();
         using var ecdsa = certificate.GetECDsaPublicKey();
-        return ecdsa is not null || rsa is { KeySize: >= MinRsaBits }
-            ? null
+        if (ecdsa is not null || rsa is { KeySize: >= MinRsaBits })
+            return null;
+        // .NET offers such a key for ECDSA only if its usage allows signing.
+        return certificate.GetKeyAlgorithm() == EllipticCurveKey
+            ? "the certificate's key usage lacks digitalSignature; reissue it with that usage"
             : $"the certificate's key is not supported; reissue it with ECDSA, or RSA of at least {MinRsaBits} bits";
     }
 
@@ -54,6 +59,8 @@ internal static class CertificateChecks
         if (certificate.MatchesHostname(host.Trim('[', ']')))
             return null;
         var names = AlternativeNames(certificate).DefaultIfEmpty(certificate.Subject);
+        if (AlternativeNames(certificate).Contains(host))
+            return $"the certificate has {host} as a DNS name; reissue it with that as an IP address";
         return $"the certificate does not name this node's host {host}, only {string.Join(", ", names)}; "
             + "correct --host (kv.node.host), or reissue the certificate with that name";
     }
@@ -82,6 +89,8 @@ internal static class CertificateChecks
         }
 
         var reasons = StatusOf(chain);
+        if (chain.ChainStatus.All(one => one.Status == X509ChainStatusFlags.HasNotSupportedCriticalExtension))
+            return "the certificate or an issuer has an unknown critical extension; reissue it without that";
         return path.Select(link => Validity(link, now)).FirstOrDefault(fault => fault is not null)
             ?? $"the certificate, issued by '{certificate.Issuer}', does not chain to a trusted authority ({reasons}); "
             + $"append its intermediates to it, and put their self-signed root into {SecureFolder.Authorities}";

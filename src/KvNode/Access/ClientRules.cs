@@ -9,6 +9,7 @@ internal static class ClientRules
     private const string P256 = "1.2.840.10045.3.1.7";
     private const string P384 = "1.3.132.0.34";
     private const string P521 = "1.3.132.0.35";
+    private const string NetscapeType = "2.16.840.1.113730.1.1";
     private const int MaxRsaBits = 8192;
 
     private static readonly string UsualKeys =
@@ -31,6 +32,8 @@ internal static class ClientRules
         if (leaf.Extensions.OfType<X509KeyUsageExtension>()
             .Any(usage => !usage.KeyUsages.HasFlag(X509KeyUsageFlags.DigitalSignature)))
             yield return new("its key usage lacks digitalSignature; reissue it with that usage");
+        if (leaf.Extensions[NetscapeType] is { } type && !AllowsServer(type))
+            yield return new("its Netscape certificate type (nsCertType) excludes servers; reissue it without that");
         if (!HasUsualKey(leaf, P256, P384))
             yield return new($"its key is unusual; reissue it with {UsualKeys}");
         if (!path.Skip(1).All(issuer => HasUsualKey(issuer, P256, P384, P521)))
@@ -42,6 +45,10 @@ internal static class ClientRules
         if (issued.Exists(link => link.SerialNumberBytes.Span is [>= 0x80, ..]))
             yield return new("its chain has a negative serial number; reissue that certificate");
     }
+
+    /// <summary>A BIT STRING: tag, length, unused bits, then the flags. The second is for servers.</summary>
+    private static bool AllowsServer(X509Extension type) =>
+        type.RawData is [_, _, _, var flags, ..] && (flags & 0x40) != 0;
 
     private static bool HasUsualKey(X509Certificate2 certificate, params string[] curves)
     {

@@ -78,7 +78,8 @@ internal sealed class NodeAccess : Setup, IServerAccess
 
     /// <returns>Null while clients can connect.</returns>
     public string? WhyNotReady(DateTimeOffset now) =>
-        Credentials.Chain.WhyUnusable(now) ?? Https.Fault ?? Https.Chain?.WhyUnusable(now);
+        Credentials.Chain.WhyUnusable(now) ?? Https.Fault
+        ?? (Https.Chain?.WhyUnusable(now) is { } reason ? $"{SecureFolder.HttpsCertificate}: {reason}" : null);
 
     /// <summary>Logs what the node has started with. <see cref="ReloadNow"/> uses this log from then on.</summary>
     public void LogTo(ILogger log)

@@ -7,8 +7,8 @@ internal sealed class SecureFolder(string folder, AccessSettings settings)
     public const string Certificate = "node.pem";
     public const string PrivateKey = "node.key";
     public const string Keys = "access.conf";
+    public const string HttpsCertificate = "https.crt";
 
-    private const string HttpsCertificate = "https.crt";
     private const string HttpsKey = "https.key";
 
     private const string ExpectedFolder =

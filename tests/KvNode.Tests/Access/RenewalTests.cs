@@ -34,7 +34,7 @@ public sealed class RenewalTests : IDisposable
         var before = (access.Credentials, access.Https);
         (Draft, string)[] cases =
         [
-            (Good with { Usage = X509KeyUsageFlags.KeyAgreement }, "key"),
+            (Good with { Usage = X509KeyUsageFlags.KeyAgreement }, "lacks digitalSignature"),
             (Good with { Key = RSA.Create(2048), Usage = X509KeyUsageFlags.KeyEncipherment }, "digitalSignature"),
             (Good.OnlyFor(CertificateChecks.ClientAuth), "serverAuth"),
             (Good with { Issuer = Issuer.OnlyFor(CertificateChecks.ClientAuth) }, "serverAuth"),
@@ -46,6 +46,7 @@ public sealed class RenewalTests : IDisposable
             (Good with { Issuer = Issuer with { IsSha1 = true } }, "signature"),
             (Good with { Names = [] }, "no subject alternative name"),
             (Good with { Extensions = [new("1.2.3.4", [5, 0], critical: true)] }, "critical"),
+            (Good with { Extensions = [new("2.16.840.1.113730.1.1", [3, 2, 7, 0x80], false)] }, "nsCertType"),
             (Good with { FirstDay = 5 }, "not valid before"),
             (Good with { Issuer = Issuer with { FirstDay = -9, LastDay = -1 } }, "'CN=issuer' expired"),
             (Good with { Issuer = Issuer with { Issuer = null } }, "append it"),
