@@ -28,8 +28,15 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
 
     public IServerAccess Server => access;
 
-    public static Counter<long> CreateCounter(Meter meter) => meter.CreateCounter<long>(
-        "kv.access.command_refusals", "{command}", "pbm commands that failed an access check, by reason.");
+    /// <summary>Each series begins at 0, or Prometheus would see no increase at the first refusal.</summary>
+    public static Counter<long> CreateCounter(Meter meter)
+    {
+        var counter = meter.CreateCounter<long>(
+            "kv.access.command_refusals", "{command}", "pbm commands that failed an access check, by reason.");
+        foreach (var denial in (Denial[])[NeedsTls, NoKey, Forbidden("")])
+            counter.Add(0, new KeyValuePair<string, object?>("reason", denial.Reason));
+        return counter;
+    }
 
     /// <summary>The check before the body is read.</summary>
     /// <returns>Null = go on.</returns>
