@@ -11,8 +11,11 @@ internal sealed record DescriptorBudget(int Limit)
     /// <summary>Two for each assembly, and some for the journal, the log and the small files.</summary>
     private const int Runtime = 480;
 
-    /// <summary>From this limit on, the state keeps all its files open, which spares each lookup a cache.</summary>
+    /// <summary>From this limit on, clients have enough, and the state gets a larger share.</summary>
     private const int Ample = 16_384;
+
+    /// <summary>From this limit on, the state keeps all its files open, which spares each lookup a cache.</summary>
+    private const int Unbounded = 65_536;
 
     private const int MinShare = 16;
 
@@ -20,7 +23,7 @@ internal sealed record DescriptorBudget(int Limit)
     public static DescriptorBudget OfProcess { get; } = new(ReadLimit());
 
     /// <summary>How many files RocksDB may keep open; null = all.</summary>
-    public int? StateFiles => Limit < Ample ? State : null;
+    public int? StateFiles => Limit < Unbounded ? State : null;
 
     /// <summary>Connections to the <c>pbm</c> port.</summary>
     public int Commands => Math.Max(MinShare, Limit / 25);

@@ -7,7 +7,8 @@ public sealed class DescriptorBudgetTests
     [Theory]
     [InlineData(1024, 291, 128)]
     [InlineData(4096, 2600, 512)]
-    [InlineData(16_384, 9788, null)]
+    [InlineData(16_384, 9788, 4096)]
+    [InlineData(65_536, 40_590, null)]
     public void Clients_get_what_the_node_does_not_need(int limit, int http, int? stateFiles) =>
         Assert.Equal((http, stateFiles), (new DescriptorBudget(limit).Http, new DescriptorBudget(limit).StateFiles));
 

@@ -27,7 +27,7 @@ public sealed class CoreTests
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
-        "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota",
+        "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",
     ];
 
     [Theory]

@@ -17,6 +17,9 @@ internal sealed class BackgroundErrors : IDisposable
     /// <summary>RocksDB pauses this long after a failed job.</summary>
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
+    /// <summary>As they end a path in a message.</summary>
+    private static readonly string[] DataFiles = [".sst:", ".blob:"];
+
     private readonly TimeProvider _time = TimeProvider.System;
     private readonly ILoggingAdapter _log;
     private readonly ITimer _retry;
@@ -98,7 +101,7 @@ internal sealed class BackgroundErrors : IDisposable
         var message = Marshal.PtrToStringUTF8(text) ?? "";
         Native.Instance.rocksdb_free(text);
         // After a failure of the manifest, it is unknown which files belong to the database.
-        if (!message.Contains(".sst:", StringComparison.Ordinal))
+        if (!DataFiles.Any(extension => message.Contains(extension, StringComparison.Ordinal)))
             return;
         if (DescriptorShortage.IsNamedIn(message))
         {

@@ -9,9 +9,6 @@ namespace KvNode.Storage.Rocks;
 /// </summary>
 internal sealed class RocksDatabase : IDisposable
 {
-    /// <summary>Without it, a file may be moved to the last level as it is, with its deletion markers.</summary>
-    private const byte ForceOptimized = 3;
-
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly RocksDb _db;
@@ -133,7 +130,11 @@ internal sealed class RocksDatabase : IDisposable
     /// Writes a batch atomically. It is durable after the next <see cref="Flush"/>; the journal replaces RocksDB's WAL.
     /// </summary>
     /// <exception cref="EntryTableException">Nothing was written.</exception>
-    public void Write(WriteBatch batch) => Work(db => _writes.Write(db, batch), Refusal);
+    public void Write(WriteBatch batch) => Change(db => _writes.Write(db, batch));
+
+    /// <summary>Runs work that writes. Damage that it meets requests a rescue.</summary>
+    /// <exception cref="EntryTableException">The work failed, or the database is closed.</exception>
+    public void Change(Action<RocksDb> work) => Work(work, Refusal);
 
     /// <summary>Makes all earlier writes durable.</summary>
     /// <exception cref="EntryTableException">The writes may not be on disk.</exception>
@@ -153,28 +154,7 @@ internal sealed class RocksDatabase : IDisposable
             e => RocksFailure.Of(Place, e));
     }
 
-    /// <summary>Rewrites the files without their deleted rows.</summary>
-    /// <param name="rewritesAll">False spares the files of the last level that no newer file overlaps.</param>
-    /// <param name="stop">Ends this compaction and all later ones of its kind.</param>
-    /// <exception cref="EntryTableException">The files cannot be written.</exception>
-    public void Compact(bool rewritesAll, CancellationToken stop)
-    {
-        Flush();
-        Work(
-            db =>
-            {
-                using var ending = stop.Register(() => Native.Instance.rocksdb_disable_manual_compaction(db.Handle));
-                var options = Native.Instance.rocksdb_compactoptions_create();
-                if (rewritesAll)
-                    Native.Instance.rocksdb_compactoptions_set_bottommost_level_compaction(options, ForceOptimized);
-                foreach (var family in (ColumnFamilyHandle[])[Entries, Index])
-                    Native.Instance.rocksdb_compact_range_cf_opt(db.Handle, family.Handle, options, 0, 0, 0, 0);
-                Native.Instance.rocksdb_compactoptions_destroy(options);
-            },
-            Refusal);
-    }
-
-    /// <summary>Verifies the checksum of every block in every file.</summary>
+    /// <summary>Verifies the checksum of every block in every table file.</summary>
     /// <returns>False if a block is damaged.</returns>
     /// <exception cref="EntryTableException">The files cannot be read.</exception>
     public bool IsWhole()
@@ -233,14 +213,12 @@ internal sealed class RocksDatabase : IDisposable
             _db.Dispose();
     }
 
-    private void FlushWith(FlushOptions options) => Work(
-        db =>
-        {
-            // RocksDb.Flush would flush only the default column family.
-            IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle, Index.Handle];
-            Native.Instance.rocksdb_flush_cfs(db.Handle, options.Handle, families, families.Length);
-        },
-        Refusal);
+    private void FlushWith(FlushOptions options) => Change(db =>
+    {
+        // RocksDb.Flush would flush only the default column family.
+        IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle, Index.Handle];
+        Native.Instance.rocksdb_flush_cfs(db.Handle, options.Handle, families, families.Length);
+    });
 
     private void RetryFlush()
     {

@@ -17,12 +17,14 @@ internal sealed class RocksMeta
     private static readonly byte[] JournalKey = "journal"u8.ToArray();
     private static readonly byte[] MarkKey = "mark"u8.ToArray();
     private static readonly byte[] LostKey = "lost"u8.ToArray();
+    private static readonly byte[] BlobsKey = "blobs"u8.ToArray();
 
     private readonly RocksDatabase _database;
     private readonly byte[] _checkpoint = new byte[MarkSize];
     private string _journal;
     private long _sequenceNr;
     private ulong _highest;
+    private long _collectedBlobs;
 
     /// <exception cref="EntryTableException">The metadata cannot be read or, for a new state, written.</exception>
     public RocksMeta(RocksDatabase database)
@@ -32,6 +34,8 @@ internal sealed class RocksMeta
         {
             (Id, _journal) = (id, journal);
             Lost = LostRanges.Read(Text(LostKey) ?? "");
+            if (database.Get(database.Meta, BlobsKey) is { Length: sizeof(long) } blobs)
+                _collectedBlobs = BinaryPrimitives.ReadInt64BigEndian(blobs);
             if (database.Get(database.Meta, MarkKey) is { Length: MarkSize } checkpoint)
             {
                 _sequenceNr = BinaryPrimitives.ReadInt64BigEndian(checkpoint);
@@ -55,6 +59,22 @@ internal sealed class RocksMeta
     public JournalMark Mark => new(Volatile.Read(ref _journal), Volatile.Read(ref _sequenceNr));
 
     public Version Highest => new(Volatile.Read(ref _highest));
+
+    /// <summary>The bytes of live blobs at the last collection. A restart must not hide the garbage since.</summary>
+    public long CollectedBlobs => Volatile.Read(ref _collectedBlobs);
+
+    /// <exception cref="EntryTableException">The number is unchanged.</exception>
+    public void SetCollectedBlobs(long bytes)
+    {
+        if (bytes == CollectedBlobs)
+            return;
+        var stored = new byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(stored, bytes);
+        using var batch = new WriteBatch();
+        batch.Put(BlobsKey, stored, _database.Meta);
+        _database.Write(batch);
+        Volatile.Write(ref _collectedBlobs, bytes);
+    }
 
     /// <summary>Adds an event's checkpoint to a batch. Call <see cref="Applied"/> once the batch is written.</summary>
     public void Add(WriteBatch batch, long sequenceNr, Version highest) =>

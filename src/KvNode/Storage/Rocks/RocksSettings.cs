@@ -10,6 +10,9 @@ namespace KvNode.Storage.Rocks;
 /// <param name="MustExist">The journal has events for this state, so a missing one is an error.</param>
 internal sealed record RocksSettings(string Folder, long WriteBuffer, long BlockCache, long CheckBelow, bool MustExist)
 {
+    /// <summary>In bytes. A flush fits into one file, and a collection needs room for at least one.</summary>
+    public long BlobFileSize => WriteBuffer / 2;
+
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 
@@ -22,6 +25,6 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>How many files stay open; null = all.</summary>
     public int? MaxOpenFiles { get; init; }
 
-    /// <summary>Receives the progress of a rescue, which can be slow.</summary>
+    /// <summary>Receives the progress of a rescue, and failures in the background.</summary>
     public ILoggingAdapter Log { get; init; } = NoLogger.Instance;
 }

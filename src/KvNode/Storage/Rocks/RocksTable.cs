@@ -13,6 +13,7 @@ internal sealed class RocksTable : IDirectTable
 
     private readonly RocksDatabase _database;
     private readonly RocksMeta _meta;
+    private readonly BlobCollector _blobs;
 
     /// <summary>Allows one writer at a time.</summary>
     private readonly Lock _writing = new();
@@ -20,11 +21,12 @@ internal sealed class RocksTable : IDirectTable
     /// <summary>Null while the state has no index, as in a migration or a backup. The build finds those rows.</summary>
     private RocksDigestQueue? _queue;
 
-    private RocksTable(RocksDatabase database, bool isReadOnly)
+    private RocksTable(RocksDatabase database, RocksSettings settings)
     {
         _database = database;
         _meta = new RocksMeta(database);
-        if (!isReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
+        _blobs = new BlobCollector(database, _meta, settings);
+        if (!settings.IsReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
             _queue = new RocksDigestQueue(database);
     }
 
@@ -39,7 +41,8 @@ internal sealed class RocksTable : IDirectTable
     public Version Highest => _meta.Highest;
 
     public TableSize Size => new(
-        _database.Number("rocksdb.estimate-num-keys"), _database.Number("rocksdb.total-sst-files-size"));
+        _database.Number("rocksdb.estimate-num-keys"),
+        _database.Number("rocksdb.total-sst-files-size") + _database.Number("rocksdb.total-blob-file-size"));
 
     public long Unflushed => _database.Number("rocksdb.cur-size-all-mem-tables");
 
@@ -48,7 +51,7 @@ internal sealed class RocksTable : IDirectTable
     {
         RocksRescue.RunIfDue(settings);
         var table = OpenAsItIs(settings);
-        if (table.Size.Bytes > settings.CheckBelow || table._database.IsWhole())
+        if (table.Size.Bytes > settings.CheckBelow || table.IsWhole())
             return table;
         table.Dispose();
         RocksRescue.Run(settings);
@@ -80,6 +83,7 @@ internal sealed class RocksTable : IDirectTable
     {
         var sequenceNr = Mark.SequenceNr;
         _database.Flush();
+        _blobs.StartIfDue();
         return sequenceNr;
     }
 
@@ -96,11 +100,11 @@ internal sealed class RocksTable : IDirectTable
 
     public void ForgetLost() => _meta.ForgetLost();
 
-    public void Reclaim(CancellationToken stop) => _database.Compact(rewritesAll: true, stop);
+    public void Reclaim(CancellationToken stop) => Compact(rewritesAll: true, stop);
 
     /// <summary>Frees the space of values that were deleted or overwritten.</summary>
     /// <exception cref="EntryTableException">Some of the space may still be in use.</exception>
-    public void DropReplaced(CancellationToken stop) => _database.Compact(rewritesAll: false, stop);
+    public void DropReplaced(CancellationToken stop) => Compact(rewritesAll: false, stop);
 
     /// <inheritdoc cref="RocksDatabase.SetAutoCompaction"/>
     public void SetAutoCompaction(bool isOn) => _database.SetAutoCompaction(isOn);
@@ -118,7 +122,11 @@ internal sealed class RocksTable : IDirectTable
             return new RocksDigests(_database, _queue ??= new RocksDigestQueue(_database));
     }
 
-    public void Dispose() => _database.Dispose();
+    public void Dispose()
+    {
+        _blobs.Dispose();
+        _database.Dispose();
+    }
 
     /// <summary>Like <see cref="Find"/>, but ignores lost ranges.</summary>
     internal Entry? FindRow(Key key) => _database.Get(_database.Entries, key.Utf8.Span) is { } stored
@@ -157,13 +165,23 @@ internal sealed class RocksTable : IDirectTable
         var database = new RocksDatabase(settings);
         try
         {
-            return new RocksTable(database, settings.IsReadOnly);
+            if (!settings.IsReadOnly)
+                BlobCheck.ThrowIfIncomplete(database);
+            return new RocksTable(database, settings);
         }
         catch
         {
             database.Dispose();
             throw;
         }
+    }
+
+    private bool IsWhole() => _database.IsWhole() && BlobCheck.AreWhole(_database);
+
+    private void Compact(bool rewritesAll, CancellationToken stop)
+    {
+        new RocksCompactions(_database).MergeAll(rewritesAll, stop);
+        _blobs.CollectAll(stop);
     }
 
     private void Write(IReadOnlyList<Entry> entries, long sequenceNr)

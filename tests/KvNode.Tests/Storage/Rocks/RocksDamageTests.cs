@@ -195,17 +195,5 @@ public sealed class RocksDamageTests : IDisposable
         Assert.InRange(rows.Count, Rows - 200, Rows);
     }
 
-    /// <summary>False when it is an error; nothing and another value are wrong.</summary>
-    private static bool IsFound(RocksTable table, int row)
-    {
-        try
-        {
-            Assert.Equal(RocksFolder.Row(row), table.Find(Key.Of(RocksFolder.KeyOf(row))));
-            return true;
-        }
-        catch (EntryTableException)
-        {
-            return false;
-        }
-    }
+    private static bool IsFound(RocksTable table, int row) => RocksFolder.IsFound(table, RocksFolder.Row(row));
 }

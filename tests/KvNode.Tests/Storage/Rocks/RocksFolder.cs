@@ -78,6 +78,20 @@ internal sealed class RocksFolder : IDisposable
         stream.WriteByte(octet);
     }
 
+    /// <summary>False when it is an error; nothing and another value are wrong.</summary>
+    public static bool IsFound(RocksTable table, Entry entry)
+    {
+        try
+        {
+            Assert.Equal(entry, table.Find(entry.Key));
+            return true;
+        }
+        catch (EntryTableException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>What a scan shows, and how often it meets damage.</summary>
     public static (List<Entry> Rows, int Damages) ReadAll(IEntryTable table)
     {

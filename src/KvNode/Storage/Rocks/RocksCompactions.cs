@@ -1,0 +1,57 @@
+using RocksDbSharp;
+
+namespace KvNode.Storage.Rocks;
+
+/// <summary>
+/// The compactions that a node asks for. A token that stops one also ends all later ones. Each may throw
+/// <see cref="EntryTableException"/> if the database is closed or has stopped.
+/// </summary>
+internal sealed class RocksCompactions(RocksDatabase database)
+{
+    /// <summary>Without it, a file may be moved to the last level as it is, with its deletion markers.</summary>
+    private const byte ForceOptimized = 3;
+
+    /// <summary><c>BlobGarbageCollectionPolicy::kForce</c>.</summary>
+    private const int ForceCollection = 0;
+
+    /// <summary>Rewrites the files without their deleted rows.</summary>
+    /// <param name="rewritesAll">False spares the files of the last level that no newer file overlaps.</param>
+    public void MergeAll(bool rewritesAll, CancellationToken stop)
+    {
+        database.Flush();
+        Run(database.Entries, rewritesAll, blobShare: 0, stop);
+        Run(database.Index, rewritesAll, blobShare: 0, stop);
+    }
+
+    /// <summary>Leaves one row for each key, and so finds all garbage in the blob files.</summary>
+    /// <returns>False if it was stopped or may have failed.</returns>
+    public bool MergeEntries(CancellationToken stop) => Run(database.Entries, rewritesAll: false, blobShare: 0, stop);
+
+    /// <summary>Moves the live blobs of the oldest files to new ones.</summary>
+    /// <returns>False if it was stopped or may have failed.</returns>
+    public bool MoveOldestBlobs(long files, long allFiles, CancellationToken stop) =>
+        // RocksDB rounds the number of files down.
+        Run(database.Entries, rewritesAll: true, Math.Min(1, (files + 0.5) / allFiles), stop);
+
+    /// <summary>The C API drops the status. The log or the next write reports a failure.</summary>
+    private bool Run(ColumnFamilyHandle family, bool rewritesAll, double blobShare, CancellationToken stop)
+    {
+        var errors = database.Number("rocksdb.background-errors");
+        database.Change(db =>
+        {
+            using var ending = stop.Register(() => Native.Instance.rocksdb_disable_manual_compaction(db.Handle));
+            var options = Native.Instance.rocksdb_compactoptions_create();
+            if (rewritesAll)
+                Native.Instance.rocksdb_compactoptions_set_bottommost_level_compaction(options, ForceOptimized);
+            if (blobShare > 0)
+            {
+                Native.Instance.rocksdb_compactoptions_set_blob_garbage_collection_policy(options, ForceCollection);
+                Native.Instance.rocksdb_compactoptions_set_blob_garbage_collection_age_cutoff(options, blobShare);
+            }
+
+            Native.Instance.rocksdb_compact_range_cf_opt(db.Handle, family.Handle, options, 0, 0, 0, 0);
+            Native.Instance.rocksdb_compactoptions_destroy(options);
+        });
+        return !stop.IsCancellationRequested && database.Number("rocksdb.background-errors") == errors;
+    }
+}
