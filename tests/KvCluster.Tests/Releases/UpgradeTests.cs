@@ -181,6 +181,7 @@ public sealed partial class UpgradeTests : IDisposable
 
     private async Task Restart(LoadDriver load, int index, string build)
     {
+        await LargeValue.Write(_cluster[index]);
         var (node, stopped) = (_cluster[index], Clock.Now);
         await node.Stop();
         AssertUntroubled(node);
@@ -189,6 +190,7 @@ public sealed partial class UpgradeTests : IDisposable
         Launch(node, build);
         await node.WaitUntilReady();
         _absences.Add(new Absence(index, stopped, Clock.Now));
+        await LargeValue.Read(node);
         await load.WaitForProgress(50, Limit);
     }
 

@@ -1,0 +1,26 @@
+namespace KvCluster.Tests.Releases;
+
+/// <summary>Today's build keeps it in a blob file, which a node must still read after going back.</summary>
+internal static class LargeValue
+{
+    private const string Key = "large";
+    private const string AllReplicas = "ack=3&from=3";
+
+    private static readonly string Value = new('v', 40_000);
+
+    public static async Task Write(Node through)
+    {
+        using var client = new KvClient(through.Url);
+        await Eventually.Holds(
+            () => client.Put(Key, Value, AllReplicas), put => put.IsSuccess, "all replicas take a large value",
+            Eventually.Patience);
+    }
+
+    public static async Task Read(Node through)
+    {
+        using var client = new KvClient(through.Url);
+        await Eventually.Holds(
+            () => client.Get(Key, AllReplicas), get => get.Body == Value, "all replicas read the large value",
+            Eventually.Patience);
+    }
+}
