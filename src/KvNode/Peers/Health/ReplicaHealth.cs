@@ -12,8 +12,8 @@ public sealed class ReplicaHealth(HealthSettings settings)
     private int _timeouts;
     private bool _wasSlow;
 
-    /// <summary>Half-open only: whether one request may go out until the next probe is answered.</summary>
-    private bool _mayTry;
+    /// <summary>Half-open only: how many requests may go out until the next probe is answered.</summary>
+    private int _trials;
 
     public HealthState State { get; private set; }
 
@@ -28,7 +28,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
     public LatencyEstimate Reads => _reads;
 
     /// <summary>No request may go out until a probe is answered.</summary>
-    internal bool AwaitsProbe => State == HealthState.Open || (State == HealthState.HalfOpen && !_mayTry);
+    internal bool AwaitsProbe => State == HealthState.Open || (State == HealthState.HalfOpen && _trials == 0);
 
     /// <summary>
     /// Admits a request, which the caller must finish with <see cref="End"/>. On false, <paramref name="refusal"/>
@@ -40,7 +40,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
         refusal = Refusal(bytes);
         if (refusal is not null)
             return false;
-        _mayTry = false;
+        _trials = Math.Max(0, _trials - 1);
         InFlight++;
         BytesInFlight += bytes;
         return true;
@@ -96,8 +96,10 @@ public sealed class ReplicaHealth(HealthSettings settings)
             return;
         }
 
+        // Unused trials grow. Otherwise the first burst after a quiet time would be refused, however long ago the peer
+        // was slow.
+        _trials = State == HealthState.HalfOpen ? (int)Math.Clamp(2L * _trials, 1, int.MaxValue) : 1;
         State = HealthState.HalfOpen;
-        _mayTry = true;
     }
 
     /// <summary>Forgets the peer's history after a restart or a new connection.</summary>

@@ -36,6 +36,25 @@ public sealed class ReplicaHealthTests
         Assert.Equal(expected == HealthState.Closed, health.Reason is null);
     }
 
+    [Theory]
+    [InlineData("TTTP", 1)]
+    [InlineData("TTTPP", 2)]
+    [InlineData("TTTPPPPP", 16)]
+    [InlineData("TTTPPPPPTP", 1)]
+    public void Unused_trials_double_with_each_probe(string happenings, int trials)
+    {
+        var health = After(happenings);
+
+        var admitted = 0;
+        for (; health.TryBegin(out _); health.End())
+            admitted++;
+
+        Assert.Equal(trials, admitted);
+        health.Probed();
+        Assert.True(health.TryBegin(out _));
+        Assert.True(health.AwaitsProbe);
+    }
+
     [Fact]
     public void A_half_open_breaker_awaits_a_probe_only_when_its_trial_is_used()
     {
