@@ -16,6 +16,9 @@ internal sealed class ReplicaInspector(SimulationWorld world, Cluster cluster)
     public IReadOnlyList<ReplicaSnapshot> Read(IReadOnlyList<string> keys) =>
         [.. cluster.InRing.Select(machine => Read(machine, keys))];
 
+    /// <summary>Closing a promise lifts its entry, which would change the replicas while they are compared.</summary>
+    public void AwaitPromises(IReadOnlyList<string> keys) => Read(keys);
+
     private ReplicaSnapshot Read(Machine machine, IReadOnlyList<string> keys)
     {
         var held = new SortedDictionary<string, ReplicaEntry>(StringComparer.Ordinal);

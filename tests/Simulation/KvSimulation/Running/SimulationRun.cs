@@ -105,6 +105,8 @@ internal sealed class SimulationRun
         Wait(() => _cluster.AllUp, "the cluster has not healed");
         _world.RunFor((_healing is null ? Settling : Settling / 2) + _cluster.Clocks.MostAhead);
         _healing?.Await();
+        var inspector = new ReplicaInspector(_world, _cluster);
+        inspector.AwaitPromises(Keys);
         // Else one could arrive at some of the replicas while they are compared.
         Wait(() => _cluster.Machines.All(machine => machine.HasNoHints), "hints are not delivered");
         _history.Add(new Event(_world.Ticks, "all has healed"));
@@ -114,7 +116,7 @@ internal sealed class SimulationRun
         var last = new LastRequests(_plan.Options, _cluster.Members.Count());
         Perform(last.Reads(Keys), "the last reads");
         _disks.PollAll();
-        var replicas = new ReplicaInspector(_world, _cluster).Read(Keys);
+        var replicas = inspector.Read(Keys);
         Finish(last);
         _idle.Await();
         var answers = _cluster.Answers;
