@@ -145,8 +145,7 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
             if (watched.Tries == 0)
                 node.Metrics.CountOverdue();
             watched.Due = Now + node.Settings.CloseAfter * (1 << Math.Min(watched.Tries++, MaxDoublings));
-            // The clock may have to save its ceiling before it gives a ballot.
-            var ballots = _ballots.Spawn(BallotPlan.ToClose(key, _timeout, Self, node).ToProps(), mayBlock: true);
+            var ballots = _ballots.Spawn(BallotPlan.ToClose(key, _timeout, Self, node).ToProps());
             _running.Add(ballots, (key, Now));
         }
     }

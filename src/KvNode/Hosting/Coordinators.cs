@@ -31,13 +31,13 @@ internal sealed class Coordinators : IBatchCoordinators
 
     public void Start(IActorContext front, ClientRequest request, IActorRef replyTo)
     {
-        var parent = _parent ??= new RequestParent(front);
+        _parent ??= new RequestParent(front);
         if (request is GetEntity get)
-            parent.Spawn(ReadCoordinator.Props(get, replyTo, _shared), held: request.Memory?.Share());
+            Spawn(request, ReadCoordinator.Props(get, replyTo, _shared));
         else if (!request.NeedsBallot)
-            StartWrite(request, WriteCoordinator.Props(request, replyTo, _shared, _finishByBallot));
+            Spawn(request, WriteCoordinator.Props(request, replyTo, _shared, _finishByBallot));
         else
-            StartWrite(request, new BallotPlan(request, replyTo, _ballots).ToProps());
+            Spawn(request, new BallotPlan(request, replyTo, _ballots).ToProps());
     }
 
     public void Start(IActorContext front, IReadOnlyList<BatchedRequest> requests)
@@ -70,14 +70,13 @@ internal sealed class Coordinators : IBatchCoordinators
         else if (requests.Count > 1)
         {
             var plan = new BatchPlan(requests, _shared, _finishByBallot, more => Interlocked.Add(ref _sharers, more));
-            (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), mayBlock: true, held: plan);
+            (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), held: plan);
         }
     }
 
-    private void FinishByBallot(UnfinishedWrite write) => StartWrite(
+    private void FinishByBallot(UnfinishedWrite write) => Spawn(
         write.Request, new BallotPlan(write.Request, write.ReplyTo, _ballots) { Unfinished = write }.ToProps());
 
-    /// <summary>The clock may have to save its ceiling before it stamps, which blocks.</summary>
-    private void StartWrite(ClientRequest request, Props coordinator) =>
-        _parent!.Spawn(coordinator, mayBlock: true, request.Memory?.Share());
+    private void Spawn(ClientRequest request, Props coordinator) =>
+        _parent!.Spawn(coordinator, request.Memory?.Share());
 }

@@ -15,6 +15,7 @@ internal static class RetiredKeys
     {
         ["kv.storage.flush-share"] = "flushes are no longer throttled",
         ["kv.storage.trim-concurrency"] = "a node has a single journal",
+        ["akka.actor.request-dispatcher"] = "requests run on the default dispatcher",
         ["akka.persistence.journal.sql.write-cache-size"] = DoneBySqlite,
         ["akka.persistence.journal.sql.checkpoint-size"] = DoneBySqlite,
         ["akka.persistence.journal.sql.synchronous"] = "use kv.storage.durability",

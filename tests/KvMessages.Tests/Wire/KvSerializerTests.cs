@@ -52,7 +52,6 @@ public sealed class KvSerializerTests(KvSerializerTests.Node node) : IClassFixtu
         private const string Quiet =
             """
             akka { actor.provider = local, loggers = [], loglevel = OFF, stdout-loglevel = OFF }
-            akka.actor.default-dispatcher.executor = default-executor
             akka.scheduler.implementation = Akka.Actor.HashedWheelTimerScheduler
             """;
 

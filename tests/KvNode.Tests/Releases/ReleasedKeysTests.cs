@@ -1,3 +1,4 @@
+using Akka.Actor;
 using KvNode.Hosting;
 using KvNode.Settings;
 using KvNode.Tests.Settings;
@@ -32,6 +33,18 @@ public sealed class ReleasedKeysTests
 
         Assert.NotEmpty(classes);
         Assert.All(classes, name => Assert.NotNull(Type.GetType(name)));
+    }
+
+    [Theory]
+    [InlineData("KvNode.Hosting.LastInLineExecutor")]
+    [InlineData("KvNode.Requests.InlineExecutor")]
+    public async Task An_executor_that_only_releases_name_runs_actors(string name)
+    {
+        using var system = ActorSystem.Create("kv", $"akka.actor.default-dispatcher.executor = \"{name}, KvNode\"");
+
+        var identity = await system.ActorOf(Props.Empty).Ask<ActorIdentity>(new Identify(name), Eventually.Patience);
+
+        Assert.Equal(name, identity.MessageId);
     }
 
     [Theory]

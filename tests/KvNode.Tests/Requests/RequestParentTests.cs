@@ -83,7 +83,7 @@ public sealed class RequestParentTests : ActorTest
     {
         using var mayEnd = new ManualResetEventSlim();
         Spawn();
-        _parent.Spawn(Props.Create(() => new SlowToStop(TestActor, mayEnd)), mayBlock: true);
+        _parent.Spawn(Props.Create(() => new SlowToStop(TestActor, mayEnd)));
 
         _parent.Stop();
 

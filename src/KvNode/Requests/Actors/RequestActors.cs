@@ -12,32 +12,27 @@ namespace KvNode.Requests;
 /// </summary>
 internal sealed class RequestActors : IExtension
 {
-    private const string Dispatcher = "akka.actor.request-dispatcher";
-
     private readonly ActorSystemImpl _system;
     private readonly MessageDispatcher _dispatcher;
-    private readonly MessageDispatcher _pool;
     private readonly SmallMailbox _mailbox = new();
     private long _started;
 
     private RequestActors(ActorSystemImpl system)
     {
         _system = system;
-        _pool = system.Dispatchers.DefaultGlobalDispatcher;
-        _dispatcher = system.Dispatchers.HasDispatcher(Dispatcher) ? system.Dispatchers.Lookup(Dispatcher) : _pool;
+        _dispatcher = system.Dispatchers.DefaultGlobalDispatcher;
     }
 
     public static RequestActors Of(ActorSystem system) =>
         system.GetExtension<RequestActors>() ?? system.WithExtension<RequestActors, Provider>();
 
     /// <summary>Creates an actor, which the parent still has to start.</summary>
-    /// <param name="mayBlock">Keeps the actor off its senders' threads.</param>
-    public IInternalActorRef Create(RequestParent parent, Props props, bool mayBlock)
+    public IInternalActorRef Create(RequestParent parent, Props props)
     {
         var number = Interlocked.Increment(ref _started);
         // Names from ActorOf begin with $. Range coordinators get those, under the same path.
         var path = new ChildActorPath(parent.Path, $"~{number:x}", number);
-        return new LocalActorRef(_system, props, mayBlock ? _pool : _dispatcher, _mailbox, parent, path);
+        return new LocalActorRef(_system, props, _dispatcher, _mailbox, parent, path);
     }
 
     /// <summary>Logs an actor's failure, as a supervisor does.</summary>

@@ -50,11 +50,10 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Min
         }
     }
 
-    /// <param name="mayBlock">Keeps the actor off its senders' threads.</param>
     /// <param name="held">Disposed when the actor has ended, however it ends.</param>
-    public IActorRef Spawn(Props props, bool mayBlock = false, IDisposable? held = null)
+    public IActorRef Spawn(Props props, IDisposable? held = null)
     {
-        var child = actors.Create(this, props, mayBlock);
+        var child = actors.Create(this, props);
         lock (_children)
             _children.Add(child.Path.Uid, (child, held));
         child.Start();

@@ -17,8 +17,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
     private static readonly string[] Dispatchers =
         [
             "akka.actor.storage-dispatcher", "akka.actor.lookup-dispatcher", "akka.actor.link-dispatcher",
-            "akka.actor.range-dispatcher", "akka.actor.request-dispatcher", "akka.actor.background-dispatcher",
-            "akka.actor.replica-dispatcher",
+            "akka.actor.range-dispatcher", "akka.actor.background-dispatcher", "akka.actor.replica-dispatcher",
         ];
 
     /// <summary>The members whose ring the node joins.</summary>
