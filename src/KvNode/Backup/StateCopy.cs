@@ -27,7 +27,9 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     public void Make(DirectoryInfo scratch)
     {
         using var journal = new JournalReader(PrepareJournal(scratch));
-        using var state = OpenState(scratch);
+        var (opened, links) = OpenState(scratch);
+        using var frozen = links;
+        using var state = opened;
         JournalOwner.CheckNames(source.Journal, journal.Names(), state);
         using var made = RocksTable.Open(SettingsOf(copy));
         var purged = new HashSet<Key>();
@@ -80,18 +82,21 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
         writer.Sync();
     }
 
-    private RocksTable OpenState(DirectoryInfo scratch)
+    private (RocksTable State, FrozenState Links) OpenState(DirectoryInfo scratch)
     {
         for (var attempt = 1; ; attempt++)
         {
+            var links = new FrozenState(source.State, Path.Combine(scratch.FullName, $"{attempt}"));
             try
             {
-                var secondary = scratch.CreateSubdirectory($"{attempt}").FullName;
-                return RocksTable.OpenToRead(SettingsOf(source.State) with { SecondaryFolder = secondary });
+                return (RocksTable.OpenToRead(SettingsOf(source.State) with { Frozen = links }), links);
             }
-            catch (EntryTableException) when (attempt < Attempts)
+            catch (EntryTableException)
             {
+                links.Dispose();
                 // The next attempt sees the replacement files.
+                if (attempt == Attempts)
+                    throw;
             }
         }
     }

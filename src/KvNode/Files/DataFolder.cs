@@ -14,6 +14,9 @@ public sealed class DataFolder : IDisposable
     /// <summary>Like <see cref="Format"/>, but the data may hold promises and lifted entries.</summary>
     private const string TaggedFormat = "4";
 
+    /// <summary>Like <see cref="TaggedFormat"/>, but the state may have blob files.</summary>
+    private const string BlobFormat = "5";
+
     /// <summary>The first release's format, which is migrated at the start.</summary>
     private const string FormerFormat = "2";
 
@@ -24,6 +27,7 @@ public sealed class DataFolder : IDisposable
     internal static readonly string[] NoData = [FolderFiles.LockName, LostAndFound];
 
     private readonly FileStream _lock;
+    private readonly Lock _formatting = new();
 
     private DataFolder(FolderFiles files, FileStream folderLock)
     {
@@ -44,6 +48,9 @@ public sealed class DataFolder : IDisposable
     /// <summary>Whether the folder's format admits promises and lifted entries.</summary>
     internal bool AllowsTags { get; private set; }
 
+    /// <summary>Whether the folder's format admits blob files.</summary>
+    internal bool AllowsBlobs { get; private set; }
+
     /// <summary>The address of the node that last ran here; null if none has.</summary>
     internal string? Owner => File.Exists(Files.Address) ? File.ReadAllText(Files.Address).Trim() : null;
 
@@ -58,7 +65,8 @@ public sealed class DataFolder : IDisposable
             if (!folder.Files.HasData && !File.Exists(folder.Files.Format))
                 folder.WriteFormat(Format);
             var format = FormatOf(path);
-            (folder.IsFormer, folder.AllowsTags) = (format == FormerFormat, format == TaggedFormat);
+            (folder.IsFormer, folder.AllowsBlobs) = (format == FormerFormat, format == BlobFormat);
+            folder.AllowsTags = format is TaggedFormat or BlobFormat;
             return folder;
         }
         catch
@@ -118,13 +126,11 @@ public sealed class DataFolder : IDisposable
 
     /// <summary>Closes the folder to the releases that would take a promise or a lifted entry for damage.</summary>
     /// <exception cref="IOException">The folder may still have its earlier format.</exception>
-    internal void AllowTags()
-    {
-        if (IsFormer)
-            throw new IOException($"the data folder {Path} has not been migrated from format {FormerFormat} yet");
-        WriteFormat(TaggedFormat);
-        AllowsTags = true;
-    }
+    internal void AllowTags() => Raise(TaggedFormat);
+
+    /// <summary>Closes the folder to the releases whose backups could silently miss a state with blob files.</summary>
+    /// <exception cref="IOException">The folder may still have its earlier format.</exception>
+    internal void AllowBlobs() => Raise(BlobFormat);
 
     /// <summary>Checks the format without taking the lock, which another process may hold.</summary>
     /// <exception cref="IOException">The path is not a data folder of this release.</exception>
@@ -150,11 +156,12 @@ public sealed class DataFolder : IDisposable
                 + "interrupted there, empty the folder and restore again");
         }
 
-        return File.ReadAllText(file).Trim() is var found && found is FormerFormat or Format or TaggedFormat
+        var found = File.ReadAllText(file).Trim();
+        return found is FormerFormat or Format or TaggedFormat or BlobFormat
             ? found
             : throw new IOException(
                 $"the data folder {path} has format {found}, but this release supports only formats {FormerFormat} to "
-                + $"{TaggedFormat}");
+                + $"{BlobFormat}");
     }
 
     /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
@@ -167,6 +174,19 @@ public sealed class DataFolder : IDisposable
     }
 
     public void Dispose() => _lock.Dispose();
+
+    private void Raise(string format)
+    {
+        if (IsFormer)
+            throw new IOException($"the data folder {Path} has not been migrated from format {FormerFormat} yet");
+        lock (_formatting)
+        {
+            if (AllowsBlobs)
+                return;
+            WriteFormat(format);
+            (AllowsTags, AllowsBlobs) = (true, format == BlobFormat);
+        }
+    }
 
     private void WriteFormat(string format) => DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(format));
 

@@ -12,6 +12,7 @@ namespace KvNode.Hosting;
 internal sealed class FolderRing(DataFolder folder, PostgresLock? schema) : IRingStore
 {
     private readonly RingFile _file = new(folder.Files.Ring);
+    private volatile bool _isUpgraded;
 
     public string? Load() => _file.Load();
 
@@ -26,4 +27,16 @@ internal sealed class FolderRing(DataFolder folder, PostgresLock? schema) : IRin
 
         _file.Save(state);
     }
+
+    /// <summary>Refuses while a node may run an earlier release, since this one must be able to go back.</summary>
+    /// <exception cref="IOException">The folder may still have its earlier format.</exception>
+    public bool TryAllowBlobs()
+    {
+        if (_isUpgraded)
+            folder.AllowBlobs();
+        return folder.AllowsBlobs;
+    }
+
+    /// <summary>The first release with zones is also the first with blob files.</summary>
+    void IRingStore.OnCommonLevel(RingLevel level) => _isUpgraded = level >= RingLevel.Zones;
 }

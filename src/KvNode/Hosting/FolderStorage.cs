@@ -25,6 +25,7 @@ internal sealed class FolderStorage : INodeStorage
 
     private readonly NodeSettings _settings;
     private readonly DataFolder _folder;
+    private readonly FolderRing _ring;
     private readonly bool _isJournalNew;
     private CeilingFile? _ceiling;
     private PostgresHistory? _tableHistory;
@@ -36,6 +37,7 @@ internal sealed class FolderStorage : INodeStorage
         if (settings.Database is { IsPostgres: true } database)
             SchemaLock = new PostgresLock(new(database.ConnectionString, database.Schema), LockPatience);
         _folder = DataFolder.Open(settings.DataFolder);
+        _ring = new FolderRing(_folder, SchemaLock);
         try
         {
             DiskReserve.Release(_folder.Files.Reserve);
@@ -67,7 +69,7 @@ internal sealed class FolderStorage : INodeStorage
 
     public ILoneStore OpenLone() => new ProvisionalFile(_folder.Files.Provisional);
 
-    public IRingStore OpenRing() => new FolderRing(_folder, SchemaLock);
+    public IRingStore OpenRing() => _ring;
 
     public IMarkStore OpenMarks() => new WatermarkFile(_folder.Files.Repairs);
 
@@ -157,6 +159,8 @@ internal sealed class FolderStorage : INodeStorage
                 CompactionNice = storage.BackgroundNice,
                 Log = Log,
                 MaxOpenFiles = DescriptorBudget.OfProcess.StateFiles,
+                UsesBlobs = _folder.AllowsBlobs,
+                TryAllowBlobs = _ring.TryAllowBlobs,
             });
     }
 }

@@ -117,6 +117,7 @@ internal sealed class RingGossiper(
 
         _gossip.TellNext(1, _gossip.Digest(_rules.Saved));
         Judge();
+        start.Store.OnCommonLevel(start.Gate.CommonLevel(_rules.Saved));
         founding.Search(Self);
         _warnings.ReportFounding(founding.WhyWaiting);
     }

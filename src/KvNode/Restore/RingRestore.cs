@@ -134,5 +134,7 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
             restore.SaveWhatWasHeard();
             ring.Save(state);
         }
+
+        void IRingStore.OnCommonLevel(RingLevel level) => ring.OnCommonLevel(level);
     }
 }

@@ -1,6 +1,6 @@
 namespace KvCluster.Tests.Releases;
 
-/// <summary>Today's build keeps it in a blob file, which a node must still read after going back.</summary>
+/// <summary>A value for a blob file, which no node may write while it could still go back.</summary>
 internal static class LargeValue
 {
     private const string Key = "large";

@@ -43,7 +43,7 @@ public sealed partial class UpgradeTests : IDisposable
         await ConditionsWork();
         await AssertNothingLost(load);
         Assert.Contains(Assert.Single(identities.Distinct()), await StatusByPbmOf(released));
-        await FormerReleaseRefusesFolderOf(_cluster[0], released);
+        await FormerReleaseRefusesFolderOf(_cluster[0], released, format: 4);
     }
 
     [Fact, Needs(Need.Releases)]
@@ -73,6 +73,8 @@ public sealed partial class UpgradeTests : IDisposable
         Assert.NotEmpty(identity);
         Assert.All(_cluster.Nodes, node => Assert.Equal(identity, IdentityOf(node)));
         Assert.Contains(identity, await StatusByPbmOf(released));
+        await LargeValuesGoToBlobFiles(_cluster[1]);
+        await FormerReleaseRefusesFolderOf(_cluster[1], released, format: 5);
     }
 
     public void Dispose() => _cluster.Dispose();
@@ -97,13 +99,26 @@ public sealed partial class UpgradeTests : IDisposable
     }
 
     /// <summary>A backup checks the format as a start does, and needs no stop of the node.</summary>
-    private static async Task FormerReleaseRefusesFolderOf(Node node, ReleasedBuild released)
+    private static async Task FormerReleaseRefusesFolderOf(Node node, ReleasedBuild released, int format)
     {
         using var former = new ChildProcess(
             [released.Node, "backup", "--data", node.DataFolder, "--to", node.DataFolder + "-backup"]);
         await former.WaitForExit(Limit);
-        Assert.Contains("has the format 4", former.Output);
+        Assert.Matches($"has (the )?format {format}", former.Output);
         Assert.NotEqual(0, former.ExitCode);
+    }
+
+    private static async Task LargeValuesGoToBlobFiles(Node node)
+    {
+        await Eventually.Holds(WriteAndFlush, hasAny => hasAny, "the state has a blob file", Limit);
+        await LargeValue.Read(node);
+
+        async Task<bool> WriteAndFlush()
+        {
+            await LargeValue.Write(node);
+            await Pbm(KvNodeBinary.Pbm, node, "flush");
+            return Directory.EnumerateFiles(Path.Combine(node.DataFolder, "state"), "*.blob").Any();
+        }
     }
 
     private async Task ConditionsAreRefusedFor(Node former)

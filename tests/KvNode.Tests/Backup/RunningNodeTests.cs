@@ -1,3 +1,4 @@
+using KvNode.Files;
 using KvNode.Storage.Sqlite;
 
 namespace KvNode.Tests.Backup;
@@ -29,6 +30,31 @@ public sealed class RunningNodeTests : BackupTest
         await Has(reader, 50, Keys, "first");
         await Put(reader, 0, Keys, "third");
         await Has(reader, 0, Keys, "third");
+    }
+
+    [Fact]
+    public async Task Large_values_are_copied_from_their_blob_files_and_the_backup_has_their_format()
+    {
+        var value = new string('v', 40_000);
+        await using (var node = await Start(Data, "kv.storage.flush-after-events=5"))
+        {
+            using var client = ClientOf(node);
+            await Eventually.Holds(
+                async () =>
+                {
+                    await Put(client, 0, 10, value);
+                    return Directory.GetFiles(Path.Combine(Data, "state"), "*.blob").Length;
+                },
+                files => files > 1, "blob files are written", Eventually.Patience);
+
+            Backup();
+        }
+
+        Restore();
+        await using var restored = await Start(Restored);
+        using var reader = ClientOf(restored);
+        await Has(reader, 0, 10, value);
+        Assert.Equal("5", DataFolder.FormatOf(Restored));
     }
 
     [Fact]

@@ -64,18 +64,15 @@ public sealed class StateCopyTests : BackupTest
     }
 
     [Fact]
-    public void The_reader_is_a_secondary_and_changes_nothing_in_the_folder()
+    public void The_reader_changes_nothing_in_the_folder()
     {
         var before = Listing();
-        var settings = new RocksSettings(State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false)
-        {
-            SecondaryFolder = FolderOf("own"),
-        };
+        using var links = new FrozenState(State, FolderOf("own"));
+        var settings = new RocksSettings(State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false) { Frozen = links };
 
         using (var read = RocksTable.OpenToRead(settings))
             Assert.Equal(SmallFolder.Flushed, read.Mark.SequenceNr);
 
-        Assert.Contains("secondary", File.ReadAllText(Path.Combine(FolderOf("own"), "log", "LOG")).ToLowerInvariant());
         Assert.Equal(before, Listing());
     }
 

@@ -51,6 +51,7 @@ public sealed class DataFolderTests : IDisposable
     [InlineData("2", true, false)]
     [InlineData("3", false, false)]
     [InlineData("4", false, true)]
+    [InlineData("5", false, true)]
     public void Each_known_format_opens_as_it_is(string format, bool isFormer, bool allowsTags)
     {
         File.WriteAllText(Path.Combine(_root, "format"), format);
@@ -60,6 +61,24 @@ public sealed class DataFolderTests : IDisposable
         Assert.Equal((isFormer, allowsTags, format), (folder.IsFormer, folder.AllowsTags, DataFolder.FormatOf(_root)));
     }
 
+    [Theory]
+    [InlineData("3")]
+    [InlineData("4")]
+    public void Blob_files_raise_the_format_for_good(string format)
+    {
+        File.WriteAllText(Path.Combine(_root, "format"), format);
+        using (var folder = DataFolder.Open(_root))
+        {
+            Assert.False(folder.AllowsBlobs);
+            folder.AllowBlobs();
+            folder.AllowTags();
+        }
+
+        using var again = DataFolder.Open(_root);
+
+        Assert.Equal(("5", true), (DataFolder.FormatOf(_root), again.AllowsBlobs));
+    }
+
     [Fact]
     public void Format_2_is_migrated_before_it_allows_tags()
     {
@@ -67,6 +86,7 @@ public sealed class DataFolderTests : IDisposable
         using var folder = DataFolder.Open(_root);
 
         Assert.Throws<IOException>(folder.AllowTags);
+        Assert.Throws<IOException>(folder.AllowBlobs);
         folder.Renew();
         folder.AllowTags();
 

@@ -6,31 +6,37 @@ namespace KvNode.Storage.Rocks;
 /// A database that has no writer, made from one that may have: a copy of its manifest, and links to its files. On
 /// Linux the links lead to open handles, so they outlast a compaction that deletes the files.
 /// </summary>
+/// <remarks>
+/// RocksDB's secondary instance cannot do this job. If a file is missing, or a blob file other than the oldest was
+/// dropped, it reports nothing, and shows an older version of that column family or an empty one.
+/// </remarks>
 internal sealed class FrozenState(string source, string folder) : IDisposable
 {
     private const string Current = "CURRENT";
 
     private readonly Dictionary<string, SafeFileHandle> _files = [];
 
-    /// <summary>The manifest that the database in this folder uses now.</summary>
-    public static FileInfo ManifestOf(string database) =>
-        new(Path.Combine(database, File.ReadAllText(Path.Combine(database, Current)).Trim()));
-
-    /// <returns>The folder to open.</returns>
-    /// <exception cref="IOException">A file cannot be read, or the writer has just begun another manifest.</exception>
+    /// <returns>The folder to open read-only. Dispose this only after closing that database.</returns>
+    /// <exception cref="EntryTableException">A file is unreadable, or the writer has a new manifest.</exception>
     public string Make()
     {
         // Windows lets few users make links.
         if (OperatingSystem.IsWindows())
             return source;
-        Directory.CreateDirectory(folder);
-        // A file of the manifest may be deleted just after the copy, or created just before it.
-        LinkFiles();
-        File.Copy(Path.Combine(source, Current), Path.Combine(folder, Current));
-        var manifest = ManifestOf(folder);
-        File.Copy(Path.Combine(source, manifest.Name), manifest.FullName);
-        LinkFiles();
-        return folder;
+        try
+        {
+            Directory.CreateDirectory(folder);
+            // A file of the manifest may be deleted just after the copy, or created just before it.
+            LinkFiles();
+            Copy(Current);
+            Copy(File.ReadAllText(Path.Combine(folder, Current)).Trim());
+            LinkFiles();
+            return folder;
+        }
+        catch (IOException e)
+        {
+            throw new EntryTableException($"cannot read {source}: {e.Message}", e);
+        }
     }
 
     public void Dispose()
@@ -39,9 +45,12 @@ internal sealed class FrozenState(string source, string folder) : IDisposable
             file.Dispose();
     }
 
+    private void Copy(string name) => File.Copy(Path.Combine(source, name), Path.Combine(folder, name));
+
     private void LinkFiles()
     {
-        foreach (var file in new DirectoryInfo(source).GetFiles("*.sst").Where(file => !_files.ContainsKey(file.Name)))
+        var files = new DirectoryInfo(source).GetFiles().Where(file => file.Extension is ".sst" or ".blob");
+        foreach (var file in files.Where(file => !_files.ContainsKey(file.Name)))
         {
             try
             {
@@ -51,7 +60,7 @@ internal sealed class FrozenState(string source, string folder) : IDisposable
             }
             catch (FileNotFoundException)
             {
-                // A compaction has just deleted it. If the manifest needs it, opening the database says so.
+                // A compaction has just deleted it. If the manifest needs it, opening or reading says so.
             }
         }
     }

@@ -42,12 +42,9 @@ internal sealed class RocksDatabase : IDisposable
             DiskSync.CreateFolder(settings.Folder);
             var (options, families) = (RocksOptions.Of(settings), RocksOptions.Families(settings));
             _errors.ListenTo(options);
-            _db = settings switch
-            {
-                { SecondaryFolder: { } scratch } => RocksSecondary.Open(options, families, settings.Folder, scratch),
-                { IsReadOnly: true } => RocksDb.OpenReadOnly(options, settings.Folder, families, false),
-                _ => RocksDb.Open(options, settings.Folder, families),
-            };
+            _db = settings.IsReadOnly
+                ? RocksDb.OpenReadOnly(options, settings.Frozen?.Make() ?? settings.Folder, families, false)
+                : RocksDb.Open(options, settings.Folder, families);
         }
         catch (RocksDbException e)
         {
@@ -148,11 +145,14 @@ internal sealed class RocksDatabase : IDisposable
     public void SetAutoCompaction(bool isOn)
     {
         _errors.IsDiskLow = !isOn;
-        Work(
-            db => Native.Instance.rocksdb_set_options_cf(
-                db.Handle, Entries.Handle, 1, ["disable_auto_compactions"], [isOn ? "false" : "true"]),
-            e => RocksFailure.Of(Place, e));
+        SetOption("disable_auto_compactions", !isOn);
     }
+
+    /// <summary>Changes an option of the entries until the database is closed.</summary>
+    /// <exception cref="EntryTableException">The change may or may not be in force.</exception>
+    public void SetOption(string name, bool isOn) => Work(
+        db => Native.Instance.rocksdb_set_options_cf(db.Handle, Entries.Handle, 1, [name], [isOn ? "true" : "false"]),
+        e => RocksFailure.Of(Place, e));
 
     /// <summary>Verifies the checksum of every block in every table file.</summary>
     /// <returns>False if a block is damaged.</returns>

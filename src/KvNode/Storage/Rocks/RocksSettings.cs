@@ -16,8 +16,14 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 
-    /// <summary>For a read-only state that another process may write: see <see cref="RocksSecondary"/>.</summary>
-    public string? SecondaryFolder { get; init; }
+    /// <summary>For a read-only state that another process may write.</summary>
+    public FrozenState? Frozen { get; init; }
+
+    /// <summary>Whether large values go to blob files from the start.</summary>
+    public bool UsesBlobs { get; init; }
+
+    /// <summary>Is asked before the first blob file otherwise; null = never. It may throw I/O errors.</summary>
+    public Func<bool>? TryAllowBlobs { get; init; }
 
     /// <summary>Added to the nice value of the compaction thread, by the first state that the process opens.</summary>
     public int CompactionNice { get; init; }

@@ -14,6 +14,7 @@ internal sealed class RocksTable : IDirectTable
     private readonly RocksDatabase _database;
     private readonly RocksMeta _meta;
     private readonly BlobCollector _blobs;
+    private readonly BlobSwitch _blobSwitch;
 
     /// <summary>Allows one writer at a time.</summary>
     private readonly Lock _writing = new();
@@ -26,6 +27,7 @@ internal sealed class RocksTable : IDirectTable
         _database = database;
         _meta = new RocksMeta(database);
         _blobs = new BlobCollector(database, _meta, settings);
+        _blobSwitch = new BlobSwitch(database, settings);
         if (!settings.IsReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
             _queue = new RocksDigestQueue(database);
     }
@@ -59,7 +61,7 @@ internal sealed class RocksTable : IDirectTable
     }
 
     /// <summary>
-    /// Opens the files read-only. With <see cref="RocksSettings.SecondaryFolder"/>, another process may write them.
+    /// Opens the files read-only. With <see cref="RocksSettings.Frozen"/>, another process may write them.
     /// </summary>
     /// <exception cref="EntryTableException">The state cannot be opened, perhaps because the other process has just
     /// replaced a file.</exception>
@@ -82,6 +84,7 @@ internal sealed class RocksTable : IDirectTable
     public long Flush()
     {
         var sequenceNr = Mark.SequenceNr;
+        _blobSwitch.BeforeFlush();
         _database.Flush();
         _blobs.StartIfDue();
         return sequenceNr;
@@ -195,6 +198,7 @@ internal sealed class RocksTable : IDirectTable
             else
                 RocksRow.Add(batch, _database.Entries, entry);
             ExpiryIndex.Add(batch, _database.Expiry, entry);
+            _blobSwitch.OnWritten(entry);
             if (entry.Version > highest)
                 highest = entry.Version;
         }

@@ -18,6 +18,8 @@ public sealed class BlobTests : IDisposable
 
     private FileInfo[] Files => [.. new DirectoryInfo(_folder.State).GetFiles("*.blob").OrderBy(file => file.Name)];
 
+    private RocksSettings Settings => new(_folder.State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false);
+
     public void Dispose() => _folder.Dispose();
 
     [Fact]
@@ -174,15 +176,59 @@ public sealed class BlobTests : IDisposable
         _folder.Fill(Rows, Size);
         using var table = _folder.Open();
         var before = Files;
-        var settings = new RocksSettings(_folder.State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: true);
-        var scratch = Directory.CreateDirectory($"{_folder.State}.scratch").FullName;
-        using var backup = RocksTable.OpenToRead(settings with { SecondaryFolder = scratch });
+        using var links = new FrozenState(_folder.State, $"{_folder.State}.links");
+        using var backup = RocksTable.OpenToRead(Settings with { Frozen = links });
 
         Write(table, Enumerable.Range(0, Rows));
         table.Reclaim(CancellationToken.None);
 
         Assert.DoesNotContain(before, file => File.Exists(file.FullName));
         Assert.Equal(Filled(), RocksFolder.ReadAll(backup).Rows);
+    }
+
+    [Fact]
+    public async Task A_backup_has_every_row_after_a_file_that_is_not_the_oldest_was_dropped()
+    {
+        _folder.Fill(Rows, Size);
+        using var table = _folder.Open();
+        Write(table, [Rows]);
+        var dropped = Files[^1].FullName;
+        await Eventually.Holds(() => Write(table, [Rows]).Count > 0 && !File.Exists(dropped), "the file is dropped");
+
+        using var links = new FrozenState(_folder.State, $"{_folder.State}.links");
+        using var backup = RocksTable.OpenToRead(Settings with { Frozen = links });
+
+        Assert.Equal(RocksFolder.ReadAll(table).Rows, RocksFolder.ReadAll(backup).Rows);
+    }
+
+    [Fact]
+    public void A_backup_names_a_file_that_is_missing()
+    {
+        _folder.Fill(Rows, Size);
+        // The new manifest has no earlier version to fall back on.
+        _folder.Open().Dispose();
+        var file = Files[3];
+        file.Delete();
+
+        using var links = new FrozenState(_folder.State, $"{_folder.State}.links");
+        using var backup = RocksTable.OpenToRead(Settings with { Frozen = links });
+
+        Assert.Contains(file.Name, Assert.Throws<TableDamagedException>(() => RocksFolder.ReadAll(backup)).Message);
+    }
+
+    [Fact]
+    public void Permission_is_asked_only_for_a_large_value_and_no_file_is_written_without_it()
+    {
+        var answers = new Queue<bool>([false, true]);
+        using var table = RocksTable.Open(Settings with { TryAllowBlobs = answers.Dequeue });
+        table.Apply([RocksFolder.Row(Rows)], 1);
+        table.Flush();
+
+        Write(table, [0]);
+        Assert.Empty(Files);
+        Write(table, [1]);
+        Write(table, [2]);
+        Assert.Equal(2, Files.Length);
     }
 
     private static IEnumerable<Entry> Filled() => Enumerable.Range(0, Rows).Select(row => RocksFolder.Row(row, Size));

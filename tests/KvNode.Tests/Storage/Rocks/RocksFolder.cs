@@ -15,8 +15,8 @@ internal sealed class RocksFolder : IDisposable
     /// <summary>States that were set aside.</summary>
     public IReadOnlyList<string> SetAside => Directory.GetDirectories(_folder, "state.damaged-*");
 
-    public RocksTable Open(long checkBelow = 0, long writeBuffer = 1 << 20) =>
-        RocksTable.Open(new RocksSettings(State, writeBuffer, BlockCache: 1 << 20, checkBelow, MustExist: false));
+    public RocksTable Open(long checkBelow = 0, long writeBuffer = 1 << 20) => RocksTable.Open(
+        new RocksSettings(State, writeBuffer, BlockCache: 1 << 20, checkBelow, MustExist: false) { UsesBlobs = true });
 
     /// <summary>Copies the files of the open state: what a kill would leave.</summary>
     public RocksFolder Killed()
