@@ -85,7 +85,8 @@ public sealed class RepairSpecs : IAsyncLifetime
         await node.Fill(Keys, All);
         Assert.True((await node.Client.Put("large", new string('x', 100_000), All)).IsSuccess);
         await node.Stop();
-        var rows = new DirectoryInfo(Path.Combine(node.DataFolder, "state")).GetFiles("*.sst").MaxBy(f => f.Length)!;
+        var rows = new DirectoryInfo(Path.Combine(node.DataFolder, "state")).GetFiles()
+            .Where(file => file.Extension is ".sst" or ".blob").MaxBy(file => file.Length)!;
         var bytes = await File.ReadAllBytesAsync(rows.FullName);
         bytes[bytes.Length / 2] ^= 1;
         await File.WriteAllBytesAsync(rows.FullName, bytes);

@@ -25,7 +25,7 @@ internal readonly record struct BlobUsage(long Tables, long Blobs, long Garbage,
     /// <summary>Each flush with a large value adds a file, however small. Files average a quarter of full.</summary>
     private long AllowedFiles => SmallFilesAllowed + (4 * Blobs / FileSize);
 
-    /// <summary>Any blob since the last collection may have replaced another, so all of them count as garbage.</summary>
+    /// <summary>Any blob since the last collection may have replaced another, so all count as garbage.</summary>
     /// <param name="collected">The <see cref="Live"/> bytes after that collection.</param>
     public bool IsDue(long collected)
     {
