@@ -61,6 +61,13 @@ internal sealed class EtcdRing(int size) : Ring("etcd", size)
         _folder.Dispose();
     }
 
+    /// <summary>The crash of a member is no reason to lose the whole comparison.</summary>
+    protected override Task Recover(string report)
+    {
+        Console.WriteLine($"{report}\nrestarting it");
+        return Start();
+    }
+
     protected override string FolderOf(int server) => Path.Combine(_folder.Path, $"etcd{server}");
 
     /// <summary>Also finds the leader, which a pause may have changed.</summary>

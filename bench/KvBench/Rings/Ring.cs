@@ -73,10 +73,12 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     /// <summary>Stops the processes, so that they take no processor time from another ring.</summary>
     public void Pause() => SendAll(Signal.Stop);
 
-    public Task Resume()
+    public async Task Resume()
     {
         SendAll(Signal.Continue);
-        return WaitUntilWhole();
+        if (Processes.FirstOrDefault(process => process.HasExited) is { } ended)
+            await Recover($"a server of {name} ended with {ended.ExitCode}:\n{ended.Output}");
+        await WaitUntilWhole();
     }
 
     public Task WaitUntilWhole() => Eventually.Holds(
@@ -106,6 +108,9 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
 
     protected abstract void End();
 
+    /// <summary>A server has ended between two turns.</summary>
+    protected virtual Task Recover(string report) => throw new InvalidOperationException(report);
+
     protected abstract string FolderOf(int server);
 
     /// <summary>Succeeds if all servers work together.</summary>
@@ -129,7 +134,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
 
     private void SendAll(int signal)
     {
-        foreach (var process in Processes)
+        foreach (var process in Processes.Where(process => !process.HasExited))
             process.Send(signal);
     }
 }
