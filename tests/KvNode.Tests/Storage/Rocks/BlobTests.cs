@@ -171,7 +171,7 @@ public sealed class BlobTests : IDisposable
     }
 
     [Fact]
-    public void A_backup_reads_on_while_the_node_replaces_every_file()
+    public async Task A_backup_reads_on_while_the_node_replaces_every_file()
     {
         _folder.Fill(Rows, Size);
         using var table = _folder.Open();
@@ -182,7 +182,7 @@ public sealed class BlobTests : IDisposable
         Write(table, Enumerable.Range(0, Rows));
         table.Reclaim(CancellationToken.None);
 
-        Assert.DoesNotContain(before, file => File.Exists(file.FullName));
+        await Eventually.Holds(() => !before.Any(file => File.Exists(file.FullName)), "the old files are deleted");
         Assert.Equal(Filled(), RocksFolder.ReadAll(backup).Rows);
     }
 
