@@ -100,6 +100,22 @@ public sealed class TransferRulesTests
     }
 
     [Theory]
+    [InlineData(false, 0, false)]
+    [InlineData(false, 1, true)]
+    [InlineData(true, 0, true)]
+    public void A_cleanup_follows_a_refill_that_may_find_rows_of_other_owners(bool hasMoved, int strays, bool isDue)
+    {
+        var founded = RingState.Of("a:1", "b:1");
+        var ring = HashRing.Of(hasMoved ? founded.Moved(new TakeIn("c:1")) : founded);
+        Party[] parties = [Holding(0, Role.Stray, strays), Holding(1, Role.Source, 5)];
+
+        Assert.Equal(isDue, TransferRules.CallsForCleanup(TransferStage.Refilling, ring, parties));
+
+        Party Holding(int node, Role role, int entries) => new(
+            ring.Members[node], role, role != Role.Stray, new(new TreeRoot(1, entries, 0, Bytes: 0), default, true));
+    }
+
+    [Theory]
     [InlineData(1_000, null, 4)]
     [InlineData(200_000, null, 2)]
     [InlineData(1_000_000, null, 1)]

@@ -174,11 +174,7 @@ internal sealed class Transfer(
     /// <summary>The watermarks that must be on the disk before the partition's exchange begins.</summary>
     private WatermarkSheet Before(WatermarkSheet sheet, Job job)
     {
-        // A restored folder may hold rows from before the last cleanup, so the cleanup has to run again.
-        if (IsRefill && sheet.CleanedAt != WatermarkSheet.CleanupDue)
-            sheet = sheet with { CleanedAt = 0 };
-        // A cancelled change of the number of copies leaves the ring's count of changes as it was.
-        if (stage == TransferStage.Copying)
+        if (TransferRules.CallsForCleanup(stage, ring, job.Parties))
             sheet = sheet with { CleanedAt = WatermarkSheet.CleanupDue };
         // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
         if (stage is TransferStage.CleaningUp or TransferStage.Refilling)

@@ -53,6 +53,17 @@ internal static class TransferRules
                 && !LossRules.NeedsConsent(survey, self, partition)
             : survey.Absence is null;
 
+    /// <summary>Whether a cleanup must follow the exchange, even if the ring's count of changes stays as it is.</summary>
+    public static bool CallsForCleanup(TransferStage stage, HashRing ring, Party[] parties) => stage switch
+    {
+        // A cancelled change of the number of copies is not counted.
+        TransferStage.Copying => true,
+        // The folder may be from before the last cleanup. In a restored ring, that cleanup followed no change.
+        TransferStage.Refilling =>
+            ring.State!.Changes > 0 || parties.Any(party => party is { Role: Role.Stray, Summary.Root.Entries: > 0 }),
+        _ => false,
+    };
+
     /// <summary>
     /// The nodes that are each worth one salvage. A move needs an intact owner, since any other copy may hold deleted
     /// values. A node in a refill serves nothing of the partition, and so takes whatever there is.
