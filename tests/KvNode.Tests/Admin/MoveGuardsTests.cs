@@ -33,6 +33,16 @@ public sealed class MoveGuardsTests
         Assert.Null(Guards(Three, Three.Report("c:1").Seeing("b:1", "c:1", "down")).WhyNotRemove("c:1", false));
 
     [Fact]
+    public void A_founder_with_a_new_folder_removes_another_only_by_force()
+    {
+        var guards = new MoveGuards(HashRing.Of(Three), Three.Report("c:1"), 3) { IsFounding = true };
+
+        Assert.Contains("may hold the only copy", guards.WhyNotRemove("c:1", isForced: false));
+        Assert.Contains("may hold the only copy", guards.WhyNotReplace("c:1", "x:1", isForced: false));
+        Assert.Null(guards.WhyNotRemove("c:1", isForced: true));
+    }
+
+    [Fact]
     public void Half_of_the_members_need_force_even_with_a_joining_node_on_their_side()
     {
         var guards = Guards(Reports.RingOf(4).Copying(new TakeIn("x:1")), "c:1", "d:1");
@@ -96,5 +106,5 @@ public sealed class MoveGuardsTests
     private static MoveGuards Guards(RingState ring, params string[] silent) => Guards(ring, ring.Report(silent));
 
     private static MoveGuards Guards(RingState ring, ClusterReport cluster, int copies = 3) =>
-        new(HashRing.Of(ring), cluster, copies);
+        new(HashRing.Of(ring), cluster, copies) { IsFounding = false };
 }

@@ -60,7 +60,7 @@ public sealed class ZoneReportTests
 
         Assert.False(cluster.IsAtRest());
         Assert.Contains(reason, MoveTables.Moves(cluster));
-        Assert.Null(new MoveGuards(HashRing.Of(ring), cluster, 3).WhyNotCancel());
+        Assert.Null(new MoveGuards(HashRing.Of(ring), cluster, 3) { IsFounding = false }.WhyNotCancel());
         Assert.True(ring.Copying(new CancelMove()).ConfiguredAs("x y z").IsAtRest());
     }
 

@@ -15,7 +15,7 @@ namespace KvNode.Admin.Moves;
 internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copies)
 {
     /// <summary>Whether this node began on an empty folder, and cannot tell yet whether its ring is new.</summary>
-    public bool IsFounding { get; init; }
+    public required bool IsFounding { get; init; }
 
     public string? WhyNotLeave(string address) => ring.State!.Find(address) switch
     {

@@ -83,10 +83,7 @@ internal sealed class MemberCommands(MoveSources sources)
         var joiners = await sources.ProbeAsync(coming, end);
         var cluster = await sources.DescribeAsync(end);
         var (ring, settings) = (sources.Context.Ring, sources.Context.Shared.Settings);
-        var guards = new MoveGuards(ring, cluster, settings.ConfiguredCopies)
-        {
-            IsFounding = Founding.IsUnderWay(sources.Context.Node.Status),
-        };
+        var guards = sources.GuardsOf(ring, cluster, settings.ConfiguredCopies);
         var change = decide(guards, cluster);
         var after = sources.Preview(ring.State!, change);
         await sources.ChangeAsync(change, end);

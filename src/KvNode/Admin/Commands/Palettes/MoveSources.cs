@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Admin;
+using KvNode.Admin.Moves;
 using KvNode.Membership;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
@@ -38,6 +39,10 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
     /// <summary>Of all partitions on all nodes. Its requests have their own timeout.</summary>
     public async Task<Survey> SurveyAsync(CancellationToken end) =>
         (await repair.Surveys.Ask<Surveyor.Taken>(new Surveyor.Take(), Timeout.InfiniteTimeSpan, end)).Survey;
+
+    /// <param name="copies">Of each key, if the ring does not hold that number.</param>
+    public MoveGuards GuardsOf(HashRing ring, ClusterReport cluster, int copies) =>
+        new(ring, cluster, copies) { IsFounding = Founding.IsUnderWay(Context.Node.Status) };
 
     /// <summary>What a change would make of a state.</summary>
     public RingState Preview(RingState ring, RingChange change)

@@ -29,7 +29,7 @@ internal sealed class PlanCommand(MoveSources sources)
     {
         var (survey, cluster) = (await sources.SurveyAsync(end), await sources.DescribeAsync(end));
         var (context, ring, copies) = (sources.Context, survey.Ring, survey.CopiesIn(survey.Ring));
-        if (given.GetValue(_zones) && new MoveGuards(ring, cluster, copies).WhyNotApplyZones() is { } refusal)
+        if (given.GetValue(_zones) && sources.GuardsOf(ring, cluster, copies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
         var zones = ZonesIn(given, ring.State!, cluster);
         var (before, state) = ChangesIn(given, zones) is { Count: > 0 } changes

@@ -37,7 +37,7 @@ internal sealed class ZonesCommand(MoveSources sources)
     {
         var cluster = await sources.DescribeAsync(end);
         var (ring, settings, zones) = (sources.Context.Ring, sources.Context.Shared.Settings, cluster.ZonesByNode());
-        if (new MoveGuards(ring, cluster, settings.ConfiguredCopies).WhyNotApplyZones() is { } refusal)
+        if (sources.GuardsOf(ring, cluster, settings.ConfiguredCopies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
         var (before, change) = (ring.State!, ConfiguredZones.ToChange(zones));
         var after = sources.Preview(before, change);
