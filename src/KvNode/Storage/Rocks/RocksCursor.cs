@@ -129,8 +129,9 @@ internal sealed class RocksCursor : IEntryCursor
         catch (RocksDbException e) when (RocksFailure.IsDamage(e))
         {
             _position = Position.AtDamage;
+            var place = _last.Equals(RocksTable.FirstKey) ? "at its first rows" : $"after '{_last}'";
             throw new EntryDamagedException(
-                null, $"{_database.Place} is damaged after '{_last}': {e.Message}. {RocksFailure.Cure}");
+                null, $"{_database.Place} is damaged {place}: {e.Message}. {RocksFailure.Cure}");
         }
         catch (RocksDbException e)
         {

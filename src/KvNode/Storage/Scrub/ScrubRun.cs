@@ -21,8 +21,8 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
     /// <summary>The last good row.</summary>
     private Key? _last;
 
-    /// <summary>Whether damage was found after the last good row.</summary>
-    private bool _isBehindDamage;
+    /// <summary>The damaged spots found since the last good row.</summary>
+    private long _spots;
 
     /// <summary>The number of good rows plus <see cref="DamagedRows"/>.</summary>
     public long Rows { get; private set; }
@@ -44,7 +44,7 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
         var before = Bytes;
         using var cursor = reader.Scan(_last ?? First, null);
         // A page ends with a good row, where the next one can begin.
-        while (!IsDone && (Bytes - before < maxBytes || _isBehindDamage))
+        while (!IsDone && (Bytes - before < maxBytes || _spots > 0))
             TakeNext(cursor);
         return Bytes - before;
     }
@@ -55,10 +55,15 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
         {
             var entry = cursor.Next();
             if (entry is not null && entry.Key.Equals(_last))
+            {
+                // Damage reported before the page's first row belongs to an earlier page.
+                CountDamage(-_spots);
                 return;
-            if (_isBehindDamage)
+            }
+
+            if (_spots > 0)
                 _ranges.Add(new DamagedRange(_last, entry?.Key));
-            _isBehindDamage = false;
+            _spots = 0;
             IsDone = entry is null;
             if (entry is not null)
                 Take(entry);
@@ -67,23 +72,23 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
         {
             if (e.Key is { } key)
                 onDamagedRow?.Invoke(key);
-            TakeDamage();
+            CountDamage(1);
         }
         catch (TableDamagedException)
         {
             // A scan cannot continue past this damage.
-            TakeDamage();
+            CountDamage(1);
             _ranges.Add(new DamagedRange(_last, null));
             IsDone = true;
         }
     }
 
-    private void TakeDamage()
+    private void CountDamage(long spots)
     {
-        _isBehindDamage = true;
-        DamagedRows++;
-        Rows++;
-        Bytes += DamageSize;
+        _spots += spots;
+        DamagedRows += spots;
+        Rows += spots;
+        Bytes += spots * DamageSize;
     }
 
     private void Take(Entry entry)

@@ -185,6 +185,34 @@ public sealed class RocksDamageTests : IDisposable
         Assert.Single(_folder.SetAside);
     }
 
+    [Fact]
+    public void A_scrub_counts_a_lost_range_once_although_a_page_begins_at_its_end()
+    {
+        _folder.Fill(Rows);
+        RocksFolder.Damage(_folder.Rows(), 0.5);
+        using var table = _folder.Open(checkBelow: 100 << 20);
+        using var reader = table.OpenReader();
+        var run = new ScrubRun(maxBytes: 1, onDamagedRow: null);
+
+        while (!run.IsDone)
+            run.Step(reader);
+
+        Assert.Equal(1, run.DamagedRows);
+        Assert.Equal(table.Lost, run.Ranges);
+    }
+
+    [Fact]
+    public void Damage_before_any_key_is_reported_without_one()
+    {
+        _folder.Fill(Rows);
+        RocksFolder.Damage(_folder.Rows(), 0);
+        using var table = _folder.Open();
+        using var reader = table.OpenReader();
+        using var cursor = reader.Scan(RocksTable.FirstKey, null);
+
+        Assert.Contains("damaged at its first rows", Assert.Throws<EntryDamagedException>(cursor.Next).Message);
+    }
+
     private static void HasAllButLost(RocksTable table)
     {
         Assert.Equal(1, table.LostRanges);
