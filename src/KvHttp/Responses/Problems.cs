@@ -38,7 +38,7 @@ internal static class Problems
 
     public static ProblemDocument ConditionUnsupported(string condition) => new(
         Kind + "condition-unsupported", "Condition Unsupported", 400,
-        $"a write does not support {condition}: send either If-Match or If-None-Match: *");
+        $"a write does not support {condition}: send either If-Match or If-None-Match, with * or ETags");
 
     public static readonly ProblemDocument BadCondition = new(
         Kind + "bad-condition", "Bad Condition", 400,
