@@ -10,6 +10,10 @@ internal static class StorageEvents
     [LogEvent(2407, "state", "entries")]
     public const string StateCopied = "{0} is damaged: salvaging the readable entries, {1} copied so far";
 
+    [LogEvent(2408)]
+    public const string BlobsAllowed =
+        "the data folder now has format 5, with blob files for large values: earlier releases cannot open it";
+
     [LogEvent(2431, "reason")]
     public const string LookupFailed = "lookup failed: {0}";
 

@@ -6,9 +6,9 @@ namespace KvNode.Storage.Rocks;
 /// Runs RocksDB's garbage collection of blob files when <see cref="BlobUsage"/> calls for it. Left on, that collection
 /// would move a fixed share of all blobs in every compaction, garbage or not, so a write would cost more as data grows.
 /// </summary>
-internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, RocksSettings settings) : IDisposable
+internal sealed class BlobCollector(
+    RocksDatabase database, RocksCompactions compactions, RocksMeta meta, RocksSettings settings) : IDisposable
 {
-    private readonly RocksCompactions _compactions = new(database);
     private readonly CancellationTokenSource _closing = new();
     private readonly Lock _collecting = new();
     private bool _isStarted;
@@ -46,7 +46,7 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
     {
         try
         {
-            if (_compactions.MergeEntries(_closing.Token))
+            if (compactions.MergeEntries(_closing.Token))
                 Collect(usage => usage.IsTidy, _closing.Token);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -70,7 +70,7 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
             for (var left = usage.Files; left > 0 && !isDone(usage); usage = Usage)
             {
                 var step = usage.Step(new DriveInfo(Path.GetFullPath(database.Place)).AvailableFreeSpace);
-                if (!_compactions.MoveOldestBlobs(step, usage.Files, stop))
+                if (!compactions.MoveOldestBlobs(step, usage.Files, stop))
                     return;
                 left -= step;
             }

@@ -1,3 +1,4 @@
+using Akka.Event;
 using KvMessages;
 
 namespace KvNode.Storage.Rocks;
@@ -21,6 +22,7 @@ internal sealed class BlobSwitch(RocksDatabase database, RocksSettings settings)
             return;
         database.SetOption("enable_blob_files", isOn: true);
         _isOn = true;
+        settings.Log.Info(StorageEvents.BlobsAllowed);
     }
 
     private bool IsAllowed()

@@ -13,6 +13,7 @@ internal sealed class RocksTable : IDirectTable
 
     private readonly RocksDatabase _database;
     private readonly RocksMeta _meta;
+    private readonly RocksCompactions _compactions;
     private readonly BlobCollector _blobs;
     private readonly BlobSwitch _blobSwitch;
 
@@ -26,7 +27,8 @@ internal sealed class RocksTable : IDirectTable
     {
         _database = database;
         _meta = new RocksMeta(database);
-        _blobs = new BlobCollector(database, _meta, settings);
+        _compactions = new RocksCompactions(database);
+        _blobs = new BlobCollector(database, _compactions, _meta, settings);
         _blobSwitch = new BlobSwitch(database, settings);
         if (!settings.IsReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
             _queue = new RocksDigestQueue(database);
@@ -183,7 +185,7 @@ internal sealed class RocksTable : IDirectTable
 
     private void Compact(bool rewritesAll, CancellationToken stop)
     {
-        new RocksCompactions(_database).MergeAll(rewritesAll, stop);
+        _compactions.MergeAll(rewritesAll, stop);
         _blobs.CollectAll(stop);
     }
 
