@@ -27,6 +27,9 @@ internal static class RocksOptions
     /// <summary>How many diagnostic logs to keep. RocksDB begins a new one at every start.</summary>
     private const ulong LogFiles = 3;
 
+    /// <summary>A new log also begins at this many bytes. By default one grows for as long as the node runs.</summary>
+    private const ulong LogFileSize = 4 << 20;
+
     /// <summary>Twice the default, since merging flushes rewrites the whole first level.</summary>
     private const int FlushesPerCompaction = 8;
 
@@ -69,6 +72,7 @@ internal static class RocksOptions
             .SetMaxOpenFiles(settings.MaxOpenFiles ?? -1)
             .SetBytesPerSync(WriteBackStep)
             .SetKeepLogFileNum(LogFiles)
+            .SetMaxLogFileSize(LogFileSize)
             .SetStatsDumpPeriodSec(0)
             .SetManifestPreallocationSize(ManifestPreallocation)
             .SetDbWriteBufferSize((ulong)settings.WriteBuffer);
