@@ -85,10 +85,17 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         if (!OwnerOnly.TryRestrict(scratch.FullName))
             BackupLog.NotPrivate(progress.Log, target);
         if (Running is { } state)
+        {
             state.Save(copy);
+            // Not its files, which may be hard links to the node's own.
+            _ = OwnerOnly.TryRestrict(copy);
+        }
         else
+        {
             new StateCopy(_source, copy, settings, progress).Make(scratch);
-        Restrict(copy);
+            Restrict(copy);
+        }
+
         Directory.Move(copy, _target.State);
         scratch.Delete(recursive: true);
         DiskSync.SyncFolder(target);
@@ -106,9 +113,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
     private long Count()
     {
         var entries = 0L;
-        var rocks = new RocksSettings(
-            _target.State, settings.MemtableSize, settings.PageCache, CheckBelow: 0, MustExist: false);
-        using (var copy = RocksTable.OpenToRead(rocks))
+        using (var copy = RocksTable.OpenToRead(StateCopy.SettingsOf(_target.State, settings)))
         using (var reader = copy.OpenReader())
         using (var rows = reader.Scan(RocksTable.FirstKey, to: null))
         {

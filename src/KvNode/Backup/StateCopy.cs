@@ -21,6 +21,12 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
 
     private static readonly string[] JournalFiles = [FolderFiles.JournalName, $"{FolderFiles.JournalName}-wal"];
 
+    public static RocksSettings SettingsOf(string folder, StorageSettings settings) =>
+        new(folder, settings.MemtableSize, settings.PageCache, CheckBelow: 0, MustExist: false)
+        {
+            MaxOpenFiles = DescriptorBudget.BackupStateFiles,
+        };
+
     /// <param name="scratch">For temporary files; the caller deletes it.</param>
     /// <exception cref="IOException">A file is damaged, or the copy cannot be written.</exception>
     /// <exception cref="OperationCanceledException">The copy is to end.</exception>
@@ -31,7 +37,7 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
         using var frozen = links;
         using var state = opened;
         JournalOwner.CheckNames(source.Journal, journal.Names(), state);
-        using var made = RocksTable.Open(SettingsOf(copy));
+        using var made = RocksTable.Open(SettingsOf(copy, settings));
         var purged = new HashSet<Key>();
         foreach (var (sequenceNr, group) in journal.Read(state.Mark, state.Place))
         {
@@ -42,7 +48,16 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
 
         // A running node's write-ahead log grows for as long as a reader is open.
         journal.Dispose();
-        CopyRows(state, made, purged);
+        try
+        {
+            CopyRows(state, made, purged);
+        }
+        catch (TableDamagedException e) when (links.WasOvertaken)
+        {
+            throw new IOException(
+                $"the node replaced a file of {source.State} before it was copied. Repeat the backup with "
+                + $"'pbm kv backup' or, on Linux, with 'ulimit -n' well above the state's {links.Count} files", e);
+        }
     }
 
     /// <summary>
@@ -86,10 +101,11 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     {
         for (var attempt = 1; ; attempt++)
         {
-            var links = new FrozenState(source.State, Path.Combine(scratch.FullName, $"{attempt}"));
+            var folder = Path.Combine(scratch.FullName, $"{attempt}");
+            var links = new FrozenState(source.State, folder, DescriptorBudget.OfProcess.HeldFiles);
             try
             {
-                return (RocksTable.OpenToRead(SettingsOf(source.State) with { Frozen = links }), links);
+                return (RocksTable.OpenToRead(SettingsOf(source.State, settings) with { Frozen = links }), links);
             }
             catch (EntryTableException)
             {
@@ -100,7 +116,4 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
             }
         }
     }
-
-    private RocksSettings SettingsOf(string folder) =>
-        new(folder, settings.MemtableSize, settings.PageCache, CheckBelow: 0, MustExist: false);
 }

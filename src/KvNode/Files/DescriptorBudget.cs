@@ -8,6 +8,9 @@ namespace KvNode.Files;
 /// </summary>
 internal sealed record DescriptorBudget(int Limit)
 {
+    /// <summary>The open files of a state that a backup reads or writes in order, perhaps beside a node's own.</summary>
+    public const int BackupStateFiles = 32;
+
     /// <summary>Two for each assembly, and some for the journal, the log and the small files.</summary>
     private const int Runtime = 480;
 
@@ -30,6 +33,9 @@ internal sealed record DescriptorBudget(int Limit)
 
     /// <summary>HTTP connections, including the spare ones.</summary>
     public int Http => Math.Max(MinShare, Limit - Runtime - State - Peers - Commands);
+
+    /// <summary>How many of a node's files the process <c>akka-kv backup</c> may hold, beside its two states.</summary>
+    public int HeldFiles => Math.Max(MinShare, Limit - Runtime - (2 * BackupStateFiles));
 
     private int State => Limit / (Limit < Ample ? 8 : 4);
 

@@ -158,7 +158,6 @@ internal sealed class FolderStorage : INodeStorage
             {
                 CompactionNice = storage.BackgroundNice,
                 Log = Log,
-                MaxOpenFiles = DescriptorBudget.OfProcess.StateFiles,
                 UsesBlobs = _folder.AllowsBlobs,
                 TryAllowBlobs = _ring.TryAllowBlobs,
             });

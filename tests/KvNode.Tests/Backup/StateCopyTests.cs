@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using KvNode.Files;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
@@ -67,13 +68,29 @@ public sealed class StateCopyTests : BackupTest
     public void The_reader_changes_nothing_in_the_folder()
     {
         var before = Listing();
-        using var links = new FrozenState(State, FolderOf("own"));
+        using var links = new FrozenState(State, FolderOf("own"), maxHandles: 100);
         var settings = new RocksSettings(State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: false) { Frozen = links };
 
         using (var read = RocksTable.OpenToRead(settings))
             Assert.Equal(SmallFolder.Flushed, read.Mark.SequenceNr);
 
         Assert.Equal(before, Listing());
+    }
+
+    [Fact, UnsupportedOSPlatform("windows")]
+    public void A_backup_inside_the_node_is_private_and_leaves_the_rights_of_its_files_alone()
+    {
+        const UnixFileMode Shared = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;
+        using var running = SmallFolder.Table(Data);
+        var rows = new DirectoryInfo(State).GetFiles("*.sst").MaxBy(file => file.Length)!.FullName;
+        File.SetUnixFileMode(rows, Shared);
+
+        Backup(running: running);
+
+        Assert.Equal(Shared, File.GetUnixFileMode(rows));
+        Assert.Equal(
+            UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute,
+            File.GetUnixFileMode(new FolderFiles(Target).State));
     }
 
     [Fact]

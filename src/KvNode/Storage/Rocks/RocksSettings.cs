@@ -1,4 +1,5 @@
 using Akka.Event;
+using KvNode.Files;
 
 namespace KvNode.Storage.Rocks;
 
@@ -29,7 +30,7 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     public int CompactionNice { get; init; }
 
     /// <summary>How many files stay open; null = all.</summary>
-    public int? MaxOpenFiles { get; init; }
+    public int? MaxOpenFiles { get; init; } = DescriptorBudget.OfProcess.StateFiles;
 
     /// <summary>Receives the progress of a rescue, and failures in the background.</summary>
     public ILoggingAdapter Log { get; init; } = NoLogger.Instance;
