@@ -1,4 +1,5 @@
 using Akka.Event;
+using KvMessages;
 
 namespace KvNode.Storage.Rocks;
 
@@ -6,17 +7,46 @@ namespace KvNode.Storage.Rocks;
 /// Runs RocksDB's garbage collection of blob files when <see cref="BlobUsage"/> calls for it. Left on, that collection
 /// would move a fixed share of all blobs in every compaction, garbage or not, so a write would cost more as data grows.
 /// </summary>
-internal sealed class BlobCollector(
-    RocksDatabase database, RocksCompactions compactions, RocksMeta meta, RocksSettings settings) : IDisposable
+internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, RocksSettings settings) : IDisposable
 {
+    private readonly RocksCompactions _compactions = new(database);
     private readonly CancellationTokenSource _closing = new();
     private readonly Lock _collecting = new();
+    private readonly ReplacedBlobs _replaced = new(database);
+
+    /// <summary>Guards changes of <see cref="RocksMeta.CollectedBlobs"/>, and the next field.</summary>
+    private readonly Lock _counting = new();
+
+    /// <summary>The bytes replaced since the last merge began, which it may have missed.</summary>
+    private long _unmerged;
+
     private bool _isStarted;
 
     public BlobUsage Usage => new(
         database.Number("rocksdb.live-sst-files-size"), database.Number("rocksdb.live-blob-file-size"),
         database.Number("rocksdb.live-blob-file-garbage-size"), database.Number("rocksdb.num-blob-files"),
         settings.BlobFileSize);
+
+    public void OnWritten(IReadOnlyList<Entry> entries) => _replaced.OnWritten(entries);
+
+    /// <summary>Counts deleted blobs as garbage, in the same flush as their tombstones.</summary>
+    public void BeforeFlush()
+    {
+        try
+        {
+            var bytes = _replaced.Take();
+            lock (_counting)
+            {
+                _unmerged += bytes;
+                meta.SetCollectedBlobs(Math.Max(0, meta.CollectedBlobs - bytes));
+            }
+        }
+        catch (EntryTableException e)
+        {
+            // A damaged value that was just replaced must not hold up the flush.
+            settings.Log.Warning(StorageEvents.SpaceNotFreed, e.Message);
+        }
+    }
 
     /// <summary>Call this after a flush. It returns at once.</summary>
     public void StartIfDue()
@@ -35,9 +65,16 @@ internal sealed class BlobCollector(
         }
     }
 
-    /// <summary>Frees all garbage that compactions have found so far.</summary>
+    /// <summary>Merges all tables, and frees all garbage.</summary>
+    /// <inheritdoc cref="RocksCompactions.MergeAll"/>
     /// <exception cref="EntryTableException">Some of it may remain.</exception>
-    public void CollectAll(CancellationToken stop) => Collect(usage => usage.Garbage == 0, stop);
+    public void CollectAll(bool rewritesAll, CancellationToken stop)
+    {
+        lock (_counting)
+            _unmerged = 0;
+        _compactions.MergeAll(rewritesAll, stop);
+        Collect(usage => usage.Garbage == 0, stop);
+    }
 
     /// <summary>Ends a collection, which closing the database would otherwise wait for.</summary>
     public void Dispose() => _closing.Cancel();
@@ -46,7 +83,9 @@ internal sealed class BlobCollector(
     {
         try
         {
-            if (compactions.MergeEntries(_closing.Token))
+            lock (_counting)
+                _unmerged = 0;
+            if (_compactions.MergeEntries(_closing.Token))
                 Collect(usage => usage.IsTidy, _closing.Token);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
@@ -66,11 +105,12 @@ internal sealed class BlobCollector(
         lock (_collecting)
         {
             var usage = Usage;
-            meta.SetCollectedBlobs(usage.Live);
+            lock (_counting)
+                meta.SetCollectedBlobs(Math.Max(0, usage.Live - _unmerged));
             for (var left = usage.Files; left > 0 && !isDone(usage); usage = Usage)
             {
                 var step = usage.Step(new DriveInfo(Path.GetFullPath(database.Place)).AvailableFreeSpace);
-                if (!compactions.MoveOldestBlobs(step, usage.Files, stop))
+                if (!_compactions.MoveOldestBlobs(step, usage.Files, stop))
                     return;
                 left -= step;
             }

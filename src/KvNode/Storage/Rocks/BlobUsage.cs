@@ -26,7 +26,7 @@ internal readonly record struct BlobUsage(long Tables, long Blobs, long Garbage,
     private long AllowedFiles => SmallFilesAllowed + (4 * Blobs / FileSize);
 
     /// <summary>Any blob since the last collection may have replaced another, so all count as garbage.</summary>
-    /// <param name="collected">The <see cref="Live"/> bytes after that collection.</param>
+    /// <param name="collected">The <see cref="Live"/> bytes after that collection, less those deleted.</param>
     public bool IsDue(long collected)
     {
         var live = Math.Min(collected, Live);

@@ -91,12 +91,12 @@ internal sealed class RocksDatabase : IDisposable
     public void Leave() => _users.Signal();
 
     /// <exception cref="EntryTableException">It cannot be read.</exception>
-    public byte[]? Get(ColumnFamilyHandle family, ReadOnlySpan<byte> key)
+    public byte[]? Get(ColumnFamilyHandle family, ReadOnlySpan<byte> key, ReadOptions? options = null)
     {
         var db = Enter();
         try
         {
-            return db.Get(key, family, LookupOptions.Next());
+            return db.Get(key, family, options ?? LookupOptions.Next());
         }
         catch (RocksDbException e)
         {

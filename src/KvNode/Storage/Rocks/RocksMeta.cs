@@ -60,7 +60,9 @@ internal sealed class RocksMeta
 
     public Version Highest => new(Volatile.Read(ref _highest));
 
-    /// <summary>The bytes of live blobs at the last collection. A restart must not hide the garbage since.</summary>
+    /// <summary>
+    /// The bytes of live blobs at the last collection, less those deleted since. A restart must not hide the garbage.
+    /// </summary>
     public long CollectedBlobs => Volatile.Read(ref _collectedBlobs);
 
     /// <exception cref="EntryTableException">The number is unchanged.</exception>

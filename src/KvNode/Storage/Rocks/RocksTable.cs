@@ -13,7 +13,6 @@ internal sealed class RocksTable : IDirectTable
 
     private readonly RocksDatabase _database;
     private readonly RocksMeta _meta;
-    private readonly RocksCompactions _compactions;
     private readonly BlobCollector _blobs;
     private readonly BlobSwitch _blobSwitch;
 
@@ -27,8 +26,7 @@ internal sealed class RocksTable : IDirectTable
     {
         _database = database;
         _meta = new RocksMeta(database);
-        _compactions = new RocksCompactions(database);
-        _blobs = new BlobCollector(database, _compactions, _meta, settings);
+        _blobs = new BlobCollector(database, _meta, settings);
         _blobSwitch = new BlobSwitch(database, settings);
         if (!settings.IsReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
             _queue = new RocksDigestQueue(database);
@@ -87,6 +85,7 @@ internal sealed class RocksTable : IDirectTable
     {
         var sequenceNr = Mark.SequenceNr;
         _blobSwitch.BeforeFlush();
+        _blobs.BeforeFlush();
         _database.Flush();
         _blobs.StartIfDue();
         return sequenceNr;
@@ -105,11 +104,11 @@ internal sealed class RocksTable : IDirectTable
 
     public void ForgetLost() => _meta.ForgetLost();
 
-    public void Reclaim(CancellationToken stop) => Compact(rewritesAll: true, stop);
+    public void Reclaim(CancellationToken stop) => _blobs.CollectAll(rewritesAll: true, stop);
 
     /// <summary>Frees the space of values that were deleted or overwritten.</summary>
     /// <exception cref="EntryTableException">Some of the space may still be in use.</exception>
-    public void DropReplaced(CancellationToken stop) => Compact(rewritesAll: false, stop);
+    public void DropReplaced(CancellationToken stop) => _blobs.CollectAll(rewritesAll: false, stop);
 
     /// <inheritdoc cref="RocksDatabase.SetAutoCompaction"/>
     public void SetAutoCompaction(bool isOn) => _database.SetAutoCompaction(isOn);
@@ -183,12 +182,6 @@ internal sealed class RocksTable : IDirectTable
 
     private bool IsWhole() => _database.IsWhole() && BlobCheck.AreWhole(_database);
 
-    private void Compact(bool rewritesAll, CancellationToken stop)
-    {
-        _compactions.MergeAll(rewritesAll, stop);
-        _blobs.CollectAll(stop);
-    }
-
     private void Write(IReadOnlyList<Entry> entries, long sequenceNr)
     {
         using var batch = new WriteBatch();
@@ -209,6 +202,7 @@ internal sealed class RocksTable : IDirectTable
         _meta.Add(batch, sequenceNr, highest);
         _database.Write(batch);
         _queue?.Written();
+        _blobs.OnWritten(entries);
         _meta.Applied(sequenceNr, highest);
     }
 }

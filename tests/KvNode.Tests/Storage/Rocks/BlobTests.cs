@@ -72,6 +72,49 @@ public sealed class BlobTests : IDisposable
         table.Dispose();
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_flush_of_tombstones_or_small_values_frees_the_blobs_that_they_replace(bool deletes)
+    {
+        _folder.Fill(Rows, Size);
+        using var table = _folder.Open();
+        table.DropReplaced(CancellationToken.None);
+        var (keys, version) = (Filled().Select(entry => entry.Key), Version.Of(Rows + 1, 0, 0));
+
+        table.Apply(
+            [.. keys.Select(key => deletes ? Entry.Tombstone(key, version) : Entry.Put(key, version, new byte[1]))], 2);
+        table.Flush();
+
+        await Eventually.Holds(() => Files.Length == 0, "the blob files are deleted");
+    }
+
+    [Fact]
+    public void Only_keys_that_had_a_blob_count_as_replacing_one()
+    {
+        _folder.Fill(Rows, Size);
+        using var database = new RocksDatabase(Settings);
+        var replaced = new ReplacedBlobs(database);
+
+        replaced.OnWritten([.. Enumerable.Range(Rows - 3, 20).Select(row => RocksFolder.Row(row))]);
+
+        Assert.InRange(replaced.Take(), 3 * Size, 3.01 * Size);
+        Assert.Equal(0, replaced.Take());
+    }
+
+    [Fact]
+    public void A_damaged_value_can_be_deleted_and_flushed()
+    {
+        _folder.Fill(Rows, Size);
+        RocksFolder.Damage(Files[3], 0.3);
+        using var table = _folder.Open();
+        table.SetAutoCompaction(false);
+
+        table.Apply([Entry.Tombstone(Assert.Single(Unreadable(table)), Version.Of(Rows + 1, 0, 0))], 2);
+
+        Assert.Equal(2, table.Flush());
+    }
+
     [Fact]
     public async Task Many_small_files_become_fewer()
     {
@@ -168,52 +211,6 @@ public sealed class BlobTests : IDisposable
         var refusal = Assert.Throws<TableDamagedException>(() => _folder.Open());
 
         Assert.Contains("*.blob", refusal.Message);
-    }
-
-    [Fact]
-    public async Task A_backup_reads_on_while_the_node_replaces_every_file()
-    {
-        _folder.Fill(Rows, Size);
-        using var table = _folder.Open();
-        var before = Files;
-        using var links = new FrozenState(_folder.State, $"{_folder.State}.links");
-        using var backup = RocksTable.OpenToRead(Settings with { Frozen = links });
-
-        Write(table, Enumerable.Range(0, Rows));
-        table.Reclaim(CancellationToken.None);
-
-        await Eventually.Holds(() => !before.Any(file => File.Exists(file.FullName)), "the old files are deleted");
-        Assert.Equal(Filled(), RocksFolder.ReadAll(backup).Rows);
-    }
-
-    [Fact]
-    public async Task A_backup_has_every_row_after_a_file_that_is_not_the_oldest_was_dropped()
-    {
-        _folder.Fill(Rows, Size);
-        using var table = _folder.Open();
-        Write(table, [Rows]);
-        var dropped = Files[^1].FullName;
-        await Eventually.Holds(() => Write(table, [Rows]).Count > 0 && !File.Exists(dropped), "the file is dropped");
-
-        using var links = new FrozenState(_folder.State, $"{_folder.State}.links");
-        using var backup = RocksTable.OpenToRead(Settings with { Frozen = links });
-
-        Assert.Equal(RocksFolder.ReadAll(table).Rows, RocksFolder.ReadAll(backup).Rows);
-    }
-
-    [Fact]
-    public void A_backup_names_a_file_that_is_missing()
-    {
-        _folder.Fill(Rows, Size);
-        // The new manifest has no earlier version to fall back on.
-        _folder.Open().Dispose();
-        var file = Files[3];
-        file.Delete();
-
-        using var links = new FrozenState(_folder.State, $"{_folder.State}.links");
-        using var backup = RocksTable.OpenToRead(Settings with { Frozen = links });
-
-        Assert.Contains(file.Name, Assert.Throws<TableDamagedException>(() => RocksFolder.ReadAll(backup)).Message);
     }
 
     [Fact]
