@@ -8,7 +8,7 @@ namespace KvNode.Files;
 /// </summary>
 internal sealed record DescriptorBudget(int Limit)
 {
-    /// <summary>The open files of a state that a backup reads or writes in order, perhaps beside a node's own.</summary>
+    /// <summary>The open files of a state that a backup reads or writes, perhaps beside those of a node.</summary>
     public const int BackupStateFiles = 32;
 
     /// <summary>Two for each assembly, and some for the journal, the log and the small files.</summary>

@@ -53,7 +53,7 @@ internal static class TransferRules
                 && !LossRules.NeedsConsent(survey, self, partition)
             : survey.Absence is null;
 
-    /// <summary>Whether a cleanup must follow the exchange, even if the ring's count of changes stays as it is.</summary>
+    /// <summary>Whether a cleanup must follow the exchange, even if the ring counts no further change.</summary>
     public static bool CallsForCleanup(TransferStage stage, HashRing ring, Party[] parties) => stage switch
     {
         // A cancelled change of the number of copies is not counted.
