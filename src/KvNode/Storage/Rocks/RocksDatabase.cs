@@ -42,9 +42,11 @@ internal sealed class RocksDatabase : IDisposable
             DiskSync.CreateFolder(settings.Folder);
             var (options, families) = (RocksOptions.Of(settings), RocksOptions.Families(settings));
             _errors.ListenTo(options);
+            var folder = settings.IsReadOnly ? settings.Frozen?.Make() ?? settings.Folder : settings.Folder;
+            ManifestCheck.ThrowIfEndless(folder, Place);
             _db = settings.IsReadOnly
-                ? RocksDb.OpenReadOnly(options, settings.Frozen?.Make() ?? settings.Folder, families, false)
-                : RocksDb.Open(options, settings.Folder, families);
+                ? RocksDb.OpenReadOnly(options, folder, families, false)
+                : RocksDb.Open(options, folder, families);
         }
         catch (RocksDbException e)
         {
