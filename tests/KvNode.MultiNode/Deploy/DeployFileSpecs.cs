@@ -81,12 +81,16 @@ public sealed class DeployFileSpecs
         Assert.DoesNotContain("KV_SECURE", chart.EnvironmentOf(0).Keys);
     }
 
-    [Fact, Needs(Need.Helm)]
-    public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed()
+    [Theory, Needs(Need.Helm)]
+    [InlineData(
+        "7476095",
+        "snapshots=null,zones=null,secure.httpsSecret=null,"
+        + "nameOverride=null,fullnameOverride=null,podLabels=null,serviceAccountName=null")]
+    [InlineData("378cccb", null)]
+    public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed(string release, string? newer)
     {
-        var chart = await Chart.Render(
-            "--values=tests/Released/7476095/values.yaml", "--set=snapshots=null,zones=null,secure.httpsSecret=null",
-            "--set=nameOverride=null,fullnameOverride=null,podLabels=null,serviceAccountName=null");
+        var values = $"--values=tests/Released/{release}/values.yaml";
+        var chart = newer is null ? await Chart.Render(values) : await Chart.Render(values, $"--set={newer}");
 
         Assert.Equal(
             [
