@@ -9,6 +9,17 @@ namespace KvNode.MultiNode.Deploy;
 /// <summary>The chart as <c>helm template</c> renders it, for the release "kv" in the namespace "store".</summary>
 internal sealed class Chart(string yaml)
 {
+    /// <summary>Less waiting and less work. The timers that find silent peers keep their defaults.</summary>
+    private const string QuickConfig =
+        """
+        kv.cluster.enabled = off
+        kv.ring.gossip-interval = 200ms
+        kv.repair.time-share = 1
+        kv.access.reload-interval = 100ms
+        kv.replication.deadline = 10s
+        kv.http.overload-wait = 5s
+        """;
+
     public V1StatefulSet Set => field ??= All<V1StatefulSet>("StatefulSet").Single();
 
     public V1PodSpec Pod => Set.Spec.Template.Spec;
@@ -25,6 +36,12 @@ internal sealed class Chart(string yaml)
 
     public static async Task<Chart> Render(params string[] options) =>
         new(await Helm(["template", "kv"], options));
+
+    /// <summary>Renders it for pods that a test runs.</summary>
+    /// <param name="values">As for <c>--set</c>.</param>
+    /// <param name="config">HOCON, which overrides the tests' usual settings.</param>
+    public static Task<Chart> Quick(string values = "replicas=3", string config = "") =>
+        Render($"--set=stop.drainSeconds=0,{values}", $"--set-literal=config={QuickConfig}\n{config}");
 
     public static async Task<string> Helm(string[] command, params string[] options) =>
         await Cli.Wrap("helm").WithWorkingDirectory(Repository.Root).WithArguments(

@@ -24,6 +24,9 @@ internal static class Compose
             nodes.Add((await Start(host, name, service!), $"{service!["healthcheck"]!["test"]![1]}"));
         foreach (var (box, check) in nodes)
         {
+            // Each try of the check starts several processes.
+            await Eventually.Holds(
+                () => host.Answers(box, 8080, "/health/ready"), isReady => isReady, "ready", Sandbox.Limit, 100);
             await Eventually.Holds(
                 () => box.Try("sh", "-c", check), result => result.ExitCode == 0, "healthy", Sandbox.Limit, 200);
             await box.Run("sh", "-c", Image.HealthCheck);

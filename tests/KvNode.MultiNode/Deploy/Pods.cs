@@ -64,17 +64,7 @@ internal sealed class Pods(SandboxHost host, Chart chart)
     {
         Assert.False(this[pod].Process.HasExited, $"pod {pod} has exited");
         var port = Chart.Container.Ports.Single(port => port.Name == probe.HttpGet.Port.Value).ContainerPort;
-        using var http =
-            new HttpClient(new SocketsHttpHandler { ConnectCallback = host.Hub.Connect, UseProxy = false });
-        try
-        {
-            using var response = await http.GetAsync($"http://{this[pod].Address}:{port}{probe.HttpGet.Path}");
-            return response.IsSuccessStatusCode;
-        }
-        catch (HttpRequestException)
-        {
-            return false;
-        }
+        return await host.Answers(this[pod], port, probe.HttpGet.Path);
     }
 
     /// <summary>Runs a pod of the CronJob to its end, which must be a success.</summary>

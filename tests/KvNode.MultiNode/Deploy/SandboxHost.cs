@@ -64,6 +64,21 @@ internal sealed class SandboxHost : IAsyncDisposable
 
     public KvClient ClientOf(Sandbox box) => new(new Uri($"http://{box.Address}:8080"), Hub.Connect);
 
+    /// <summary>Whether a GET succeeds on a new connection.</summary>
+    public async Task<bool> Answers(Sandbox box, int port, string path)
+    {
+        using var http = new HttpClient(new SocketsHttpHandler { ConnectCallback = Hub.Connect, UseProxy = false });
+        try
+        {
+            using var response = await http.GetAsync($"http://{box.Address}:{port}{path}");
+            return response.IsSuccessStatusCode;
+        }
+        catch (HttpRequestException)
+        {
+            return false;
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         _started.ForEach(box => box.Dispose());

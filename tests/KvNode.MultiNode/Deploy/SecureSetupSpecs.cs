@@ -32,7 +32,7 @@ public sealed class SecureSetupSpecs(ITestOutputHelper output) : IAsyncLifetime
         Assert.DoesNotContain((await box.Run(Shell("cat key"))).Trim(), box.Process.Output);
     }
 
-    [Fact, Needs(Need.LongContainerRuns)]
+    [Fact]
     public async Task A_local_ring_prints_commands_that_work_also_at_a_second_start_with_a_lost_folder()
     {
         const string Local = "exec akka-kv local --secure --data \"Ann's data\"";
