@@ -6,7 +6,7 @@ namespace KvNode.MultiNode.Namespaces;
 [Needs(Need.NetworkNamespaces)]
 public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
-    /// <summary><c>all</c>, or names of faults with commas between them.</summary>
+    /// <summary>Lengthens the run: <c>all</c>, or names of faults with commas between them.</summary>
     private const string Faults = "KV_NETWORK_FAULTS";
 
     /// <summary>One ends just after a retransmission by TCP, the other when members have been downed.</summary>
@@ -15,17 +15,20 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
     /// <summary>After healing. Only the long runs demand it, and they need an idle machine.</summary>
     private static readonly TimeSpan ServesWithin = TimeSpan.FromSeconds(3);
 
-    private readonly NamespaceCluster _cluster = new();
+    /// <summary>For a busy machine, and a cluster that forms without delay.</summary>
+    private static readonly string[] Quick =
+    [
+        "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms", "kv.cluster.move-at-once=128",
+        "akka.cluster.sharding.rebalance-interval=500ms", "akka.cluster.failure-detector.acceptable-heartbeat-pause=5s",
+        .. BusyMachine.Settings,
+    ];
+
+    private NamespaceCluster _cluster = new();
 
     [Fact]
     public async Task Three_nodes_one_cut_off_is_downed_its_keepers_move_and_both_return()
     {
-        await _cluster.Start(3,
-        [
-            "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms", "kv.cluster.move-at-once=128",
-            "akka.cluster.split-brain-resolver.stable-after=1s", "akka.cluster.sharding.rebalance-interval=500ms",
-            "akka.cluster.failure-detector.acceptable-heartbeat-pause=5s", .. BusyMachine.Settings,
-        ]);
+        await _cluster.Start(3, [.. Quick, "akka.cluster.split-brain-resolver.stable-after=1s"]);
 
         var history = await Endure(
             [(NetworkFault.OneCut, _ => _cluster.FormOneCluster([1, 2]))],
@@ -39,11 +42,22 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
             await _cluster.Nodes[0].Command("cluster", "down", "192.0.2.3:4053"));
     }
 
-    [Fact, Needs(Need.LongNetworkRuns)]
-    public Task Three_nodes_recover_from_every_fault() => EndureAll(3);
-
-    [Fact, Needs(Need.LongNetworkRuns)]
-    public Task Five_nodes_recover_from_every_fault() => EndureAll(5);
+    [Fact]
+    public async Task Nodes_recover_from_every_fault()
+    {
+        if (Environment.GetEnvironmentVariable(Faults) is { Length: > 0 } names)
+        {
+            await EndureLong(3, names.Split(','));
+            output.WriteLine(_cluster.Output);
+            await _cluster.DisposeAsync();
+            _cluster = new();
+            await EndureLong(5, names.Split(','));
+        }
+        else
+        {
+            await EndureBriefly();
+        }
+    }
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -53,9 +67,18 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
         await _cluster.DisposeAsync();
     }
 
-    private async Task EndureAll(int size)
+    /// <summary>Only five nodes tell all faults apart. The other test has the one that is left out.</summary>
+    private async Task EndureBriefly()
     {
-        var names = Environment.GetEnvironmentVariable(Faults)!.Split(',');
+        await _cluster.Start(5, Quick);
+        await Endure(
+            NetworkFault.All.Where(fault => fault != NetworkFault.OneCut)
+                .Select(fault => (fault, new Func<PacedLoad, Task>(load => load.RunFor(Lengths[0])))),
+            EveryLinkWorks);
+    }
+
+    private async Task EndureLong(int size, string[] names)
+    {
         var faults = names is ["all"]
             ? NetworkFault.All
             : [.. names.Select(name => Assert.Single(NetworkFault.All, fault => fault.Name == name))];
@@ -64,6 +87,17 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
             faults.SelectMany(
                 _ => Lengths, (fault, length) => (fault, new Func<PacedLoad, Task>(load => load.RunFor(length)))),
             load => load.RunFor(ServesWithin));
+    }
+
+    /// <summary>The next fault may leave a majority only the links that the last one has hit.</summary>
+    private async Task EveryLinkWorks(PacedLoad load)
+    {
+        var quorum = $"ack={_cluster.Nodes.Count}&timeout=2000";
+        await Task.WhenAll(_cluster.Nodes.Select((node, i) => Eventually.Holds(
+            () => node.Client.Put($"all{i}", "v", quorum), answer => answer.IsSuccess, $"node {i} writes to all",
+            Eventually.Patience, 100)));
+        // By then each client's earlier request, which may still fail, has ended.
+        await EveryNodeTakesAWrite(load);
     }
 
     private Task EveryNodeTakesAWrite(PacedLoad load)
@@ -82,7 +116,7 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
         var load = new PacedLoad(_cluster.Nodes);
         await using (load)
         {
-            await EveryNodeTakesAWrite(load);
+            await EveryLinkWorks(load);
             foreach (var (fault, lasts) in faults)
             {
                 var round = await FaultRound.Run(_cluster, load, fault, () => lasts(load), () => recovers(load));
