@@ -4,12 +4,13 @@ using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 
-public sealed class BatchSpecs
+[Collection(nameof(SharedRing))]
+public sealed class BatchSpecs(SharedRing ring)
 {
     [Fact]
     public async Task Of_two_batches_that_create_the_same_keys_at_most_one_wins_each_and_a_third_node_reads_its_value()
     {
-        await using var cluster = await TestCluster.Start(3);
+        var cluster = ring.Cluster;
         var keys = Enumerable.Range(0, 40).Select(i => $"line\n{i}").ToList();
         await Eventually.Holds(
             () => Post(cluster[0], [new { op = "delete", key = "first", ifMatch = "*" }]),

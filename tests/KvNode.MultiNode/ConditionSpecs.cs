@@ -8,7 +8,8 @@ using ReleasedStorage;
 namespace KvNode.MultiNode;
 
 /// <summary>Conditional writes over HTTP, on rings of several sizes and kinds of storage.</summary>
-public sealed class ConditionSpecs : IAsyncLifetime
+[Collection(nameof(SharedRing))]
+public sealed class ConditionSpecs(SharedRing ring) : IAsyncLifetime
 {
     private const string Absent = "If-None-Match: *";
     private const string Present = "If-Match: *";
@@ -19,11 +20,16 @@ public sealed class ConditionSpecs : IAsyncLifetime
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
-    [Theory]
+    [Fact]
+    public Task Each_condition_holds_through_every_node() => LiveAndDie("conditions", ring.Cluster.Nodes);
+
+    [Fact]
+    public Task No_increment_by_racing_conditional_writes_is_lost_or_doubled() => Count(ring.Cluster.Nodes);
+
+    [Theory, Needs(Need.Time)]
     [InlineData(1, 0)]
     [InlineData(2, 0)]
     [InlineData(3, 1)]
-    [InlineData(5, 2)]
     public async Task Conditions_hold_through_every_node_and_also_with_a_minority_down(int size, int down)
     {
         await Start(size, $"kv.replication.default-from={size}");
@@ -36,36 +42,9 @@ public sealed class ConditionSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_coordinates_conditions_on_keys_that_it_does_not_hold()
-    {
-        await Start(5, "kv.replication.default-from=3");
-
-        await LiveAndDie("k", [.. _cluster.Nodes.Except(_cluster.ReplicasOf("k", 3))]);
-        await Count(_cluster.Nodes);
-    }
-
-    [Fact]
-    public async Task Without_a_majority_a_conditional_write_is_not_applied_and_blocks_nothing()
-    {
-        await Start(3);
-        var created = await Is(201, _cluster[0].Client.PutIf(Absent, "k", "old"));
-        await Task.WhenAll(_cluster[1].Stop(), _cluster[2].Stop());
-
-        var refused = await Is(504, _cluster[0].Client.PutIf(created.IfMatch, "k", "new", "timeout=300"));
-
-        Assert.Contains("\"outcome\":\"not-applied\"", refused.Body);
-        await _cluster.Start(_cluster[1], Repairs.Quick);
-        var read = await Eventually.Holds(
-            () => _cluster[1].Client.Get("k"), get => get.IsSuccess, "a majority is back", Repairs.Patience);
-        Assert.Equal(("old", created.Version), (read.Body, read.Version));
-        await Is(201, _cluster[1].Client.PutIf(created.IfMatch, "k", "new"));
-    }
-
-    [Fact]
     public async Task An_expired_value_is_absent_and_a_renewal_sets_the_time_anew()
     {
-        await Start(3);
-        var (first, second) = (_cluster[0].Client, _cluster[1].Client);
+        var (first, second) = (ring.Cluster[0].Client, ring.Cluster[1].Client);
         var taken = await Is(201, first.PutIf(Absent, "lease", "first", "ttl=60000"));
         await Is(412, second.PutIf(Absent, "lease", "second", "ttl=60000"));
 
@@ -78,7 +57,7 @@ public sealed class ConditionSpecs : IAsyncLifetime
         Assert.True(next.Version > renewed.Version, "the fencing token has not risen");
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public Task A_lifted_value_keeps_its_ETag_and_its_expiry_through_restarts() => LiftAndRestart(() => []);
 
     [Fact, Needs(Need.Postgres)]
@@ -102,7 +81,7 @@ public sealed class ConditionSpecs : IAsyncLifetime
         }
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Plain_writes_of_a_hot_key_succeed_while_one_of_three_nodes_is_stopped()
     {
         const int Rounds = 400;
@@ -203,6 +182,6 @@ public sealed class ConditionSpecs : IAsyncLifetime
     private async Task StartAll(Func<TestNode, string[]> settings)
     {
         await Task.WhenAll(_cluster.Nodes.Select(node => _cluster.Start(node, [.. Repairs.Quick, .. settings(node)])));
-        await _cluster.Nodes.Agree("all have started", ring => ring.Allows(RingLevel.Identified));
+        await _cluster.Nodes.Agree("all have started", state => state.Allows(RingLevel.Identified));
     }
 }

@@ -4,24 +4,20 @@ using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 
-/// <summary>What three nodes tell of themselves at <c>/metrics</c>.</summary>
-public sealed partial class MetricsSpecs : IAsyncLifetime
+/// <summary>What nodes tell of themselves at <c>/metrics</c>.</summary>
+public sealed partial class MetricsSpecs : IDisposable
 {
+    private const string WithHints = "kv.hints.enabled=on";
+
     private readonly MetricsClient _client = new();
-    private TestCluster _cluster = null!;
 
-    public async Task InitializeAsync() => _cluster = await TestCluster.Start(3);
-
-    public async Task DisposeAsync()
-    {
-        _client.Dispose();
-        await _cluster.DisposeAsync();
-    }
+    public void Dispose() => _client.Dispose();
 
     [Fact]
     public async Task Three_nodes_after_a_write_to_all_replicas_each_has_measured_its_own_part()
     {
-        var (asked, other) = (_cluster[0], _cluster[1]);
+        await using var cluster = await TestCluster.Start(3);
+        var (asked, other) = (cluster[0], cluster[1]);
         Assert.True((await asked.Client.Put("k", "v", "ack=3&from=3")).IsSuccess);
 
         var samples = (await _client.Read(asked)).Samples;
@@ -30,7 +26,7 @@ public sealed partial class MetricsSpecs : IAsyncLifetime
         Assert.Equal(1, samples["kv_requests_total{operation=\"put\",outcome=\"ok\"}"]);
         Assert.Equal(0, others["kv_requests_total{operation=\"put\",outcome=\"ok\"}"]);
         Assert.All(
-            _cluster.Nodes,
+            cluster.Nodes,
             node => Assert.Equal(1, samples[$"kv_replica_request_duration_seconds_count{{peer=\"{node.Address}\"}}"]));
         Assert.Equal(1, samples[$"kv_peer_up{{peer=\"{other.Address}\"}}"]);
         Assert.Equal(3, samples["kv_ring_members"]);
@@ -42,18 +38,19 @@ public sealed partial class MetricsSpecs : IAsyncLifetime
     [Fact]
     public async Task A_failing_check_shows_in_the_metric_of_readiness()
     {
-        await Eventually.Holds(async () => (await _client.Read(_cluster[0])).Samples["kv_ready"] == 1, "it is ready");
+        await using var cluster = await TestCluster.Start(1);
+        await Eventually.Holds(async () => (await _client.Read(cluster[0])).Samples["kv_ready"] == 1, "it is ready");
 
-        _cluster[0].Host.Status.AddCheck(() => "a check fails");
+        cluster[0].Host.Status.AddCheck(() => "a check fails");
 
-        await Eventually.Holds(async () => (await _client.Read(_cluster[0])).Samples["kv_ready"] == 0, "it is not");
+        await Eventually.Holds(async () => (await _client.Read(cluster[0])).Samples["kv_ready"] == 0, "it is not");
     }
 
     [Fact]
     public async Task Three_nodes_one_stopped_the_one_that_keeps_its_writes_says_so()
     {
-        var (keeper, stopped) = (_cluster[0], _cluster[2]);
-        await RestartWithHints(keeper);
+        await using var cluster = await TestCluster.Start(3, WithHints);
+        var (keeper, stopped) = (cluster[0], cluster[2]);
         await stopped.Stop();
         Assert.True((await keeper.Client.Put("k", "v")).IsSuccess);
 
@@ -71,8 +68,8 @@ public sealed partial class MetricsSpecs : IAsyncLifetime
     [Fact]
     public async Task Every_metric_that_documents_alerts_and_the_dashboard_name_is_there()
     {
-        await RestartWithHints(_cluster[0]);
-        var metrics = await _client.Read(_cluster[0]);
+        await using var cluster = await TestCluster.Start(3, WithHints);
+        var metrics = await _client.Read(cluster[0]);
         var known = metrics.Names.Concat(metrics.Types.Keys).ToHashSet();
 
         string[] files = ["reference/metrics.md", "monitoring/kv-rules.yml", "monitoring/kv-dashboard.json"];
@@ -85,12 +82,6 @@ public sealed partial class MetricsSpecs : IAsyncLifetime
             if (file.EndsWith(".json", StringComparison.Ordinal))
                 JsonDocument.Parse(text).Dispose();
         }
-    }
-
-    private async Task RestartWithHints(TestNode node)
-    {
-        await node.Stop();
-        await _cluster.Start(node, "kv.hints.enabled=on");
     }
 
     /// <summary>Not the beginning of a name with a star for the rest.</summary>

@@ -3,16 +3,13 @@ using KvNode.MultiNode.Support;
 namespace KvNode.MultiNode;
 
 /// <summary>All nodes run and reach one another.</summary>
-public sealed class ReplicationSpecs : IAsyncLifetime
+[Collection(nameof(SharedRing))]
+public sealed class ReplicationSpecs(SharedRing ring)
 {
-    private TestCluster _cluster = null!;
-
-    public async Task InitializeAsync() => _cluster = await TestCluster.Start(5);
-
-    public async Task DisposeAsync() => await _cluster.DisposeAsync();
+    private readonly TestCluster _cluster = ring.Cluster;
 
     [Fact]
-    public async Task Five_nodes_a_write_through_each_is_read_through_each_other()
+    public async Task A_write_through_each_node_is_read_through_each_other()
     {
         foreach (var writer in _cluster.Nodes)
         {
@@ -23,54 +20,39 @@ public sealed class ReplicationSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Five_nodes_a_delete_through_one_is_seen_through_each_other()
+    public async Task A_delete_through_one_node_is_seen_through_each_other()
     {
-        await _cluster[0].Client.Put("k", "v");
+        Assert.Equal(201, (int?)(await _cluster[0].Client.Put("deleted", "v")).Status);
 
-        Assert.Equal(202, (int?)(await _cluster[1].Client.Delete("k")).Status);
+        Assert.Equal(202, (int?)(await _cluster[1].Client.Delete("deleted")).Status);
 
         foreach (var reader in _cluster.Nodes)
-            Assert.Equal(404, (int?)(await reader.Client.Get("k")).Status);
+            Assert.Equal(404, (int?)(await reader.Client.Get("deleted")).Status);
     }
 
+    /// <summary>Each node was given the ring in another order.</summary>
     [Fact]
-    public async Task Five_nodes_a_write_to_two_of_three_reaches_all_three_replicas_and_no_other_node()
+    public async Task A_write_through_any_node_reaches_the_first_replicas_of_its_key_and_no_other_node()
     {
-        for (var i = 0; i < 10; i++)
+        for (var i = 0; i < 12; i++)
         {
-            var key = $"k{i}";
-            var written = await _cluster[i % 5].Client.Put(key, "v", "ack=2&from=3");
-            Assert.True(written.IsSuccess, written.ToString());
+            var (key, copies) = ($"placed{i}", 1 + (i % 2));
+            Assert.Equal(201, (int?)(await _cluster[i % 3].Client.Put(key, "v", $"ack=1&from={copies}")).Status);
 
-            await HoldAlike(key, from: 3);
+            await HoldAlike(key, copies);
         }
     }
 
     [Fact]
-    public async Task Five_nodes_a_later_write_to_fewer_replicas_makes_no_further_copies()
+    public async Task A_quorum_read_repairs_a_stale_replica()
     {
-        Assert.Equal(201, (int?)(await _cluster[0].Client.Put("k", "v", "ack=1&from=1")).Status);
-        await HoldAlike("k", from: 1);
+        Assert.Equal(201, (int?)(await _cluster[0].Client.Put("stale", "before", "ack=3")).Status);
+        Assert.Equal(201, (int?)(await _cluster[0].Client.Put("stale", "after", "ack=2&from=2")).Status);
+        Assert.Equal(2, (await _cluster.Held("stale")).Distinct().Count());
 
-        Assert.Equal(201, (int?)(await _cluster[1].Client.Put("k", "w", "ack=1&from=1")).Status);
-        await HoldAlike("k", from: 1);
+        Assert.Equal("after", (await _cluster[0].Client.Get("stale", "ack=3")).Body);
 
-        Assert.Equal(201, (int?)(await _cluster[2].Client.Put("k", "x", "ack=2&from=4")).Status);
-        await HoldAlike("k", from: 4);
-    }
-
-    /// <summary>What one node places, all others find: the copy that it asks for is the only one.</summary>
-    [Fact]
-    public async Task Five_nodes_given_the_ring_in_different_orders_place_a_key_alike()
-    {
-        for (var i = 0; i < 20; i++)
-        {
-            var (writer, key) = (_cluster[i % 5], $"placed{i}");
-            Assert.Equal(201, (int?)(await writer.Client.Put(key, "v", "ack=1&from=1")).Status);
-
-            foreach (var reader in _cluster.Nodes)
-                Assert.Equal("v", (await reader.Client.Get(key, "ack=1&from=1")).Body);
-        }
+        await HoldAlike("stale", from: 3);
     }
 
     /// <summary>

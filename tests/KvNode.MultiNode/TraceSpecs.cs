@@ -6,41 +6,40 @@ using KvNode.MultiNode.Support;
 namespace KvNode.MultiNode;
 
 /// <summary>One request leaves one trace, on whichever nodes it was worked on.</summary>
-public sealed class TraceSpecs : IAsyncLifetime
+[Collection(nameof(SharedRing))]
+public sealed class TraceSpecs : IDisposable
 {
-    private const string Trace = "0af7651916cd43dd8448eb211c80319c";
     private const string ClientSpan = "b7ad6b7169203331";
 
+    private readonly string _trace = ActivityTraceId.CreateRandom().ToHexString();
     private readonly ConcurrentQueue<Activity> _spans = new();
     private readonly ActivityListener _listener;
     private readonly HttpClient _http = new();
-    private TestCluster _cluster = null!;
+    private readonly TestCluster _cluster;
 
-    public TraceSpecs() => _listener = new ActivityListener
+    public TraceSpecs(SharedRing ring)
     {
-        ShouldListenTo = source => source.Name == Spans.SourceName,
-        Sample = (ref ActivityCreationOptions<ActivityContext> options) => IsOurs(options.TraceId)
-            ? ActivitySamplingResult.AllDataAndRecorded
-            : ActivitySamplingResult.None,
-        // Who listens gets what other listeners want, too.
-        ActivityStopped = span =>
+        _cluster = ring.Cluster;
+        _listener = new ActivityListener
         {
-            if (IsOurs(span.TraceId))
-                _spans.Enqueue(span);
-        },
-    };
-
-    public async Task InitializeAsync()
-    {
+            ShouldListenTo = source => source.Name == Spans.SourceName,
+            Sample = (ref ActivityCreationOptions<ActivityContext> options) => IsOurs(options.TraceId)
+                ? ActivitySamplingResult.AllDataAndRecorded
+                : ActivitySamplingResult.None,
+            // Who listens gets what other listeners want, too.
+            ActivityStopped = span =>
+            {
+                if (IsOurs(span.TraceId))
+                    _spans.Enqueue(span);
+            },
+        };
         ActivitySource.AddActivityListener(_listener);
-        _cluster = await TestCluster.Start(3);
     }
 
-    public async Task DisposeAsync()
+    public void Dispose()
     {
         _listener.Dispose();
         _http.Dispose();
-        await _cluster.DisposeAsync();
     }
 
     [Fact]
@@ -77,13 +76,13 @@ public sealed class TraceSpecs : IAsyncLifetime
     }
 
     /// <summary>Other specs' requests have other traces.</summary>
-    private static bool IsOurs(ActivityTraceId trace) => trace.ToHexString() == Trace;
+    private bool IsOurs(ActivityTraceId trace) => trace.ToHexString() == _trace;
 
     private async Task Send(HttpMethod method, string quorum)
     {
-        var uri = new Uri($"http://127.0.0.1:{_cluster[0].Host.HttpPort}/v0/entity?id=k&{quorum}");
+        var uri = new Uri($"http://127.0.0.1:{_cluster[0].Host.HttpPort}/v0/entity?id={_trace}&{quorum}");
         using var request = new HttpRequestMessage(method, uri) { Content = new ByteArrayContent("v"u8.ToArray()) };
-        request.Headers.Add("traceparent", $"00-{Trace}-{ClientSpan}-01");
+        request.Headers.Add("traceparent", $"00-{_trace}-{ClientSpan}-01");
         using var response = await _http.SendAsync(request);
     }
 

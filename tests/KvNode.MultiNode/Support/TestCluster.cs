@@ -22,7 +22,14 @@ internal sealed class TestCluster : IAsyncDisposable
 
     public TestNode this[int index] => Nodes[index];
 
-    public static Task<TestCluster> Start(int size) => Start([.. new TimeSpan[size]]);
+    /// <param name="settings">For all nodes, as on the command line.</param>
+    public static Task<TestCluster> Start(int size, params string[] settings)
+    {
+        var cluster = new TestCluster();
+        while (cluster.Nodes.Count < size)
+            cluster.Add();
+        return cluster.StartAll(settings);
+    }
 
     /// <param name="clockOffsets">One a node: how wrong its wall clock is.</param>
     public static async Task<TestCluster> Start(params TimeSpan[] clockOffsets)
@@ -83,11 +90,11 @@ internal sealed class TestCluster : IAsyncDisposable
     private TestNode NodeOf(int index, TimeSpan clockOffset, Relay? relay) =>
         new(Path.Combine(_folder.Path, $"node{index}"), clockOffset, relay);
 
-    private async Task<TestCluster> StartAll()
+    private async Task<TestCluster> StartAll(params string[] settings)
     {
         try
         {
-            await Task.WhenAll(Nodes.Select(node => Start(node)));
+            await Task.WhenAll(Nodes.Select(node => Start(node, settings)));
             return this;
         }
         catch
