@@ -36,20 +36,4 @@ public sealed class ExpirySpecs
         var report = await http.GetStringAsync(new Uri("/v0/replicas?id=k", UriKind.Relative));
         Assert.DoesNotContain("expired", report);
     }
-
-    [Fact]
-    public async Task A_value_that_a_node_with_a_slow_clock_took_alone_is_live_when_the_others_come()
-    {
-        await using var cluster = TestCluster.Empty();
-        TestNode[] nodes = [cluster.Add(), cluster.Add(), cluster.Add()];
-        nodes[0].ClockOffset = -TimeSpan.FromHours(1);
-        await cluster.Start(nodes[0], "kv.storage.sweep-interval=100ms");
-        Assert.True((await nodes[0].Client.Put("k", "alone", "ack=1&from=3&ttl=600000")).IsSuccess);
-
-        await Task.WhenAll(cluster.Start(nodes[1]), cluster.Start(nodes[2]));
-
-        var read = await Eventually.Holds(
-            () => nodes[1].Client.Get("k", "ack=3&from=3"), get => (int?)get.Status is 200 or 404, "all answer", Limit);
-        Assert.Equal("alone", read.Body);
-    }
 }

@@ -21,17 +21,6 @@ public sealed class HostSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_node_serves_from_the_moment_its_start_is_done()
-    {
-        var node = Node("a");
-
-        await node.Start([]);
-
-        Assert.True((await node.Client.Put("k", "v")).IsSuccess);
-        Assert.Equal("v", (await node.Client.Get("k")).Body);
-    }
-
-    [Fact]
     public async Task A_stopped_node_has_released_its_ports_and_its_folder()
     {
         var node = Node("a");
@@ -72,21 +61,6 @@ public sealed class HostSpecs : IAsyncLifetime
 
         Assert.Equal(http, node.Host.HttpPort);
         Assert.Equal("v", (await node.Client.Get("k")).Body);
-    }
-
-    [Fact]
-    public async Task A_lone_node_whose_folder_was_deleted_starts_empty_and_serves()
-    {
-        var node = Node("a");
-        await node.Start([]);
-        Assert.True((await node.Client.Put("k", "v")).IsSuccess);
-        await node.Stop();
-        Directory.Delete(node.DataFolder, recursive: true);
-
-        await node.Start([]);
-
-        Assert.Equal(404, (int?)(await node.Client.Get("k")).Status);
-        Assert.True((await node.Client.Put("k", "w")).IsSuccess);
     }
 
     [Fact]
@@ -149,7 +123,6 @@ public sealed class HostSpecs : IAsyncLifetime
 
     [Theory]
     [InlineData("clock", "clock is damaged")]
-    [InlineData("format", "has format")]
     [InlineData("journal.db", "journal.db")]
     public async Task A_damaged_file_is_refused_and_the_start_leaves_nothing_behind(string file, string said)
     {

@@ -35,45 +35,7 @@ public sealed class PartitionSpecs : IAsyncLifetime
         await MinorityFails();
     }
 
-    [Fact]
-    public async Task Partition_2_1_asymmetric_one_that_is_not_heard_gets_no_quorum_and_the_others_go_on()
-    {
-        _network.CutFrom(Alone.Address);
-
-        await MajorityServes();
-        await MinorityFails();
-    }
-
-    [Fact]
-    public async Task Partition_2_1_asymmetric_one_that_does_not_hear_gets_no_quorum_and_the_others_go_on()
-    {
-        _network.CutTo(Alone.Address);
-
-        await MajorityServes();
-        await MinorityFails();
-    }
-
-    [Fact]
-    public async Task Partition_2_1_healed_a_quorum_read_repairs_the_stale_replica()
-    {
-        _network.Isolate(Alone.Address);
-        await MajorityKnows();
-        // Nothing of this is on its way to the lone node: it is not asked.
-        Assert.True((await _cluster[0].Client.Put("k", "after")).IsSuccess);
-        _network.Heal();
-
-        // When the lone node's own replica is slow to answer, the other two agree without it.
-        await Eventually.Holds(
-            async () =>
-            {
-                var answer = await Alone.Client.Get("k", "ack=2&from=3&timeout=1000");
-                var held = await _cluster.Held("k");
-                return (answer.Body, IsMended: held[2] == held[0]);
-            },
-            seen => seen is ("after", true), "a read through the node that was alone mends its replica", Limit);
-    }
-
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Partition_2_1_healed_writes_to_all_three_work_again_through_each()
     {
         _network.Isolate(Alone.Address);

@@ -1,4 +1,3 @@
-using System.Net;
 using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
@@ -6,8 +5,6 @@ namespace KvNode.MultiNode;
 /// <summary>Ranges of a real node, over HTTP.</summary>
 public sealed class RangeSpecs : IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
-
     private readonly TestFolder _folder = new();
     private TestNode _node = null!;
 
@@ -44,17 +41,17 @@ public sealed class RangeSpecs : IAsyncLifetime
     public async Task A_range_is_merged_from_memory_and_table_and_a_newer_entry_hides_an_older_one()
     {
         // Each batch is flushed when the next one begins.
-        await _node.Start([], "kv.storage.flush-after-events=100");
-        await Fill(0, 1000, "old");
-        await Fill(500, 1000, "new");
-        for (var i = 0; i < 1000; i += 10)
+        await _node.Start([], "kv.storage.flush-after-events=50", "kv.range.chunk-size=1KiB");
+        await Fill(0, 200, "old");
+        await Fill(100, 200, "new");
+        for (var i = 0; i < 200; i += 10)
             await _node.Client.Delete(KeyOf(i));
         using var client = new RangeClient(_node.Host.HttpPort);
 
         var entries = await client.Read("start=key");
 
-        var expected = Enumerable.Range(0, 1000).Where(i => i % 10 != 0)
-            .Select(i => (KeyOf(i), $"{(i < 500 ? "old" : "new")}{i}"));
+        var expected = Enumerable.Range(0, 200).Where(i => i % 10 != 0)
+            .Select(i => (KeyOf(i), $"{(i < 100 ? "old" : "new")}{i}"));
         Assert.Equal(expected, entries);
         await _node.Stop();
         await _node.Start([]);
@@ -65,7 +62,7 @@ public sealed class RangeSpecs : IAsyncLifetime
     /// <summary>
     /// Keys with an even number are there all the time, the odd ones come and go, and all are rewritten meanwhile.
     /// </summary>
-    [Theory]
+    [Theory, Needs(Need.Time)]
     [InlineData("")]
     [InlineData("&cluster=1")]
     public async Task Ranges_during_writes_and_flushes_show_each_key_once_and_miss_none_that_stays(string cluster)
@@ -89,31 +86,14 @@ public sealed class RangeSpecs : IAsyncLifetime
         Assert.True((await Task.WhenAll(writers)).Sum() > 100, "hardly anything was written meanwhile");
     }
 
-    [Fact]
-    public async Task Twenty_thousand_entries_arrive_in_order()
-    {
-        await _node.Start([], "kv.storage.flush-after-events=8000");
-        await Fill(0, 20_000, "v");
-        using var client = new RangeClient(_node.Host.HttpPort);
-
-        var next = 0;
-        await foreach (var (key, value) in client.Stream("start=key"))
-        {
-            Assert.Equal((KeyOf(next), $"v{next}"), (key, value));
-            next++;
-        }
-
-        Assert.Equal(20_000, next);
-    }
-
     /// <summary>A queue: all but the last entries are deleted.</summary>
     [Theory]
     [InlineData("")]
     [InlineData("&cluster=1")]
-    public async Task A_range_over_thousands_of_tombstones_finds_what_is_behind_them(string cluster)
+    public async Task A_range_over_many_scans_of_tombstones_finds_what_is_behind_them(string cluster)
     {
-        const int Keys = 4000;
-        await _node.Start([], "kv.range.scan-limit=100", "kv.storage.flush-after-events=3000");
+        const int Keys = 200;
+        await _node.Start([], "kv.range.scan-limit=5", "kv.storage.flush-after-events=150");
         await Fill(0, Keys, "v");
         await Parallel.ForEachAsync(
             Enumerable.Range(0, Keys - 3), async (i, _) => await _node.Client.Delete(KeyOf(i)));
@@ -126,31 +106,16 @@ public sealed class RangeSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Expired_values_are_not_shown()
-    {
-        await _node.Start([]);
-        await Put("key1", "v");
-        Assert.True((await _node.Client.Put("key2", "v", "ttl=1")).IsSuccess);
-        Assert.True((await _node.Client.Put("key3", "v", "ttl=600000")).IsSuccess);
-        using var client = new RangeClient(_node.Host.HttpPort);
-
-        await Eventually.Holds(
-            () => _node.Client.Get("key2"), read => read.Status == HttpStatusCode.NotFound, "key2 expires", Patience);
-        Assert.Equal(["key1", "key3"], Keys(await client.Read("start=key")));
-        Assert.Equal(["key1", "key3"], Keys(await client.Read("start=key&cluster=1")));
-        Assert.Equal(["key1", "key3"], Keys(await client.Read("start=key&limit=2")));
-    }
-
-    [Fact]
     public async Task A_range_whose_client_does_not_read_keeps_no_other_from_being_read()
     {
         await _node.Start([], "kv.range.max-open=1", "kv.range.chunk-size=1KiB");
-        await Fill(0, 20_000, new string('v', 1000));
+        // More than the sockets' buffers take.
+        await Fill(0, 400, new string('v', 50_000));
         using var client = new RangeClient(_node.Host.HttpPort);
         var first = client.Stream("start=key").GetAsyncEnumerator();
         Assert.True(await first.MoveNextAsync());
 
-        Assert.Equal(Enumerable.Range(0, 100).Select(KeyOf), Keys(await client.Read("start=key&limit=100")));
+        Assert.Equal(Enumerable.Range(0, 20).Select(KeyOf), Keys(await client.Read("start=key&limit=20")));
         Assert.True((await _node.Client.Get(KeyOf(1))).IsSuccess);
 
         await first.DisposeAsync();

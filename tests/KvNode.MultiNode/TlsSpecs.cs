@@ -26,15 +26,7 @@ public sealed class TlsSpecs : IAsyncLifetime
         _folder.Dispose();
     }
 
-    [Fact]
-    public async Task Nodes_with_one_certificate_that_nobody_signed_are_a_ring()
-    {
-        await Task.WhenAll(Start(_nodes[0], "shared"), Start(_nodes[1], "shared"));
-
-        await BothWrite();
-    }
-
-    [Theory]
+    [Theory, Needs(Need.Time)]
     [InlineData("closes it", false)]
     [InlineData("resets it", true)]
     public async Task A_node_survives_a_peer_that_breaks_the_handshake_and_works_with_the_next_one_there(

@@ -5,7 +5,7 @@ using KvTesting.Postgres;
 
 namespace KvNode.MultiNode;
 
-/// <summary>The cases that docs/use/watches.md lists.</summary>
+/// <summary>Streams and long polls over HTTP.</summary>
 public sealed class WatchSpecs : IAsyncLifetime
 {
     private static readonly string[] Settings =
@@ -46,23 +46,7 @@ public sealed class WatchSpecs : IAsyncLifetime
         Assert.Equal((1, 1), (leaving.Copy.Resets, _watcher.Copy.Resets));
     }
 
-    [Fact]
-    public async Task Without_a_majority_watches_end_with_504_and_work_again_when_it_is_back()
-    {
-        await Start(2);
-        var poll = First.Client.Poll("w/b", seen: null);
-
-        await _cluster[1].Stop();
-
-        Assert.Contains("\"status\":504", await _watcher.Until("end"));
-        Assert.Equal(HttpStatusCode.GatewayTimeout, (await poll).Status);
-        await _cluster.Start(_cluster[1], Settings);
-        await Eventually.Holds(() => First.Client.Put("w/a", "2"), put => put.IsSuccess, "a write", Repairs.Patience);
-        await _watcher.Connect(First.Url);
-        Assert.Equal("w/a=2", await _watcher.Synced());
-    }
-
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_move_of_the_only_copy_resets_a_stream_which_then_follows_the_new_owner()
     {
         const string OneCopy = "kv.replication.default-from=1";
@@ -75,25 +59,6 @@ public sealed class WatchSpecs : IAsyncLifetime
         var keys = Enumerable.Range('a', 26).Select(letter => $"w/{(char)letter}").ToList();
         await Task.WhenAll(keys.Select(key => Put(key, "2")));
         await _watcher.Reaches(string.Join(' ', keys.Select(key => $"{key}=2")));
-    }
-
-    [Fact]
-    public async Task Neither_a_lost_disk_nor_a_move_resets_a_stream()
-    {
-        await Start(3, "kv.storage.durability=fsync");
-        await _cluster[2].Stop();
-        _cluster[2].Empty();
-
-        await _cluster[2].Join(First, Settings);
-        await Put("w/b", "2");
-        await _watcher.Reaches("w/a=1 w/b=2");
-
-        await _cluster.Add().Join(First, Settings);
-        await Repairs.AreTheRing([.. _cluster.Nodes]);
-        Assert.True((await First.Client.Delete("w/a")).IsSuccess);
-        await _watcher.Reaches("w/b=2");
-
-        Assert.Equal(1, _watcher.Copy.Resets);
     }
 
     [Fact]

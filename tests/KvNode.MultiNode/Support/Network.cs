@@ -22,18 +22,9 @@ internal sealed class Network
     public Link Between(string? from, string? to) =>
         from is not null && to is not null && _links.TryGetValue((from, to), out var link) ? link : new Link();
 
-    /// <summary>What this node sends reaches no other.</summary>
-    public void CutFrom(string node) => LinksOf(link => link.From == node).ForEach(link => link.Cut());
-
-    /// <summary>What the others send does not reach this node.</summary>
-    public void CutTo(string node) => LinksOf(link => link.To == node).ForEach(link => link.Cut());
-
     /// <summary>The node and the others do not hear of one another.</summary>
-    public void Isolate(string node)
-    {
-        CutFrom(node);
-        CutTo(node);
-    }
+    public void Isolate(string node) =>
+        LinksOf(link => link.From == node || link.To == node).ForEach(link => link.Cut());
 
     public void Heal() => LinksOf(_ => true).ForEach(link => link.Heal());
 
