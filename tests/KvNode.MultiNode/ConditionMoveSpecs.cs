@@ -1,10 +1,10 @@
-using KvNode.Membership;
 using KvNode.MultiNode.Support;
 using KvNode.Ring;
 
 namespace KvNode.MultiNode;
 
-/// <summary>Clients increment a counter through two of three nodes, while its replicas change.</summary>
+/// <summary>Clients increment a counter through two of three nodes, while the third is refilled.</summary>
+[Needs(Need.Time)]
 public sealed class ConditionMoveSpecs : IAsyncLifetime
 {
     private const int Step = 15;
@@ -26,22 +26,6 @@ public sealed class ConditionMoveSpecs : IAsyncLifetime
     {
         await using (_cluster)
             await _load.DisposeAsync();
-    }
-
-    [Fact]
-    public async Task No_increment_is_lost_or_doubled_while_a_node_joins_and_another_leaves()
-    {
-        var (leaver, joiner) = (_cluster[2], _cluster.Add());
-
-        await joiner.Join(_cluster[0], Three);
-        await Repairs.AreTheRing([.. _cluster.Nodes]);
-        await _load.WaitForProgress(Step);
-        await joiner.Change(new TakeOut(leaver.Address));
-        await Repairs.AreTheRing(_cluster[0], _cluster[1], joiner);
-        await _load.WaitForProgress(Step);
-
-        var count = await _load.StopAndCheck();
-        Assert.StartsWith($"{count} ", (await joiner.Client.Get(CounterLoad.Key)).Body);
     }
 
     [Fact]

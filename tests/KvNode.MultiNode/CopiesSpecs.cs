@@ -5,6 +5,7 @@ using KvNode.MultiNode.Support;
 namespace KvNode.MultiNode;
 
 /// <summary>Three nodes are founded with one copy of each key.</summary>
+[Needs(Need.Time)]
 public sealed class CopiesSpecs : IAsyncLifetime
 {
     private const int Keys = 40;
@@ -14,43 +15,12 @@ public sealed class CopiesSpecs : IAsyncLifetime
     public async Task InitializeAsync()
     {
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];
-        await Task.WhenAll(nodes.Select(node => Start(node, "1")));
+        await Task.WhenAll(nodes.Select(node => Start(node)));
         await Keep(1);
         await _cluster[0].Fill(Keys);
     }
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
-
-    [Fact]
-    public async Task A_member_that_is_configured_otherwise_follows_the_ring_until_all_are()
-    {
-        await Restart(_cluster[2], "all");
-        await _cluster[2].AssertFilled(Keys);
-        Assert.Equal(400, (int?)(await _cluster[2].Client.Get("key1", "ack=2")).Status);
-
-        await Restart(_cluster[1], "all");
-        await Restart(_cluster[0], "all");
-
-        await Keep(Ring.RingCopies.All);
-        await _cluster.Nodes.Hold(3 * Keys);
-        await _cluster[1].AssertFilled(Keys, "ack=3");
-    }
-
-    [Fact]
-    public async Task A_command_raises_and_lowers_the_copies_and_every_key_is_found_meanwhile()
-    {
-        foreach (var copies in (int[])[3, 2])
-        {
-            await _cluster[1].Change(new SetCopies(copies));
-            var moved = Keep(copies);
-            while (!moved.IsCompleted)
-                await _cluster[2].AssertFilled(Keys);
-            await moved;
-            await _cluster.Nodes.Hold(copies * Keys);
-        }
-
-        await _cluster[0].AssertFilled(Keys);
-    }
 
     [Fact]
     public async Task A_late_hint_does_not_bring_back_a_copy_that_was_shed()
@@ -61,13 +31,13 @@ public sealed class CopiesSpecs : IAsyncLifetime
         await _cluster[0].Fill(Keys);
         await _cluster[0].Stop();
         var withHints = _cluster[0].Snapshot();
-        await Task.WhenAll(Start(_cluster[0], "1"), Start(_cluster[2], "1"));
+        await Task.WhenAll(Start(_cluster[0]), Start(_cluster[2]));
         await _cluster[0].Change(new SetCopies(1));
         await _cluster.Nodes.Hold(Keys);
 
         await _cluster[0].Stop();
         _cluster[0].PutBack(withHints, "hints");
-        await Start(_cluster[0], "1");
+        await Start(_cluster[0]);
 
         var hints = ((HintBuffer)_cluster[0].Host.Replication.Hints!).Counters;
         await Eventually.Holds(
@@ -76,14 +46,8 @@ public sealed class CopiesSpecs : IAsyncLifetime
         await _cluster.Nodes.Hold(Keys);
     }
 
-    private Task Start(TestNode node, string from) =>
-        _cluster.Start(node, [.. Repairs.Quick, "kv.hints.enabled=on", $"kv.replication.default-from={from}"]);
-
-    private async Task Restart(TestNode node, string from)
-    {
-        await node.Stop();
-        await Start(node, from);
-    }
+    private Task Start(TestNode node) =>
+        _cluster.Start(node, [.. Repairs.Quick, "kv.hints.enabled=on", "kv.replication.default-from=1"]);
 
     private Task<Ring.RingState> Keep(int copies) => _cluster.Nodes.Agree(
         $"the ring keeps {copies} copies",

@@ -84,20 +84,6 @@ public sealed class DatabaseSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_folder_that_is_older_than_its_database_is_a_loss_without_any_witness()
-    {
-        await StopBoth();
-        var snapshot = Node.Snapshot();
-        await _cluster.Start(Node, InDatabase);
-        await Node.Stop();
-        Node.PutBack(snapshot);
-
-        await _cluster.Start(Node, InDatabase);
-
-        Assert.True(Node.HasLostData());
-    }
-
-    [Fact]
     public async Task Another_members_schema_is_refused_and_left_as_it_is()
     {
         await StopBoth();

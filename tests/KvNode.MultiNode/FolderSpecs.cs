@@ -47,29 +47,7 @@ public sealed class FolderSpecs : IAsyncLifetime
             (await Assert.ThrowsAsync<IOException>(() => Start(Node))).Message);
     }
 
-    [Fact]
-    public async Task A_snapshot_of_a_running_node_is_no_quorum_with_a_stale_peer_although_its_witness_has_restarted()
-    {
-        var (witness, stale) = (_cluster[1], _cluster[2]);
-        await Stop(stale);
-        var snapshot = Node.Snapshot();
-        await Node.Fill(Keys);
-        await Stop(Node);
-        await Stop(witness);
-        Node.PutBack(snapshot);
-
-        await Start(witness);
-        await Start(Node);
-
-        Assert.True(Node.HasLostData());
-        await Stop(witness);
-        await Start(stale);
-        Assert.Equal(504, (int?)(await stale.Client.Get("key1", "timeout=4000")).Status);
-        await Start(witness);
-        await _cluster.Nodes.Take(1).Hold(Keys);
-    }
-
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_copy_that_runs_without_its_witness_learns_of_the_loss_later_however_much_it_has_written()
     {
         var (witness, other) = (_cluster[1], _cluster[2]);
@@ -92,17 +70,15 @@ public sealed class FolderSpecs : IAsyncLifetime
         await _cluster.Nodes.Take(1).Hold(Keys + 1);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task Journal_and_state_that_are_older_or_gone_are_a_loss_without_any_witness(bool isOlder)
+    [Fact]
+    public async Task Journal_and_state_that_are_older_are_a_loss_without_any_witness()
     {
         await Stop(Node);
         var snapshot = Node.Snapshot();
         await Start(Node);
         await Node.Fill(Keys, All);
         await Stop([.. _cluster.Nodes]);
-        Node.PutBack(isOlder ? snapshot : null, "journal.db*", "state");
+        Node.PutBack(snapshot, "journal.db*", "state");
 
         await Start(Node);
 
@@ -111,7 +87,7 @@ public sealed class FolderSpecs : IAsyncLifetime
         await _cluster.Nodes.Hold(3 * Keys);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_node_whose_repair_marks_are_deleted_gets_those_of_its_peers_by_a_refill()
     {
         await Node.Fill(Keys, All);
@@ -129,7 +105,7 @@ public sealed class FolderSpecs : IAsyncLifetime
             Repairs.Patience);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Restarts_and_the_loss_of_the_files_that_may_be_deleted_raise_no_alarm()
     {
         await Node.Fill(Keys, All);

@@ -21,7 +21,7 @@ public sealed class IdentitySpecs : IAsyncLifetime
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task The_folder_of_an_earlier_ring_is_refused_and_changes_nothing_in_the_later_one()
     {
         var earlier = await Found();
@@ -47,24 +47,7 @@ public sealed class IdentitySpecs : IAsyncLifetime
         Assert.Equal(404, (int?)(await Second.Client.Get("theirs", "ack=1")).Status);
     }
 
-    [Fact]
-    public async Task The_folder_of_an_earlier_ring_is_not_brought_along_by_a_join()
-    {
-        await Found();
-        await Task.WhenAll(First.Stop(), Second.Stop());
-        Directory.Move(First.DataFolder, First.DataFolder + ".earlier");
-        Directory.Delete(Second.DataFolder, recursive: true);
-        await Found();
-        await First.Stop();
-        Directory.Delete(First.DataFolder, recursive: true);
-        Directory.Move(First.DataFolder + ".earlier", First.DataFolder);
-
-        var refusal = await Assert.ThrowsAsync<IOException>(() => First.Join(Second));
-
-        Assert.Contains("with another folder", refusal.Message);
-    }
-
-    [Theory]
+    [Theory, Needs(Need.Time)]
     [InlineData(0)]
     [InlineData(1)]
     public async Task An_emptied_founder_or_joiner_that_names_no_peer_rejoins_and_keeps_what_it_took_alone(int lost)

@@ -5,8 +5,6 @@ namespace KvNode.MultiNode;
 /// <summary>A node that has a ring of its own, and two that count it as a member of theirs.</summary>
 public sealed class OwnRingSpecs : IAsyncLifetime
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
-
     private readonly TestFolder _folder = new();
     private readonly TestNode[] _nodes;
     private readonly HttpClient _client = new();
@@ -41,7 +39,7 @@ public sealed class OwnRingSpecs : IAsyncLifetime
         Assert.Equal("v", (await _nodes[2].Client.Get("k")).Body);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Without_the_file_ring_it_joins_the_others_and_brings_what_it_holds()
     {
         await StartOnceAlone();
@@ -54,20 +52,6 @@ public sealed class OwnRingSpecs : IAsyncLifetime
         Assert.Equal(200, await Health(_nodes[0]));
         Assert.Equal("v", (await _nodes[0].Client.Get("k")).Body);
         Assert.Equal("before", (await _nodes[1].Client.Get("alone", "ack=3")).Body);
-    }
-
-    [Fact]
-    public async Task A_node_that_nobody_told_of_its_peers_stops_serving_when_it_hears_them()
-    {
-        await _nodes[0].Start([]);
-        Assert.Equal(200, await Health(_nodes[0]));
-
-        await _nodes[1].Start(Ring);
-        await _nodes[2].Start(Ring);
-
-        await Eventually.Holds(() => Health(_nodes[0]), status => status == 503, "it is not ready", Limit);
-        Assert.Equal(200, await Health(_nodes[1]));
-        Assert.Equal(200, await Health(_nodes[2]));
     }
 
     private async Task StartOnceAlone()

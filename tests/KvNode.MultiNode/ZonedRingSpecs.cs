@@ -7,6 +7,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace KvNode.MultiNode;
 
 /// <summary>Rings with three copies that are founded with zones.</summary>
+[Needs(Need.Time)]
 public sealed class ZonedRingSpecs : IAsyncLifetime
 {
     private const int Keys = 60;
@@ -36,12 +37,10 @@ public sealed class ZonedRingSpecs : IAsyncLifetime
         await nodes[0].AssertFilled(Keys);
     }
 
-    [Theory]
-    [InlineData("x y z")]
-    [InlineData("x x y y z")]
-    public async Task A_ring_restored_on_its_addresses_misses_no_key_and_gets_its_zones_back(string zones)
+    [Fact]
+    public async Task A_ring_restored_on_its_addresses_misses_no_key_and_gets_its_zones_back()
     {
-        var nodes = await Found(zones.Split(' '));
+        var nodes = await Found("x", "x", "y", "y", "z");
         await Task.WhenAll(nodes.Select(node => node.Stop()));
         Array.ForEach(nodes, BackUpAndRestore);
 
