@@ -51,7 +51,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         Assert.NotEqual(404, (int?)(await emptied[0].Client.Get("key0")).Status);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Founders_that_are_all_emptied_wait_for_a_late_member_and_return_to_its_ring()
     {
         _founders = Add(2);
@@ -71,7 +71,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         Assert.All(_founders, node => Assert.True(node.HasLostData()));
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_ring_of_one_gains_founders_while_it_is_down_and_is_restored_in_part_and_whole()
     {
         var first = _cluster.Add();
@@ -98,7 +98,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         await _founders[2].AssertFilled(Keys);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_joiner_gets_no_ring_until_the_missing_founder_is_removed_which_may_then_join_too()
     {
         _founders = Add(2);

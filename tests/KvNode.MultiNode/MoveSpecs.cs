@@ -43,7 +43,7 @@ public sealed class MoveSpecs : IAsyncLifetime
         Assert.Contains("has left", (await Assert.ThrowsAsync<IOException>(() => First.Join(third))).Message);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_node_whose_rows_are_rolled_back_to_before_a_move_sheds_them_again()
     {
         await First.Stop();
@@ -61,7 +61,7 @@ public sealed class MoveSpecs : IAsyncLifetime
         await First.AssertFilled(Keys);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_range_goes_on_across_a_move_without_a_gap_or_a_repeat()
     {
         await First.Stop();
@@ -80,7 +80,7 @@ public sealed class MoveSpecs : IAsyncLifetime
         Assert.Equal(Enumerable.Range(0, Keys).Select(i => Key.Of($"key{i}")).Order(), entries.Select(one => one.Key));
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_dead_node_is_replaced_by_an_empty_one_that_ran_alone_and_serves_nobody_if_it_returns()
     {
         var (dead, spare) = (_cluster.Add(), _cluster.Add());
@@ -101,7 +101,7 @@ public sealed class MoveSpecs : IAsyncLifetime
             () => dead.Client.Get("key1"), answer => answer.Body.Contains("has left"), "it knows", Repairs.Patience);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_move_that_waits_for_an_absent_node_hinders_no_request_and_can_be_cancelled()
     {
         var (joiner, absent) = (_cluster.Add(), _cluster.Add());
@@ -119,7 +119,7 @@ public sealed class MoveSpecs : IAsyncLifetime
         await new[] { joiner }.Hold(Keys + 1);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_node_that_began_a_ring_of_its_own_comes_over_with_its_data()
     {
         var outsider = _cluster.Add();
@@ -134,7 +134,7 @@ public sealed class MoveSpecs : IAsyncLifetime
         Assert.Equal("kept", (await First.Client.Get("own")).Body);
     }
 
-    [Theory]
+    [Theory, Needs(Need.Time)]
     [InlineData("10d")]
     [InlineData("30d")]
     [InlineData("off")]

@@ -31,7 +31,7 @@ public sealed class NameSpecs
         Assert.Equal(new NodeFinder.Found($"kv-0.invalid:{node.ListenPort}"), result);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Nodes_whose_names_lead_to_each_other_keep_running_and_meet_once_the_names_are_right()
     {
         await using var cluster = TestCluster.Empty();
@@ -64,7 +64,7 @@ public sealed class NameSpecs
         clusterNames.ForEach(name => name.Dispose());
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Nodes_join_through_a_balancer_that_also_leads_to_themselves_and_to_a_dead_node()
     {
         await using var cluster = await TestCluster.Start(1);

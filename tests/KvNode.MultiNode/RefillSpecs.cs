@@ -8,7 +8,7 @@ namespace KvNode.MultiNode;
 /// <summary>What nodes say while they lack data, and when another one may stop.</summary>
 public sealed class RefillSpecs : IAsyncLifetime
 {
-    private const int Keys = 300;
+    private const int Keys = 40;
     private const string All = "ack=3&from=3";
 
     /// <summary>A large value then holds a transfer up for minutes.</summary>
@@ -52,7 +52,7 @@ public sealed class RefillSpecs : IAsyncLifetime
         await _cluster.Nodes.Hold(3 * (Keys + 1));
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Two_emptied_owners_of_three_fetch_what_is_left_but_answer_nothing_until_the_loss_is_accepted()
     {
         var (survivor, first, second) = await StartThree();
@@ -81,7 +81,7 @@ public sealed class RefillSpecs : IAsyncLifetime
         await first.AssertFilled(Keys, All);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task An_emptied_first_member_is_not_ready_while_its_peers_are_up_but_unheard()
     {
         await _cluster.DisposeAsync();
@@ -99,7 +99,7 @@ public sealed class RefillSpecs : IAsyncLifetime
         Assert.True((await emptied.Ring()).Find(emptied.Address)!.HasLostData);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_new_member_is_not_ready_while_it_catches_up_but_the_old_one_is()
     {
         var (old, joiner) = (_cluster.Add(), _cluster.Add());

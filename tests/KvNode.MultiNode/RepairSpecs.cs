@@ -57,7 +57,7 @@ public sealed class RepairSpecs : IAsyncLifetime
         await node.AssertFilled(Keys - 1);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task An_emptied_node_and_a_stale_one_are_no_quorum_until_the_third_has_refilled_it()
     {
         await Start(Repairs.Quick);
@@ -77,7 +77,7 @@ public sealed class RepairSpecs : IAsyncLifetime
             () => stale.Client.Get("key1", All), answer => answer.Body == "1", "it counts again", Repairs.Patience);
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Rows_that_were_lost_to_damage_are_refilled()
     {
         await Start(Repairs.Quick);

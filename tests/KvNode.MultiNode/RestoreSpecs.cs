@@ -39,7 +39,7 @@ public sealed class RestoreSpecs : IAsyncLifetime
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
-    [Theory]
+    [Theory, Needs(Need.Time)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task A_ring_that_began_empty_takes_no_backup_and_all_nodes_restored_together_keep_everything(
@@ -89,7 +89,7 @@ public sealed class RestoreSpecs : IAsyncLifetime
         await _cluster.Nodes.Hold(2 * (Keys - 1));
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_backup_of_another_ring_is_refused_before_the_ring_hears_of_a_new_member()
     {
         Peer.Empty();

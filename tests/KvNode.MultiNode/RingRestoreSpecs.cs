@@ -80,7 +80,7 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
         await _pbm.Says("accept-loss", "no loss to accept");
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_member_that_never_starts_can_be_removed_and_its_backup_counts_as_missing()
     {
         TestNode[] nodes = [.. lost.Nodes.Take(3).Select(Restore)];

@@ -80,7 +80,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
         Assert.StartsWith(key, (await Assert.ThrowsAsync<ConfigurationException>(
             () => Start(0, [.. Secure(0), $"{key}={value}"]))).Message);
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Certificates_and_authorities_rotate_under_load_without_a_failed_request()
     {
         await Task.WhenAll(All.Select(i => Start(i, Secure(i))));
@@ -111,7 +111,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
         await WriteToAll(client, "restarted");
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_ring_adopts_HTTPS_and_keys_node_by_node_and_TLS_between_nodes_by_a_full_stop()
     {
         const string NoPeerTls = "kv.access.peer-tls=off", NoCluster = "kv.cluster.enabled=off";
