@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using KvNode.Hosting;
 using KvNode.MultiNode.Support;
 using KvNode.Settings;
+using KvTesting.Releases;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode;
@@ -18,6 +19,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     {
         ["f1ccff8"] = new(2026, 12, 26, 20, 30, 0, TimeSpan.Zero),
         ["7476095"] = new(2026, 12, 28, 13, 30, 0, TimeSpan.Zero),
+        ["378cccb"] = new(2026, 12, 30, 13, 30, 0, TimeSpan.Zero),
     };
 
     /// <summary>The port in each node's name, and the one that it listens on.</summary>
@@ -27,24 +29,42 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     private readonly TestFolder _folder = new();
     private readonly List<NodeHost> _nodes = [];
 
-    /// <param name="days">Hints are still delivered on the first day; after 30, all is older than gc-grace.</param>
     [Theory]
+    [InlineData("stopped", "a", 30)]
+    [InlineData("killed", "abc", 0)]
+    [InlineData("backup", "a", 30)]
+    public Task Every_node_has_every_entry_of_the_latest_release(string archive, string letters, int days) =>
+        AssertWhole("378cccb", archive, letters, days);
+
+    [Theory, Needs(Need.Time)]
     [InlineData("f1ccff8", "stopped", "a", 30)]
     [InlineData("f1ccff8", "killed", "abc", 0)]
     [InlineData("f1ccff8", "backup", "a", 30)]
     [InlineData("7476095", "stopped", "a", 30)]
     [InlineData("7476095", "killed", "abc", 0)]
     [InlineData("7476095", "backup", "a", 30)]
-    public async Task Every_node_has_every_entry(string commit, string archive, string letters, int days)
+    public Task Every_node_has_every_entry_of_earlier_ones(string commit, string archive, string letters, int days) =>
+        AssertWhole(commit, archive, letters, days);
+
+    public Task InitializeAsync() => Task.CompletedTask;
+
+    public async Task DisposeAsync()
+    {
+        await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
+        _folder.Dispose();
+    }
+
+    /// <param name="days">Hints are still delivered on the first day; after 30, all is older than gc-grace.</param>
+    private async Task AssertWhole(string commit, string archive, string letters, int days)
     {
         await Extract(commit, archive);
         var tags = commit == "f1ccff8" ? [] : TagsOf(commit, archive);
         var time = new ShiftedTime(Made[commit].AddDays(days) - DateTimeOffset.UtcNow);
+        var hasZones = commit == "378cccb";
 
-        await Task.WhenAll(Enumerable.Range(0, 3).Select(node => Start(archive, node, time)));
+        await Task.WhenAll(Enumerable.Range(0, 3).Select(node => Start(archive, node, hasZones, time)));
 
-        var expected = letters.SelectMany(EntriesOf).Concat(tags.Keys.Select(key => (Key: key, Value: "second")))
-            .OrderBy(entry => entry.Key, StringComparer.Ordinal).ToList();
+        var expected = ReleasedRing.EntriesOf(commit, letters);
         foreach (var node in _nodes)
         {
             using var ranges = new RangeClient(node.HttpPort);
@@ -56,24 +76,10 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         }
 
         await AssertTagsHold(tags);
+
+        // The kill came before the last write's hints were on the disk, so only two nodes hold it.
+        bool IsDue((string Key, string Value) entry) => entry.Key != (commit == "378cccb" ? "ccounter" : "ccas19");
     }
-
-    public Task InitializeAsync() => Task.CompletedTask;
-
-    public async Task DisposeAsync()
-    {
-        await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
-        _folder.Dispose();
-    }
-
-    private static IEnumerable<(string Key, string Value)> EntriesOf(char letter) => Enumerable.Range(0, 300)
-        .Where(i => i % 10 != 0)
-        .Select(i => (Key: $"{i}", Value: i % 10 == 1 ? $"again-{i}" : $"value-{i}"))
-        .Concat([("long", new string('x', 20_000)), ("empty", ""), ("ttl-far", "far"), ("ключ +%", "unicode")])
-        .Select(entry => (letter + entry.Item1, entry.Item2));
-
-    /// <summary>The kill came before the last key's hints were on the disk, so only two nodes hold it.</summary>
-    private static bool IsDue((string Key, string Value) entry) => entry.Key != "ccas19";
 
     private static string FileOf(string commit, string name) =>
         Path.Combine(Repository.Root, "tests/Released", commit, name);
@@ -104,7 +110,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         await TarFile.ExtractToDirectoryAsync(tar, _folder.Path, overwriteFiles: false);
     }
 
-    private async Task Start(string archive, int node, TimeProvider time)
+    private async Task Start(string archive, int node, bool hasZones, TimeProvider time)
     {
         var stored = Path.Combine(_folder.Path, archive, $"node{node + 1}");
         var data = archive == "backup" ? stored + "-restored" : stored;
@@ -117,11 +123,11 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
                 $"{Tcp}.transport-class=\"{typeof(DetourTransport).AssemblyQualifiedName}\"",
                 .. _ports.Select(port => $"{Tcp}.detours.{port.Named}={port.Free}"),
                 "kv.http.host=127.0.0.1", "kv.http.port=0", "kv.pbm.enabled=off", "kv.repair.interval=off",
-                .. Repairs.Quick,
+                .. Repairs.Quick, .. hasZones ? [$"kv.node.zone={"abc"[node]}"] : Array.Empty<string>(),
             ]));
         if (data != stored)
             await new RestoreService(stored, settings, time, NullLogger.Instance).StartAsync(CancellationToken.None);
-        var host = await NodeHost.StartAsync(settings, NullLoggerFactory.Instance, time);
+        var host = await NodeHost.StartAsync(settings, NodeErrors.Loggers, time);
         lock (_nodes)
             _nodes.Add(host);
     }

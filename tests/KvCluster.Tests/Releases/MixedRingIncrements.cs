@@ -3,7 +3,7 @@ using Client = Akka.Kv.Client.KvClient;
 
 namespace KvCluster.Tests.Releases;
 
-/// <summary>Nodes of the latest release store a counter, but only an upgraded one takes its increments.</summary>
+/// <summary>Nodes of 1.1.0-alpha.0.865 store a counter, but only an upgraded one takes its increments.</summary>
 internal static class MixedRingIncrements
 {
     public static async Task Check(Node upgraded, Node former)

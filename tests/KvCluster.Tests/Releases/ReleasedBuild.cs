@@ -6,8 +6,11 @@ internal sealed class ReleasedBuild(string commit)
     /// <summary>1.1.0-alpha.0.608: it has no levels, conditions, batches, listings or watches.</summary>
     public const string BeforeLevels = "f1ccff8";
 
-    /// <summary>1.1.0-alpha.0.865.</summary>
-    public const string Latest = "7476095";
+    /// <summary>1.1.0-alpha.0.865: it has no zones, increments or blob files.</summary>
+    public const string BeforeZones = "7476095";
+
+    /// <summary>1.1.0-alpha.0.1104.</summary>
+    public const string Latest = "378cccb";
 
     private string Folder => Path.Combine(Repository.Root, "artifacts", "released", commit);
 
@@ -15,7 +18,7 @@ internal sealed class ReleasedBuild(string commit)
 
     public string Pbm => Path.Combine(Folder, "Pbm", "Pbm.dll");
 
-    /// <summary>Does nothing if <c>./build.sh test</c> or an earlier run has built it.</summary>
+    /// <summary>Does nothing if <c>./build.sh test --all</c> or an earlier run has built it.</summary>
     public async Task Make()
     {
         var script = Path.Combine(Repository.Root, "tests", "Released", "build.sh");

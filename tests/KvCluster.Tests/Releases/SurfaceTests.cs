@@ -1,6 +1,7 @@
 namespace KvCluster.Tests.Releases;
 
 /// <summary><c>KV_RELEASED=write</c> takes the latest release's lists from its build.</summary>
+[Needs(Need.Time)]
 public sealed class SurfaceTests
 {
     private static readonly bool IsWriting = Environment.GetEnvironmentVariable("KV_RELEASED") == "write";
@@ -36,7 +37,8 @@ public sealed class SurfaceTests
             await File.WriteAllLinesAsync(file, present.Distinct().Order(StringComparer.Ordinal));
         var released = await File.ReadAllLinesAsync(file);
         Assert.NotEmpty(released);
-        return released.Union(await File.ReadAllLinesAsync(FileOf(ReleasedBuild.BeforeLevels))).Except(present);
+        string[] earlier = [ReleasedBuild.BeforeLevels, ReleasedBuild.BeforeZones];
+        return released.Union(earlier.SelectMany(commit => File.ReadLines(FileOf(commit)))).Except(present);
 
         string FileOf(string commit) => Path.Combine(Repository.Root, "tests", "Released", commit, list + ".txt");
     }

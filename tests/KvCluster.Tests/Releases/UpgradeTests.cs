@@ -47,9 +47,9 @@ public sealed partial class UpgradeTests : IDisposable
     }
 
     [Fact, Needs(Need.Releases)]
-    public async Task A_ring_of_the_latest_release_keeps_identity_conditions_and_watches_and_then_applies_zones()
+    public async Task A_ring_from_before_zones_keeps_identity_conditions_and_watches_and_then_applies_zones()
     {
-        var released = new ReleasedBuild(ReleasedBuild.Latest);
+        var released = new ReleasedBuild(ReleasedBuild.BeforeZones);
         await using var load = await StartUnderLoad(released);
         using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
         await using var counter = new CounterLoad([first, last], clients: 2);
@@ -75,6 +75,33 @@ public sealed partial class UpgradeTests : IDisposable
         Assert.Contains(identity, await StatusByPbmOf(released));
         await LargeValuesGoToBlobFiles(_cluster[1]);
         await FormerReleaseRefusesFolderOf(_cluster[1], released, format: 5);
+    }
+
+    [Fact, Needs(Need.Releases)]
+    public async Task A_ring_of_the_latest_release_keeps_zones_and_blob_files_and_can_go_back_even_at_the_end()
+    {
+        var released = new ReleasedBuild(ReleasedBuild.Latest);
+        foreach (var node in _cluster.Nodes)
+            node.Zone = $"rack-{node.Name}";
+        await using var load = await StartUnderLoad(released);
+        await ZonesAreApplied();
+        await LargeValuesGoToBlobFiles(_cluster[0]);
+        using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
+        await using var counter = new CounterLoad([first, last], clients: 2);
+        var (identity, today) = (IdentityOf(_cluster[0]), KvNodeBinary.Path);
+
+        foreach (var (node, build) in new[] { (0, today), (1, today), (2, today), (0, released.Node) })
+        {
+            await Restart(load, node, build);
+            await counter.WaitForProgress(5);
+        }
+
+        await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], "watched/");
+        await counter.StopAndCheck();
+        await AssertNothingLost(load);
+        await ZonesAreApplied();
+        Assert.Equal("5", FormatOf(_cluster[0]));
+        Assert.All(_cluster.Nodes, node => Assert.Equal(identity, IdentityOf(node)));
     }
 
     public void Dispose() => _cluster.Dispose();
@@ -154,10 +181,12 @@ public sealed partial class UpgradeTests : IDisposable
         await Eventually.Holds(
             () => Pbm(KvNodeBinary.Pbm, _cluster[1], "zones", "--apply"), answer => answer.ExitCode == 0,
             "the zones are accepted", Limit);
-        await Eventually.Holds(
-            () => Task.FromResult(_cluster.Nodes.All(node => RingOf(node).Contains($"former=1:{node.Zone} "))),
-            haveAll => haveAll, "every node has finished the move into its zone", Limit);
+        await ZonesAreApplied();
     }
+
+    private Task ZonesAreApplied() => Eventually.Holds(
+        () => _cluster.Nodes.All(node => RingOf(node).Contains($"former=1:{node.Zone} ")),
+        "every node has finished the move into its zone");
 
     private async Task<LoadDriver> StartUnderLoad(ReleasedBuild released)
     {

@@ -12,16 +12,19 @@ public sealed class ReleasedTypesTests
     /// <summary>Marks the lines of what a user's code has to supply.</summary>
     private const string Needs = " needs ";
 
-    private const string Latest = "7476095";
+    private const string Latest = "378cccb";
 
     private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
     private static readonly string[] Assemblies =
-        ["KvMessages", "KvHttp", "KvNode", "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination"];
+    [
+        "KvMessages", "KvHttp", "KvNode", "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination",
+        "Akka.Kv.Testing",
+    ];
 
     private readonly List<string> _today = [.. Assemblies.Select(Assembly.Load).SelectMany(Describe)];
 
-    public static TheoryData<string> Commits => ["f1ccff8", Latest];
+    public static TheoryData<string> Commits => ["f1ccff8", "7476095", Latest];
 
     [Theory]
     [MemberData(nameof(Commits))]

@@ -1,0 +1,31 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using System.Text;
+using KvCluster.Tests.Bulk;
+using KvCluster.Tests.Data;
+using KvTesting.Releases;
+
+namespace KvCluster.Tests.Releases;
+
+public sealed class ReleasedSnapshotTests
+{
+    [Fact]
+    public async Task A_snapshot_of_the_latest_release_is_restored_whole()
+    {
+        using var folder = new TestFolder();
+        await using (var file = File.OpenRead(Repository.PathOf("tests/Released/378cccb/snapshot.tar.gz")))
+            await TarFile.ExtractToDirectoryAsync(new GZipStream(file, CompressionMode.Decompress), folder.Path, false);
+        using var cluster = await Cluster.Start(1);
+        using var shell = new Shell(cluster[0].Url);
+        using var entries = new Entries(cluster[0].Url);
+
+        var said = await shell.Run($"akka-kv snapshot restore '{folder.Path}/snapshot' --timeout 1m");
+
+        Assert.EndsWith("Restored 300 entries.", said);
+        var restored = await entries.Under("");
+        Assert.Equal(
+            ReleasedRing.EntriesOf("378cccb", "a"),
+            restored.Select(entry => (entry.Key, Encoding.UTF8.GetString(Convert.FromBase64String(entry.Value)))));
+        Assert.Equal("attl-far", Assert.Single(restored, entry => entry.ExpiresAt is not null).Key);
+    }
+}

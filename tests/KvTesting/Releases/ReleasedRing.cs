@@ -1,0 +1,30 @@
+namespace KvTesting.Releases;
+
+/// <summary>What was written to the rings whose folders, backups and snapshots are in tests/Released.</summary>
+public static class ReleasedRing
+{
+    /// <param name="letters">Each begins the keys of one round of writes.</param>
+    /// <returns>The values that are neither deleted nor expired, in key order.</returns>
+    public static List<(string Key, string Value)> EntriesOf(string commit, string letters) =>
+    [
+        .. letters.SelectMany(letter => RoundOf(commit).Select(entry => (Key: letter + entry.Key, entry.Value)))
+            .OrderBy(entry => entry.Key, StringComparer.Ordinal),
+    ];
+
+    private static IEnumerable<(string Key, string Value)> RoundOf(string commit) => commit switch
+    {
+        "f1ccff8" =>
+        [
+            .. Enumerable.Range(0, 300).Where(i => i % 10 != 0)
+                .Select(i => ($"{i}", i % 10 == 1 ? $"again-{i}" : $"value-{i}")),
+            ("long", new string('x', 20_000)), ("empty", ""), ("ttl-far", "far"), ("ключ +%", "unicode"),
+        ],
+        "7476095" => [.. RoundOf("f1ccff8"), .. Enumerable.Range(0, 20).Select(i => ($"cas{i}", "second"))],
+        "378cccb" =>
+        [
+            .. RoundOf("7476095"), ("counter", "15"),
+            .. "01234".Select(digit => ($"blob{digit}", new string(digit, 100_000))),
+        ],
+        _ => throw new ArgumentException($"{commit} has left no ring", nameof(commit)),
+    };
+}
