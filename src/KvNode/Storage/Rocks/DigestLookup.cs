@@ -26,19 +26,19 @@ internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
     public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests)
     {
         EntryStamp[] found = [.. digests];
-        database.ReadIndex(db =>
+        database.ReadIndex(handles =>
         {
             for (var start = 0; start < found.Length; start += Batch)
             {
                 var batch = found.AsSpan(start, Math.Min(Batch, found.Length - start));
-                Ask(db, batch);
+                Ask(handles, batch);
                 TakeResults(batch);
             }
         });
         return found;
     }
 
-    private void Ask(RocksDb db, ReadOnlySpan<EntryStamp> batch)
+    private void Ask(RocksHandles handles, ReadOnlySpan<EntryStamp> batch)
     {
         var offset = 0;
         for (var i = 0; i < batch.Length; i++)
@@ -51,7 +51,7 @@ internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
 
         // Keys with equal hashes may be in any order, so the last argument lets RocksDB sort.
         Native.Instance.rocksdb_batched_multi_get_cf(
-            db.Handle, _options.Handle, database.Index.Handle, (nuint)batch.Length, _keys, _lengths,
+            handles.Db.Handle, _options.Handle, handles[RocksFamily.Index].Handle, (nuint)batch.Length, _keys, _lengths,
             Marshal.UnsafeAddrOfPinnedArrayElement(_values, 0), _errors, 0);
     }
 

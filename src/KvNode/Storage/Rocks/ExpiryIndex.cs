@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using KvMessages;
-using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
@@ -13,10 +12,10 @@ internal static class ExpiryIndex
 {
     private static readonly byte[] Nothing = [];
 
-    public static void Add(WriteBatch batch, ColumnFamilyHandle family, Entry entry)
+    public static void Add(RocksBatch batch, Entry entry)
     {
         if (entry.ExpiresAt is { } expiresAt)
-            batch.Put(RowOf(entry.Key, expiresAt), Nothing, family);
+            batch.Put(RocksFamily.Expiry, RowOf(entry.Key, expiresAt), Nothing);
     }
 
     /// <summary>Builds an index key. A null key gives the lowest index key for that time.</summary>

@@ -33,12 +33,12 @@ internal sealed class IndexRows(RocksDatabase database, char kind)
 
     /// <summary>Visits the rows whose numbers lie in a range, both ends included.</summary>
     /// <exception cref="EntryTableException">They cannot be read.</exception>
-    public void Scan(ulong first, ulong last, Visitor visit) => database.ReadIndex(db =>
+    public void Scan(ulong first, ulong last, Visitor visit) => database.ReadIndex(handles =>
     {
         // Without a bound, the iterator would step over all deleted rows that follow the range.
         var options = new ReadOptions().SetIterateUpperBound(
             last == ulong.MaxValue ? [(byte)(kind + 1)] : KeyOf(last + 1));
-        using var rows = db.NewIterator(database.Index, options);
+        using var rows = handles.Db.NewIterator(handles[RocksFamily.Index], options);
         for (rows.Seek(KeyOf(first)); rows.Valid(); rows.Next())
         {
             var key = rows.GetKeySpan();

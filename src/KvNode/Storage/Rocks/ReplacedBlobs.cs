@@ -40,7 +40,7 @@ internal sealed class ReplacedBlobs(RocksDatabase database)
     }
 
     private long BlobSizeOf(Key key) =>
-        database.Get(database.Entries, key.Utf8.Span, Flushed) is { Length: >= RocksOptions.BlobSize } row
+        database.Get(RocksFamily.Entries, key.Utf8.Span, Flushed) is { Length: >= RocksOptions.BlobSize } row
             ? row.Length
             : 0;
 }

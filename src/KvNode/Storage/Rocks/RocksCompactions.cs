@@ -19,26 +19,28 @@ internal sealed class RocksCompactions(RocksDatabase database)
     public void MergeAll(bool rewritesAll, CancellationToken stop)
     {
         database.Flush();
-        Run(database.Entries, rewritesAll, blobShare: 0, stop);
-        Run(database.Index, rewritesAll, blobShare: 0, stop);
+        Run(RocksFamily.Entries, rewritesAll, blobShare: 0, stop);
+        Run(RocksFamily.Index, rewritesAll, blobShare: 0, stop);
     }
 
     /// <summary>Leaves one row for each key, and so finds all garbage in the blob files.</summary>
     /// <returns>False if it was stopped or may have failed.</returns>
-    public bool MergeEntries(CancellationToken stop) => Run(database.Entries, rewritesAll: false, blobShare: 0, stop);
+    public bool MergeEntries(CancellationToken stop) =>
+        Run(RocksFamily.Entries, rewritesAll: false, blobShare: 0, stop);
 
     /// <summary>Moves the live blobs of the oldest files to new ones.</summary>
     /// <returns>False if it was stopped or may have failed.</returns>
     public bool MoveOldestBlobs(long files, long allFiles, CancellationToken stop) =>
         // RocksDB rounds the number of files down.
-        Run(database.Entries, rewritesAll: true, Math.Min(1, (files + 0.5) / allFiles), stop);
+        Run(RocksFamily.Entries, rewritesAll: true, Math.Min(1, (files + 0.5) / allFiles), stop);
 
     /// <summary>The C API drops the status. The log or the next write reports a failure.</summary>
-    private bool Run(ColumnFamilyHandle family, bool rewritesAll, double blobShare, CancellationToken stop)
+    private bool Run(RocksFamily family, bool rewritesAll, double blobShare, CancellationToken stop)
     {
         var errors = database.Number("rocksdb.background-errors");
-        database.Change(db =>
+        database.Change(handles =>
         {
+            var db = handles.Db;
             using var ending = stop.Register(() => Native.Instance.rocksdb_disable_manual_compaction(db.Handle));
             var options = Native.Instance.rocksdb_compactoptions_create();
             if (rewritesAll)
@@ -49,7 +51,7 @@ internal sealed class RocksCompactions(RocksDatabase database)
                 Native.Instance.rocksdb_compactoptions_set_blob_garbage_collection_age_cutoff(options, blobShare);
             }
 
-            Native.Instance.rocksdb_compact_range_cf_opt(db.Handle, family.Handle, options, 0, 0, 0, 0);
+            Native.Instance.rocksdb_compact_range_cf_opt(db.Handle, handles[family].Handle, options, 0, 0, 0, 0);
             Native.Instance.rocksdb_compactoptions_destroy(options);
         });
         return !stop.IsCancellationRequested && database.Number("rocksdb.background-errors") == errors;

@@ -16,7 +16,7 @@ namespace KvNode.Storage.Rocks;
 internal sealed class RocksCursor : IEntryCursor
 {
     private readonly RocksDatabase _database;
-    private readonly RocksDb _db;
+    private readonly RocksHandles _handles;
     private readonly Key? _end;
 
     /// <summary>The lost ranges that have not been reported yet, in key order.</summary>
@@ -38,7 +38,7 @@ internal sealed class RocksCursor : IEntryCursor
     {
         (_database, _last, _end) = (database, from, to);
         _lost = new Queue<DamagedRange>(lost.Where(range => range.Meets(from, to)));
-        _db = database.Enter();
+        _handles = database.Enter();
         _rows = Open().Seek(from.Utf8.Span);
     }
 
@@ -103,7 +103,7 @@ internal sealed class RocksCursor : IEntryCursor
 
     /// <summary>Does not fill the block cache: a scan reads each block once and would evict hot blocks.</summary>
     private Iterator Open() =>
-        _db.NewIterator(_database.Entries, new ReadOptions().SetFillCache(false));
+        _handles.Db.NewIterator(_handles[RocksFamily.Entries], new ReadOptions().SetFillCache(false));
 
     private Entry? End()
     {

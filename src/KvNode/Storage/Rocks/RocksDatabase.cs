@@ -4,14 +4,14 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// The open RocksDB database of a node's state. RocksDB crashes the process if a handle outlives its database, so every
-/// use lies between <see cref="Enter"/> and <see cref="Leave"/>, and closing waits for the last user.
+/// The open RocksDB database of a node's state. RocksDB crashes the process if a handle outlives its database, so
+/// handles exist only between <see cref="Enter"/> and <see cref="Leave"/>, and closing waits for the last user.
 /// </summary>
 internal sealed class RocksDatabase : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    private readonly RocksDb _db;
+    private readonly RocksHandles _handles;
     private readonly BackgroundErrors _errors;
     private readonly RocksWrites _writes;
     private readonly FlushOptions _retry = new FlushOptions().SetWaitForFlush(true);
@@ -22,6 +22,8 @@ internal sealed class RocksDatabase : IDisposable
 
     /// <summary>Kept for the next flush, which then stops the node.</summary>
     private volatile EntryTableException? _indexDamage;
+
+    private bool _isDisposed;
 
     /// <exception cref="EntryTableException">It cannot be opened.</exception>
     public RocksDatabase(RocksSettings settings)
@@ -44,34 +46,18 @@ internal sealed class RocksDatabase : IDisposable
             _errors.ListenTo(options);
             var folder = settings.IsReadOnly ? settings.Frozen?.Make() ?? settings.Folder : settings.Folder;
             ManifestCheck.ThrowIfEndless(folder, Place);
-            _db = settings.IsReadOnly
+            _handles = new RocksHandles(settings.IsReadOnly
                 ? RocksDb.OpenReadOnly(options, folder, families, false)
-                : RocksDb.Open(options, folder, families);
+                : RocksDb.Open(options, folder, families));
         }
         catch (RocksDbException e)
         {
             throw RocksFailure.Of(Place, e);
         }
-
-        Entries = _db.GetDefaultColumnFamily();
-        Expiry = _db.GetColumnFamily(RocksOptions.ExpiryName);
-        Meta = _db.GetColumnFamily(RocksOptions.MetaName);
     }
 
     /// <summary>The database's folder.</summary>
     public string Place { get; }
-
-    /// <summary>Key -> the entry's stored form.</summary>
-    public ColumnFamilyHandle Entries { get; }
-
-    /// <summary>See <see cref="ExpiryIndex"/>.</summary>
-    public ColumnFamilyHandle Expiry { get; }
-
-    /// <summary>See <see cref="RocksMeta"/>.</summary>
-    public ColumnFamilyHandle Meta { get; }
-
-    /// <summary>See <see cref="IndexRows"/>. A read-only database does not open it.</summary>
-    public ColumnFamilyHandle Index => _db.GetColumnFamily(RocksOptions.IndexName);
 
     /// <summary>RocksDB's sequence number, which every write raises.</summary>
     /// <exception cref="EntryTableException">The database is closed.</exception>
@@ -79,7 +65,7 @@ internal sealed class RocksDatabase : IDisposable
     {
         get
         {
-            var writes = Enter().GetLatestSequenceNumber();
+            var writes = Enter().Db.GetLatestSequenceNumber();
             Leave();
             return writes;
         }
@@ -87,18 +73,18 @@ internal sealed class RocksDatabase : IDisposable
 
     /// <summary>Registers a user, which must call <see cref="Leave"/> soon because closing waits for it.</summary>
     /// <exception cref="EntryTableException">It is closed.</exception>
-    public RocksDb Enter() =>
-        _users.TryAddCount() ? _db : throw new EntryTableException($"{Place} is closed");
+    public RocksHandles Enter() =>
+        _users.TryAddCount() ? _handles : throw new EntryTableException($"{Place} is closed");
 
     public void Leave() => _users.Signal();
 
     /// <exception cref="EntryTableException">It cannot be read.</exception>
-    public byte[]? Get(ColumnFamilyHandle family, ReadOnlySpan<byte> key, ReadOptions? options = null)
+    public byte[]? Get(RocksFamily family, ReadOnlySpan<byte> key, ReadOptions? options = null)
     {
-        var db = Enter();
+        var handles = Enter();
         try
         {
-            return db.Get(key, family, options ?? LookupOptions.Next());
+            return handles.Db.Get(key, handles[family], options ?? LookupOptions.Next());
         }
         catch (RocksDbException e)
         {
@@ -112,7 +98,7 @@ internal sealed class RocksDatabase : IDisposable
 
     /// <summary>Reads the index. Damage there requests a rescue, after which the index is built anew.</summary>
     /// <exception cref="EntryTableException">It cannot be read.</exception>
-    public void ReadIndex(Action<RocksDb> read)
+    public void ReadIndex(Action<RocksHandles> read)
     {
         ThrowIfIndexIsDamaged();
         Work(read, e => RocksFailure.IsDamage(e) ? _indexDamage = Refusal(e) : RocksFailure.Of(Place, e));
@@ -125,15 +111,13 @@ internal sealed class RocksDatabase : IDisposable
             throw damage;
     }
 
-    /// <summary>
-    /// Writes a batch atomically. It is durable after the next <see cref="Flush"/>; the journal replaces RocksDB's WAL.
-    /// </summary>
+    /// <summary>For <see cref="RocksBatch"/>. The journal replaces RocksDB's WAL.</summary>
     /// <exception cref="EntryTableException">Nothing was written.</exception>
-    public void Write(WriteBatch batch) => Change(db => _writes.Write(db, batch));
+    public void Write(WriteBatch batch) => Change(handles => _writes.Write(handles.Db, batch));
 
     /// <summary>Runs work that writes. Damage that it meets requests a rescue.</summary>
     /// <exception cref="EntryTableException">The work failed, or the database is closed.</exception>
-    public void Change(Action<RocksDb> work) => Work(work, Refusal);
+    public void Change(Action<RocksHandles> work) => Work(work, Refusal);
 
     /// <summary>Makes all earlier writes durable.</summary>
     /// <exception cref="EntryTableException">The writes may not be on disk.</exception>
@@ -153,7 +137,8 @@ internal sealed class RocksDatabase : IDisposable
     /// <summary>Changes an option of the entries until the database is closed.</summary>
     /// <exception cref="EntryTableException">The change may or may not be in force.</exception>
     public void SetOption(string name, bool isOn) => Work(
-        db => Native.Instance.rocksdb_set_options_cf(db.Handle, Entries.Handle, 1, [name], [isOn ? "true" : "false"]),
+        handles => Native.Instance.rocksdb_set_options_cf(
+            handles.Db.Handle, handles[RocksFamily.Entries].Handle, 1, [name], [isOn ? "true" : "false"]),
         e => RocksFailure.Of(Place, e));
 
     /// <summary>Verifies the checksum of every block in every table file.</summary>
@@ -163,7 +148,7 @@ internal sealed class RocksDatabase : IDisposable
     {
         try
         {
-            Work(db => Native.Instance.rocksdb_verify_checksum(db.Handle), e => RocksFailure.Of(Place, e));
+            Work(handles => Native.Instance.rocksdb_verify_checksum(handles.Db.Handle), e => RocksFailure.Of(Place, e));
             return true;
         }
         catch (TableDamagedException e) when (e.InnerException is RocksDbException why && RocksFailure.IsDamage(why))
@@ -179,23 +164,22 @@ internal sealed class RocksDatabase : IDisposable
     {
         Flush();
         Work(
-            db =>
+            handles =>
             {
-                using var checkpoint = db.Checkpoint();
+                using var checkpoint = handles.Db.Checkpoint();
                 checkpoint.Save(folder, logSizeForFlush: 0);
             },
             e => RocksFailure.Of(Place, e));
     }
 
     /// <summary>Reads a numeric RocksDB property; 0 if the database is closed.</summary>
-    /// <param name="family">Null = the entries.</param>
-    public long Number(string property, ColumnFamilyHandle? family = null)
+    public long Number(string property, RocksFamily family = RocksFamily.Entries)
     {
         if (!_users.TryAddCount())
             return 0;
         try
         {
-            return long.TryParse(_db.GetProperty(property, family ?? Entries), out var number) ? number : 0;
+            return long.TryParse(_handles.Db.GetProperty(property, _handles[family]), out var number) ? number : 0;
         }
         finally
         {
@@ -206,20 +190,20 @@ internal sealed class RocksDatabase : IDisposable
     /// <summary>Closes the database. The next start replays unflushed writes from the journal.</summary>
     public void Dispose()
     {
-        if (_users.IsSet)
+        if (Interlocked.Exchange(ref _isDisposed, true))
             return;
         _users.Signal();
         _errors.Dispose();
         // After a timeout the database stays open until the process exits: closing it while in use would crash.
         if (_users.Wait(Patience))
-            _db.Dispose();
+            _handles.Db.Dispose();
     }
 
-    private void FlushWith(FlushOptions options) => Change(db =>
+    private void FlushWith(FlushOptions options) => Change(handles =>
     {
         // RocksDb.Flush would flush only the default column family.
-        IntPtr[] families = [Entries.Handle, Expiry.Handle, Meta.Handle, Index.Handle];
-        Native.Instance.rocksdb_flush_cfs(db.Handle, options.Handle, families, families.Length);
+        IntPtr[] families = [.. Enum.GetValues<RocksFamily>().Select(family => handles[family].Handle)];
+        Native.Instance.rocksdb_flush_cfs(handles.Db.Handle, options.Handle, families, families.Length);
     });
 
     private void RetryFlush()
@@ -234,12 +218,12 @@ internal sealed class RocksDatabase : IDisposable
         }
     }
 
-    private void Work(Action<RocksDb> work, Func<RocksDbException, EntryTableException> failure)
+    private void Work(Action<RocksHandles> work, Func<RocksDbException, EntryTableException> failure)
     {
-        var db = Enter();
+        var handles = Enter();
         try
         {
-            work(db);
+            work(handles);
         }
         catch (RocksDbException e)
         {

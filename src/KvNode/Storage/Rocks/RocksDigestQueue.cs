@@ -2,7 +2,6 @@ using System.Buffers;
 using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage.Trees;
-using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
@@ -27,13 +26,13 @@ internal sealed class RocksDigestQueue(RocksDatabase database)
     private long _drained;
 
     /// <summary>The batch must be written, or given up, before the next call.</summary>
-    public void Add(WriteBatch batch, IReadOnlyList<Entry> entries)
+    public void Add(RocksBatch batch, IReadOnlyList<Entry> entries)
     {
         if (entries.Count == 0)
             return;
         _packed.ResetWrittenCount();
         PackedDigests.Pack(entries, _packed);
-        batch.Put(_rows.KeyOf(database.Writes).AsSpan(), _packed.WrittenSpan, database.Index);
+        batch.Put(RocksFamily.Index, _rows.KeyOf(database.Writes), _packed.WrittenSpan);
     }
 
     /// <summary>Call it when a batch of <see cref="Add"/> is in the database.</summary>
@@ -74,15 +73,10 @@ internal sealed class RocksDigestQueue(RocksDatabase database)
 
     private void Delete(ulong[] numbers)
     {
-        using var batch = new WriteBatch();
+        using var batch = new RocksBatch(database);
         foreach (var number in numbers)
-        {
-            // A single delete vanishes with its row, mostly before either is in a file. It needs a key written once.
-            Native.Instance.rocksdb_writebatch_singledelete_cf(
-                batch.Handle, database.Index.Handle, _rows.KeyOf(number), IndexRows.PrefixSize);
-        }
-
-        database.Write(batch);
+            batch.SingleDelete(RocksFamily.Index, _rows.KeyOf(number));
+        batch.Write();
         _head = numbers[^1] + 1;
     }
 }

@@ -1,7 +1,6 @@
 using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage.Trees;
-using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
@@ -29,7 +28,7 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
     public Key? ReadPosition()
     {
         byte[]? row = null;
-        database.ReadIndex(db => row = db.Get(PositionKey, database.Index));
+        database.ReadIndex(handles => row = handles.Db.Get(PositionKey, handles[RocksFamily.Index]));
         return row switch
         {
             null => DigestIndex.FirstKey,
@@ -40,9 +39,9 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
 
     public void WritePosition(Key? next)
     {
-        using var batch = new WriteBatch();
-        batch.Put(PositionKey, next?.Utf8.ToArray() ?? [], database.Index);
-        database.Write(batch);
+        using var batch = new RocksBatch(database);
+        batch.Put(RocksFamily.Index, PositionKey, next?.Utf8.ToArray() ?? []);
+        batch.Write();
     }
 
     public IReadOnlyList<TreeBranch> ReadBranches()
@@ -61,21 +60,20 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
 
     public void Write(IReadOnlyList<EntryStamp> digests, IReadOnlyList<TreeBranch> branches)
     {
-        using var batch = new WriteBatch();
-        var family = database.Index;
+        using var batch = new RocksBatch(database);
         foreach (var branch in branches)
-            batch.Put(_branches.KeyOf((ulong)branch.Number), branch.Row, family);
+            batch.Put(RocksFamily.Index, _branches.KeyOf((ulong)branch.Number), branch.Row);
         Span<byte> row = stackalloc byte[DigestRow.Size];
         foreach (var digest in digests)
         {
             DigestRow.Write(digest, row);
             if (digest.Version == Version.None)
-                batch.Delete(KeyOf(digest.Key), family);
+                batch.Delete(RocksFamily.Index, KeyOf(digest.Key));
             else
-                batch.Put(KeyOf(digest.Key), row, family);
+                batch.Put(RocksFamily.Index, KeyOf(digest.Key), row);
         }
 
-        database.Write(batch);
+        batch.Write();
     }
 
     public IReadOnlyList<EntryStamp> List(DigestRange range, int limit)

@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using System.Text;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Scrub;
-using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
@@ -34,9 +33,9 @@ internal sealed class RocksMeta
         {
             (Id, _journal) = (id, journal);
             Lost = LostRanges.Read(Text(LostKey) ?? "");
-            if (database.Get(database.Meta, BlobsKey) is { Length: sizeof(long) } blobs)
+            if (database.Get(RocksFamily.Meta, BlobsKey) is { Length: sizeof(long) } blobs)
                 _collectedBlobs = BinaryPrimitives.ReadInt64BigEndian(blobs);
-            if (database.Get(database.Meta, MarkKey) is { Length: MarkSize } checkpoint)
+            if (database.Get(RocksFamily.Meta, MarkKey) is { Length: MarkSize } checkpoint)
             {
                 _sequenceNr = BinaryPrimitives.ReadInt64BigEndian(checkpoint);
                 _highest = BinaryPrimitives.ReadUInt64BigEndian(checkpoint.AsSpan(sizeof(long)));
@@ -46,8 +45,8 @@ internal sealed class RocksMeta
         }
 
         (Id, _journal) = (NewName(), "");
-        using var batch = new WriteBatch();
-        batch.Put(IdKey, Encoding.ASCII.GetBytes(Id), database.Meta);
+        using var batch = new RocksBatch(_database);
+        batch.Put(RocksFamily.Meta, IdKey, Encoding.ASCII.GetBytes(Id));
         BeginJournal(batch);
     }
 
@@ -72,21 +71,18 @@ internal sealed class RocksMeta
             return;
         var stored = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64BigEndian(stored, bytes);
-        using var batch = new WriteBatch();
-        batch.Put(BlobsKey, stored, _database.Meta);
-        _database.Write(batch);
+        using var batch = new RocksBatch(_database);
+        batch.Put(RocksFamily.Meta, BlobsKey, stored);
+        batch.Write();
         Volatile.Write(ref _collectedBlobs, bytes);
     }
 
     /// <summary>Adds an event's checkpoint to a batch. Call <see cref="Applied"/> once the batch is written.</summary>
-    public void Add(WriteBatch batch, long sequenceNr, Version highest) =>
-        Add(batch, sequenceNr, highest, _database.Meta);
-
-    private void Add(WriteBatch batch, long sequenceNr, Version highest, ColumnFamilyHandle family)
+    public void Add(RocksBatch batch, long sequenceNr, Version highest)
     {
         BinaryPrimitives.WriteInt64BigEndian(_checkpoint, sequenceNr);
         BinaryPrimitives.WriteUInt64BigEndian(_checkpoint.AsSpan(sizeof(long)), highest.Value);
-        batch.Put(MarkKey, _checkpoint, family);
+        batch.Put(RocksFamily.Meta, MarkKey, _checkpoint);
     }
 
     public void Applied(long sequenceNr, Version highest)
@@ -99,7 +95,7 @@ internal sealed class RocksMeta
     /// <exception cref="EntryTableException">The state still belongs to the old journal.</exception>
     public void BeginJournal()
     {
-        using var batch = new WriteBatch();
+        using var batch = new RocksBatch(_database);
         BeginJournal(batch);
     }
 
@@ -108,36 +104,35 @@ internal sealed class RocksMeta
     {
         if (Lost.Count == 0)
             return;
-        using var batch = new WriteBatch();
-        batch.Delete(LostKey, _database.Meta);
-        _database.Write(batch);
+        using var batch = new RocksBatch(_database);
+        batch.Delete(RocksFamily.Meta, LostKey);
+        batch.Write();
         _database.Flush();
         Lost = [];
     }
 
     /// <summary>Copies the metadata, with the given lost ranges, to the state that replaces this one.</summary>
-    /// <param name="family">The new state's metadata column family.</param>
-    public void CopyTo(WriteBatch batch, ColumnFamilyHandle family, IEnumerable<DamagedRange> lost)
+    public void CopyTo(RocksBatch batch, IEnumerable<DamagedRange> lost)
     {
-        Add(batch, Mark.SequenceNr, Highest, family);
-        batch.Put(IdKey, Encoding.ASCII.GetBytes(Id), family);
-        batch.Put(JournalKey, Encoding.ASCII.GetBytes(_journal), family);
-        batch.Put(LostKey, Encoding.ASCII.GetBytes(LostRanges.Write(lost)), family);
+        Add(batch, Mark.SequenceNr, Highest);
+        batch.Put(RocksFamily.Meta, IdKey, Encoding.ASCII.GetBytes(Id));
+        batch.Put(RocksFamily.Meta, JournalKey, Encoding.ASCII.GetBytes(_journal));
+        batch.Put(RocksFamily.Meta, LostKey, Encoding.ASCII.GetBytes(LostRanges.Write(lost)));
     }
 
-    private void BeginJournal(WriteBatch batch)
+    private void BeginJournal(RocksBatch batch)
     {
         var journal = JournalName.After(_journal, Id);
-        batch.Put(JournalKey, Encoding.ASCII.GetBytes(journal), _database.Meta);
+        batch.Put(RocksFamily.Meta, JournalKey, Encoding.ASCII.GetBytes(journal));
         Add(batch, 0, Highest);
-        _database.Write(batch);
+        batch.Write();
         _database.Flush();
         Volatile.Write(ref _journal, journal);
         Volatile.Write(ref _sequenceNr, 0);
     }
 
     private string? Text(byte[] key) =>
-        _database.Get(_database.Meta, key) is { } bytes ? Encoding.ASCII.GetString(bytes) : null;
+        _database.Get(RocksFamily.Meta, key) is { } bytes ? Encoding.ASCII.GetString(bytes) : null;
 
     /// <summary>
     /// A unique id, so that a rebuilt copy of a state is not mistaken for the one that owns a journal.

@@ -19,10 +19,10 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IE
         var expired = new List<Entry>();
         var former = new List<byte[]>();
         var start = after is null ? [] : ExpiryIndex.RowOf(after.Key, after.ExpiresAt!.Value);
-        var db = database.Enter();
+        var handles = database.Enter();
         try
         {
-            using var rows = db.NewIterator(database.Expiry);
+            using var rows = handles.Db.NewIterator(handles[RocksFamily.Expiry]);
             for (rows.Seek(start); rows.Valid() && expired.Count < limit; rows.Next())
             {
                 var row = rows.GetKeySpan();

@@ -3,7 +3,6 @@ using Akka.Event;
 using KvMessages;
 using KvNode.Files;
 using KvNode.Storage.Scrub;
-using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
@@ -82,24 +81,22 @@ internal static class RocksRescue
         var copied = 0L;
         var meta = new RocksMeta(source);
         var lost = new List<DamagedRange>();
-        using var batch = new WriteBatch();
+        using var batch = new RocksBatch(target);
         using (var rows = new RocksCursor(source, RocksTable.FirstKey, to: null, meta.Lost))
         {
             foreach (var entry in Readable(rows, lost))
             {
                 if (copied++ % ReportEvery == 0)
                     log.Warning(StorageEvents.StateCopied, source.Place, copied - 1);
-                RocksRow.Add(batch, target.Entries, entry);
-                ExpiryIndex.Add(batch, target.Expiry, entry);
-                if (batch.AsSpan().Length < BatchSize)
-                    continue;
-                target.Write(batch);
-                batch.Clear();
+                RocksRow.Add(batch, entry);
+                ExpiryIndex.Add(batch, entry);
+                if (batch.Bytes >= BatchSize)
+                    batch.Write();
             }
         }
 
-        meta.CopyTo(batch, target.Meta, lost);
-        target.Write(batch);
+        meta.CopyTo(batch, lost);
+        batch.Write();
         target.Flush();
     }
 

@@ -2,20 +2,18 @@ using System.Buffers;
 using System.Runtime.Serialization;
 using KvMessages;
 using KvMessages.Wire;
-using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
 /// <summary>Encodes and decodes the state's rows. RocksDB keeps and verifies their checksums.</summary>
 internal static class RocksRow
 {
-    public static void Add(WriteBatch batch, ColumnFamilyHandle family, Entry entry)
+    public static void Add(RocksBatch batch, Entry entry)
     {
         var size = EntryCodec.SizeOf(entry);
         var buffer = ArrayPool<byte>.Shared.Rent(size);
         EntryCodec.Write(entry, buffer);
-        // The batch makes its own copy.
-        batch.Put(entry.Key.Utf8.Span, buffer.AsSpan(0, size), family);
+        batch.Put(RocksFamily.Entries, entry.Key.Utf8.Span, buffer.AsSpan(0, size));
         ArrayPool<byte>.Shared.Return(buffer);
     }
 

@@ -1,7 +1,6 @@
 using KvMessages;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Trees;
-using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
@@ -28,7 +27,7 @@ internal sealed class RocksTable : IDirectTable
         _meta = new RocksMeta(database);
         _blobs = new BlobCollector(database, _meta, settings);
         _blobSwitch = new BlobSwitch(database, settings);
-        if (!settings.IsReadOnly && database.Number("rocksdb.total-sst-files-size", database.Index) > 0)
+        if (!settings.IsReadOnly && database.Number("rocksdb.total-sst-files-size", RocksFamily.Index) > 0)
             _queue = new RocksDigestQueue(database);
     }
 
@@ -133,7 +132,7 @@ internal sealed class RocksTable : IDirectTable
     }
 
     /// <summary>Like <see cref="Find"/>, but ignores lost ranges.</summary>
-    internal Entry? FindRow(Key key) => _database.Get(_database.Entries, key.Utf8.Span) is { } stored
+    internal Entry? FindRow(Key key) => _database.Get(RocksFamily.Entries, key.Utf8.Span) is { } stored
         ? RocksRow.Read(Place, key, stored)
         : null;
 
@@ -151,16 +150,16 @@ internal sealed class RocksTable : IDirectTable
             return;
         lock (_writing)
         {
-            using var batch = new WriteBatch();
+            using var batch = new RocksBatch(_database);
             foreach (var row in rows)
             {
                 // The key may have been rewritten with the same expiry in the meantime.
                 var (key, expiresAt) = ExpiryIndex.Read(row);
                 if (FindRow(key)?.ExpiresAt != expiresAt)
-                    batch.Delete(row, _database.Expiry);
+                    batch.Delete(RocksFamily.Expiry, row);
             }
 
-            _database.Write(batch);
+            batch.Write();
         }
     }
 
@@ -184,15 +183,15 @@ internal sealed class RocksTable : IDirectTable
 
     private void Write(IReadOnlyList<Entry> entries, long sequenceNr)
     {
-        using var batch = new WriteBatch();
+        using var batch = new RocksBatch(_database);
         var highest = Highest;
         foreach (var entry in entries)
         {
             if (entry.IsPurge)
-                batch.Delete(entry.Key.Utf8.Span, _database.Entries);
+                batch.Delete(RocksFamily.Entries, entry.Key.Utf8.Span);
             else
-                RocksRow.Add(batch, _database.Entries, entry);
-            ExpiryIndex.Add(batch, _database.Expiry, entry);
+                RocksRow.Add(batch, entry);
+            ExpiryIndex.Add(batch, entry);
             _blobSwitch.OnWritten(entry);
             if (entry.Version > highest)
                 highest = entry.Version;
@@ -200,7 +199,7 @@ internal sealed class RocksTable : IDirectTable
 
         _queue?.Add(batch, entries);
         _meta.Add(batch, sequenceNr, highest);
-        _database.Write(batch);
+        batch.Write();
         _queue?.Written();
         _blobs.OnWritten(entries);
         _meta.Applied(sequenceNr, highest);
