@@ -12,7 +12,7 @@ public sealed class ProjectTests
     public void The_solution_has_every_project()
     {
         var solution = SourceTree.File("Akka.Kv.sln").Text.Replace('\\', '/');
-        AssertNone(SourceTree.Projects("src", "tests", "bench")
+        AssertNone(SourceTree.Projects("src", "tests", "bench", "build")
             .Where(project => !solution.Contains($"\"{project.Path}\"", StringComparison.Ordinal))
             .Select(project => project.At(0, "the project is not in Akka.Kv.sln")));
     }

@@ -18,7 +18,7 @@ internal static class BackupCommand
         {
             settings = NodeSettings.Read(ConfigLayers.Load(files, assignments));
             BackupProvider.Check(settings);
-            RocksLibrary.Load();
+            RocksLibrary.Register();
         }
         catch (SettingsException e)
         {

@@ -1,49 +1,20 @@
-using System.Runtime.CompilerServices;
+using System.Reflection;
+using System.Runtime.InteropServices;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
 
-/// <summary>Loads the native RocksDB library and its binding.</summary>
+/// <summary>Finds the native RocksDB library for the imports that build/RocksBinder gives the binding.</summary>
 internal static class RocksLibrary
 {
-    /// <summary>
-    /// The binding searches the working directory first, and has no setting for that. So the process changes to the
-    /// program's folder while it loads: call this before other threads use relative paths.
-    /// </summary>
-    public static void Load()
-    {
-        var working = ReachableWorkingDirectory();
-        if (working is not null)
-            Directory.SetCurrentDirectory(AppContext.BaseDirectory);
-        Bind();
-        if (working is not null)
-            Directory.SetCurrentDirectory(working);
-    }
+    /// <summary>Call this once, before a database is opened.</summary>
+    public static void Register() => NativeLibrary.SetDllImportResolver(typeof(Native).Assembly, Resolve);
 
-    /// <returns>Null if it was deleted, or is closed to this user, and so to the binding.</returns>
-    private static string? ReachableWorkingDirectory()
-    {
-        try
-        {
-            var working = Directory.GetCurrentDirectory();
-            Directory.SetCurrentDirectory(working);
-            return working;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
-    }
-
-    private static void Bind()
-    {
-        try
-        {
-            RuntimeHelpers.RunClassConstructor(typeof(Native).TypeHandle);
-        }
-        catch (TypeInitializationException)
-        {
-            // The runtime rethrows this exception when a database is opened.
-        }
-    }
+    /// <summary>The package puts its build for musl beside the one for glibc, under another name.</summary>
+    /// <returns>0 leaves it to the runtime, which then says why the library cannot be loaded.</returns>
+    private static nint Resolve(string name, Assembly binding, DllImportSearchPath? path) =>
+        NativeLibrary.TryLoad(name, binding, path, out var library)
+        || NativeLibrary.TryLoad($"{name}-musl", binding, path, out library)
+            ? library
+            : 0;
 }
