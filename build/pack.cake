@@ -1,34 +1,41 @@
 // Makes the programs and packages as users install them.
 
-void Pack(bool isBuilt)
+const string PublishedNode = "artifacts/KvNode";
+
+// What is compiled ahead runs only on this platform, so each package with a node has a portable one too.
+string HostPlatform() => DotNet(["msbuild", "src/Pbm", "-getProperty:NETCoreSdkPortableRuntimeIdentifier"]).Output
+    .First(line => line.Length > 0);
+
+// The node must have been published. One image of the node and its runtime starts fastest, but takes minutes to compile.
+void Pack(bool isComposite)
 {
     const string Packages = "artifacts/packages";
     const string Standalone = "artifacts/standalone";
-    string[] options = isBuilt ? ["--no-build"] : [];
     CleanDirectories(new[] { Packages, Standalone });
-    foreach (var (program, command) in new[] { ("KvNode", "akka-kv"), ("Pbm", "pbm") })
-    {
-        Make("pack", program, Packages, options);
-        Publish(program, $"artifacts/{program}");
-        // One folder for both, with one runtime. The programs are called there as the tools are.
-        Publish(program, Standalone, isSelfContained: true);
-        MoveFile($"{Standalone}/{program}", $"{Standalone}/{command}");
-    }
-
+    var platform = HostPlatform();
+    Make("pack", "KvNode", Packages, [$"--property:CompiledFor={platform}"]);
+    Make("pack", "Pbm", Packages, []);
+    Publish("Pbm", "artifacts/Pbm");
     foreach (var library in new[] { "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination", "Akka.Kv.Testing" })
-        Make("pack", library, Packages, options);
+        Make("pack", library, Packages, [$"--property:CompiledNode={MakeAbsolute(Directory(PublishedNode))}/"]);
+
+    // One folder for both, with one runtime: the node's. The programs are called there as the tools are.
+    Make("publish", "Pbm", Standalone, ["--self-contained"]);
+    Make("publish", "KvNode", Standalone, ["--self-contained", $"--property:PublishReadyToRunComposite={isComposite}"]);
+    MoveFile($"{Standalone}/Pbm", $"{Standalone}/pbm");
+    MoveFile($"{Standalone}/KvNode", $"{Standalone}/akka-kv");
 }
 
-// The analyzers have seen the same code for the tools.
-void Publish(string program, string folder, bool isSelfContained = false) => Make(
-    "publish", program, folder,
-    [isSelfContained ? "--self-contained" : "--no-self-contained", "--property:RunAnalyzers=false"]);
+void Publish(string program, string folder) => Make("publish", program, folder, ["--no-self-contained"]);
 
 void Make(string verb, string program, string folder, string[] options)
 {
-    // A reused MSBuild node would keep the redirected output open.
+    // A reused MSBuild node would keep the redirected output open. The analyzers are the build's job.
     var (exit, output) = DotNet(
-        [verb, $"src/{program}", "--configuration", Configuration, "--output", folder, "-nodeReuse:false", .. options]);
+    [
+        verb, $"src/{program}", "--configuration", Configuration, "--output", folder, "-nodeReuse:false",
+        "--property:RunAnalyzers=false", .. options,
+    ]);
     if (exit != 0)
         throw new CakeException($"dotnet {verb} src/{program} ended with status {exit}\n{string.Join("\n", output)}");
 }

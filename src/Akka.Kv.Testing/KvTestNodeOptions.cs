@@ -11,5 +11,5 @@ public sealed class KvTestNodeOptions
     public TimeSpan StartTimeout { get; set; } = TimeSpan.FromMinutes(1);
 
     /// <summary>The path of <c>KvNode.dll</c>. By default it is the one that comes with this package.</summary>
-    public string NodeAssembly { get; set; } = Path.Combine(AppContext.BaseDirectory, "akka-kv-node", "KvNode.dll");
+    public string NodeAssembly { get; set; } = PackagedNode.Find();
 }

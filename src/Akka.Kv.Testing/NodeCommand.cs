@@ -41,6 +41,8 @@ internal static class NodeCommand
         command.Environment["DOTNET_ROLL_FORWARD"] = "Major";
         // A killed runtime would leave its diagnostic pipes in the temporary folder.
         command.Environment["DOTNET_EnableDiagnostics"] = "0";
+        // A test ends before the profiling of hot code pays off.
+        command.Environment["DOTNET_TieredPGO"] = "0";
         return command;
     }
 
