@@ -19,7 +19,7 @@ internal static class AccessStartup
         node.Status.AddCheck(() => access.WhyNotReady(node.Time.GetUtcNow()));
         var timer = new PeriodicTimer(access.Settings.ReloadInterval, node.Time);
         node.System.RegisterOnTermination(timer.Dispose);
-        _ = PollAsync(access, timer, node.Time, log);
+        PollAsync(access, timer, node.Time, log).LogFailure(log);
     }
 
     private static void AddMetrics(NodeContext node, NodeAccess? access)

@@ -1,6 +1,7 @@
 using Akka.Configuration;
 using KvNode.Access;
 using KvNode.Hosting;
+using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
@@ -30,8 +31,6 @@ internal static class RunCommand
             _ = NodeAccess.Load(settings.Access, settings.Host, TimeProvider.System);
             if (restore is not null)
                 BackupProvider.Check(settings);
-            if (!settings.Database.IsPostgres)
-                RocksLibrary.Load();
         }
         catch (SettingsException e)
         {
@@ -39,14 +38,17 @@ internal static class RunCommand
             return ExitCode.BadUsage;
         }
 
+        RocksLibrary.Register();
         EnsureTwoPoolThreads();
         using var trimming = NativeHeap.KeepTrimmed(TimeProvider.System);
         using var signal = new StopSignal();
-        if (endWithStdin)
-            _ = signal.TakeEndOfInputAsync();
         using var host = BuildHost(settings, restore, signal);
-        _ = hangup.ServeAsync(host.Services.GetRequiredService<CurrentAccess>().Reload);
-        return await RunHostAsync(host, settings, signal);
+        var log = host.Services.GetRequiredService<ILogger>();
+        BackgroundTasks.LogUnobserved(log);
+        if (endWithStdin)
+            signal.TakeEndOfInputAsync().LogFailure(log);
+        hangup.ServeAsync(host.Services.GetRequiredService<CurrentAccess>().Reload).LogFailure(log);
+        return await RunHostAsync(host, settings, signal, log);
     }
 
     /// <summary><c>--print-config</c>: opens no port and no data folder, so it works beside a running node.</summary>
@@ -89,9 +91,8 @@ internal static class RunCommand
         return builder.Build();
     }
 
-    private static async Task<int> RunHostAsync(IHost host, NodeSettings settings, StopSignal signal)
+    private static async Task<int> RunHostAsync(IHost host, NodeSettings settings, StopSignal signal, ILogger log)
     {
-        var log = host.Services.GetRequiredService<ILogger>();
         try
         {
             LogConfiguration(settings.Config, log);

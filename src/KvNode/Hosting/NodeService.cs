@@ -23,7 +23,7 @@ internal sealed class NodeService(
     {
         _node = await NodeHost.StartWithAsync(settings, access.Load(), loggers, time).WaitAsync(cancellationToken);
         NodeLog.Ready(log, string.Join(", ", _node.Urls));
-        _ = WatchAsync(_node);
+        WatchAsync(_node).LogFailure(log);
     }
 
     public async Task StopAsync(CancellationToken cancellationToken)

@@ -15,4 +15,7 @@ internal static class LifecycleEvents
 
     [LogEvent(2003)]
     public const string TimerAfterStop = "cannot schedule a timer: the node is stopping";
+
+    [LogEvent(2004, "reason")]
+    public const string TaskFailed = "a background task failed: {0}";
 }

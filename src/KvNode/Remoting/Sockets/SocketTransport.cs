@@ -5,6 +5,7 @@ using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote.Transport;
 using Google.Protobuf;
+using KvNode.Lifecycle;
 using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting.Sockets;
@@ -84,7 +85,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         _local = _settings.AddressOf(SchemeIdentifier, System.Name, ((IPEndPoint)_listener.LocalEndPoint!).Port);
         var incoming = new TaskCompletionSource<IAssociationEventListener>(
             TaskCreationOptions.RunContinuationsAsynchronously);
-        _ = AcceptAsync(_listener, incoming.Task);
+        AcceptAsync(_listener, incoming.Task).LogFailure(_log);
         var timers = System.Scheduler.Advanced;
         if (_tls is not null)
             _reviews = timers.ScheduleRepeatedlyCancelable(TimeSpan.Zero, ReviewInterval, ReviewTrust);
@@ -158,7 +159,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         {
             try
             {
-                _ = WelcomeAsync(await listener.AcceptAsync(_ending.Token), events);
+                WelcomeAsync(await listener.AcceptAsync(_ending.Token), events).LogFailure(_log);
             }
             catch (Exception e) when (e is OperationCanceledException or ObjectDisposedException)
             {

@@ -100,8 +100,22 @@ internal sealed class Transfer(
         var atOnce = RefillRules.AtOnce(stage, parties, repair.Settings);
         var jobs = new Queue<Job>(work);
         string? fault = null;
-        await Task.WhenAll(Enumerable.Range(0, Math.Max(atOnce, exchange.Overlap)).Select(_ => WorkAsync()));
-        return fault;
+        RepairException? ringChange = null;
+        await Task.WhenAll(Enumerable.Range(0, Math.Max(atOnce, exchange.Overlap)).Select(_ => TryWorkAsync()));
+        return ringChange is null ? fault : throw ringChange;
+
+        // If the node stopped before the other workers had ended, a failed task would be reported as a bug.
+        async Task TryWorkAsync()
+        {
+            try
+            {
+                await WorkAsync();
+            }
+            catch (RepairException e)
+            {
+                ringChange ??= e;
+            }
+        }
 
         async Task WorkAsync()
         {
