@@ -52,7 +52,7 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Done when the node has ended, for whatever reason.</summary>
     public Task WhenEnded => NodeStop.Of(System).Ended;
 
-    /// <summary>The node has ended to take its place in a ring: start it again with the same settings.</summary>
+    /// <summary>The node has ended to join a ring or to leave a quarantine: start it again as before.</summary>
     public bool WantsRestart => NodeStop.Of(System).IsRestart;
 
     /// <summary>Starts a node; when the task is done it serves.</summary>

@@ -20,8 +20,7 @@ internal static class PeerEvents
     public const string PeerUnknown = "received a hello from {0}, which is not in this node's ring";
 
     [LogEvent(2105, "peer")]
-    public const string NodeQuarantined =
-        "{0} has quarantined this node and rejects its messages; shutting down. Restart this node";
+    public const string NodeQuarantined = "{0} has quarantined this node and rejects its messages; restarting";
 
     [LogEvent(2106, "peer")]
     public const string PeerOfFormerRelease =

@@ -98,10 +98,11 @@ internal sealed class PeerMonitor(
                 Lost(quarantined.Address, "quarantined by Akka.Remote");
                 break;
             case ThisActorSystemQuarantinedEvent refused:
-                // The quarantine lasts until one of the two nodes restarts. The peer is healthy, so this node stops.
+                // A peer that gets a late handshake of this node's previous run takes this run for the outdated one.
+                // That lasts until one of the two has a new actor system.
                 var refuser = $"{refused.RemoteAddress.Host}:{refused.RemoteAddress.Port}";
-                _log.Error(PeerEvents.NodeQuarantined, refuser);
-                _ = node.Stop.RunAsync(node.Time);
+                _log.Warning(PeerEvents.NodeQuarantined, refuser);
+                node.Stop.Restart(node.Time);
                 break;
             case AssociatedEvent made:
                 if (FindOther(made.RemoteAddress) is { } connected)

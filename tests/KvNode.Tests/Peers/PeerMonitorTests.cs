@@ -178,13 +178,14 @@ public sealed class PeerMonitorTests : ActorTest
     }
 
     [Fact]
-    public async Task A_node_that_a_peer_has_put_in_quarantine_ends()
+    public async Task A_node_that_a_peer_has_put_in_quarantine_ends_to_be_started_again()
     {
         Start();
 
         Publish(new ThisActorSystemQuarantinedEvent(Own, Other));
 
         await _ended.Task.WaitAsync(Stage.Deadline);
+        Assert.True(NodeStop.Of(Sys).IsRestart);
     }
 
     [Fact]
