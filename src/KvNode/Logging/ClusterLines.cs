@@ -13,5 +13,14 @@ internal sealed class ClusterLines(Config config)
         config.GetString("akka.actor.provider", "") == "cluster" && !config.GetBoolean("akka.cluster.log-info", false);
 
     /// <summary>Whether the line belongs at debug level.</summary>
-    public bool IsRoutine(LogEvent line) => _isQuiet && line is not Error && LogEvents.Of(line).Id.Id == 0;
+    public bool IsRoutine(LogEvent line) =>
+        _isQuiet && (line is not Error || IsRetry(line)) && LogEvents.Of(line).Id.Id == 0;
+
+    /// <summary>
+    /// The shard coordinator's state is on all members, so its reads and writes time out until a lost one is downed. It
+    /// repeats them, and the node has already logged that the peer is down.
+    /// </summary>
+    private static bool IsRetry(LogEvent line) => line.Message is LogMessage { Format: var text }
+        && text.StartsWith("{0}: The ShardCoordinator was unable to ", StringComparison.Ordinal)
+        && text.Contains("-state-timeout'", StringComparison.Ordinal);
 }

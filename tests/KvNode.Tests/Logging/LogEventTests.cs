@@ -60,14 +60,4 @@ public sealed partial class LogEventTests
 
     [GeneratedRegex(@"\{(\d+)")]
     private static partial Regex Hole();
-
-    private sealed class FormattedMessage(string format, params object[] arguments)
-        : LogMessage(DefaultLogMessageFormatter.Instance, format)
-    {
-        public override string Unformatted() => Format;
-
-        public override IEnumerable<object> Parameters() => arguments;
-
-        public override string ToString() => Formatter.Format(Format, arguments);
-    }
 }

@@ -1,0 +1,20 @@
+using Akka.Event;
+using KvNode.Logging;
+
+namespace KvNode.Tests.Logging;
+
+public sealed class ClusterLinesTests
+{
+    [Theory]
+    [InlineData("update a distributed state within 'updating-state-timeout': {1} millis", true)]
+    [InlineData("get an initial state within 'waiting-for-state-timeout': {1} millis (retrying)", true)]
+    [InlineData("update a distributed state {1} with error", false)]
+    public void Of_the_shard_coordinators_errors_only_its_timeouts_are_routine(string failure, bool isRoutine)
+    {
+        var text = new FormattedMessage($"{{0}}: The ShardCoordinator was unable to {failure}", "keepers", 5000);
+
+        var lines = new ClusterLines("akka.actor.provider = cluster");
+
+        Assert.Equal(isRoutine, lines.IsRoutine(new Error(null, "coordinator", typeof(object), text)));
+    }
+}
