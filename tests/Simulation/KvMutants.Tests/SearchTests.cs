@@ -5,7 +5,7 @@ namespace KvMutants.Tests;
 /// <summary>A bug that is found quickly, as the command finds all of them.</summary>
 public sealed class SearchTests
 {
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task The_simulation_finds_what_is_put_into_the_store()
     {
         var mutant = Mutants.Named("acknowledged-before-committed");

@@ -27,7 +27,7 @@ public sealed class BatchRunTests
         Assert.All(join.History.Operations, operation => Assert.True(operation.IsAcknowledged, $"{operation}"));
     }
 
-    [SimulatedFact]
+    [SimulatedFact, Needs(Need.Time)]
     public void Batches_of_every_kind_keep_the_guarantees_under_faults()
     {
         var reached = new Tally();

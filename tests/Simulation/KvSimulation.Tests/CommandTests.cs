@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 namespace KvSimulation.Tests;
 
 /// <summary>The command, as a process of its own.</summary>
+[Needs(Need.Time)]
 public sealed partial class CommandTests
 {
     /// <summary>In the suite, these tests get only the processor time that the others leave.</summary>

@@ -4,7 +4,7 @@ using static KvSimulation.Plans.MemberStep;
 
 namespace KvSimulation.Tests;
 
-/// <summary>Runs in which members change. They share one process, since its start costs as much as five runs.</summary>
+/// <summary>Runs in which members change.</summary>
 public sealed class MemberChangeTests
 {
     private const int Seeds = 4;
@@ -20,12 +20,18 @@ public sealed class MemberChangeTests
     ];
 
     [SimulatedFact]
-    public void A_ring_grows_shrinks_and_heals_with_all_promises_kept_and_a_seed_repeats_its_steps()
+    public void A_ring_grows_shrinks_and_heals_with_all_promises_kept()
     {
         var tour = Run(FromOneToFiveAndBack());
-        var traces = Enumerable.Range(1, Seeds).Select(TraceOf).ToList();
 
         Assert.All(Kinds, kind => Assert.True(tour.Reached[kind] > 0, $"no {kind} among {tour.Reached}"));
+    }
+
+    [SimulatedFact, Needs(Need.Time)]
+    public void Random_changes_keep_all_promises_and_a_seed_repeats_its_steps()
+    {
+        var traces = Enumerable.Range(1, Seeds).Select(TraceOf).ToList();
+
         Assert.Equal(traces[0], TraceOf(1));
     }
 

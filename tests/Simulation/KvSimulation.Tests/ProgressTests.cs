@@ -21,7 +21,7 @@ public sealed class ProgressTests
         "synced beside a fault after a restart",
     ];
 
-    [SimulatedFact]
+    [SimulatedFact, Needs(Need.Time)]
     public void A_healthy_majority_serves_and_falls_idle_on_quick_and_slow_hardware()
     {
         var reached = new Tally();

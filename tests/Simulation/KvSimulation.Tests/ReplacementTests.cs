@@ -14,7 +14,7 @@ public sealed class ReplacementTests
 {
     private const string Key = "hot0";
 
-    [SimulatedFact]
+    [SimulatedFact, Needs(Need.Time)]
     public void A_version_that_nobody_has_read_is_replaced_unless_the_failure_was_known_before()
     {
         var (during, before) = (Run(crashAt: 750), Run(crashAt: 500));

@@ -34,6 +34,13 @@ public sealed class SeedTests
     ];
 
     [SimulatedFact]
+    public void All_promises_are_kept_in_a_few_seeds()
+    {
+        for (var seed = Seeds + 1UL; seed <= Seeds + 6; seed++)
+            Run(Profile.Of(seed));
+    }
+
+    [SimulatedFact, Needs(Need.Time)]
     public void All_promises_are_kept_and_all_kinds_are_reached()
     {
         var ends = new HashSet<(bool IsCluster, RangeOutcome Outcome)>();
@@ -46,6 +53,13 @@ public sealed class SeedTests
         Assert.All(Kinds, kind => Assert.True(reached[kind] > 0, $"no {kind} among {reached}"));
     }
 
+    private static RunResult Run(RunOptions options)
+    {
+        var result = SimulationRun.Of(Plan.Of(options));
+        Assert.True(result.Objections.Count == 0, $"seed {options.Seed}: {string.Join('\n', result.Objections)}");
+        return result;
+    }
+
     private static (BriefValues Brief, Tally Reached) Run(HashSet<(bool IsCluster, RangeOutcome Outcome)> ends)
     {
         var brief = new BriefValues(0, 0, 0);
@@ -56,8 +70,7 @@ public sealed class SeedTests
             // Tables without tags are too rare to be drawn in so few seeds.
             var drawn = Profile.Of(seed);
             var options = seed == Seeds ? drawn with { Conditions = ConditionUse.Refused } : drawn;
-            var result = SimulationRun.Of(Plan.Of(options));
-            Assert.True(result.Objections.Count == 0, $"seed {seed}: {string.Join('\n', result.Objections)}");
+            var result = Run(options);
             brief += BriefValues.Of(result);
             var ranges = result.History.Entries.OfType<RangeRead>();
             ends.UnionWith(ranges.Select(range => (range.IsCluster, range.Outcome)));

@@ -24,6 +24,12 @@ public static class TestHost
 
     private static string? Run(Type type, string method)
     {
+        List<string?> failures = [FailureOf(type, method), .. UnexpectedErrors.Take()];
+        return failures is [null] ? null : string.Join('\n', failures).Trim();
+    }
+
+    private static string? FailureOf(Type type, string method)
+    {
         try
         {
             var test = Activator.CreateInstance(type);

@@ -31,6 +31,18 @@ internal static class StorageMutants
             Limit = 10,
         },
         new(
+            "sweeper-throws",
+            "A background actor throws. It is restarted, and clients see no difference",
+            new Edit(
+                "src/KvNode/Replica/Sweeper.cs",
+                "SetReceiveTimeout(AnswerTimeout);\n        BuryPage();",
+                "throw new InvalidOperationException();"))
+        {
+            Options = "--nodes 1 --faults none",
+            Says = "logged an error",
+            Limit = 1,
+        },
+        new(
             "event-numbers-used-twice",
             "A truncated journal reuses the numbers of its lost events, and the state mistakes the new events "
             + "for applied ones",

@@ -49,6 +49,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
             world.Ticks, $"{planned.Fault} for {planned.For.TotalMilliseconds.ToString("F3", null)} ms"));
         _active.Add(planned);
         cluster.Health.Note(planned);
+        cluster.Errors.Add(planned.Fault);
         cluster.Clocks.Note();
         Inject(planned);
         cluster.Clocks.Note();

@@ -34,7 +34,8 @@ internal sealed class Cluster : IService
         Machines =
         [
             .. addresses.Select((address, number) => new Machine(
-                world, number, address, config, what => history.Add(new Event(world.Ticks, what)), log)),
+                world, number, address, config, what => history.Add(new Event(world.Ticks, what)),
+                hardware => new NodeLoggers(hardware, Errors, log))),
         ];
         foreach (var spare in Machines.Skip(options.Nodes))
             spare.IsInUse = false;
@@ -84,6 +85,8 @@ internal sealed class Cluster : IService
     public Latencies Latencies => _options.Latencies;
 
     public Tally Reached { get; } = new();
+
+    public ExpectedErrors Errors { get; } = new();
 
     /// <inheritdoc cref="NodeConfig.IsBuffered"/>
     public bool HasBufferedTables { get; }

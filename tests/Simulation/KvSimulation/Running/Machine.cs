@@ -29,16 +29,17 @@ internal sealed class Machine
 
     /// <param name="address">Its name in the ring.</param>
     /// <param name="tell">Gets what happens to it, for the history.</param>
-    /// <param name="log">Gets what its node logs; null = nobody reads it.</param>
+    /// <param name="loggersOf">Makes what reads its node's log.</param>
     public Machine(
-        SimulationWorld world, int number, string address, NodeConfig config, Action<string> tell, TextWriter? log)
+        SimulationWorld world, int number, string address, NodeConfig config, Action<string> tell,
+        Func<SimulatedNode, NodeLoggers> loggersOf)
     {
         _world = world;
         Config = config;
         _tell = tell;
         Number = number;
         Hardware = world.Node(address);
-        _loggers = new NodeLoggers(Hardware, log);
+        _loggers = loggersOf(Hardware);
         Clock = new WallClock(Hardware.Clock);
         // A new one runs already.
         Hardware.Kill();

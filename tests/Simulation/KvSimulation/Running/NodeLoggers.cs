@@ -4,12 +4,13 @@ using Simulator;
 namespace KvSimulation.Running;
 
 /// <summary>
-/// Writes what a node logs, with the time of the world. The node does the same whether anybody reads it or not.
+/// Reads what a node logs, which includes the exceptions of its actors. An error that no fault explains is an
+/// objection. The node does the same whether its log is kept or not.
 /// </summary>
-/// <param name="log">Null: nobody does.</param>
-internal sealed class NodeLoggers(SimulatedNode node, TextWriter? log) : ILoggerFactory
+/// <param name="log">Gets every line, with the time of the world; null = none is kept.</param>
+internal sealed class NodeLoggers(SimulatedNode node, ExpectedErrors expected, TextWriter? log) : ILoggerFactory
 {
-    public ILogger CreateLogger(string categoryName) => new Logger(node, log, categoryName);
+    public ILogger CreateLogger(string categoryName) => new Logger(node, expected, log, categoryName);
 
     public void AddProvider(ILoggerProvider provider) =>
         throw new NotSupportedException("a simulated node's log has one reader");
@@ -18,12 +19,12 @@ internal sealed class NodeLoggers(SimulatedNode node, TextWriter? log) : ILogger
     {
     }
 
-    private sealed class Logger(SimulatedNode node, TextWriter? log, string category) : ILogger
+    private sealed class Logger(SimulatedNode node, ExpectedErrors expected, TextWriter? log, string category) : ILogger
     {
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
 
-        public bool IsEnabled(LogLevel logLevel) => log is not null;
+        public bool IsEnabled(LogLevel logLevel) => log is not null || logLevel >= LogLevel.Error;
 
         public void Log<TState>(
             LogLevel logLevel,
@@ -32,8 +33,12 @@ internal sealed class NodeLoggers(SimulatedNode node, TextWriter? log) : ILogger
             Exception? exception,
             Func<TState, Exception?, string> formatter)
         {
-            var at = node.World.Now.TotalMilliseconds;
-            log?.WriteLine($"{at,12:F3} {node.Name} {logLevel} {category}: {formatter(state, exception)} {exception}");
+            if (!IsEnabled(logLevel))
+                return;
+            var (at, text) = (node.World.Now.TotalMilliseconds, $"{formatter(state, exception)} {exception}");
+            log?.WriteLine($"{at,12:F3} {node.Name} {logLevel} {category}: {text}");
+            if (logLevel >= LogLevel.Error && expected.IsNews(eventId.Id, category, text))
+                UnexpectedErrors.Add($"{node.Name} logged an error at {at:F3} ms: {category}[{eventId.Id}]: {text}");
         }
     }
 }

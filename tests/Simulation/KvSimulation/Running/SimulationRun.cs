@@ -64,9 +64,15 @@ internal sealed class SimulationRun
         _clients = [.. Enumerable.Range(0, plan.Options.AllClients).Select(_ => NewClient(skips: IsSlow))];
     }
 
-    /// <summary>A run that cannot come to an end is an objection, too.</summary>
-    /// <param name="log">Gets what the nodes log; null = nobody reads it.</param>
+    /// <summary>A run that cannot come to an end is an objection, too, as is an unexpected error in a node.</summary>
+    /// <param name="log">Gets what the nodes log; null = it is not kept.</param>
     public static RunResult Of(Plan plan, TextWriter? log = null)
+    {
+        var result = InNewWorld(plan, log);
+        return result with { Objections = [.. result.Objections, .. UnexpectedErrors.Take()] };
+    }
+
+    private static RunResult InNewWorld(Plan plan, TextWriter? log)
     {
         // Also for what happens between two runs of the world, as when a paused node goes on.
         using var context = NoContext.Enter();

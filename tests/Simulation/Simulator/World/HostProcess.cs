@@ -16,6 +16,7 @@ internal static class HostProcess
             return;
         HashSeeds.Fix();
         PoolGate.Close();
+        UnexpectedErrors.WatchTasks();
         _isReady = true;
     }
 

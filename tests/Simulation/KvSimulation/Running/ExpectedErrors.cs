@@ -1,0 +1,37 @@
+using KvSimulation.Plans;
+
+namespace KvSimulation.Running;
+
+/// <summary>The errors that the nodes of a run may log, by their ids in docs/reference/events.md.</summary>
+internal sealed class ExpectedErrors
+{
+    /// <summary>Ends the message of every exception that a simulated disk throws.</summary>
+    private const string Injected = "(simulated)";
+
+    private readonly HashSet<int> _events = [];
+    private readonly HashSet<(int, string)> _reported = [];
+
+    /// <summary>From now on, since a fault's consequences may show long after it.</summary>
+    public void Add(params IEnumerable<int> eventIds) => _events.UnionWith(eventIds);
+
+    /// <inheritdoc cref="Add(IEnumerable{int})"/>
+    public void Add(Fault fault) => Add(EventsOf(fault));
+
+    /// <summary>Whether the error is unexpected, and the first of its kind in this run.</summary>
+    public bool IsNews(int eventId, string category, string text) =>
+        !_events.Contains(eventId) && !IsDiskFault(eventId, text) && _reported.Add((eventId, category));
+
+    /// <summary>Without an id, it is an actor that the fault has crashed.</summary>
+    private static bool IsDiskFault(int eventId, string text) =>
+        eventId != 0 && text.Contains(Injected, StringComparison.Ordinal);
+
+    private static int[] EventsOf(Fault fault) => fault switch
+    {
+        FarClock or ClockJump => [2121],
+        MemberChange { Step: MemberStep.RollBack } => [2801, 2803],
+        MemberChange { Step: MemberStep.EarlierFolder or MemberStep.OtherFolder or MemberStep.EmptyAlone } => [2206],
+        MemberChange { Step: MemberStep.LoseMajority } => [2714, 2716],
+        MemberChange { Step: MemberStep.RestoreAll or MemberStep.Relocate } => [2723],
+        _ => [],
+    };
+}
