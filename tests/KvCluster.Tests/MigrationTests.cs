@@ -1,4 +1,3 @@
-using System.Globalization;
 using KvCluster.Tests.Faults;
 using KvTesting.Releases;
 using Microsoft.Data.Sqlite;
@@ -8,19 +7,19 @@ namespace KvCluster.Tests;
 
 /// <summary>
 /// A node that is killed while it takes over what commit 14a8683 has stored goes on at the next start, and has all of
-/// it in the end. <c>KV_TAKEOVER_KILLS</c> makes a long run, <c>KV_TAKEOVER_SEED</c> repeats its moments.
+/// it in the end. <c>KV_TAKEOVER_KILLS</c> makes a long run, <c>KV_TAKEOVER_SEED</c> chooses other moments.
 /// </summary>
 public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
 {
-    private static readonly int Kills = Number("KV_TAKEOVER_KILLS", 6);
+    private static readonly int Kills = LongRun.Number("KV_TAKEOVER_KILLS", 6);
 
-    private static readonly int Seed = Number("KV_TAKEOVER_SEED", Environment.TickCount & 0xFFFF);
+    private static readonly int Seed = LongRun.Number("KV_TAKEOVER_SEED", 1);
 
     private readonly TestFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_takeover_that_is_killed_at_any_moment_loses_nothing()
     {
         output.WriteLine($"KV_TAKEOVER_SEED={Seed}");
@@ -108,9 +107,4 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
     }
 
     private static bool Has(Node node, string line) => node.Process.Output.Contains(line, StringComparison.Ordinal);
-
-    private static int Number(string variable, int standard) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text
-            ? int.Parse(text, CultureInfo.InvariantCulture)
-            : standard;
 }

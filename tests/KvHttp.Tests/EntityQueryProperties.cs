@@ -29,7 +29,7 @@ public sealed class EntityQueryProperties
         return Encoding.UTF8.GetByteCount(key) <= Key.MaxBytes
             ? strict is null && form is null && first.Key.Equals(Key.Of(key)) && second.Key.Equals(Key.Of(key))
             : strict?.Parameter == "id" && form?.Parameter == "id";
-    }).QuickCheckThrowOnFailure();
+    }).Holds();
 
     [Fact]
     public void Parameters_mean_the_same_in_any_order()
@@ -38,7 +38,7 @@ public sealed class EntityQueryProperties
         Prop.ForAll(Gen.Shuffle(parameters).ToArbitrary(), order =>
             EntityQuery.Parse("?" + string.Join('&', order), out var parsed) is null
             && (parsed.Key.ToString(), parsed.Ack, parsed.From, parsed.Ttl, parsed.Timeout) == ("k", 2, 3, 4L, 5L))
-            .QuickCheckThrowOnFailure();
+            .Holds();
     }
 
     [Fact]
@@ -46,15 +46,14 @@ public sealed class EntityQueryProperties
     {
         var taken = EntityQuery.Parse($"?id=k&ack={number}", out var parsed) is null;
         return taken == number is > 0 and <= int.MaxValue && (!taken || parsed.Ack == number);
-    }).QuickCheckThrowOnFailure();
+    }).Holds();
 
     [Fact]
-    public void Nothing_makes_the_parser_throw() => Check.One(
-        Config.QuickThrowOnFailure.WithMaxTest(5000),
+    public void Nothing_makes_the_parser_throw() =>
         Prop.ForAll(Garbage.ToArbitrary(), query =>
         {
             var error = EntityQuery.Parse(query, out var parsed);
             return error is not null
                 || (parsed.Key.Utf8.Length is > 0 and <= Key.MaxBytes && parsed is { Ack: >= 0, From: >= 0 });
-        }));
+        }).Holds(cases: 5000);
 }

@@ -40,5 +40,5 @@ internal static class Entries
         (from a in All from b in All from c in All select (a, b, c)).ToArbitrary();
 
     public static void Hold<T>(Arbitrary<T> inputs, Func<T, bool> claim) =>
-        Check.One(Config.QuickThrowOnFailure.WithMaxTest(2000), Prop.ForAll(inputs, claim));
+        Prop.ForAll(inputs, claim).Holds(cases: 2000);
 }

@@ -96,7 +96,7 @@ public sealed class HistoryFileTests
         var bytes = Write(HistoryOf(entries));
         var read = HistoryFile.Read(new MemoryStream(bytes));
         return read.Entries.SequenceEqual(entries) && bytes.SequenceEqual(Write(read));
-    }).QuickCheckThrowOnFailure();
+    }).Holds();
 
     [Fact]
     public void A_file_is_a_line_for_each_entry_in_ASCII() => Prop.ForAll(Entries.ListOf().ToArbitrary(), entries =>
@@ -104,7 +104,7 @@ public sealed class HistoryFileTests
         var bytes = Write(HistoryOf(entries));
         return bytes.Count(unit => unit == '\n') == 2 + entries.Count
             && bytes.All(unit => unit is (byte)'\n' or >= (byte)' ' and <= (byte)'~');
-    }).QuickCheckThrowOnFailure();
+    }).Holds();
 
     [Fact]
     public void The_format_stays_as_it_is()

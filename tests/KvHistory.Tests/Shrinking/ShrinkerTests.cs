@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvHistory.Shrinking;
 
@@ -34,7 +33,7 @@ public sealed class ShrinkerTests
             var shrunk = Shrinker.Minimize(all, Fails, int.MaxValue);
             return shrunk.IsMinimal && Fails(shrunk.Elements) && IsSubsequence(shrunk.Elements, all)
                 && !shrunk.Elements.Any(one => Fails([.. shrunk.Elements.Where(other => other != one)]));
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
 
     [Fact]
     public void The_runs_are_bounded()

@@ -65,7 +65,7 @@ public sealed class LatencyHistogramTests
             var found = LatencyHistogram.CopyOf(counts).Quantile(percent / 100.0)!.Value.Ticks;
 
             return Math.Abs(found - exact) <= exact / 32.0;
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
 
     private static LatencyHistogram HistogramOf(params int[] milliseconds)
     {

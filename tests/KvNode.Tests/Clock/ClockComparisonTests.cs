@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvNode.Clock;
 
@@ -91,7 +90,7 @@ public sealed class ClockComparisonTests
             var majority = Math.Min(members / 2 + 1, known.Length);
             Assert.True(known.Count(clock => clock >= ringTime) >= majority);
             Assert.Equal(known.OrderDescending().ElementAt(majority - 1), ringTime);
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
 
     [Fact]
     public void Overlapping_readings_are_intersected_and_a_conflicting_one_replaces_them()

@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvNode.Clock;
 
@@ -247,7 +246,7 @@ public sealed class HybridClockTests
                 Assert.True(next.Milliseconds <= time.Milliseconds + 60_000, $"{next} is too far ahead");
                 last = next;
             }
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
     }
 
     [Fact]

@@ -46,11 +46,11 @@ internal static class RangeSamples
         new(First, AfterStart: false, End: null, liveAt, maxEntries, maxBytes);
 
     public static void Hold<T>(Gen<T> inputs, Action<T> claim) =>
-        Check.One(Config.QuickThrowOnFailure.WithMaxTest(500), Prop.ForAll(inputs.ToArbitrary(), input =>
+        Prop.ForAll(inputs.ToArbitrary(), input =>
         {
             claim(input);
             return true;
-        }));
+        }).Holds(cases: 500);
 
     private static Entry Newest(IEnumerable<Entry> same) => same.Aggregate((one, other) => Entry.Merge(one, other)!);
 }

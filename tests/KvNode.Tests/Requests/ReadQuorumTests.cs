@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
 using KvMessages.Client;
@@ -136,7 +135,7 @@ public sealed class ReadQuorumTests
 
             Assert.True(story.Outstanding.Count > 0 || story.Actions.Exists(action => action.StartsWith("answer")),
                 "no answer");
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
     }
 
     private static string Name(int replica) => $"node{replica}";

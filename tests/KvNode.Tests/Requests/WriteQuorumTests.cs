@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
 using KvMessages.Client;
@@ -228,7 +227,7 @@ public sealed class WriteQuorumTests
 
             if (quorum.IsComplete)
                 Assert.NotEqual(WriteVerdict.Waiting, quorum.Verdict);
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
     }
 
     private static string Name(int replica) => $"node{replica}";

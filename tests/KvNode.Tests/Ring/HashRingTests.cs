@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
 using KvNode.Ring;
@@ -153,9 +152,7 @@ public sealed class HashRingTests
         var rings = Gen.Choose(least, most)
             .SelectMany(count => Gen.ArrayOf(name, 2 * count).Select(names => names.Distinct().Take(count).ToArray()))
             .Where(members => members.Length >= least);
-        // The bounds on movement are statistics of random rings: the same rings every time.
-        var config = Config.QuickThrowOnFailure.WithMaxTest(60).WithReplay(new Replay(new Rnd(2016, 7), null));
-        Prop.ForAll(rings.ToArbitrary(), claim).Check(config);
+        Prop.ForAll(rings.ToArbitrary(), claim).Holds(cases: 60);
     }
 
     private static int CountAt(HashRing ring, int position, RingMember member)

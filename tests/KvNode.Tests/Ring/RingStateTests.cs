@@ -27,7 +27,7 @@ public sealed class RingStateTests
         Assert.Equal(a.Merge(b).ToString(), b.Merge(a).ToString());
         Assert.Equal(a.Merge(b).Merge(c).ToString(), a.Merge(b.Merge(c)).ToString());
         Assert.Equal(a.ToString(), a.Merge(a).ToString());
-    }).QuickCheckThrowOnFailure();
+    }).Holds();
 
     [Fact]
     public void A_merged_state_includes_both_and_nothing_goes_back() => Prop.ForAll(States, States, (a, b) =>
@@ -40,11 +40,11 @@ public sealed class RingStateTests
             Assert.True(merged.Status >= node.Status && merged.Incarnation >= node.Incarnation);
             Assert.True(merged.HasLostData || !node.HasLostData);
         }
-    }).QuickCheckThrowOnFailure();
+    }).Holds();
 
     [Fact]
     public void States_that_differ_have_different_versions() => Prop.ForAll(States, States, (a, b) =>
-        Assert.Equal(a.ToString() == b.ToString(), a.Version == b.Version)).QuickCheckThrowOnFailure();
+        Assert.Equal(a.ToString() == b.ToString(), a.Version == b.Version)).Holds();
 
     [Fact]
     public void Two_incarnations_of_one_node_show_that_it_has_lost_its_data_whoever_has_heard_of_which()

@@ -30,7 +30,7 @@ public sealed class ZoneMergeTests
             Assert.True(before.IsSameAs(RingMove.FormerLayout(step.After)!));
             Assert.True(before.Places.IsEmpty || !after.Places.IsEmpty);
             Assert.Distinct(after.Places.Select(place => place.Name));
-        })).QuickCheckThrowOnFailure();
+        })).Holds();
 
     [Fact]
     public void Every_ring_can_be_read_back_and_comes_to_rest_within_two_moves() =>
@@ -39,7 +39,7 @@ public sealed class ZoneMergeTests
             Assert.Equal(ring.Nodes.ToArray(), RingText.Read(ring.ToString()).Nodes.ToArray());
             var end = ring.Moved().Moved();
             Assert.Same(end, RingMove.Advance(end));
-        })).QuickCheckThrowOnFailure();
+        })).Holds();
 
     private static IEnumerable<(RingState Before, RingState After, RingState Finished)> Run(int seed)
     {

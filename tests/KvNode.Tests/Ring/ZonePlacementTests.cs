@@ -31,7 +31,7 @@ public sealed class ZonePlacementTests
                     Assert.DoesNotContain(taken, zone => zone.Value < most - 1 && zone.Value < sizes[zone.Key]);
                 }
             }
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
 
     [Fact]
     public void With_three_zones_or_more_no_zone_holds_two_of_three_copies() =>
@@ -39,7 +39,7 @@ public sealed class ZonePlacementTests
         {
             var ring = HashRing.Of(Zoned(zones));
             Assert.All(OwnersIn(ring, 3), owners => Assert.Equal(3, owners.DistinctBy(ring.ZoneOf).Count()));
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
 
     [Theory]
     [InlineData(2, 128)]

@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 
 namespace KvNode.Tests.Replica.Partitions;
@@ -14,6 +13,6 @@ public sealed class ReplicaStateProperties
             var model = new ReplicaModel();
             foreach (var (action, number) in steps)
                 model.Do(action, number);
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(300));
+        }).Holds(cases: 300);
     }
 }

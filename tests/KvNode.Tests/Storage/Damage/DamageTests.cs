@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using Xunit.Abstractions;
 
@@ -7,12 +6,12 @@ namespace KvNode.Tests.Storage.Damage;
 /// <summary>
 /// A node on a damaged file either refuses to start, with a message that names the file, or it serves, and then answers
 /// with the right value or with an error: never with a wrong one, never as if there were none. <c>KV_DAMAGE_CASES</c>
-/// and <c>KV_DAMAGE_SEED</c> make the run longer, or repeat it.
+/// and <c>KV_DAMAGE_SEED</c> make the run longer, or another one.
 /// </summary>
 public sealed class DamageTests(PreparedFolders prepared, ITestOutputHelper output) : IClassFixture<PreparedFolders>
 {
-    private static readonly int Cases = Number("KV_DAMAGE_CASES", 12);
-    private static readonly int Seed = Number("KV_DAMAGE_SEED", Environment.TickCount & 0xFFFF);
+    private static readonly int Cases = LongRun.Number("KV_DAMAGE_CASES", 12);
+    private static readonly int Seed = LongRun.Number("KV_DAMAGE_SEED", 1);
 
     [Theory]
     [InlineData("journal.db", false)]
@@ -52,9 +51,4 @@ public sealed class DamageTests(PreparedFolders prepared, ITestOutputHelper outp
             output.WriteLine($"{count} x {outcome}");
         Assert.True(wrong.Count == 0, $"seed {Seed}: {wrong.Count} of {Cases}\n{string.Join('\n', wrong)}");
     }
-
-    private static int Number(string variable, int standard) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 } text
-            ? int.Parse(text, CultureInfo.InvariantCulture)
-            : standard;
 }

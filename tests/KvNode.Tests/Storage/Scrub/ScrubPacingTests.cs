@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvNode.Storage.Scrub;
 
@@ -50,6 +49,6 @@ public sealed class ScrubPacingTests
                 now += rest + late;
                 pacing.Rested(TimeSpan.FromMilliseconds(rest + late));
             }
-        }).QuickCheckThrowOnFailure();
+        }).Holds();
     }
 }

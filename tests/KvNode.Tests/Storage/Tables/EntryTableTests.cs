@@ -1,4 +1,3 @@
-using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
 using KvNode.Storage;
@@ -117,7 +116,7 @@ public abstract class EntryTableTests : IDisposable
             }
 
             Assert.Equal(expected, Find(table, "k").Single());
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(30));
+        }).Holds(cases: 30);
     }
 
     [Fact]

@@ -12,8 +12,7 @@ public sealed class IndexCostTests(ITestOutputHelper output)
 {
     private const int Group = 20;
 
-    private static readonly int Entries =
-        int.TryParse(Environment.GetEnvironmentVariable("KV_INDEX_ENTRIES"), out var n) ? n / Group * Group : 1_000;
+    private static readonly int Entries = LongRun.Number("KV_INDEX_ENTRIES", 1_000) / Group * Group;
 
     /// <summary>Several rounds over a small state, so that its compactions count too.</summary>
     private static readonly int Overwrites = Math.Min(5 * Entries, 1_000_000);

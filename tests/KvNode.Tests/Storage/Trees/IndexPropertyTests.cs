@@ -8,10 +8,7 @@ namespace KvNode.Tests.Storage.Trees;
 /// <summary>Random writes, purges, flushes and crashes. <c>KV_INDEX_SEEDS</c> sets the number of runs.</summary>
 public sealed class IndexPropertyTests
 {
-    public static TheoryData<int> Seeds =>
-    [
-        .. Enumerable.Range(1, int.TryParse(Environment.GetEnvironmentVariable("KV_INDEX_SEEDS"), out var n) ? n : 2),
-    ];
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, LongRun.Number("KV_INDEX_SEEDS", 2))];
 
     [Theory]
     [MemberData(nameof(Seeds))]
