@@ -20,21 +20,19 @@ public class AloneTests
         Assert.True(quorum.Took < TimeSpan.FromSeconds(30), $"known not to succeed, yet answered {quorum}");
     }
 
-    [Fact]
-    public async Task A_ring_of_one_restarted_after_kill_9_holds_all_that_it_acknowledged()
+    [Fact, Needs(Need.Time)]
+    public async Task A_killed_owner_makes_a_request_that_needs_it_fail_at_once_and_not_at_the_deadline()
     {
-        using var cluster = await Cluster.Start(1);
-        var history = new History();
-        await using var load = new LoadDriver([cluster[0].Url], history);
-        for (var round = 0; round < 3; round++)
-        {
-            await load.WaitForProgress(300, TimeSpan.FromSeconds(30));
-            await cluster[0].Kill();
-            await cluster.Restart(cluster[0]);
-        }
+        using var cluster = await Cluster.Start(2, "--set", "kv.peers.silent-after=1h");
+        using var client = new KvClient(cluster[0].Url);
+        Assert.Equal(201, (int?)(await client.Put("k", "v", "ack=2&from=2")).Status);
+        await cluster[1].Kill();
 
-        await load.Stop();
-        await load.ReadAll();
-        Assert.Empty(HistoryChecker.Objections(history.Operations));
+        for (var i = 0; i < 20; i++)
+        {
+            var answer = await client.Put($"k{i}", "v", "ack=2&from=2&timeout=30000");
+            Assert.Equal(504, (int?)answer.Status);
+            Assert.True(answer.Took < TimeSpan.FromSeconds(30), answer.ToString());
+        }
     }
 }

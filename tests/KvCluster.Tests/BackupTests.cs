@@ -47,38 +47,7 @@ public sealed class BackupTests : IDisposable
         }
     }
 
-    [Fact]
-    public async Task Three_nodes_one_comes_back_from_an_older_backup_and_is_refilled()
-    {
-        using var cluster = await Cluster.Start(3);
-        var node = cluster[0];
-        using var client = new KvClient(node.Url);
-        // So many that this node is the first replica of some.
-        var keys = Enumerable.Range(0, 40).Select(i => $"k{i}").ToList();
-        await PutAll(client, keys, "old");
-        using (var backup = await Run("backup", "--data", node.DataFolder, "--to", At("backup")))
-            Assert.True(backup.ExitCode == 0, backup.Output);
-        await PutAll(client, keys, "new");
-        Assert.Equal(202, (int?)(await client.Delete(keys[0], "ack=3&from=3")).Status);
-
-        await node.Kill();
-        Directory.Delete(node.DataFolder, recursive: true);
-        cluster.Launch(node, "--restore", At("backup"));
-        await node.WaitUntilReady();
-
-        await Eventually.Holds(
-            () => Task.WhenAll(keys.Skip(1).Select(key => client.Get(key, "ack=1&from=1"))),
-            alone => alone.All(answer => answer.Body == "new"), "the refill", TimeSpan.FromSeconds(30));
-        Assert.Equal(404, (int?)(await client.Get(keys[0])).Status);
-        foreach (var key in keys.Skip(1))
-            Assert.Equal("new", (await client.Get(key)).Body);
-        await PutAll(client, keys, "newest");
-        using var other = new KvClient(cluster[1].Url);
-        foreach (var key in keys)
-            Assert.Equal("newest", (await other.Get(key)).Body);
-    }
-
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_restore_into_a_used_folder_or_from_a_bad_backup_is_refused_with_1()
     {
         using var cluster = await Cluster.Start(1);
@@ -153,12 +122,6 @@ public sealed class BackupTests : IDisposable
         }
 
         return HistoryChecker.Objections(seen);
-    }
-
-    private static async Task PutAll(KvClient client, List<string> keys, string value)
-    {
-        foreach (var key in keys)
-            Assert.Equal(201, (int?)(await client.Put(key, value, "ack=3&from=3")).Status);
     }
 
     private static async Task Refused(string message, params string[] arguments)

@@ -1,45 +1,49 @@
-namespace KvCluster.Tests;
+namespace KvCluster.Tests.Defaults;
 
-public class PauseTests
+[Collection(nameof(DefaultRing))]
+public sealed class PauseTests(DefaultRing ring)
 {
-    private static readonly TimeSpan Limit = Eventually.Patience;
+    /// <summary>A request that waits for a paused node ends when that is marked down, after a second.</summary>
+    private static readonly TimeSpan Waiting = TimeSpan.FromMilliseconds(800);
 
     [Fact]
-    public async Task Three_nodes_one_paused_requests_through_the_others_go_on_without_an_error()
+    public async Task Nobody_waits_for_a_paused_node_and_it_takes_part_again_when_it_resumes()
     {
-        using var cluster = await Cluster.Start(3);
-        var history = new History();
-        var others = new[] { cluster[0].Url, cluster[1].Url };
-        await using var load = new LoadDriver(others, history);
-        await load.WaitForProgress(500, Limit);
+        var (paused, history) = (ring.Cluster[4], new History());
+        await using var load = DefaultRing.LoadThrough(ring.Cluster.Nodes.Except([paused]), history, "pause/");
+        await load.WaitForProgress(500, Eventually.Patience);
 
-        cluster[2].Pause();
-        // Requests that waited for the paused node would not get this far within the limit.
-        await load.WaitForProgress(1_000, Limit);
-        cluster[2].Resume();
-        await load.WaitForProgress(200, Limit);
-
+        var (start, end) = await WhilePaused(paused, load);
+        await load.WaitForProgress(200, Eventually.Patience);
         await load.Stop();
         await load.ReadAll();
-        Assert.Empty(HistoryChecker.Objections(history.Operations));
-        Assert.DoesNotContain(history.Operations, operation => operation.Outcome != Outcome.Acknowledged);
+
+        ring.AssertServed(history.Operations);
+        var slowest = history.Operations.Where(one => one.End > start && one.Start < end)
+            .MaxBy(one => one.End - one.Start)!;
+        Assert.True(slowest.End - slowest.Start < Waiting.Ticks, $"paused at {start}, and waited for: {slowest}");
+        using var client = new KvClient(paused.Url);
+        await Eventually.Holds(
+            () => client.Put("resumed", "v", "ack=5&from=5"), put => put.IsSuccess, "a write to all nodes",
+            Eventually.Soon);
     }
 
-    [Fact]
-    public async Task Three_nodes_one_paused_and_resumed_takes_part_again()
+    /// <summary>Until the load has gone on both before and after the peers have noticed.</summary>
+    private async Task<(long Start, long End)> WhilePaused(Node node, LoadDriver load)
     {
-        using var cluster = await Cluster.Start(3);
-        using var client = new KvClient(cluster[0].Url);
-        cluster[2].Pause();
-        Assert.Equal(504, (int?)(await client.Put("k", "while paused", "ack=3&from=3&timeout=1000")).Status);
-        cluster[2].Resume();
-
-        var answer = await Eventually.Holds(
-            () => client.Put("k", "after", "ack=3&from=3"),
-            seen => seen.IsSuccess, "a write to all three after the pause", Limit);
-
-        Assert.Equal(201, (int?)answer.Status);
-        using var resumed = new KvClient(cluster[2].Url);
-        Assert.Equal("after", (await resumed.Get("k", "ack=3&from=3")).Body);
+        var (start, logged) = (Clock.Now, ring.Cluster[0].Process.Output.Length);
+        node.Pause();
+        try
+        {
+            await Eventually.Holds(
+                () => ring.Cluster[0].Process.Output[logged..].Contains($"{node.Address} is down"),
+                "the paused node is marked down");
+            await load.WaitForProgress(500, Eventually.Patience);
+            return (start, Clock.Now);
+        }
+        finally
+        {
+            node.Resume();
+        }
     }
 }

@@ -1,0 +1,27 @@
+namespace KvCluster.Tests.Defaults;
+
+[Collection(nameof(DefaultRing))]
+public sealed class RollingRestartTests(DefaultRing ring)
+{
+    [Fact]
+    public async Task A_rolling_restart_under_load_fails_no_request_through_another_node()
+    {
+        var (history, absences) = (new History(), new List<Absence>());
+        await using var load = DefaultRing.LoadThrough(ring.Cluster.Nodes, history, "rolling/");
+
+        foreach (var (index, node) in ring.Cluster.Nodes.Index())
+        {
+            await load.WaitForProgress(100, Eventually.Patience);
+            var stopped = Clock.Now;
+            await node.Stop();
+            await load.WaitForProgress(100, Eventually.Patience);
+            await load.LightenDuring(ring.Cluster.Restart(node));
+            absences.Add(new Absence(index, stopped, Clock.Now));
+        }
+
+        await load.WaitForProgress(100, Eventually.Patience);
+        await load.Stop();
+        await load.ReadAll();
+        ring.AssertServed(history.Operations, [.. absences]);
+    }
+}
