@@ -35,6 +35,7 @@ public class CommandLineTests
         "akka.remote.dot-netty.tcp.enable-ssl (<file>, line 2): Unknown boolean format: maybe")]
     public async Task A_faulty_file_ends_with_2_and_one_message_that_names_file_and_line(string text, string expected)
     {
+        NodeErrors.Expect(6);
         using var folder = new TestFolder();
         var file = Path.Combine(folder.Path, "node.conf");
         await File.WriteAllTextAsync(file, text);
@@ -71,6 +72,7 @@ public class CommandLineTests
     [Fact]
     public async Task A_second_node_on_the_same_data_folder_is_refused()
     {
+        NodeErrors.Expect(7);
         using var cluster = await Cluster.Start(1);
         using var second = new ChildProcess(
         [

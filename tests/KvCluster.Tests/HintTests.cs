@@ -32,7 +32,7 @@ public class HintTests
     }
 
     /// <summary>At the rate at which a delivery begins it would take far longer than the node has.</summary>
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_node_that_stops_hands_over_what_it_keeps_for_one_that_is_back()
     {
         const int Keys = 1_000;

@@ -4,12 +4,13 @@ using Xunit.Abstractions;
 
 namespace KvCluster.Tests;
 
+[Needs(Need.Time)]
 public sealed class MemoryTests(ITestOutputHelper output) : IDisposable
 {
     private const long Limit = 512 << 20;
 
-    private static readonly int Clients = Variable.Number("KV_MEMORY_CLIENTS", 400);
-    private static readonly int Rounds = Variable.Number("KV_MEMORY_ROUNDS", 1);
+    private static readonly int Clients = LongRun.Number("KV_MEMORY_CLIENTS", 400);
+    private static readonly int Rounds = LongRun.Number("KV_MEMORY_ROUNDS", 1);
     private static readonly byte[] Value = new byte[1 << 20];
 
     private readonly Cluster _cluster = Cluster.Of(3);

@@ -4,6 +4,7 @@ using KvTesting.Releases;
 namespace KvCluster.Tests;
 
 /// <summary>The packages, as on a machine that has nothing else of this repository.</summary>
+[Needs(Need.Packages)]
 public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);

@@ -5,7 +5,7 @@ public sealed class PbmTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task The_members_are_shown_also_the_lost_one_until_it_is_declared_dead()
     {
         using var cluster = await Cluster.Start(3, "--set", "kv.cluster.start-delay=0s");
@@ -19,7 +19,7 @@ public sealed class PbmTests
         await Shows(cluster[1], "cluster show", "Count: 2 nodes");
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_key_is_found_on_its_replicas_also_in_a_backup_of_one()
     {
         using var cluster = await Cluster.Start(3);
@@ -45,7 +45,7 @@ public sealed class PbmTests
         await Shows(cluster[0], "kv status", "ready  yes", "no ");
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_node_without_a_cluster_shows_its_ring()
     {
         using var cluster = await Cluster.Start(3, "--set", "kv.cluster.start-delay=1h");

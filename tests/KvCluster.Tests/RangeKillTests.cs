@@ -3,6 +3,7 @@ using KvCluster.Tests.Crash;
 namespace KvCluster.Tests;
 
 /// <summary>A node is killed while a client reads a range that is far larger than what connections buffer.</summary>
+[Needs(Need.Time)]
 public class RangeKillTests
 {
     private const int Keys = 600;

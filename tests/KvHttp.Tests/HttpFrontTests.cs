@@ -160,6 +160,8 @@ public sealed class HttpFrontTests : TestKit
     [Fact]
     public async Task A_refusal_by_the_front_reaches_the_HTTP_client()
     {
+        // The request that fills the front gets the report of its scripted coordinator.
+        NodeErrors.Expect("unexpected reply from a coordinator: Started");
         using var meter = new Meter("node");
         var node = new NodeParts
         {

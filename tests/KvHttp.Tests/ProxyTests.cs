@@ -27,6 +27,7 @@ public sealed class ProxyTests
     [InlineData(true)]
     public async Task A_range_in_HTTP_1_0_that_fails_midway_is_an_error_for_the_client(bool isBug)
     {
+        NodeErrors.Expect("Received message of type [System.String]");
         var range = new ScriptedRange([One, One, isBug ? "no reply" : new Unavailable("disk failed", TimeSpan.Zero)]);
 
         var error = await Assert.ThrowsAsync<HttpRequestException>(() => ReadAsync(range, HttpVersion.Version10));

@@ -57,6 +57,7 @@ public sealed class ReplyTests : IAsyncLifetime
     [Fact]
     public async Task A_failure_is_logged_and_gives_500_on_a_connection_that_stays_open()
     {
+        NodeErrors.Expect(1013);
         _listener.Front.Answer = _ => new Status.Failure(new InvalidOperationException("the disk is on fire"));
         using var client = await _listener.ConnectAsync();
 
@@ -73,6 +74,7 @@ public sealed class ReplyTests : IAsyncLifetime
     [Fact]
     public async Task A_reply_that_does_not_fit_the_request_is_500()
     {
+        NodeErrors.Expect(1013);
         _listener.Front.Answer = _ => new Found(Entry.Put(Key.Of("k"), Version.None, new byte[1]), 2, 3);
 
         Assert.Equal(500, (await SendAsync("PUT")).Status);

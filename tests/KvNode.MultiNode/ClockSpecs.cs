@@ -12,6 +12,7 @@ public sealed class ClockSpecs
     [Fact]
     public async Task Three_nodes_one_ahead_beyond_the_allowed_drift_takes_no_writes_and_drags_nobody_along()
     {
+        NodeErrors.Expect(2121);
         await using var cluster = await TestCluster.Start(Right, Right, TimeSpan.FromHours(1));
 
         var ahead = await cluster[2].Client.Put("k", "from the future");

@@ -12,6 +12,7 @@ public sealed class ExpirySpecs
     [Fact]
     public async Task Nodes_whose_clocks_are_behind_and_ahead_set_and_judge_expiry_by_the_time_of_the_ring()
     {
+        NodeErrors.Expect(2121);
         await using var cluster = await TestCluster.Start(-TimeSpan.FromSeconds(50), Right, TimeSpan.FromHours(1));
         foreach (var clock in cluster.Nodes.Select(node => node.Host.Replication.Clock))
         {

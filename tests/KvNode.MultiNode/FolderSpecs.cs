@@ -73,6 +73,7 @@ public sealed class FolderSpecs : IAsyncLifetime
     [Fact]
     public async Task Journal_and_state_that_are_older_are_a_loss_without_any_witness()
     {
+        NodeErrors.Expect(2801);
         await Stop(Node);
         var snapshot = Node.Snapshot();
         await Start(Node);

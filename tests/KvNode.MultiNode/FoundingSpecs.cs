@@ -25,6 +25,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
     [Fact]
     public async Task Two_emptied_founders_wait_for_the_third_and_never_deny_a_stored_key()
     {
+        NodeErrors.Expect(2714);
         using var log = new RecordingLog(LogLevel.Information);
         _founders = Add(3);
         await Task.WhenAll(_founders.Select((node, i) => Start(node, $"kv.node.zone=z{i}")));

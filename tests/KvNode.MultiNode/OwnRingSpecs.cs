@@ -29,6 +29,7 @@ public sealed class OwnRingSpecs : IAsyncLifetime
     [Fact]
     public async Task A_node_once_started_alone_refuses_all_requests_and_the_others_serve_on()
     {
+        NodeErrors.Expect(2206);
         await StartOnceAlone();
 
         Assert.Equal(503, await Health(_nodes[0]));

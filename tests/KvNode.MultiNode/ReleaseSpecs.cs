@@ -13,6 +13,7 @@ public sealed class ReleaseSpecs
     [Fact]
     public async Task A_node_that_meets_a_former_release_is_not_ready_until_that_has_gone()
     {
+        NodeErrors.Expect(2106);
         using var folder = new TestFolder();
         await using var node = new TestNode(folder.Path, TimeSpan.Zero, relay: null);
         using var client = new HttpClient();
@@ -36,6 +37,7 @@ public sealed class ReleaseSpecs
     [Fact]
     public async Task A_node_that_meets_a_former_release_can_be_backed_up()
     {
+        NodeErrors.Expect(2106);
         using var folder = new TestFolder();
         using var former = new FormerNode();
         await using var node = new TestNode(Path.Combine(folder.Path, "data"), TimeSpan.Zero, relay: null);

@@ -60,6 +60,7 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
     [Fact]
     public async Task Missing_backups_and_another_number_of_copies_are_reported_and_the_ring_serves()
     {
+        NodeErrors.Expect(2723);
         var (asked, other) = (Restore(lost.Nodes[0]), Restore(lost.Nodes[0]));
         var missing = string.Join(", ", lost.Nodes.Skip(1).Select(node => node.Address).Order(StringComparer.Ordinal));
         using var metrics = new MetricsClient();

@@ -40,7 +40,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
         _folders = [.. All.Select(_ => new TestSecureFolder(authority))];
         _nodes = [.. All.Select(i => new TestNode(Path.Combine(_data.Path, $"{i}"), TimeSpan.Zero, relay: null)
         {
-            Loggers = new LoggerFactory([new FakeLoggerProvider(_log)]),
+            Loggers = new LoggerFactory([new FakeLoggerProvider(_log), NodeErrors.Provider]),
         })];
     }
 
@@ -56,6 +56,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
     [Fact]
     public async Task Strangers_are_refused_on_both_ports_and_a_node_with_a_certificate_joins()
     {
+        NodeErrors.Expect(2107, 2161);
         await _nodes[0].Start([], Secure(0));
         await _nodes[1].Start([], [.. Secure(1), $"kv.ring.join=\"localhost:{_nodes[0].ListenPort}\""]);
         using var stranger = new TestSecureFolder();

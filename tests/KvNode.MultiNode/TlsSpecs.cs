@@ -32,6 +32,7 @@ public sealed class TlsSpecs : IAsyncLifetime
     public async Task A_node_survives_a_peer_that_breaks_the_handshake_and_works_with_the_next_one_there(
         string what, bool resets)
     {
+        NodeErrors.Expect(2107, 2161);
         var port = int.Parse(_nodes[1].Address.Split(':')[1]);
         using (var listener = new TcpListener(IPAddress.Loopback, port))
         {

@@ -2,7 +2,6 @@ using Akka.Actor;
 using KvHttp.Traffic;
 using KvNode.Lifecycle;
 using KvNode.Telemetry;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.Tests;
 
@@ -12,5 +11,5 @@ internal static class TestNode
     public static NodeContext In(ActorSystem system, FakeRemoting? remoting = null) => new(
         system, remoting ?? new FakeRemoting(_ => ActorRefs.Nobody),
         new NodeStatus(DateTimeOffset.UnixEpoch, new TrafficRecorder(TimeProvider.System)),
-        TelemetryStartup.CreateMeter(system), TimeProvider.System, NullLoggerFactory.Instance);
+        TelemetryStartup.CreateMeter(system), TimeProvider.System, NodeErrors.Loggers);
 }

@@ -31,6 +31,7 @@ public sealed class CommandTests
     [InlineData("help song", 2, "pbm has no command 'song'; available: help, text")]
     public async Task A_command_is_carried_out_or_the_reason_is_given(string command, int exitCode, string output)
     {
+        NodeErrors.Expect("it broke");
         await using var node = await TestNode.StartAsync();
         Assert.Equal((exitCode, output), await node.RunAsync(command));
     }

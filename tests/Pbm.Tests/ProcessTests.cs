@@ -9,6 +9,7 @@ public sealed class ProcessTests
     [Fact]
     public async Task Exit_codes_tell_what_happened()
     {
+        NodeErrors.Expect("it broke");
         await using var node = await TestNode.StartAsync();
         Assert.Equal((0, "hello world\n", ""), await Run("", node.Address, "text", "echo", "-m", "hello world"));
         Assert.Equal((1, "", "it broke\n"), await Run("", node.Address, "text", "fail"));
@@ -21,6 +22,7 @@ public sealed class ProcessTests
     [Fact]
     public async Task Commands_come_through_a_pipe()
     {
+        NodeErrors.Expect("it broke");
         await using var node = await TestNode.StartAsync();
         Assert.Equal(
             (1, "one\n{\"command\":\"text echo two\",\"lines\":[\"two\"]}\n", "it broke\n"),

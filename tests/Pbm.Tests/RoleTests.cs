@@ -64,6 +64,7 @@ public sealed class RoleTests
     [Fact]
     public async Task The_status_follows_the_files_of_a_running_node()
     {
+        NodeErrors.Expect(3004);
         await using var node = new SecuredNode();
         var (folder, now) = (node.Folder, DateTimeOffset.UtcNow);
         await node.StartWholeAsync();

@@ -5,7 +5,7 @@ public sealed class NeedsTests
 {
     private static readonly Requirement Present = new("bash", () => true);
     private static readonly Requirement Root = new("root", () => false);
-    private static readonly Requirement History = new("history", () => false, Present) { IsOptional = true };
+    private static readonly Requirement History = new("history", () => false, Present);
 
     [Fact]
     public void A_test_that_lacks_nothing_runs() => Assert.Null(Shortfall.Of([Present], areToolsRequired: true));
@@ -17,13 +17,9 @@ public sealed class NeedsTests
         Assert.Equal(new("Needs root; history", areRequired), Shortfall.Of([Root, History, Root], areRequired));
 
     [Fact]
-    public void What_is_optional_fails_no_test() =>
-        Assert.Equal(new("Needs history", IsFailure: false), Shortfall.Of([History], areToolsRequired: true));
-
-    [Fact]
-    public void A_missing_prerequisite_prevents_the_probe_and_is_not_optional()
+    public void A_missing_prerequisite_prevents_the_probe()
     {
-        var kernel = new Requirement("kernel", () => throw new InvalidOperationException(), Root) { IsOptional = true };
+        var kernel = new Requirement("kernel", () => throw new InvalidOperationException(), Root);
 
         Assert.Equal(new("Needs root", IsFailure: true), Shortfall.Of([kernel], areToolsRequired: true));
     }

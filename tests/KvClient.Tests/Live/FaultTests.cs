@@ -7,7 +7,7 @@ namespace Akka.Kv.Client.Tests.Live;
 [Collection(nameof(SharedRing))]
 public sealed class FaultTests(SharedRing ring, ITestOutputHelper output)
 {
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task The_history_is_linearizable_while_answers_are_lost_and_nodes_hang_and_die()
     {
         var options = ring.Options();

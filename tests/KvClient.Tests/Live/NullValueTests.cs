@@ -27,5 +27,6 @@ public sealed class NullValueTests
         await kv.PutAsync("f", new ArraySegment<byte>("xyz"u8.ToArray(), 2, 1));
 
         Assert.Equal(["", "", "", "", "y", "z"], await kv.ListAsync().Select(entry => entry.AsText()).ToListAsync());
+        Assert.DoesNotContain(" error ", node.Log);
     }
 }

@@ -2,7 +2,8 @@ namespace Akka.Kv.Client.Tests.Live;
 
 /// <summary>The usual ring, with limits for batches and pages below those that the client starts with.</summary>
 [CollectionDefinition(nameof(SharedRing), DisableParallelization = true)]
-public sealed class SharedRing() : RingFixture(new() { Settings = Settings }), ICollectionFixture<SharedRing>
+public sealed class SharedRing()
+    : RingFixture(new() { Settings = Settings, JoinsCluster = false }), ICollectionFixture<SharedRing>
 {
     private static readonly string[] Settings =
     [

@@ -26,6 +26,7 @@ public sealed class TestNodeTests
         Assert.False(Directory.Exists(one.Folder));
         Assert.False(Directory.Exists($"/proc/{one.ProcessId}"));
         Assert.Contains(one.ConnectionString, one.Log);
+        Assert.DoesNotContain(" error ", one.Log + two.Log);
     }
 
     [Fact]

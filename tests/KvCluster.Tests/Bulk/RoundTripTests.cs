@@ -62,6 +62,18 @@ public sealed class RoundTripTests(SharedRing ring) : IDisposable
         Assert.Contains($"Exported {old.Count} entries to out.{format}.", said);
     }
 
+    [Fact]
+    public async Task An_export_brings_a_deleted_entry_back()
+    {
+        await _entries.Put("exported/k", [0xFF, 0]);
+
+        var said = await _shell.Run(
+            "akka-kv export out --prefix exported/ && akka-kv delete exported/k && akka-kv import out");
+
+        Assert.EndsWith("Imported 1 entry.", said);
+        Assert.Equal([new("k", "/wA=")], await _entries.Under("exported/"));
+    }
+
     private static (string, string, bool) Untimed(Entries.Entry entry) =>
         (entry.Key, entry.Value, entry.ExpiresAt is null);
 }

@@ -56,7 +56,7 @@ public sealed class ExitCodeTests : IDisposable
         Assert.EndsWith(@"a\x1b[2J\nb\u202e." + "\n1", await _shell.Run($"akka-kv get k --url {server.Url}; echo $?"));
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_secured_ring_needs_its_authority_and_a_key_with_the_role()
     {
         using var secure = new TestSecureFolder();

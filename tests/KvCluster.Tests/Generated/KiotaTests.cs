@@ -1,6 +1,7 @@
 namespace KvCluster.Tests.Generated;
 
 /// <summary>The OpenAPI description, as a generator of clients reads it.</summary>
+[Needs(Need.Time)]
 public sealed class KiotaTests
 {
     private const string Halfway = "waiting for the kill";

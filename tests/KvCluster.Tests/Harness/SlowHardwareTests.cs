@@ -5,7 +5,7 @@ public sealed class SlowHardwareTests
 {
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(300);
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task Over_slow_links_a_write_to_a_peer_takes_at_least_the_round_trip()
     {
         using var cluster = await Cluster.Start(new RingOptions { Nodes = 2, CanSlowLinks = true });

@@ -9,7 +9,7 @@ internal sealed class MovingCluster : IDisposable
     /// <summary>A report asks every node, so polling at full speed would slow the move down.</summary>
     private const int LookMs = 200;
 
-    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(Variable.Number("KV_MOVE_MINUTES", 3));
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(LongRun.Number("KV_MOVE_MINUTES", 3));
 
     /// <summary>The defaults spare the clients' latency, which these runs do not judge.</summary>
     private static readonly string[] Settings =

@@ -3,6 +3,7 @@ using System.Reflection.PortableExecutable;
 
 namespace KvCluster.Tests.Samples;
 
+[Needs(Need.Packages)]
 public sealed class LibraryPackageTests
 {
     [Theory]

@@ -5,6 +5,7 @@ using KvCluster.Tests.Data;
 namespace KvCluster.Tests.Samples;
 
 [Collection(nameof(SharedRing))]
+[Needs(Need.Packages)]
 public sealed class SampleTests(SharedRing ring, BuiltSamples built) : IClassFixture<BuiltSamples>
 {
     [Fact]

@@ -15,6 +15,7 @@ public sealed class HangupTests
     [Fact]
     public async Task A_node_reloads_even_under_nohup_and_survives_hangups_while_it_starts_and_stops()
     {
+        NodeErrors.Expect(3003);
         using var secure = new TestSecureFolder();
         using var folder = new TestFolder();
         using var node = new ChildProcess(

@@ -4,7 +4,7 @@ namespace KvCoordination.Tests.Support;
 
 /// <summary>The usual ring. After a test that kills a node, the other tests go on without it.</summary>
 [CollectionDefinition(nameof(SharedRing))]
-public sealed class SharedRing : RingFixture, ICollectionFixture<SharedRing>
+public sealed class SharedRing() : RingFixture(new() { JoinsCluster = false }), ICollectionFixture<SharedRing>
 {
     public override async Task InitializeAsync()
     {

@@ -7,7 +7,7 @@ public sealed class SharedRing : RingFixture, ICollectionFixture<SharedRing>
     private static int _prefixes;
 
     public SharedRing()
-        : base(new() { IsSecure = true }) =>
+        : base(new() { IsSecure = true, JoinsCluster = false }) =>
         CacheOnlyKey = Cluster.Secure!.AddKey("cache", """write = ["cache/"]""");
 
     /// <summary>An API key that grants nothing but <c>cache/</c>.</summary>

@@ -68,6 +68,7 @@ public sealed class BatchTests : IAsyncLifetime
     [Fact]
     public async Task Each_failure_stays_with_its_operation_and_is_counted()
     {
+        NodeErrors.Expect("a defect");
         var store = _listener.Front.Answer;
         _listener.Front.Answer = request => request.Key.ToString() switch
         {

@@ -48,6 +48,8 @@ public sealed class OpenApiTests
     [MemberData(nameof(OtherProblems))]
     public async Task Every_problem_common_to_all_routes_is_described(string problem)
     {
+        if (problem == "internal-error")
+            NodeErrors.Expect(1013);
         var answer = await Provocation.ProvokeAsync(problem);
 
         Assert.EndsWith(":" + problem, answer.Problem().GetProperty("type").GetString());

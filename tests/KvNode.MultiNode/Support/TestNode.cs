@@ -1,6 +1,5 @@
 using KvNode.Settings;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode.Support;
 
@@ -21,8 +20,8 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
     /// <summary>How wrong its wall clock is from the next start on.</summary>
     public TimeSpan ClockOffset { get; set; } = clockOffset;
 
-    /// <summary>Gets its errors from the next start on.</summary>
-    public ILoggerFactory Loggers { get; set; } = NullLoggerFactory.Instance;
+    /// <summary>From the next start on. Another one must also tell <see cref="NodeErrors"/>.</summary>
+    public ILoggerFactory Loggers { get; set; } = NodeErrors.Loggers;
 
     public NodeHost Host => _host ?? throw new InvalidOperationException($"{Address} does not run");
 

@@ -2,7 +2,6 @@ using System.Net;
 using KvNode.Access;
 using KvNode.Settings;
 using KvTesting.Secure;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.Tests.Access;
 
@@ -29,6 +28,7 @@ public sealed class PublicCertificateTests : IDisposable
     [Fact]
     public async Task The_second_certificate_comes_and_goes_and_serves_only_its_own_names()
     {
+        NodeErrors.Expect(3023);
         _own.Write("https.crt", (Web with { FirstDay = -9, LastDay = -1 }).ChainPem);
         _own.Write("https.key", Web.KeyPem);
         await using var node = await StartAsync();
@@ -69,7 +69,7 @@ public sealed class PublicCertificateTests : IDisposable
             $"kv.access.folder={_own.Path}", $"kv.node.data={_own.FileOf("data")}", "kv.node.remote-port=0",
             "kv.http.host=127.0.0.1", "kv.http.port=0", "kv.http.https-port=0", "petabridge.cmd.port=0", .. settings,
         ])),
-        NullLoggerFactory.Instance, TimeProvider.System);
+        NodeErrors.Loggers, TimeProvider.System);
 
     private async Task<string> HealthAsync(NodeHost node, string probe)
     {

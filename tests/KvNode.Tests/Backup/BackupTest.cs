@@ -46,7 +46,7 @@ public abstract class BackupTest : IDisposable
             "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
         ];
         return await NodeHost.StartAsync(
-            NodeSettings.Read(ConfigLayers.Load([], assignments)), NullLoggerFactory.Instance, TimeProvider.System);
+            NodeSettings.Read(ConfigLayers.Load([], assignments)), NodeErrors.Loggers, TimeProvider.System);
     }
 
     protected static HttpClient ClientOf(NodeHost node) => new()

@@ -8,7 +8,6 @@ using KvNode.Settings;
 using KvNode.Storage.Postgres;
 using KvTesting.Postgres;
 using KvTesting.Processes;
-using Microsoft.Extensions.Logging.Abstractions;
 using ReleasedStorage;
 
 namespace KvNode.Tests.Hosting;
@@ -157,7 +156,7 @@ public sealed class LevelTests : IDisposable
     private int PortOf(string name) => _ports.TryGetValue(name, out var port) ? port : _ports[name] = FreePorts.Next();
 
     private Task<NodeHost> Start(string name, params string[] more) =>
-        NodeHost.StartAsync(SettingsOf(name, more), NullLoggerFactory.Instance, TimeProvider.System);
+        NodeHost.StartAsync(SettingsOf(name, more), NodeErrors.Loggers, TimeProvider.System);
 
     private NodeSettings SettingsOf(string name, params string[] more) => NodeSettings.Read(ConfigLayers.Load(
         [],

@@ -4,7 +4,6 @@ using KvMessages;
 using KvMessages.Client;
 using KvNode.Settings;
 using KvNode.Tests.Storage;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.Tests.Hosting;
 
@@ -85,5 +84,5 @@ public sealed class NodeHostTests
                 "akka.persistence.snapshot-store.plugin=akka.persistence.snapshot-store.inmem",
                 .. more,
             ])),
-        NullLoggerFactory.Instance, TimeProvider.System);
+        NodeErrors.Loggers, TimeProvider.System);
 }

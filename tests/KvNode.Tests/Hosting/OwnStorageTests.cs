@@ -2,7 +2,6 @@ using System.Net;
 using KvNode.Migration;
 using KvNode.Settings;
 using KvTesting.Releases;
-using Microsoft.Extensions.Logging.Abstractions;
 using ReleasedStorage;
 
 namespace KvNode.Tests.Hosting;
@@ -85,6 +84,6 @@ public sealed class OwnStorageTests : IDisposable
             "kv.node.remote-port=0", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
         ];
         return NodeHost.StartAsync(
-            NodeSettings.Read(ConfigLayers.Load([], assignments)), NullLoggerFactory.Instance, TimeProvider.System);
+            NodeSettings.Read(ConfigLayers.Load([], assignments)), NodeErrors.Loggers, TimeProvider.System);
     }
 }

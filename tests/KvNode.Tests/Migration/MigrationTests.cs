@@ -4,7 +4,6 @@ using KvNode.Settings;
 using KvNode.Storage.Sqlite;
 using KvTesting.Network;
 using KvTesting.Releases;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.Tests.Migration;
 
@@ -138,5 +137,5 @@ public sealed class MigrationTests : IDisposable
             "kv.node.remote-port=0", $"kv.node.data={data}", "kv.http.port=0", "kv.pbm.enabled=off",
             .. more,
         ])),
-        NullLoggerFactory.Instance, TimeProvider.System);
+        NodeErrors.Loggers, TimeProvider.System);
 }

@@ -1,19 +1,19 @@
-using System.Collections.Concurrent;
 using System.Net;
 using KvNode.Settings;
+using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Tests.Storage;
 
 /// <summary>A node in this process, alone in its ring, that stores in PostgreSQL and stops without a flush.</summary>
-internal sealed class PostgresNode : IAsyncDisposable, ILoggerFactory, ILogger
+internal sealed class PostgresNode : IAsyncDisposable
 {
-    private readonly ConcurrentQueue<string> _log = new();
+    private readonly RecordingLog _log = new(LogLevel.Information);
     private readonly HttpClient _client = new();
 
     public NodeHost Host { get; private set; } = null!;
 
-    public string Log => string.Join('\n', _log);
+    public string Log => string.Join('\n', _log.Lines);
 
     public static async Task<PostgresNode> Start(string folder, string connection, params string[] more)
     {
@@ -26,7 +26,7 @@ internal sealed class PostgresNode : IAsyncDisposable, ILoggerFactory, ILogger
         ];
         var node = new PostgresNode();
         node.Host = await NodeHost.StartAsync(
-            NodeSettings.Read(ConfigLayers.Load([], assignments)), node, TimeProvider.System);
+            NodeSettings.Read(ConfigLayers.Load([], assignments)), node._log, TimeProvider.System);
         node._client.BaseAddress = new Uri($"http://127.0.0.1:{node.Host.HttpPort}/v0/entity");
         return node;
     }
@@ -50,22 +50,5 @@ internal sealed class PostgresNode : IAsyncDisposable, ILoggerFactory, ILogger
     {
         _client.Dispose();
         await Host.StopAsync();
-    }
-
-    ILogger ILoggerFactory.CreateLogger(string categoryName) => this;
-
-    void ILoggerFactory.AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
-
-    IDisposable? ILogger.BeginScope<TState>(TState state) => null;
-
-    bool ILogger.IsEnabled(LogLevel logLevel) => true;
-
-    void ILogger.Log<TState>(
-        LogLevel logLevel, EventId eventId, TState state, Exception? exception,
-        Func<TState, Exception?, string> formatter) => _log.Enqueue(formatter(state, exception));
-
-    void IDisposable.Dispose()
-    {
-        // The log outlives the node.
     }
 }

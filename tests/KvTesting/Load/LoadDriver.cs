@@ -20,15 +20,18 @@ public sealed class LoadDriver : IAsyncDisposable
     private readonly Task[] _workers;
     private readonly (int Ack, int From)? _quorum;
     private readonly int _keysPerWorker;
+    private readonly string _prefix;
     private volatile Task _lightUntil = Task.CompletedTask;
 
     /// <param name="quorum">Null: the default of the nodes, a majority, is recorded as 2/3.</param>
+    /// <param name="prefix">Of its keys, which must not exist yet.</param>
     public LoadDriver(
         IEnumerable<Uri> nodes, History history, int workers = 8, (int Ack, int From)? quorum = null, int seed = 1,
-        int keysPerWorker = 8)
+        int keysPerWorker = 8, string prefix = "")
     {
         _history = history;
         _quorum = quorum;
+        _prefix = prefix;
         _keysPerWorker = keysPerWorker;
         _clients = [.. nodes.Select(node => new KvClient(node))];
         _workers = [.. Enumerable.Range(0, workers).Select(i => Task.Run(() => Work(i, new Random(seed * 1000 + i))))];
@@ -84,7 +87,7 @@ public sealed class LoadDriver : IAsyncDisposable
 
     private string Query => _quorum is var (ack, from) ? $"ack={ack}&from={from}" : "";
 
-    private static string KeyOf(int worker, int key) => $"worker{worker}-key{key}";
+    private string KeyOf(int worker, int key) => $"{_prefix}worker{worker}-key{key}";
 
     private async Task Work(int worker, Random chance)
     {

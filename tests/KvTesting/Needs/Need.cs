@@ -38,9 +38,9 @@ public enum Need
     /// <summary><c>bwrap</c> in network namespaces, which stands in for containers.</summary>
     Sandboxes,
 
-    /// <summary>The test takes minutes, and runs only if <c>KV_CONTAINERS</c> is set.</summary>
-    LongContainerRuns,
+    /// <summary>What <c>./build.sh pack</c> makes.</summary>
+    Packages,
 
-    /// <summary>The test takes minutes, and runs only if <c>KV_NETWORK_FAULTS</c> is set.</summary>
-    LongNetworkRuns,
+    /// <summary>The test takes long or starts many processes, and a quicker one covers its feature.</summary>
+    Time,
 }

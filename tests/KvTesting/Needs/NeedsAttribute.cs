@@ -1,11 +1,14 @@
+using Xunit.Sdk;
+
 namespace KvTesting.Needs;
 
 /// <summary>
-/// Skips a test, or all tests of a class, on a machine that lacks what they need. With <c>KV_REQUIRE_TOOLS=1</c> they
-/// fail instead, unless all that is missing is <see cref="Requirement.IsOptional">optional</see>.
+/// Leaves a test, or all tests of a class, to <c>./build.sh test --all</c>. On a machine that lacks what they need they
+/// are skipped, or with <c>KV_REQUIRE_TOOLS=1</c> they fail.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
-public sealed class NeedsAttribute(params Need[] needs) : Attribute
+[TraitDiscoverer("KvTesting.Needs.NeedsTrait", "KvTesting")]
+public sealed class NeedsAttribute(params Need[] needs) : Attribute, ITraitAttribute
 {
     public IReadOnlyList<Need> Needs { get; } = needs;
 }

@@ -1,10 +1,13 @@
 using System.Reflection;
+using KvTesting.Errors;
 using Xunit.Abstractions;
 using Xunit.Sdk;
 
 namespace KvTesting.Needs;
 
-/// <summary>Reports the tests that cannot run here, and hands only the others to xUnit.</summary>
+/// <summary>
+/// Reports the tests that cannot run here, and hands only the others to xUnit, with an <see cref="ErrorBus"/>.
+/// </summary>
 internal sealed class NeedsRunner(
     ITestAssembly assembly, IEnumerable<IXunitTestCase> tests, IMessageSink diagnostics, IMessageSink results,
     ITestFrameworkExecutionOptions options) : XunitTestAssemblyRunner(assembly, tests, diagnostics, results, options)
@@ -27,8 +30,9 @@ internal sealed class NeedsRunner(
 
         if (runnable.Count > 0)
         {
+            using var bus = new ErrorBus(messageBus);
             summary.Aggregate(
-                await base.RunTestCollectionAsync(messageBus, testCollection, runnable, cancellationTokenSource));
+                await base.RunTestCollectionAsync(bus, testCollection, runnable, cancellationTokenSource));
         }
 
         return summary;

@@ -9,9 +9,6 @@ public sealed class Requirement(string name, Func<bool> probe, params Requiremen
 
     public string Name { get; } = name;
 
-    /// <summary>Whether even a build machine may lack it, because no installation provides it.</summary>
-    public bool IsOptional { get; init; }
-
     public IReadOnlyList<Requirement> Missing()
     {
         List<Requirement> missing = [.. prerequisites.SelectMany(prerequisite => prerequisite.Missing())];

@@ -11,7 +11,7 @@ internal static class Requirements
     private const string CurlIsRecent =
         """read -r _ version _ < <(curl --version); printf '%s\n' 7.84 "$version" | sort -CV""";
 
-    private const string HasReleases = "git cat-file -e f1ccff8^{commit}; git cat-file -e 7476095^{commit}";
+    private const string HasReleases = "for one in f1ccff8 7476095 378cccb; do git cat-file -e $one^{commit}; done";
 
     private const string CanCompile = "cc -E - <<< '#include <stdio.h>'";
 
@@ -39,20 +39,14 @@ internal static class Requirements
 
     private static readonly Requirement Namespaces = new(
         "network namespaces with veth and nftables (in a container: --privileged)", Succeeds(CanFilterNamespace),
-        Root, Apt("ip", "iproute2"), Apt("nft", "nftables"))
-    {
-        IsOptional = true,
-    };
+        Root, Apt("ip", "iproute2"), Apt("nft", "nftables"));
 
     private static readonly Requirement Bubblewrap = new(
         "PID and mount namespaces (root, and in a container --privileged)", Succeeds(CanSandbox),
         Apt("bwrap", "bubblewrap"));
 
     private static readonly Requirement Releases = new(
-        "the released commits (a full git clone)", Succeeds(HasReleases), Apt("git", "git"), Apt("tar", "tar"))
-    {
-        IsOptional = true,
-    };
+        "the released commits (a full git clone)", Succeeds(HasReleases), Apt("git", "git"), Apt("tar", "tar"));
 
     private static readonly Dictionary<Need, Requirement> All = new()
     {
@@ -81,8 +75,9 @@ internal static class Requirements
             "permission to trace processes (root, with CAP_SYS_PTRACE)", Succeeds(CanTrace), Apt("strace", "strace")),
         [Need.NetworkNamespaces] = Namespaces,
         [Need.Sandboxes] = new("setpriv (apt install util-linux)", Has("setpriv"), Namespaces, Bubblewrap),
-        [Need.LongContainerRuns] = OptIn("KV_CONTAINERS"),
-        [Need.LongNetworkRuns] = OptIn("KV_NETWORK_FAULTS"),
+        [Need.Packages] = new(
+            "the packages (./build.sh pack)", () => Directory.Exists(Repository.PathOf("artifacts/packages"))),
+        [Need.Time] = new("time", () => true),
     };
 
     public static Requirement Of(Need need) => All[need];
@@ -92,12 +87,6 @@ internal static class Requirements
 
     private static Requirement CondaForge(string program, string package) =>
         new($"{program} (micromamba install -c conda-forge {package})", Has(program));
-
-    private static Requirement OptIn(string variable) =>
-        new($"{variable}=all (takes minutes)", () => Environment.GetEnvironmentVariable(variable) is not null)
-        {
-            IsOptional = true,
-        };
 
     private static Func<bool> Has(string program) => () => Programs.Find(program) is not null;
 

@@ -9,8 +9,6 @@ public sealed record Shortfall(string Reason, bool IsFailure)
         var missing = requirements.SelectMany(requirement => requirement.Missing()).Distinct().ToList();
         if (missing.Count == 0)
             return null;
-        return new(
-            $"Needs {string.Join("; ", missing.Select(requirement => requirement.Name))}",
-            areToolsRequired && missing.Exists(requirement => !requirement.IsOptional));
+        return new($"Needs {string.Join("; ", missing.Select(requirement => requirement.Name))}", areToolsRequired);
     }
 }

@@ -3,12 +3,17 @@ using System.Text;
 
 namespace KvTesting.Processes;
 
-/// <summary>A process that ends with its owner, and whose output is kept for the message of a failing test.</summary>
+/// <summary>
+/// A process that ends with its owner. Its output is kept for the message of a failing test, and searched for
+/// <see cref="NodeErrors"/>.
+/// </summary>
 public sealed class ChildProcess : IDisposable
 {
     private readonly Process _process;
     private readonly StringBuilder _output = new();
     private readonly StringBuilder _standardOutput = new();
+    private readonly ErrorLines _errors = new();
+    private bool _isDisposed;
 
     /// <param name="isShortLived">Tunes the runtime for a test. A process that is measured says false.</param>
     public ChildProcess(
@@ -86,12 +91,15 @@ public sealed class ChildProcess : IDisposable
 
     public void Dispose()
     {
+        if (Interlocked.Exchange(ref _isDisposed, true))
+            return;
         if (!_process.HasExited)
         {
             _process.Kill(entireProcessTree: true);
             _process.WaitForExit();
         }
 
+        _errors.Ended(string.Join(' ', _process.StartInfo.ArgumentList.Skip(1)), _process.ExitCode);
         _process.Dispose();
     }
 
@@ -109,6 +117,7 @@ public sealed class ChildProcess : IDisposable
         {
             _output.AppendLine(line);
             also?.AppendLine(line);
+            _errors.Read(line);
         }
     }
 }

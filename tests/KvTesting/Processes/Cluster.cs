@@ -115,7 +115,10 @@ public sealed class Cluster : IDisposable
 
     private Node NewNode(int number)
     {
-        var node = new Node($"node{number}", Path.Combine(_folder.Path, $"node{number}"));
+        var node = new Node($"node{number}", Path.Combine(_folder.Path, $"node{number}"))
+        {
+            UsesDefaults = _options.UsesDefaults,
+        };
         if (_options.Zones is { Count: > 0 } zones)
             node.Zone = zones[(number - 1) % zones.Count];
         _syncs?.AddTo(node.Variables);
@@ -127,6 +130,8 @@ public sealed class Cluster : IDisposable
         var arguments = new List<string>();
         if (_options.Copies is { } copies)
             arguments.AddRange("--set", $"kv.replication.default-from={copies}");
+        if (!_options.JoinsCluster)
+            arguments.AddRange("--set", "kv.cluster.enabled=off");
         foreach (var setting in _options.Settings)
             arguments.AddRange("--set", setting);
         if (Secure is not null)

@@ -34,7 +34,7 @@ public sealed class Node(string name, string dataFolder) : IDisposable
     public string? Zone { get; set; }
 
     /// <summary>Whether it runs as in production, without the time limits and the tuning for tests.</summary>
-    public bool IsMeasured { get; set; }
+    public bool UsesDefaults { get; set; }
 
     /// <summary>Added to the environment at each launch.</summary>
     public Dictionary<string, string> Variables { get; } = [];
@@ -60,8 +60,8 @@ public sealed class Node(string name, string dataFolder) : IDisposable
             "--http-port", HttpPort.ToString(CultureInfo.InvariantCulture),
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
-            "--data", DataFolder, "--peers", peers, .. zone, .. IsMeasured ? [] : BusyMachine.Arguments, .. more,
-        ], Variables, isShortLived: !IsMeasured);
+            "--data", DataFolder, "--peers", peers, .. zone, .. UsesDefaults ? [] : BusyMachine.Arguments, .. more,
+        ], Variables, isShortLived: !UsesDefaults);
     }
 
     /// <summary>Waits until the node says that it is ready; returns how long that took.</summary>

@@ -19,6 +19,12 @@ public sealed record RingOptions
     /// <summary>Each as <c>key=value</c>, for every launch of every node.</summary>
     public IReadOnlyList<string> Settings { get; init; } = [];
 
+    /// <summary>Akka.Cluster takes a third of a node's start, and no request depends on it.</summary>
+    public bool JoinsCluster { get; init; } = true;
+
+    /// <inheritdoc cref="Node.UsesDefaults"/>
+    public bool UsesDefaults { get; init; }
+
     /// <summary>Whether the nodes share a <see cref="TestSecureFolder"/>, and serve data only over HTTPS.</summary>
     public bool IsSecure { get; init; }
 

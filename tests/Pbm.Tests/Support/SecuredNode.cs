@@ -22,7 +22,7 @@ internal sealed class SecuredNode : IAsyncDisposable
     private NodeAccess? _access;
     private MetricCollector<long>? _refusals;
 
-    public SecuredNode() => _loggers = new([_log]);
+    public SecuredNode() => _loggers = new([_log, NodeErrors.Provider]);
 
     public TestSecureFolder Folder { get; } = new();
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using KvNode.Admin.Commands;
 using KvNode.Settings;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Pbm.Tests.Support;
 
@@ -38,7 +37,7 @@ internal sealed class TestNode : IAsyncDisposable
     public static async Task<TestNode> StartAsync(PbmSettings? settings = null, params Command[] more)
     {
         var text = new TextPalette();
-        var server = await StartAsync(settings ?? Settings, [text.Create(), .. more], NullLoggerFactory.Instance);
+        var server = await StartAsync(settings ?? Settings, [text.Create(), .. more], NodeErrors.Loggers);
         return new TestNode(server ?? throw new InvalidOperationException("it does not listen"), text);
     }
 

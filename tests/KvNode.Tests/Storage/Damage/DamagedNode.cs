@@ -14,6 +14,8 @@ internal static class DamagedNode
     /// </returns>
     public static async Task<string> Outcome(string folder, string file)
     {
+        // The journal's plugin logs an event that it cannot read, and then the node refuses to start.
+        NodeErrors.Expect("An exception occured inside SelectAsync");
         try
         {
             await using var node = await PreparedFolders.Start(folder);

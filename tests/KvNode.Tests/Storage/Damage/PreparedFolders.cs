@@ -1,6 +1,5 @@
 using System.Net;
 using KvNode.Settings;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.Tests.Storage.Damage;
 
@@ -58,7 +57,7 @@ public sealed class PreparedFolders : IAsyncLifetime
             "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
         ];
         return NodeHost.StartAsync(
-            NodeSettings.Read(ConfigLayers.Load([], assignments)), NullLoggerFactory.Instance, TimeProvider.System);
+            NodeSettings.Read(ConfigLayers.Load([], assignments)), NodeErrors.Loggers, TimeProvider.System);
     }
 
     /// <summary>All keys, with their values.</summary>
