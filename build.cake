@@ -28,15 +28,21 @@ Task("_node").Does(() => DotNetBuild("src/KvNode", new()
     Verbosity = DotNetVerbosity.Quiet,
 }));
 
-Task("_run-tests").IsDependentOn("_compile").Does(() => RunSuite(Argument("only", ""), HasArgument("quick")));
+Task("_run-tests").IsDependentOn("_compile").Does(() =>
+{
+    if (!HasArgument("rest"))
+        RunBasicTests(Argument("only", ""), HasArgument("quick"));
+    if (HasArgument("rest") || HasArgument("all"))
+        RunOtherTests(Argument("only", ""));
+});
 
-Task("_publish").Does(() => Publish("KvNode", "artifacts/KvNode"));
+Task("_publish").Does(() => Publish("KvNode", PublishedNode));
 
 Task("build").IsDependentOn("_compile");
 Task("node").IsDependentOn("_node");
 Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
-Task("pack").Does(() => Pack(isBuilt: false));
+Task("pack").IsDependentOn("_publish").Does(() => Pack(isComposite: true));
 
 RunTarget(target);
 

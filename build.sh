@@ -3,9 +3,10 @@
 #
 #   build   builds everything (Release)
 #   run     builds the node and starts a cluster of three on this machine; arguments as for `akka-kv local`
-#   test    builds and runs the tests, and says what it skipped; the last line is `N passed, N failed, N skipped`.
-#           --quick leaves out those that start rings of nodes; --only=NAME takes the projects with NAME in their name.
-#           As root on Debian it first installs the tools that some tests need (tests/install.sh)
+#   test    builds and runs the tests that need only the SDK; the last line is `N passed, N failed, N skipped`.
+#           --all adds those that need root, tools, older releases or much time, and installs the tools (tests/install.sh);
+#           --rest runs only what --all adds. --quick leaves out those that start rings of nodes; --only=NAME takes the
+#           projects with NAME in their name
 #   bench   builds and runs the benchmarks, on the node as it is packed; arguments as for bench/KvBench
 #   pack    makes the node and pbm as .NET tools in artifacts/packages, as one folder with a runtime of its own in
 #           artifacts/standalone, and as one without in artifacts/KvNode and artifacts/Pbm
@@ -29,7 +30,7 @@ case $target in
     cake "$target" "$@"
     ;;
   test)
-    tests/install.sh
+    case " $* " in *' --all '* | *' --rest '*) tests/install.sh ;; esac
     cake test "$@"
     ;;
   run)
@@ -42,7 +43,7 @@ case $target in
     exec dotnet bench/KvBench/bin/Release/net10.0/KvBench.dll "$@"
     ;;
   *)
-    sed -n '2,11s/^# \{0,1\}//p' build.sh >&2
+    sed -n '2,12s/^# \{0,1\}//p' build.sh >&2
     exit 2
     ;;
 esac

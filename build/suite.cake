@@ -1,97 +1,138 @@
-// Decides which tests run side by side. Tests of real nodes mostly wait, so two projects at a time fill two cores; a third
-// would make nodes miss their deadlines. What only computes runs in the background, at the lowest priority.
+// Decides which tests run side by side. Tests of real nodes wait a lot, so two jobs at a time fill two cores; a third would
+// make nodes miss their deadlines. What only computes runs in the background, at the lowest priority.
 
 using System.Collections.Concurrent;
 using Threads = System.Threading.Tasks;
 
 const string ResultsFolder = "artifacts/test-results";
 
-string[] releasedCommits = ["f1ccff8", "7476095"];
+// Filters of `dotnet test`. tests/KvTesting/Needs gives the traits.
+const string NeedsMore = "Needs=More";
+const string NeedsOnlySdk = "Needs!=More";
+const string DefaultLimits = ".Defaults.";
+
+// None of these can run without a browser.
+const string BrowserTests = "KvWeb.Tests";
+
+string[] releasedCommits = ["f1ccff8", "7476095", "378cccb"];
 
 string[] onlyCompute =
     ["KvSimulation.Tests", "Style.Tests", "KvHistory.Tests", "KvMutants.Tests", "Simulator.Tests", "KvMessages.Tests"];
 
-// The longest comes first, but the tests with released nodes come late, when those are built.
-TestRun[] ringRuns =
-[
-    new("KvCluster.Tests") { Filter = "FullyQualifiedName!~.Releases." },
-    new("KvNode.MultiNode"),
-    new("KvWeb.Tests"),
-    new("KvClient.Tests"),
-    new("KvCluster.Tests") { Name = "KvCluster.Tests.Releases", Filter = "FullyQualifiedName~.Releases." },
-    new("KvCoordination.Tests"),
-    new("KvExtensions.Tests"),
-];
+// The longest first.
+string[] withRings =
+    ["KvNode.MultiNode", "KvCluster.Tests", BrowserTests, "KvClient.Tests", "KvCoordination.Tests", "KvExtensions.Tests"];
 
-async Threads.Task RunSuite(string only, bool isQuick)
+// The tests that need only the SDK.
+void RunBasicTests(string only, bool isQuick)
 {
-    CleanDirectory(ResultsFolder);
-    var projects = TestProjects().Where(project => project.Key.Contains(only)).ToDictionary();
-    if (projects.Count == 0)
-        throw new CakeException($"No test project has '{only}' in its name");
-    var rings = new ConcurrentQueue<TestRun>(ringRuns.Where(run => !isQuick && projects.ContainsKey(run.Project)));
-    // Only these tests need the packages. The others take the packed node if there is one, since it starts faster.
-    var needsPackages = rings.Any(run => run.Project == "KvCluster.Tests");
-
-    var background = Threads.Task.Run(() =>
+    var projects = TestProjects(only).Where(project => !isQuick || !withRings.Contains(project)).ToList();
+    projects.Remove(BrowserTests);
+    var filter = $"{NeedsOnlySdk}&FullyQualifiedName!~{DefaultLimits}";
+    var (rings, others) = (withRings.Intersect(projects), projects.Except(withRings).Except(onlyCompute));
+    var computing = new ConcurrentQueue<string>(onlyCompute.Intersect(projects));
+    var background = Threads.Task.Run(Compute);
+    // Compiling the node ahead takes less time than its processes would spend on compiling.
+    var published = Threads.Task.Run(() =>
     {
-        if (needsPackages)
-            Array.ForEach(releasedCommits, BuildReleased);
-        foreach (var project in onlyCompute.Where(projects.ContainsKey))
-            Test(new(project), projects[project], inBackground: true);
+        if (rings.Any())
+            Publish("KvNode", PublishedNode);
     });
-    var packing = needsPackages ? Threads.Task.Run(() => Pack(isBuilt: true)) : Threads.Task.CompletedTask;
-    var withoutRings = Threads.Task.Run(() =>
-    {
-        foreach (var project in projects.Keys.Except(onlyCompute).Except(ringRuns.Select(run => run.Project)).Order())
-            Test(new(project), projects[project], inBackground: false);
-    });
-    await Threads.Task.WhenAll(TestRingsAfter(packing), TestRingsAfter(packing, withoutRings), background);
+    var withoutRings = Threads.Task.Run(() => others.ToList().ForEach(project => Test(project, project, filter)));
+    InTwoLanes(
+        [published], [published, withoutRings],
+        rings.Select(project => (Action)(() => Test(project, project, filter))).Append(Compute));
+    background.Wait();
 
-    Threads.Task TestRingsAfter(params Threads.Task[] earlier) => Threads.Task.Run(() =>
+    // Last and alone: these nodes would take the stalls that other tests cause for failures.
+    if (projects.Contains("KvCluster.Tests"))
+        Test("KvCluster.Tests", "KvCluster.Tests.Defaults", $"FullyQualifiedName~{DefaultLimits}");
+
+    void Compute()
     {
-        // Not await: this loop would run inside the earlier task's completion, and hold up its other waiter.
+        while (computing.TryDequeue(out var project))
+            Test(project, project, filter, inBackground: true);
+    }
+}
+
+// The tests that need root, tools, packages, older releases or much time.
+void RunOtherTests(string only)
+{
+    var projects = TestProjects(only).Where(HasNeeds).ToList();
+    var needsBuilds = projects.Contains("KvCluster.Tests");
+    Publish("KvNode", PublishedNode);
+    var built = Threads.Task.Run(() =>
+    {
+        if (!needsBuilds)
+            return;
+        Pack(isComposite: false);
+        Array.ForEach(releasedCommits, BuildReleased);
+        Test("KvCluster.Tests", "KvCluster.Tests.Builds", "Needs=Packages|Needs=Releases");
+    });
+    var filter = $"{NeedsMore}&Needs!=Packages&Needs!=Releases";
+    InTwoLanes(
+        [], [built],
+        withRings.Intersect(projects).Union(projects)
+            .Select(project => (Action)(() => Test(project, $"{project}.More", project == BrowserTests ? "" : filter))));
+}
+
+// Each lane begins when what it waits for has ended, and takes the next job that is left.
+void InTwoLanes(Threads.Task[] beforeFirst, Threads.Task[] beforeSecond, IEnumerable<Action> jobs)
+{
+    var queue = new ConcurrentQueue<Action>(jobs);
+    Threads.Task.WaitAll(Lane(beforeFirst), Lane(beforeSecond));
+
+    Threads.Task Lane(Threads.Task[] earlier) => Threads.Task.Run(() =>
+    {
         Threads.Task.WaitAll(earlier);
-        while (rings.TryDequeue(out var run))
-            Test(run, projects[run.Project], inBackground: false);
+        while (queue.TryDequeue(out var job))
+            job();
     });
 }
 
-// Their folders by name. All below tests/ are, by tests/Directory.Build.props, unless they say that they are not.
-Dictionary<string, DirectoryPath> TestProjects() => (GetFiles("tests/*/*.csproj") + GetFiles("tests/Simulation/*/*.csproj"))
-    .Where(file => !System.IO.File.ReadAllText(file.FullPath).Contains("<IsTestProject>false</IsTestProject>"))
-    .ToDictionary(file => file.GetFilenameWithoutExtension().ToString(), file => file.GetDirectory());
+// All below tests/ are, by tests/Directory.Build.props, unless they say that they are not.
+IEnumerable<FilePath> TestProjectFiles() => (GetFiles("tests/*/*.csproj") + GetFiles("tests/Simulation/*/*.csproj"))
+    .Where(file => !System.IO.File.ReadAllText(file.FullPath).Contains("<IsTestProject>false</IsTestProject>"));
 
-void Test(TestRun run, DirectoryPath folder, bool inBackground)
+List<string> TestProjects(string only)
+{
+    var names = TestProjectFiles().Select(file => file.GetFilenameWithoutExtension().ToString());
+    return names.Where(name => name.Contains(only)).Order().ToList() is [_, ..] projects
+        ? projects
+        : throw new CakeException($"No test project has '{only}' in its name");
+}
+
+DirectoryPath FolderOf(string project) =>
+    TestProjectFiles().Single(file => file.GetFilenameWithoutExtension().ToString() == project).GetDirectory();
+
+// A run without any test counts as a failure, so none is started.
+bool HasNeeds(string project) =>
+    GetFiles($"{FolderOf(project)}/**/*.cs").Any(file => System.IO.File.ReadAllText(file.FullPath).Contains("Needs(Need."));
+
+void Test(string project, string name, string filter, bool inBackground = false)
 {
     // The assembly, not the project, whose files a packing may be rewriting.
-    var assembly = GetSubDirectories($"{folder}/bin/{Configuration}").Single().CombineWithFilePath($"{run.Project}.dll");
-    string[] filter = run.Filter is null ? [] : ["--filter", run.Filter];
+    var assembly = GetSubDirectories($"{FolderOf(project)}/bin/{Configuration}").Single().CombineWithFilePath($"{project}.dll");
+    var trx = $"{ResultsFolder}/{name}.trx";
+    if (FileExists(trx))
+        DeleteFile(trx);
     var watch = System.Diagnostics.Stopwatch.StartNew();
     var (exit, output) = DotNet(
         [
-            "test", assembly.FullPath, .. filter,
+            "test", assembly.FullPath, .. filter == "" ? [] : new[] { "--filter", filter },
             // On a slow machine, a background test hardly runs until the others have ended.
             $"--blame:CollectHangDump;HangDumpType=None;TestTimeout={(inBackground ? "60m" : "5m")}",
-            "--logger", $"trx;LogFileName={run.Name}.trx",
+            "--logger", $"trx;LogFileName={name}.trx",
             "--results-directory", MakeAbsolute(Directory(ResultsFolder)).FullPath,
         ],
         inBackground);
-    var counts = results.Add(run.Name, $"{ResultsFolder}/{run.Name}.trx", exit, output);
-    Console.WriteLine($"{run.Name} ({watch.Elapsed.TotalSeconds:0} s): {counts}");
+    Console.WriteLine($"{name} ({watch.Elapsed.TotalSeconds:0} s): {results.Add(name, trx, exit, output)}");
 }
 
 // Only to save the tests' time. If it fails, those that need the build try again, and report or skip.
-void BuildReleased(string commit) => StartProcess("nice", new ProcessSettings
+void BuildReleased(string commit) => StartProcess("tests/Released/build.sh", new ProcessSettings
 {
-    Arguments = $"-n 19 tests/Released/build.sh {commit}",
+    Arguments = commit,
     RedirectStandardOutput = true,
     RedirectStandardError = true,
 });
-
-record TestRun(string Project)
-{
-    public string Name { get; init; } = Project;
-
-    public string Filter { get; init; }
-}

@@ -22,7 +22,7 @@ internal sealed class NodeRing : Ring
     {
         Cluster = new Cluster(options);
         foreach (var node in Nodes)
-            (node.Binary, node.IsMeasured) = (build, true);
+            (node.Binary, node.UsesDefaults) = (build, true);
     }
 
     public Cluster Cluster { get; }
