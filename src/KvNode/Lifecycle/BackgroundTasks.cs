@@ -11,6 +11,9 @@ internal static partial class BackgroundTasks
     public static void LogFailure(this Task task, ILoggingAdapter log) =>
         OnFailure(task, e => log.Error(e, LifecycleEvents.TaskFailed, e.Message));
 
+    /// <summary>For a task that its callers may give up on. Those that still await it get its exception.</summary>
+    public static void MayBeAbandoned(this Task task) => OnFailure(task, static _ => { });
+
     /// <summary>
     /// Covers all other tasks of the process, but only once they are collected, which a long-lived one may never be.
     /// Libraries drop tasks on purpose, so only exceptions that have passed through our code count.

@@ -84,6 +84,7 @@ internal sealed class NodeStop : IExtension
     /// <exception cref="IOException">The node has ended, or is about to.</exception>
     public async Task<T> GuardAsync<T>(Task<T> start)
     {
+        start.MayBeAbandoned();
         var first = await Task.WhenAny(start, Ended);
         lock (_lock)
         {

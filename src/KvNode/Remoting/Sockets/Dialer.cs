@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Akka.Event;
+using KvNode.Lifecycle;
 using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting.Sockets;
@@ -38,7 +39,11 @@ internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log, bool isAnyNode =
                 continue;
             attempts.Remove(done);
             if (!done.IsCompletedSuccessfully && attempts.Count + untried.Count > 0)
+            {
+                done.MayBeAbandoned();
                 continue;
+            }
+
             await race.CancelAsync();
             await Task.WhenAll(attempts.Select(DiscardAsync));
             return await done;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Akka.Event;
+using KvNode.Lifecycle;
 
 namespace KvNode.Remoting.Sockets;
 
@@ -52,10 +53,12 @@ internal sealed class NameResolver(Func<string, IPAddress[]> lookUp, ILoggingAda
         {
             if (_lookups.TryGetValue(host, out var running) && !running.IsCompleted)
                 return running;
-            return _lookups[host] = Task.Factory.StartNew(
+            var lookup = Task.Factory.StartNew(
                 () => LookUp(host), CancellationToken.None,
                 TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
                 TaskScheduler.Default);
+            lookup.MayBeAbandoned();
+            return _lookups[host] = lookup;
         }
     }
 
