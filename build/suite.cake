@@ -21,7 +21,7 @@ string[] onlyCompute =
 
 // The longest first.
 string[] withRings =
-    ["KvNode.MultiNode", "KvCluster.Tests", BrowserTests, "KvClient.Tests", "KvCoordination.Tests", "KvExtensions.Tests"];
+    ["KvCluster.Tests", "KvNode.MultiNode", BrowserTests, "KvClient.Tests", "KvCoordination.Tests", "KvExtensions.Tests"];
 
 // The tests that need only the SDK.
 void RunBasicTests(string only, bool isQuick)
@@ -70,10 +70,16 @@ void RunOtherTests(string only)
         Test("KvCluster.Tests", "KvCluster.Tests.Builds", "Needs=Packages|Needs=Releases");
     });
     var filter = $"{NeedsMore}&Needs!=Packages&Needs!=Releases";
+    var background = Threads.Task.Run(() =>
+    {
+        foreach (var project in onlyCompute.Intersect(projects))
+            Test(project, $"{project}.More", filter, inBackground: true);
+    });
     InTwoLanes(
         [], [built],
-        withRings.Intersect(projects).Union(projects)
+        withRings.Intersect(projects).Union(projects).Except(onlyCompute)
             .Select(project => (Action)(() => Test(project, $"{project}.More", project == BrowserTests ? "" : filter))));
+    background.Wait();
 }
 
 // Each lane begins when what it waits for has ended, and takes the next job that is left.

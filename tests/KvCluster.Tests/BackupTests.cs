@@ -50,6 +50,7 @@ public sealed class BackupTests : IDisposable
     [Fact, Needs(Need.Time)]
     public async Task A_restore_into_a_used_folder_or_from_a_bad_backup_is_refused_with_1()
     {
+        NodeErrors.Expect(7, 22);
         using var cluster = await Cluster.Start(1);
         using (var client = new KvClient(cluster[0].Url))
             Assert.Equal(201, (int?)(await client.Put("k", "v")).Status);

@@ -59,6 +59,7 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
     [Fact, Needs(Need.Mounts)]
     public async Task One_without_space_says_how_much_it_needs_and_goes_on_when_there_is_some()
     {
+        NodeErrors.Expect(7);
         using var disk = new SmallDisk(64);
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         ReleasedFolder.Extract(node.DataFolder);

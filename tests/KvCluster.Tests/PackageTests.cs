@@ -69,6 +69,7 @@ public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, I
     [Fact]
     public async Task A_refused_start_prints_its_reason_without_a_stack_trace()
     {
+        NodeErrors.Expect(7);
         await File.WriteAllTextAsync(Path.Combine(_folder.Path, "data"), "a file, not a folder");
         using var node = Start([packages.StandaloneNode, "run"]);
         await node.WaitForExit(Limit);

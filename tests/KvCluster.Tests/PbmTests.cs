@@ -8,7 +8,7 @@ public sealed class PbmTests
     [Fact, Needs(Need.Time)]
     public async Task The_members_are_shown_also_the_lost_one_until_it_is_declared_dead()
     {
-        using var cluster = await Cluster.Start(3, "--set", "kv.cluster.start-delay=0s");
+        using var cluster = await StartCluster(delay: "0s");
         var all = await Shows(cluster[0], "cluster show", "Count: 3 nodes", "| up |");
         Assert.Equal(4, all.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
         Assert.Contains($"[127.0.0.1:{cluster[2].RemotePort}]", all, StringComparison.Ordinal);
@@ -48,7 +48,7 @@ public sealed class PbmTests
     [Fact, Needs(Need.Time)]
     public async Task A_node_without_a_cluster_shows_its_ring()
     {
-        using var cluster = await Cluster.Start(3, "--set", "kv.cluster.start-delay=1h");
+        using var cluster = await StartCluster(delay: "1h");
         var ring = await Run(cluster[0], "cluster", "show");
         Assert.Equal(3, cluster.Nodes.Count(
             node => ring.Contains($"127.0.0.1:{node.RemotePort} | ", StringComparison.Ordinal)));
@@ -60,10 +60,13 @@ public sealed class PbmTests
     [Fact]
     public async Task A_node_that_is_alone_says_so()
     {
-        using var cluster = await Cluster.Start(1);
+        using var cluster = await Cluster.Start(new RingOptions { Nodes = 1, Copies = null });
         Assert.Contains("alone in its ring", await Run(cluster[0], "cluster", "show"), StringComparison.Ordinal);
         Assert.Contains("replica-255", await Run(cluster[0], "actor", "hierarchy"), StringComparison.Ordinal);
     }
+
+    private static Task<Cluster> StartCluster(string delay) =>
+        Cluster.Start(new RingOptions { Nodes = 3, Copies = null, Settings = [$"kv.cluster.start-delay={delay}"] });
 
     /// <summary>Each look starts a process, which takes time from the nodes.</summary>
     private static Task<string> Shows(Node node, string command, params string[] parts) => Eventually.Holds(

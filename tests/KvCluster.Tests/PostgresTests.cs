@@ -28,6 +28,7 @@ public class PostgresTests
     [Fact]
     public async Task A_folder_whose_entries_are_in_a_database_is_refused_without_it()
     {
+        NodeErrors.Expect(7);
         using var cluster = await Cluster.Start(1, ConfiguredFor(PostgresServer.Shared));
         await cluster[0].Stop();
         cluster.Launch(cluster[0]);

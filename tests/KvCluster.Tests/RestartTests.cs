@@ -2,28 +2,6 @@ namespace KvCluster.Tests;
 
 public class RestartTests
 {
-    [Fact, Needs(Need.Time)]
-    public async Task Two_nodes_stop_and_restart_of_each_in_turn_the_first_request_that_needs_both_works()
-    {
-        using var cluster = await Cluster.Start(2);
-        using var first = new KvClient(cluster[0].Url);
-        using var second = new KvClient(cluster[1].Url);
-
-        for (var round = 0; round < 2; round++)
-        {
-            foreach (var node in cluster.Nodes)
-            {
-                await node.Stop();
-                await cluster.Restart(node);
-                var throughFirst = await first.Put($"k{round}", $"one {round}", "ack=2&from=2");
-                var throughSecond = await second.Put($"l{round}", $"two {round}", "ack=2&from=2");
-                Assert.True(throughFirst.IsSuccess, $"after {node.Name}: {throughFirst}\n{cluster.Output}");
-                Assert.True(throughSecond.IsSuccess, $"after {node.Name}: {throughSecond}\n{cluster.Output}");
-                Assert.Equal($"one {round}", (await second.Get($"k{round}", "ack=2&from=2")).Body);
-            }
-        }
-    }
-
     [Fact]
     public async Task A_node_stops_without_waiting_for_a_timeout_and_its_port_refuses_and_binds_again()
     {

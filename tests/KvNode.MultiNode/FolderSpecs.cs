@@ -50,6 +50,7 @@ public sealed class FolderSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task A_copy_that_runs_without_its_witness_learns_of_the_loss_later_however_much_it_has_written()
     {
+        NodeErrors.Expect(2801);
         var (witness, other) = (_cluster[1], _cluster[2]);
         await Stop(other, Node);
         var snapshot = Node.Snapshot();
@@ -91,6 +92,7 @@ public sealed class FolderSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task A_node_whose_repair_marks_are_deleted_gets_those_of_its_peers_by_a_refill()
     {
+        NodeErrors.Expect(2801);
         await Node.Fill(Keys, All);
         await Eventually.Holds(
             Node.Repair, outcome => outcome.Repaired == outcome.Partitions, "a complete repair", Repairs.Patience);

@@ -55,6 +55,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task Founders_that_are_all_emptied_wait_for_a_late_member_and_return_to_its_ring()
     {
+        NodeErrors.Expect(2206, 2714);
         _founders = Add(2);
         var later = _cluster.Add();
         await StartAll([.. _founders, later]);

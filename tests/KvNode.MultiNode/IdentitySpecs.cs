@@ -24,6 +24,7 @@ public sealed class IdentitySpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task The_folder_of_an_earlier_ring_is_refused_and_changes_nothing_in_the_later_one()
     {
+        NodeErrors.Expect(2206);
         var earlier = await Found();
         Assert.True((await First.Client.Put("theirs", "v")).IsSuccess);
         await Second.Stop();

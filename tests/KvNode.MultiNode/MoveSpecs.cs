@@ -46,6 +46,7 @@ public sealed class MoveSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task A_node_whose_rows_are_rolled_back_to_before_a_move_sheds_them_again()
     {
+        NodeErrors.Expect(2801);
         await First.Stop();
         var snapshot = First.Snapshot();
         await First.Start([], [.. Repairs.Quick, Two]);

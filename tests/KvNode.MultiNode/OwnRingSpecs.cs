@@ -43,6 +43,7 @@ public sealed class OwnRingSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task Without_the_file_ring_it_joins_the_others_and_brings_what_it_holds()
     {
+        NodeErrors.Expect(2206);
         await StartOnceAlone();
         Assert.True((await _nodes[1].Client.Put("k", "v")).IsSuccess);
 

@@ -55,6 +55,7 @@ public sealed class RefillSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task Two_emptied_owners_of_three_fetch_what_is_left_but_answer_nothing_until_the_loss_is_accepted()
     {
+        NodeErrors.Expect(2714);
         var (survivor, first, second) = await StartThree();
         await survivor.Stop();
         Assert.True((await first.Client.Put("lost", "acknowledged")).IsSuccess);

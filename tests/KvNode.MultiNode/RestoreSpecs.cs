@@ -45,6 +45,7 @@ public sealed class RestoreSpecs : IAsyncLifetime
     public async Task A_ring_that_began_empty_takes_no_backup_and_all_nodes_restored_together_keep_everything(
         bool hasIdentity)
     {
+        NodeErrors.Expect(2723, 2803);
         foreach (var node in _cluster.Nodes)
         {
             node.Empty();

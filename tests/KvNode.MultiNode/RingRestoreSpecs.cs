@@ -84,6 +84,7 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
     [Fact, Needs(Need.Time)]
     public async Task A_member_that_never_starts_can_be_removed_and_its_backup_counts_as_missing()
     {
+        NodeErrors.Expect(2723);
         TestNode[] nodes = [.. lost.Nodes.Take(3).Select(Restore)];
         await Task.WhenAll(
             _cluster.Start(nodes[0], [.. ThreeCopies, .. _pbm.Settings]), _cluster.Start(nodes[1], ThreeCopies));

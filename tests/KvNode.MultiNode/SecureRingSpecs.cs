@@ -84,6 +84,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task Certificates_and_authorities_rotate_under_load_without_a_failed_request()
     {
+        NodeErrors.Expect(2107, 2161);
         await Task.WhenAll(All.Select(i => Start(i, Secure(i))));
         await Task.WhenAll(All.Select(i => ClusterOf(i, members: 3)));
         var cluster = await ClusterOf(0, members: 3);
@@ -115,6 +116,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task A_ring_adopts_HTTPS_and_keys_node_by_node_and_TLS_between_nodes_by_a_full_stop()
     {
+        NodeErrors.Expect(2161);
         const string NoPeerTls = "kv.access.peer-tls=off", NoCluster = "kv.cluster.enabled=off";
         await Task.WhenAll(All.Select(i => Start(i, [NoCluster])));
         foreach (var i in All)

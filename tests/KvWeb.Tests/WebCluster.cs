@@ -20,7 +20,7 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
         Assertions.SetDefaultExpectTimeout(Patience);
         // The first request meets cold nodes that are forming their cluster, beside a browser that is starting.
         string[] patient = ["--set", "kv.peers.silent-after=10s", "--set", "kv.replication.deadline=10s"];
-        Nodes = Cluster.Of(3);
+        Nodes = new(new RingOptions { Nodes = 3, Copies = null });
         // In a variable, the origin outlasts restarts. It is not spelled as a browser would send it.
         Nodes[0].Variables["KV_ALLOWED_ORIGINS"] = $"HTTP://Allowed.test:{Nodes[0].HttpPort}/";
         await Nodes.StartStopped(patient);

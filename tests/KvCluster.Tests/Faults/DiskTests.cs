@@ -103,6 +103,7 @@ public sealed class DiskTests
     [Fact]
     public async Task A_read_only_data_folder_is_refused_with_its_name()
     {
+        NodeErrors.Expect(7);
         using var disk = new SmallDisk(64);
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         Launch(node);
@@ -121,6 +122,7 @@ public sealed class DiskTests
     [Fact]
     public async Task A_node_without_data_does_not_start_on_a_full_disk_and_says_so()
     {
+        NodeErrors.Expect(7);
         using var disk = new SmallDisk(8);
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         disk.Fill();

@@ -15,9 +15,10 @@ internal sealed class SmallDisk : IDisposable
 
     public string Path => _folder.Path;
 
-    /// <summary>Takes all the space that is left.</summary>
+    /// <summary>Takes all the space that is left. Its node may log failed commits and flushes.</summary>
     public void Fill()
     {
+        NodeErrors.Expect(2302, 2403);
         using var file = new FileStream(Filler, FileMode.Create, FileAccess.Write, FileShare.None, bufferSize: 0);
         try
         {

@@ -15,6 +15,7 @@ public sealed class SyncTests
     [Fact]
     public async Task A_journal_that_cannot_be_synced_acknowledges_nothing_and_goes_on_when_it_can()
     {
+        NodeErrors.Expect(2302);
         // Each thread that syncs meets the fault so many times.
         using var cluster = await Cluster.Start(1, "--set", "kv.storage.restart-backoff-max=200ms");
         var node = cluster[0];
@@ -43,6 +44,7 @@ public sealed class SyncTests
     [Fact]
     public async Task With_async_a_single_write_is_synced_and_a_failure_of_that_ends_the_node()
     {
+        NodeErrors.Expect(5, 2405);
         using var cluster = await Cluster.Start(1, "--set", "kv.storage.durability=async");
         var node = cluster[0];
         using var client = new KvClient(node.Url);
@@ -63,6 +65,7 @@ public sealed class SyncTests
     [InlineData("MANIFEST")]
     public async Task A_flush_that_cannot_sync_ends_the_node_which_goes_on_from_its_journal(string file)
     {
+        NodeErrors.Expect(5, 2302, 2405);
         using var cluster = await Cluster.Start(1, CrashSettings.RestlessStorage);
         var node = cluster[0];
         var history = new History();
@@ -88,6 +91,7 @@ public sealed class SyncTests
     [Fact]
     public async Task A_lack_of_descriptors_is_no_failed_sync_and_passes_without_a_loss()
     {
+        NodeErrors.Expect(2302, 2311, 2403);
         using var cluster = await Cluster.Start(
             1, [.. CrashSettings.RestlessStorage, "--set", "kv.storage.durability=async"]);
         var node = cluster[0];

@@ -15,7 +15,7 @@ internal sealed class MovingCluster : IDisposable
     private static readonly string[] Settings =
         ["kv.replication.default-from=3", "kv.repair.time-share=1", "kv.repair.batch=256"];
 
-    private readonly Cluster _cluster = Cluster.Of(5);
+    private readonly Cluster _cluster = new(new RingOptions { Copies = null });
     private readonly HttpClient _http = new();
 
     public IReadOnlyList<Node> Nodes => _cluster.Nodes;

@@ -21,6 +21,8 @@ internal sealed class ReleasedBuild(string commit)
     /// <summary>Does nothing if <c>./build.sh test --all</c> or an earlier run has built it.</summary>
     public async Task Make()
     {
+        // Released nodes log these retries as errors while a member is away.
+        NodeErrors.Expect("The ShardCoordinator was unable to");
         var script = Path.Combine(Repository.Root, "tests", "Released", "build.sh");
         using var build = new ChildProcess([script, commit], program: "bash");
         await build.WaitForExit(TimeSpan.FromMinutes(4));

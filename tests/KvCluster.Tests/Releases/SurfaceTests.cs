@@ -9,7 +9,7 @@ public sealed class SurfaceTests
     [Fact]
     public async Task Every_released_route_flag_command_and_metric_is_still_there()
     {
-        using var cluster = Cluster.Of(1);
+        using var cluster = new Cluster(new RingOptions { Nodes = 1, Copies = null });
         var latest = new ReleasedBuild(ReleasedBuild.Latest);
         if (IsWriting)
         {

@@ -22,6 +22,8 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
     [Fact, Needs(Need.Helm)]
     public async Task One_replica_grows_and_keeps_its_data_through_a_stale_name_a_leave_and_a_lost_volume()
     {
+        // Until it has taken them in, pod 0 may hear of a ring that the new pods have founded.
+        NodeErrors.Expect(2206);
         var pods = new Pods(_host, await Chart.Quick("replicas=1", WithCluster));
         await pods.Reconcile();
         await Fill(pods[0], ack: 1);

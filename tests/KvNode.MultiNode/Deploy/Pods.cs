@@ -32,7 +32,7 @@ internal sealed class Pods(SandboxHost host, Chart chart)
         }
     }
 
-    /// <summary>Starts the missing replicas, and waits until all are ready. None may fail its liveness probe.</summary>
+    /// <summary>Starts the missing replicas, and waits until all are ready. They must stay live meanwhile.</summary>
     public async Task Reconcile()
     {
         await Start([.. Enumerable.Range(0, Chart.Set.Spec.Replicas!.Value).Except(_running.Keys)]);
@@ -40,7 +40,9 @@ internal sealed class Pods(SandboxHost host, Chart chart)
         foreach (var pod in _running.Keys)
         {
             await WaitFor(pod, container.StartupProbe);
-            Assert.True(await Passes(pod, container.LivenessProbe));
+            // A node that joins a ring restarts within its process, so it may miss a single probe.
+            var live = container.LivenessProbe;
+            await WaitFor(pod, live, TimeSpan.FromSeconds(live.PeriodSeconds!.Value));
             await WaitFor(pod, container.ReadinessProbe);
         }
     }
@@ -57,8 +59,9 @@ internal sealed class Pods(SandboxHost host, Chart chart)
         }
     }
 
-    public Task WaitFor(int pod, V1Probe probe) => Eventually.Holds(
-        () => Passes(pod, probe), passes => passes, $"pod {pod} passes {probe.HttpGet.Path}", Sandbox.Limit, 100);
+    public Task WaitFor(int pod, V1Probe probe, TimeSpan? limit = null) => Eventually.Holds(
+        () => Passes(pod, probe), passes => passes, $"pod {pod} passes {probe.HttpGet.Path}", limit ?? Sandbox.Limit,
+        everyMs: 100);
 
     public async Task<bool> Passes(int pod, V1Probe probe)
     {

@@ -31,9 +31,10 @@ public sealed class PostgresServer : IDisposable
     /// <summary>Starts a server that was killed.</summary>
     public void Start() => _process = PostgresProcess.Start(_folder, Port, _options);
 
-    /// <summary>kill -9 to every process of the server.</summary>
+    /// <summary>kill -9 to every process of the server. Its nodes may log failed commits, syncs and flushes.</summary>
     public void Kill()
     {
+        NodeErrors.Expect(2302, 2311, 2403);
         _process!.Kill();
         _process.Dispose();
         _process = null;

@@ -36,8 +36,8 @@ public sealed class Cluster : IDisposable
 
     public Node this[int index] => Nodes[index];
 
-    /// <summary>A ring with the nodes' default settings, of which no node runs yet.</summary>
-    public static Cluster Of(int size) => new(new RingOptions { Nodes = size, Copies = null });
+    /// <summary>A ring with a copy on every node, whose nodes form no Akka.Cluster. None runs yet.</summary>
+    public static Cluster Of(int size) => new(new RingOptions { Nodes = size, Copies = null, JoinsCluster = false });
 
     /// <param name="more">Arguments for this launch only.</param>
     public static Task<Cluster> Start(int size, params string[] more) => Start(Of(size), more);

@@ -104,6 +104,7 @@ public sealed class PostgresDurabilityTests : IDisposable
     [Fact]
     public async Task A_node_whose_schema_was_taken_while_it_was_disconnected_ends()
     {
+        NodeErrors.Expect(2302, 2403, 2464);
         Sql("CREATE ROLE cut LOGIN SUPERUSER");
         await using var first = await PostgresNode.Start(
             Path.Combine(_root, "a"), _server.ConnectionString.Replace("=kv;", "=cut;"));
@@ -125,6 +126,7 @@ public sealed class PostgresDurabilityTests : IDisposable
     [Fact]
     public async Task A_commit_that_times_out_while_it_waits_for_a_standby_is_not_acknowledged()
     {
+        NodeErrors.Expect(2302);
         await using var node = await PostgresNode.Start(_root, _server.ConnectionString + ";Command Timeout=2");
         await node.Put("first");
         Sql("ALTER SYSTEM SET synchronous_standby_names = 'absent'");
