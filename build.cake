@@ -13,10 +13,14 @@ var results = new TestResults();
 
 Task("_restore").Does(() => DotNetRestore(Solution, new() { Verbosity = DotNetVerbosity.Quiet }));
 
+// The analyzers take half of a build's time. Only the tests that need nothing but the SDK do without them.
+var lints = target != "test" || HasArgument("all") || HasArgument("rest");
+
 Task("_compile").IsDependentOn("_restore").Does(() => DotNetBuild(Solution, new()
 {
     Configuration = Configuration,
     NoRestore = true,
+    MSBuildSettings = new DotNetMSBuildSettings().WithProperty("RunAnalyzers", lints ? "true" : "false"),
     NoLogo = true,
     Verbosity = DotNetVerbosity.Quiet,
 }));
@@ -42,7 +46,7 @@ Task("build").IsDependentOn("_compile");
 Task("node").IsDependentOn("_node");
 Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
-Task("pack").IsDependentOn("_publish").Does(() => Pack(isComposite: true));
+Task("pack").IsDependentOn("_publish").Does(() => Pack(HasArgument("composite")));
 
 RunTarget(target);
 

@@ -21,7 +21,7 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
         _relay.Dispose();
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task A_singleton_never_runs_twice_though_a_node_is_killed_and_its_holder_is_cut_off()
     {
         await ring.Cluster.StartStopped();
@@ -76,7 +76,7 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
         _runs.AssertNeverTwice();
     }
 
-    [Fact]
+    [Fact, Needs(Need.Time)]
     public async Task The_split_brain_resolver_takes_the_lease_and_downs_a_crashed_member()
     {
         const string Resolver = """

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace KvExtensions.Tests;
 
 /// <summary>ASP.NET Core's own code in two web instances, on three nodes. One test, since rings are slow.</summary>
+[Needs(Need.Time)]
 public sealed class OutageTests
 {
     private const int Browsers = 4;

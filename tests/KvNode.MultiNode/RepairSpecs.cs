@@ -80,7 +80,7 @@ public sealed class RepairSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task Rows_that_were_lost_to_damage_are_refilled()
     {
-        NodeErrors.Expect(2406);
+        NodeErrors.Expect(2406, 2442, 2443);
         await Start(Repairs.Quick);
         var node = _cluster[2];
         await node.Fill(Keys, All);

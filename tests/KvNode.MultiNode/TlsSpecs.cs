@@ -32,7 +32,6 @@ public sealed class TlsSpecs : IAsyncLifetime
     public async Task A_node_survives_a_peer_that_breaks_the_handshake_and_works_with_the_next_one_there(
         string what, bool resets)
     {
-        NodeErrors.Expect(2107, 2161);
         var port = int.Parse(_nodes[1].Address.Split(':')[1]);
         using (var listener = new TcpListener(IPAddress.Loopback, port))
         {
@@ -55,6 +54,7 @@ public sealed class TlsSpecs : IAsyncLifetime
     [Fact]
     public async Task A_node_survives_a_peer_with_a_wrong_certificate_and_works_with_it_when_that_is_right()
     {
+        NodeErrors.Expect(2107, 2161);
         await Task.WhenAll(Start(_nodes[0], "shared"), Start(_nodes[1], "other"));
         var refused = await _nodes[0].Client.Put("k", "v", "ack=2&from=2&timeout=1000");
         Assert.Equal(504, (int?)refused.Status);

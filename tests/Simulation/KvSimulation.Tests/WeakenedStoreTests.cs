@@ -14,7 +14,7 @@ public sealed class WeakenedStoreTests
     /// <summary>
     /// Yet no table has what its journal has lost: it would be refused, and the node would never serve again.
     /// </summary>
-    [SimulatedFact]
+    [SimulatedFact, Needs(Need.Time)]
     public void An_acknowledgement_before_the_sync_is_found_by_a_loss_of_power_and_each_node_starts_again()
     {
         var objections = Enumerable.Range(1, Seeds).SelectMany(seed => SimulationRun.Of(Plan.Of(new RunOptions

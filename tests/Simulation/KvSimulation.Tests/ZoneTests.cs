@@ -21,7 +21,7 @@ public sealed class ZoneTests
         [new MemberChange(RestoreAll, 0, 0)],
     ];
 
-    [SimulatedFact]
+    [SimulatedFact, Needs(Need.Time)]
     public void A_ring_serves_without_any_one_zone_and_keeps_all_promises_while_zones_change()
     {
         Reaches(

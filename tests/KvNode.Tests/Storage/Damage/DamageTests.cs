@@ -13,7 +13,7 @@ public sealed class DamageTests(PreparedFolders prepared, ITestOutputHelper outp
     private static readonly int Cases = LongRun.Number("KV_DAMAGE_CASES", 12);
     private static readonly int Seed = LongRun.Number("KV_DAMAGE_SEED", 1);
 
-    [Theory]
+    [Theory, Needs(Need.Time)]
     [InlineData("journal.db", false)]
     [InlineData("journal.db-wal", true)]
     [InlineData("state/*.sst", false)]

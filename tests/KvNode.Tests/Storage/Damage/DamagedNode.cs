@@ -16,6 +16,8 @@ internal static class DamagedNode
     {
         // The journal's plugin logs an event that it cannot read, and then the node refuses to start.
         NodeErrors.Expect("An exception occured inside SelectAsync");
+        // The events that report damage.
+        NodeErrors.Expect(2405, 2406, 2431, 2442, 2443, 2801);
         try
         {
             await using var node = await PreparedFolders.Start(folder);
