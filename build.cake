@@ -46,7 +46,7 @@ Task("build").IsDependentOn("_compile");
 Task("node").IsDependentOn("_node");
 Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
-Task("pack").IsDependentOn("_publish").Does(() => Pack(HasArgument("composite")));
+Task("pack").IsDependentOn("_publish").Does(() => Pack());
 
 RunTarget(target);
 

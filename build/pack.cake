@@ -6,8 +6,8 @@ const string PublishedNode = "artifacts/KvNode";
 string HostPlatform() => DotNet(["msbuild", "src/Pbm", "-getProperty:NETCoreSdkPortableRuntimeIdentifier"]).Output
     .First(line => line.Length > 0);
 
-// The node must have been published. One image of the node and its runtime starts fastest, but takes minutes to compile.
-void Pack(bool isComposite)
+// The node must have been published.
+void Pack()
 {
     const string Packages = "artifacts/packages";
     const string Standalone = "artifacts/standalone";
@@ -19,9 +19,9 @@ void Pack(bool isComposite)
     foreach (var library in new[] { "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination", "Akka.Kv.Testing" })
         Make("pack", library, Packages, [$"--property:CompiledNode={MakeAbsolute(Directory(PublishedNode))}/"]);
 
-    // One folder for both, with one runtime: the node's. The programs are called there as the tools are.
+    // One folder for both, with one runtime. The programs are called there as the tools are.
     Make("publish", "Pbm", Standalone, ["--self-contained"]);
-    Make("publish", "KvNode", Standalone, ["--self-contained", $"--property:PublishReadyToRunComposite={isComposite}"]);
+    Make("publish", "KvNode", Standalone, ["--self-contained"]);
     MoveFile($"{Standalone}/Pbm", $"{Standalone}/pbm");
     MoveFile($"{Standalone}/KvNode", $"{Standalone}/akka-kv");
 }

@@ -65,7 +65,7 @@ void RunOtherTests(string only)
     {
         if (!needsBuilds)
             return;
-        Pack(isComposite: false);
+        Pack();
         Array.ForEach(releasedCommits, BuildReleased);
         Test("KvCluster.Tests", "KvCluster.Tests.Builds", "Needs=Packages|Needs=Releases");
     });
