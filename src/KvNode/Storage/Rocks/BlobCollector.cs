@@ -17,7 +17,7 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
     /// <summary>Guards changes of <see cref="RocksMeta.CollectedBlobs"/>, and the next field.</summary>
     private readonly Lock _counting = new();
 
-    /// <summary>The bytes replaced since the last merge began, which it may have missed.</summary>
+    /// <summary>The bytes that may have been replaced since the last merge began, which it may have missed.</summary>
     private long _unmerged;
 
     private bool _isStarted;
@@ -27,7 +27,18 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
         database.Number("rocksdb.live-blob-file-garbage-size"), database.Number("rocksdb.num-blob-files"),
         settings.BlobFileSize);
 
-    public void OnWritten(IReadOnlyList<Entry> entries) => _replaced.OnWritten(entries);
+    /// <summary>Each new blob may have replaced another, which a merge that is under way would take for live.</summary>
+    public void OnWritten(IReadOnlyList<Entry> entries)
+    {
+        _replaced.OnWritten(entries);
+        for (var i = 0; i < entries.Count; i++)
+        {
+            if (entries[i].Value.Length < RocksOptions.BlobSize)
+                continue;
+            lock (_counting)
+                _unmerged += entries[i].Value.Length;
+        }
+    }
 
     /// <summary>Counts deleted blobs as garbage, in the same flush as their tombstones.</summary>
     public void BeforeFlush()
