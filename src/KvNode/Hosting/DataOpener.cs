@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Akka.Persistence;
 using KvNode.History;
 using KvNode.Lifecycle;
@@ -29,13 +30,13 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
             var peers = HashRing.Of(ring).Nodes.Select(member => member.Address).Except([node.Remoting.Address]);
             await RemotingStartup.RefuseFormerPeersAsync(node.System, peers, node.Time);
         }
-        else if (files.SchemaLock is null)
-        {
-            // Start the journal plugin now, so that its database opens in parallel with the state.
-            Persistence.Instance.Apply(node.System).JournalFor(null);
-        }
 
-        var table = await MigrationStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
+        // The journal's database opens in parallel with the state. A refusal waits for it too: the plugin logs a stack
+        // trace if the actors end while it starts.
+        var plugin = files.Folder.IsFormer || files.SchemaLock is not null ? Task.CompletedTask : StartPluginAsync();
+        var opening = MigrationStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
+        await Task.WhenAll(opening, plugin);
+        var table = await opening;
         if (files.SchemaLock is { } schema)
             node.System.ActorOf(PostgresMonitor.Props(node, schema), PostgresMonitor.Name);
         return table;
@@ -58,4 +59,8 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
 
         return store;
     }
+
+    /// <summary>Akka answers for an actor once it has started, or has failed to.</summary>
+    private Task<ActorIdentity> StartPluginAsync() => Persistence.Instance.Apply(node.System).JournalFor(null)
+        .Ask<ActorIdentity>(new Identify(null), Timeout.InfiniteTimeSpan);
 }

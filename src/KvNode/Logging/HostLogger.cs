@@ -60,7 +60,7 @@ public sealed class HostLogger : UntypedActor
 
     private void Write(LogEvent logged)
     {
-        var isNews = !IsStoppedWhileStarting(logged) && !_cluster.IsRoutine(logged) && _remoting.TryAdmit(logged);
+        var isNews = !_cluster.IsRoutine(logged) && _remoting.TryAdmit(logged);
         var level = isNews ? LevelOf(logged) : LogLevel.Debug;
         var logger = LoggerOf(CategoryOf(logged));
         if (!logger.IsEnabled(level))
@@ -69,10 +69,6 @@ public sealed class HostLogger : UntypedActor
         var message = new LoggedMessage(logged, id, names);
         logger.Log(level, id, message, logged.Cause, static (state, _) => state.ToString());
     }
-
-    /// <summary>The journal's plugin starts beside the checks of the data folder, whose refusal may stop it.</summary>
-    private static bool IsStoppedWhileStarting(LogEvent logged) =>
-        logged.Cause is InvalidOperationException { Message: "Cannot create child while terminating or terminated" };
 
     /// <summary>The source's class, or else the first word of its name, as in "remoting (akka://kv)".</summary>
     private static string CategoryOf(LogEvent logged) => logged.LogClass == typeof(DummyClassForStringSources)
