@@ -49,6 +49,14 @@ groups:
           summary: "{{ $labels.instance }} is running, but not ready"
           description: "Its /health/ready gives the reason. Stop no other node. See docs/operate/troubleshoot.md."
 
+      - alert: KvPartFailing
+        expr: increase(kv_part_failures_total[1h]) >= 3
+        labels:
+          severity: warning
+        annotations:
+          summary: "The part '{{ $labels.part }}' of {{ $labels.instance }} keeps failing"
+          description: "The node restarts it each time, but its work may not get done. The log has the exception: see docs/operate/troubleshoot.md."
+
       - alert: KvPeerUnreachable
         expr: kv_peer_up == 0
         for: 2m

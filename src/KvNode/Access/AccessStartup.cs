@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using Akka.Actor;
 using KvNode.Lifecycle;
 using Microsoft.Extensions.Logging;
 
@@ -7,7 +8,6 @@ namespace KvNode.Access;
 /// <summary>Keeps a running node's certificates and API keys current. Read <see cref="NodeAccess"/> next.</summary>
 internal static class AccessStartup
 {
-    /// <summary>Polls, because file notifications miss swapped links and network file systems.</summary>
     public static void Start(NodeContext node)
     {
         var access = NodeAccess.Of(node.System);
@@ -17,9 +17,7 @@ internal static class AccessStartup
         var log = node.Loggers.CreateLogger<NodeAccess>();
         access.LogTo(log);
         node.Status.AddCheck(() => access.WhyNotReady(node.Time.GetUtcNow()));
-        var timer = new PeriodicTimer(access.Settings.ReloadInterval, node.Time);
-        node.System.RegisterOnTermination(timer.Dispose);
-        PollAsync(access, timer, node.Time, log).LogFailure(log);
+        node.System.ActorOf(Props.Create<AccessReloader>(access, node.Time, log), AccessReloader.Name);
     }
 
     private static void AddMetrics(NodeContext node, NodeAccess? access)
@@ -33,26 +31,5 @@ internal static class AccessStartup
             "1 while a file of the secure folder is invalid and its previous version is in use.");
 
         static IEnumerable<Measurement<double>> Sample(double? value) => value is { } some ? [new(some)] : [];
-    }
-
-    private static async Task PollAsync(NodeAccess access, PeriodicTimer timer, TimeProvider time, ILogger log)
-    {
-        var reminder = new ExpiryReminder(access.Settings.ExpiryWarning, log);
-        var httpsReminder = new ExpiryReminder(access.Settings.ExpiryWarning, log);
-        while (await timer.WaitForNextTickAsync())
-        {
-            try
-            {
-                access.Reload(log);
-                reminder.Check(access.Credentials.Chain.FirstToExpire, time.GetUtcNow());
-                if (access.Https.Chain is { } https)
-                    httpsReminder.Check(https.FirstToExpire, time.GetUtcNow());
-            }
-            catch (Exception e)
-            {
-                // Polling must go on, or no later revocation would take effect.
-                AccessLog.ReloadFailed(log, e, e.Message);
-            }
-        }
     }
 }

@@ -83,8 +83,10 @@ internal sealed class ClusterJoiner(
             case ClusterView.Get:
                 Sender.Tell(new ClusterView(_system?.Cluster, WhyWithoutCluster()), Self);
                 break;
-            case SystemEnded:
-                Ended();
+            case SystemEnded ended:
+                // Otherwise it was abandoned in a restart of this actor.
+                if (ended.System == _system)
+                    Ended();
                 break;
             case Leave:
                 _leaver = Sender;
@@ -98,7 +100,11 @@ internal sealed class ClusterJoiner(
         }
     }
 
-    protected override void PostStop() => _system?.Abandon();
+    protected override void PostStop()
+    {
+        _system?.Abandon();
+        host.Tell(new SchedulerHost.RegionChanged(null), Self);
+    }
 
     private void Poll()
     {
@@ -123,7 +129,8 @@ internal sealed class ClusterJoiner(
     private ClusterSystem StartSystem()
     {
         var self = Self;
-        var system = ClusterSystem.Start(node, settings, akka, () => self.Tell(new SystemEnded(), ActorRefs.NoSender));
+        var system = ClusterSystem.Start(
+            node, settings, akka, ended => self.Tell(new SystemEnded(ended), ActorRefs.NoSender));
         system.Subscribe(self);
         (_joining, _alone, _doubts) = (null, 0, 0);
         if (settings.Sharding)
@@ -235,7 +242,7 @@ internal sealed class ClusterJoiner(
     private sealed record RegionStarted(ClusterSystem System, IActorRef? Region, Exception? Failure)
         : INoSerializationVerificationNeeded;
 
-    private sealed record SystemEnded : INoSerializationVerificationNeeded;
+    private sealed record SystemEnded(ClusterSystem System) : INoSerializationVerificationNeeded;
 
     private sealed class Due : INoSerializationVerificationNeeded
     {

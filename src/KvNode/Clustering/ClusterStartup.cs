@@ -22,7 +22,8 @@ internal static class ClusterStartup
         NodeContext node, MembershipSettings settings, Config akka, PeerTable peers, Func<int, Props> schedulerOf)
     {
         var host = node.System.ActorOf(
-            Props.Create<SchedulerHost>(peers, settings.LookInterval, schedulerOf), SchedulerHost.Name);
+            Props.Create<SchedulerHost>(peers, settings.LookInterval, schedulerOf, new SchedulerHost.Sharded()),
+            SchedulerHost.Name);
         if (!settings.Enabled)
             return null;
         var region = new SchedulerRegion(host, peers, settings.MoveAtOnce, schedulerOf);

@@ -44,7 +44,8 @@ internal sealed class ClusterSystem
 
     /// <summary>Starts the system, with the node's ring address as its cluster role.</summary>
     /// <param name="ended">Called when the system terminates, for whatever reason.</param>
-    public static ClusterSystem Start(NodeContext node, MembershipSettings settings, Config akka, Action ended)
+    public static ClusterSystem Start(
+        NodeContext node, MembershipSettings settings, Config akka, Action<ClusterSystem> ended)
     {
         var leaveTimeout = $"{(long)settings.LeaveTimeout.TotalMilliseconds}ms";
         var own = ConfigurationFactory.ParseString(
@@ -80,8 +81,10 @@ internal sealed class ClusterSystem
         var setup = RemotingStartup.SetupOf(own.WithFallback(akka), PeerTls.Of(node.System));
         var system = ActorSystem.Create("kv-cluster", setup);
         LogTarget.Set(system, node.Loggers);
-        system.RegisterOnTermination(ended);
-        return new ClusterSystem(system, node.Remoting.Address);
+        Supervisor.Of(node.System)?.Cover(system);
+        var started = new ClusterSystem(system, node.Remoting.Address);
+        system.RegisterOnTermination(() => ended(started));
+        return started;
     }
 
     /// <summary>What this node knows of its cluster, to compare it with what others say.</summary>

@@ -44,10 +44,11 @@ internal static class RunCommand
         using var signal = new StopSignal();
         using var host = BuildHost(settings, restore, signal);
         var log = host.Services.GetRequiredService<ILogger>();
-        BackgroundTasks.LogUnobserved(log);
+        var sinks = host.Services.GetServices<ILoggerProvider>().ToList();
+        BackgroundTasks.Watch(log, () => sinks.ForEach(sink => sink.Dispose()));
         if (endWithStdin)
-            signal.TakeEndOfInputAsync().LogFailure(log);
-        hangup.ServeAsync(host.Services.GetRequiredService<CurrentAccess>().Reload).LogFailure(log);
+            signal.TakeEndOfInputAsync().EndProcessOnFailure();
+        hangup.ServeAsync(host.Services.GetRequiredService<CurrentAccess>().Reload).EndProcessOnFailure();
         return await RunHostAsync(host, settings, signal, log);
     }
 

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
+using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
@@ -39,6 +40,8 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
         KeepPolling();
     }
 
+    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy();
+
     protected override void OnReceive(object message)
     {
         switch (message)
@@ -52,7 +55,9 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
                 KeepPolling();
                 break;
             case DeliveryEnded ended:
-                OnEnded(_handoffs[ended.Peer], ended);
+                // One from before a restart may still report.
+                if (_handoffs.TryGetValue(ended.Peer, out var running) && Sender.Equals(running.Delivery))
+                    OnEnded(running, ended);
                 break;
             case HintsPlease please:
                 OnAsked(Handoffs().Find(handoff => handoff.Address == please.Node));

@@ -82,10 +82,16 @@ internal sealed class HintStore(
 
     protected override void PostStop()
     {
-        Write();
-        Sync();
-        foreach (var queue in _queues.Values)
-            queue.Dispose();
+        try
+        {
+            Write();
+            Sync();
+        }
+        finally
+        {
+            foreach (var queue in _queues.Values)
+                queue.Dispose();
+        }
     }
 
     /// <summary>Not periodic: on a slow disk, syncs would pile up in front of the deliveries' reads.</summary>

@@ -93,5 +93,6 @@ internal sealed record RunningHistory(
     IWitness Witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Recorder)
 {
     /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
-    public Task PollAsync() => Recorder.Ask(new HistoryRecorder.Poll(IsAsked: true), Timeout.InfiniteTimeSpan);
+    public Task PollAsync() =>
+        Recorder.Ask<Akka.Done>(new HistoryRecorder.Poll(IsAsked: true), Timeout.InfiniteTimeSpan);
 }

@@ -1,5 +1,6 @@
 using Akka.Configuration;
 using KvNode.Files;
+using KvNode.Lifecycle;
 using KvNode.Remoting;
 using KvNode.Settings;
 using KvNode.Storage.Journals;
@@ -30,6 +31,7 @@ internal static class AkkaLayer
         var decided = ConfigurationFactory.ParseString(
             $$"""
             akka {
+              actor.guardian-supervisor-strategy = {{ConfigLayers.Quote(TreeStrategy.Configurator.ClassName)}}
               actor.range-dispatcher.dedicated-thread-pool.thread-count = {{settings.Range.Threads}}
               actor.background-dispatcher.nice = {{settings.Storage.BackgroundNice}}
               remote.dot-netty.tcp.public-hostname = {{ConfigLayers.Quote(settings.Host)}}

@@ -23,7 +23,7 @@ internal sealed class NodeService(
     {
         _node = await NodeHost.StartWithAsync(settings, access.Load(), loggers, time).WaitAsync(cancellationToken);
         NodeLog.Ready(log, string.Join(", ", _node.Urls));
-        WatchAsync(_node).LogFailure(log);
+        WatchAsync(_node).EndProcessOnFailure();
     }
 
     public async Task StopAsync(CancellationToken cancellationToken)

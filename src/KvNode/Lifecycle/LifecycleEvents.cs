@@ -17,5 +17,15 @@ internal static class LifecycleEvents
     public const string TimerAfterStop = "cannot schedule a timer: the node is stopping";
 
     [LogEvent(2004, "reason")]
-    public const string TaskFailed = "a background task failed: {0}";
+    public const string TaskFailed = "a background task failed: {0}. Please report this bug, with the stack trace";
+
+    [LogEvent(2005, "part", "pause", "reason")]
+    public const string PartRestarts = "the part '{0}' failed, and restarts in {1} ms: {2}";
+
+    [LogEvent(2006, "part", "reason")]
+    public const string PartStopped = "the part '{0}' failed, and its work was given up: {1}";
+
+    [LogEvent(2007, "part", "reason")]
+    public const string PartEndsNode =
+        "the part '{0}' failed, so the node stops: {1}. Start the node again, and please report this bug";
 }

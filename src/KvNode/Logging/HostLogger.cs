@@ -11,6 +11,8 @@ namespace KvNode.Logging;
 /// </summary>
 public sealed class HostLogger : UntypedActor
 {
+    private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(1);
+
     private readonly Dictionary<string, ILogger> _loggers = [];
     private readonly RemotingLines _remoting = new();
     private readonly ClusterLines _cluster = new(Context.System.Settings.Config);
@@ -40,6 +42,10 @@ public sealed class HostLogger : UntypedActor
                 break;
         }
     }
+
+    /// <summary>Akka restarts it at once, and logs that. The pause keeps a broken log from taking a core.</summary>
+    protected override void PostRestart(Exception reason) =>
+        Context.System.Scheduler.ScheduleTellOnce(PauseAfterFailure, Self, LogTarget.Of(Context.System), Self);
 
     private void Begin(ILoggerFactory? target)
     {

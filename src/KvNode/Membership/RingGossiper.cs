@@ -22,9 +22,7 @@ internal sealed class RingGossiper(
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
 
-    /// <summary>Begins with the ring in use: after an exception, that of the start would undo later changes.</summary>
-    private readonly GossipRules _rules = new(start.Self.Address, peers.Ring.State!, start.Gate);
-
+    private readonly GossipRules _rules = start.Rules;
     private readonly OwnPlace _place = new(node, start, settings.Zone, Context.GetLogger());
     private readonly RingGossip _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
@@ -47,6 +45,18 @@ internal sealed class RingGossiper(
         _gossip.TellAll(_gossip.Digest(_rules.Saved));
         founding.Search(Self);
         Timers.StartPeriodicTimer(nameof(Tick), new Tick(), settings.GossipInterval);
+    }
+
+    protected override void PostRestart(Exception reason)
+    {
+        base.PostRestart(reason);
+        if (_place.IsRestarting)
+            return;
+        _rules.OnBackoffOver();
+        // The failure may have come between the save of a ring and its use.
+        Publish(_rules.Saved);
+        if (start.Data is { } data)
+            Open(data);
     }
 
     protected override void OnReceive(object message)

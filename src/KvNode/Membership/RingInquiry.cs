@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Remoting;
@@ -21,6 +22,7 @@ internal sealed class RingInquiry(
 
     private readonly NodeFinder? _finder = RemotingStartup.FinderOf(node.System, node.Remoting.LongestDial);
 
+    private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly RingDigest _request = RequestOf(node);
     private readonly List<string> _nodes = [];
     private readonly SortedDictionary<string, string> _findings = new(StringComparer.Ordinal);
@@ -49,7 +51,7 @@ internal sealed class RingInquiry(
             case Search:
                 var self = Self;
                 foreach (var contact in contacts)
-                    _ = _finder!.FindAsync(contact, result => self.Tell(result, ActorRefs.NoSender));
+                    _finder!.FindAsync(contact, result => self.Tell(result, ActorRefs.NoSender)).LogFailure(_log);
                 break;
             case NodeFinder.Found found:
                 Meet(found.Node);

@@ -30,6 +30,12 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     /// <summary>Only the gossiper may use it.</summary>
     public RingGate Gate { get; } = new(state.Find(address)!.Address, state.Level);
 
+    /// <summary>Likewise. They outlive its restarts, which would otherwise undo the changes since the start.</summary>
+    public GossipRules Rules => field ??= new(Self.Address, State, Gate);
+
+    /// <summary>Null until the data is open.</summary>
+    public OwnData? Data { get; private set; }
+
     /// <param name="store">Where the ring is kept.</param>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
     /// <param name="address">This node's address.</param>
@@ -89,6 +95,7 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     /// </summary>
     public Task OpenAsync(IActorRef gossiper, OwnData data)
     {
+        Data = data;
         gossiper.Tell(data);
         var namesZone = RingZones.AreWanted(State) && !State.Members.Contains(Self);
         // Akka answers this after the message above, even while the gossiper ignores all others for a restart.

@@ -15,21 +15,17 @@ namespace KvNode.Peers;
 /// <see cref="Peer"/>s, which the coordinators read.
 /// </summary>
 /// <param name="common">The settings that should be the same on all nodes.</param>
+/// <param name="clocks">Outlives the actor: without its readings, the clock would be provisional again.</param>
 /// <param name="settled">Done when the <see cref="Greeting"/> is over.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
-    HybridClock clock, IWitness witness, TaskCompletionSource settled) : UntypedActor, IWithTimers
+    ClockMonitor clocks, IWitness witness, TaskCompletionSource settled) : UntypedActor, IWithTimers
 {
     public const string Name = "peers";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly PeerHello _hello = new(node.Remoting.Address, node.Remoting.Run);
     private readonly PeerAlive _alive = new(node.Remoting.Address, node.Remoting.Run);
-    private readonly ClockMonitor _clocks = new(
-        clock, node.Time, peers, settings.SilentAfter,
-        reason => node.Status.Set("clock", reason is null ? null : new Refusal(reason, OnlyWrites: true)),
-        Context.GetLogger());
-
     private readonly SettingsMonitor _settings = new(common, Context.GetLogger());
     private readonly PeerConnections _connections = new(node.Remoting.LongestDial + settings.SilentAfter, node.Time);
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
@@ -130,16 +126,16 @@ internal sealed class PeerMonitor(
         witness.Hear(hello.Node, hello.Own, hello.Seen);
         Heard(hello, isAnswer: false);
         var alive = _alive with { Own = witness.OwnFor(hello.Node), Seen = witness.SeenOf(hello.Node) };
-        Sender.Tell(_clocks.Answer(_settings.Answer(alive), hello), Self);
+        Sender.Tell(clocks.Answer(_settings.Answer(alive), hello), Self);
     }
 
     private void Hear(PeerAlive alive)
     {
         witness.Hear(alive.Node, alive.Own, alive.Seen);
         Heard(alive, isAnswer: true);
-        _clocks.Hear(alive);
+        clocks.Hear(alive);
         _settings.Hear(alive);
-        if (_clocks.HasJump)
+        if (clocks.HasJump)
             _polls.Resume();
     }
 
@@ -204,9 +200,9 @@ internal sealed class PeerMonitor(
                 Probe(peer);
         }
 
-        _clocks.Poll();
+        clocks.Poll();
         _greeting.Check();
-        _polls.EndPoll(isIdle && _clocks.Agree);
+        _polls.EndPoll(isIdle && clocks.Agree);
     }
 
     private bool IsProbeDue(Peer peer) =>
@@ -253,7 +249,7 @@ internal sealed class PeerMonitor(
             _monitors[peer] = monitor = node.Remoting.Resolve(address, Name);
         var hello = _hello with { Own = witness.OwnFor(address), Seen = witness.SeenOf(address) };
         ScheduleOf(peer).Sent(Now, peer.Silence, hello.Own);
-        monitor.Tell(_clocks.Ask(hello), Self);
+        monitor.Tell(clocks.Ask(hello), Self);
     }
 
     private ProbeSchedule ScheduleOf(Peer peer) =>

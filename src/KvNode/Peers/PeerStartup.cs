@@ -74,12 +74,14 @@ internal sealed class PeerStartup
     {
         var polled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var releases = _node.System.ActorOf(
-            Props.Create(() => new ReleaseMonitor(_node, Table, settings.SilentAfter, polled)), ReleaseMonitor.Name);
-        var monitor = Props.Create(() => new PeerMonitor(_node, settings, common, Table, _clock, witness, greeted));
+        var releases = Props.Create(() => new ReleaseMonitor(_node, Table, settings.SilentAfter, greeted.Task, polled));
+        _node.System.ActorOf(releases, ReleaseMonitor.Name);
+        var clocks = new ClockMonitor(
+            _clock, _node.Time, Table, settings.SilentAfter,
+            reason => _node.Status.Set("clock", reason is null ? null : new Refusal(reason, OnlyWrites: true)),
+            Akka.Event.Logging.GetLogger(_node.System, typeof(PeerMonitor)));
+        var monitor = Props.Create(() => new PeerMonitor(_node, settings, common, Table, clocks, witness, greeted));
         _node.System.ActorOf(monitor, PeerMonitor.Name);
-        await greeted.Task;
-        releases.Tell(ReleaseMonitor.Poll.Instance);
         await polled.Task;
     }
 

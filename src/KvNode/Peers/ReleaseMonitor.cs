@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
@@ -12,9 +13,11 @@ namespace KvNode.Peers;
 /// not ready, because the two releases would form separate rings that both take writes.
 /// </summary>
 /// <param name="interval">The time between two checks, and the timeout of each.</param>
+/// <param name="greeted">The checks begin when the peers have been greeted.</param>
 /// <param name="firstPoll">Completes when the node's status has the result of the first check.</param>
 internal sealed class ReleaseMonitor(
-    NodeContext node, PeerTable peers, TimeSpan interval, TaskCompletionSource firstPoll) : UntypedActor, IWithTimers
+    NodeContext node, PeerTable peers, TimeSpan interval, Task greeted, TaskCompletionSource firstPoll)
+    : UntypedActor, IWithTimers
 {
     public const string Name = "releases";
 
@@ -29,7 +32,11 @@ internal sealed class ReleaseMonitor(
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    protected override void PreStart() => Context.System.EventStream.Subscribe(Self, typeof(AssociationEvent));
+    protected override void PreStart()
+    {
+        Context.System.EventStream.Subscribe(Self, typeof(AssociationEvent));
+        greeted.PipeTo(Self, success: () => Poll.Instance);
+    }
 
     protected override void OnReceive(object message)
     {
@@ -49,6 +56,9 @@ internal sealed class ReleaseMonitor(
                 break;
             case Seen seen:
                 Take(seen);
+                break;
+            case Status.Failure failure:
+                ExceptionDispatchInfo.Throw(failure.Cause);
                 break;
             default:
                 Unhandled(message);
@@ -76,8 +86,7 @@ internal sealed class ReleaseMonitor(
         Timers.StartSingleTimer(Name, Poll.Instance, interval);
     }
 
-    /// <summary>Starts the checks. Send it once, after the peers have been greeted.</summary>
-    internal sealed class Poll : INoSerializationVerificationNeeded
+    private sealed class Poll : INoSerializationVerificationNeeded
     {
         public static readonly Poll Instance = new();
     }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Replica;
+using KvNode.Lifecycle;
 
 namespace KvNode.Ranges;
 
@@ -25,6 +26,8 @@ internal sealed class PageServer : UntypedActor
         for (var number = 0; number < _readers.Length; number++)
             _readers[number] = Context.ActorOf(RangeReader.Props(_source, keepsSnapshot: false), $"reader-{number}");
     }
+
+    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy();
 
     protected override void OnReceive(object message)
     {

@@ -3,6 +3,7 @@ using KvMessages;
 using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Clock;
+using KvNode.Lifecycle;
 using KvNode.Replica.Partitions;
 
 namespace KvNode.Replica;
@@ -30,6 +31,8 @@ internal sealed class Replicas : UntypedActor
     }
 
     public static string NameOf(int partition) => $"replica-{partition}";
+
+    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy();
 
     protected override void OnReceive(object message)
     {

@@ -33,6 +33,9 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     protected override void PreStart() => Timers.StartPeriodicTimer(
         Name, IntervalPassed.Instance, settings.SweepInterval, settings.SweepInterval);
 
+    /// <summary>The timeout would outlive a restart.</summary>
+    protected override void PostStop() => SetReceiveTimeout(null);
+
     protected override void OnReceive(object message)
     {
         switch (message)
@@ -111,7 +114,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
             _log.Warning(ReplicaEvents.SweepFailed, settings.SweepInterval, fault);
     }
 
-    private sealed record IntervalPassed : INoSerializationVerificationNeeded
+    private sealed record IntervalPassed : INoSerializationVerificationNeeded, INotInfluenceReceiveTimeout
     {
         public static IntervalPassed Instance { get; } = new();
     }

@@ -16,6 +16,7 @@ public sealed class AlertTests
     [
         Ring("healthy"),
         Ring("briefly-not-ready").With("kv_ready", "1+0x37 0 0 0"),
+        Ring("part-failed-once").With("kv_part_failures_total{part='flusher'}", "0+0x20 1+0x19"),
         Ring("long-refill").With("kv_ready", 0).With(Refilling, 1).With(Remaining, "900-1x40"),
         Ring("long-restore").With("kv_ready", 0).With("kv_transfer_active{stage='restoring'}", 1)
             .With("kv_transfer_remaining_partitions", "256-1x40"),
@@ -35,6 +36,7 @@ public sealed class AlertTests
         Ring("not-ready-in-a-move", "KvNodeNotReady").With("kv_ready", 0).With(Remaining, "900-1x40"),
         Ring("stuck-refill", "KvNodeNotReady").With("kv_ready", 0).With(Refilling, 1)
             .With(Remaining, "900-1x10 890+0x29"),
+        Ring("failing-part", "KvPartFailing").With("kv_part_failures_total{part='flusher'}", "0+1x40"),
         Ring("cut-link", "KvPeerUnreachable").With("kv_peer_up{peer='p'}", 0),
         Ring("zone-down", "KvZoneDown").WithAll(UpInA, 0),
         Ring("two-zones", "KvSeveralZonesDegraded").WithAll(UpInA, 1).WithAll(UpInB, 1),

@@ -46,8 +46,9 @@ public sealed class IdleMonitorTests : ActorTest
             FolderHistory.None.Begin(100, default, isIntact: true), _journal, () => Stage.First, 0, Assert.Fail);
         witness.RunIsSaved();
         var node = TestNode.In(Sys, new FakeRemoting(peer => new Recorder(this, peer))) with { Time = _time };
+        var clocks = new ClockMonitor(_clock, _time, _peers, Ms(1000), _ => { }, Sys.Log);
         _monitor = ActorOfAsTestActorRef<PeerMonitor>(Props.Create<PeerMonitor>(
-            node, new PeerSettings(Ms(100), Ms(1000), Ms(1000)), new Dictionary<string, string>(), _peers, _clock,
+            node, new PeerSettings(Ms(100), Ms(1000), Ms(1000)), new Dictionary<string, string>(), _peers, clocks,
             witness, new TaskCompletionSource()));
         RunUntil(0);
         _probes.Clear();

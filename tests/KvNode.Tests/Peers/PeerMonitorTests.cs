@@ -229,8 +229,10 @@ public sealed class PeerMonitorTests : ActorTest
         node.Stop.Add(StopPhase.Announce, "test", TimeSpan.Zero, () => Task.FromResult(_ended.TrySetResult()));
         var common = new Dictionary<string, string> { ["key"] = "own" };
         var witness = Witnesses.OfNewFolder(_stage.Peers.Ring.State!);
+        var clocks = new ClockMonitor(
+            _stage.Shared.Clock, node.Time, _stage.Peers, settings.SilentAfter, _ => { }, Sys.Log);
         return Sys.ActorOf(Props.Create(() => new PeerMonitor(
-            node, settings, common, _stage.Peers, _stage.Shared.Clock, witness, _settled)));
+            node, settings, common, _stage.Peers, clocks, witness, _settled)));
     }
 
     private void Publish(object @event)

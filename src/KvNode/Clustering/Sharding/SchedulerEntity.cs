@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvNode.Lifecycle;
 
 namespace KvNode.Clustering.Sharding;
 
@@ -9,6 +10,8 @@ internal sealed class SchedulerEntity(int partition, Props scheduler, IActorRef 
     private readonly IActorRef _scheduler = Context.ActorOf(scheduler, "keeper");
 
     protected override void PreStart() => host.Tell(new SchedulerHost.EntityStarted(partition, _scheduler), Self);
+
+    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy();
 
     protected override void OnReceive(object message) => Unhandled(message);
 

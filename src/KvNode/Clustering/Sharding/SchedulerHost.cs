@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 
@@ -9,19 +10,21 @@ namespace KvNode.Clustering.Sharding;
 /// one here, it asks for one and runs a local one meanwhile: sharding stands still while a cluster forms or a member is
 /// unreachable. Read <see cref="SchedulerRegion"/> next.
 /// </summary>
-internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int, Props> schedulerOf)
+internal sealed class SchedulerHost(
+    PeerTable peers, TimeSpan interval, Func<int, Props> schedulerOf, SchedulerHost.Sharded sharding)
     : UntypedActor, IWithTimers
 {
     public const string Name = "keepers";
 
-    private readonly Dictionary<int, IActorRef> _sharded = [];
+    private readonly Dictionary<int, IActorRef> _sharded = sharding.Schedulers;
     private readonly Dictionary<int, IActorRef> _local = [];
-    private IActorRef? _region;
     private long _started;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart() => Timers.StartPeriodicTimer(Name, new Due(), interval);
+
+    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy();
 
     protected override void OnReceive(object message)
     {
@@ -31,7 +34,7 @@ internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int
                 Wake();
                 break;
             case RegionChanged changed:
-                _region = changed.Region;
+                sharding.Region = changed.Region;
                 break;
             case EntityStarted started:
                 _sharded[started.Partition] = started.Scheduler;
@@ -42,7 +45,7 @@ internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int
                     _sharded.Remove(stopped.Partition);
                 break;
             case SchedulerCount.Get:
-                Sender.Tell(new SchedulerCount(_sharded.Count, _local.Count, _region), Self);
+                Sender.Tell(new SchedulerCount(_sharded.Count, _local.Count, sharding.Region), Self);
                 break;
             default:
                 Unhandled(message);
@@ -61,8 +64,8 @@ internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int
             // The number keeps the name apart from that of a scheduler that is still stopping.
             if (!_local.ContainsKey(partition))
                 _local[partition] = Context.ActorOf(schedulerOf(partition), $"keeper-{partition}-{_started++}");
-            if (_region is not null)
-                SchedulerRegion.Request(_region, partition);
+            if (sharding.Region is { } region)
+                SchedulerRegion.Request(region, partition);
         }
 
         foreach (var partition in own)
@@ -81,6 +84,14 @@ internal sealed class SchedulerHost(PeerTable peers, TimeSpan interval, Func<int
     internal sealed record EntityStarted(int Partition, IActorRef Scheduler) : INoSerializationVerificationNeeded;
 
     internal sealed record EntityStopped(int Partition, IActorRef Scheduler) : INoSerializationVerificationNeeded;
+
+    /// <summary>What sharding has reported. It reports each change once, so this outlives a restart.</summary>
+    internal sealed class Sharded
+    {
+        public Dictionary<int, IActorRef> Schedulers { get; } = [];
+
+        public IActorRef? Region { get; set; }
+    }
 
     private sealed record Due : INoSerializationVerificationNeeded;
 }

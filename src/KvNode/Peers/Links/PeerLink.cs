@@ -15,11 +15,10 @@ namespace KvNode.Peers.Links;
 /// into one <see cref="Parcel"/>, but never waits for more, so a single request goes out at once.
 /// </summary>
 /// <param name="peer">The other node, as <c>host:port</c>.</param>
-/// <param name="maxOnTheWay">The most bytes of values that may be in flight to the peer as answers.</param>
 /// <param name="maxFrame">The largest message that the peer is known to take now, in bytes.</param>
 /// <param name="replicas">Receives the peer's requests.</param>
 internal sealed class PeerLink(
-    IRemoting remoting, string peer, long maxOnTheWay, Func<int> maxFrame, IActorRef replicas, MemoryBudget memory)
+    IRemoting remoting, string peer, LinkSession session, Func<int> maxFrame, IActorRef replicas, MemoryBudget memory)
     : UntypedActor, IWithTimers
 {
     /// <summary>
@@ -37,14 +36,9 @@ internal sealed class PeerLink(
     private readonly IActorRef _other = remoting.Resolve(peer, ParcelRouter.Name);
     private readonly uint _run = remoting.Run;
     private readonly ParcelWriter _parcel = new(remoting.Run);
-    private readonly LinkFlow _flow = new(maxOnTheWay);
+    private readonly LinkFlow _flow = session.Flow;
     private readonly Dictionary<uint, OpenAsk> _open = [];
     private readonly LinkMemory _received = new(memory);
-    private uint _last;
-
-    /// <summary>The peer's run id, from its last parcel; 0 before the first one.</summary>
-    private uint _otherRun;
-
     private TimeSpan _polledAt;
     private bool _isDue;
 
@@ -68,7 +62,7 @@ internal sealed class PeerLink(
                 _received.Release(answer.AskedBy, answer.Number);
                 answer.Memory?.Dispose();
                 // Otherwise the peer has restarted since it asked.
-                if (answer.AskedBy == _otherRun)
+                if (answer.AskedBy == session.PeerRun)
                     Answer(answer.Number, answer.Reply);
                 break;
             case ExpiryDue:
@@ -102,18 +96,19 @@ internal sealed class PeerLink(
         // The request expired in the mailbox, and its asker has timed out too.
         if (request.Deadline <= _clock.MonotonicClock)
             return;
+        var number = session.NextNumber();
         if (IsBackedUp(request, memory.Limit / 2))
         {
             asker.Tell(LinkMemory.Refused, ActorRefs.NoSender);
             // The parcels may have been lost. Only the answer to a later one can tell.
-            Pack(++_last, new ReadReplica(request.Key) { IsOfVersion = true, Deadline = request.Deadline });
+            Pack(number, new ReadReplica(request.Key) { IsOfVersion = true, Deadline = request.Deadline });
             return;
         }
 
-        if (Pack(++_last, request) is { } refusal)
+        if (Pack(number, request) is { } refusal)
             asker.Tell(new ReplicaFailed(refusal), ActorRefs.NoSender);
         else
-            _open[_last] = new OpenAsk(asker, request.Deadline);
+            _open[number] = new OpenAsk(asker, request.Deadline);
     }
 
     private void Answer(uint number, object reply)
@@ -167,7 +162,7 @@ internal sealed class PeerLink(
         {
             // Empty parcels count as 0 bytes, or the two nodes would acknowledge each other forever.
             var sent = _flow.Send(_parcel.IsEmpty ? 0 : _parcel.Size);
-            _other.Tell(_parcel.Take(_otherRun, sent, _flow.Taken), Self);
+            _other.Tell(_parcel.Take(session.PeerRun, sent, _flow.Taken), Self);
         }
     }
 
@@ -176,11 +171,11 @@ internal sealed class PeerLink(
         try
         {
             var reader = new ParcelReader(parcel, _clock.MonotonicClock);
-            if (reader.Run != _otherRun)
+            if (reader.Run != session.PeerRun)
             {
                 // The answers packed so far are for the peer's previous run.
                 Send();
-                _otherRun = reader.Run;
+                session.PeerRun = reader.Run;
                 _flow.BeginAnew();
             }
 
@@ -228,8 +223,8 @@ internal sealed class PeerLink(
     {
         if (LinkMemory.ChargeOf(request) > 0 && !Timers.IsTimerActive(nameof(ExpiryDue)))
             ScheduleExpiry();
-        if (_received.TryHold(_otherRun, number, request))
-            replicas.Tell(request, new LinkedAsker(Self, _other, number, _otherRun, memory));
+        if (_received.TryHold(session.PeerRun, number, request))
+            replicas.Tell(request, new LinkedAsker(Self, _other, number, session.PeerRun, memory));
         else
             Answer(number, LinkMemory.Refused);
     }

@@ -33,7 +33,8 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay, Func<int> ma
 
     private IActorRef Start(string peer)
     {
-        var link = Props.Create(() => new PeerLink(node.Remoting, peer, maxOnTheWay, maxFrame, Own, node.PeerMemory));
+        var session = new LinkSession(maxOnTheWay);
+        var link = Props.Create(() => new PeerLink(node.Remoting, peer, session, maxFrame, Own, node.PeerMemory));
         // Actor names cannot contain the brackets of an IPv6 address.
         var name = peer.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
         return node.System.ActorOf(link.WithDispatcher(Dispatcher), $"link-{name}");

@@ -5,6 +5,7 @@ using Akka.Actor;
 using Akka.Event;
 using Akka.Remote.Transport;
 using Google.Protobuf;
+using KvNode.Lifecycle;
 using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting.Sockets;
@@ -66,7 +67,7 @@ internal sealed class SocketConnection : AssociationHandle
 
     private Stream Stream => Tls?.Stream ?? _stream;
 
-    public void Begin() => _ = RunAsync();
+    public void Begin() => RunAsync().LogFailure(_log);
 
     /// <returns>False when it is closed, or too much waits to be sent.</returns>
     public override bool Write(ByteString payload)
@@ -115,12 +116,20 @@ internal sealed class SocketConnection : AssociationHandle
     {
         using var patience = new CancellationTokenSource();
         var (reading, sending) = (ListenAsync(), SendAsync(patience.Token));
-        await _closed.Task;
-        patience.CancelAfter(Linger);
-        await sending;
-        await (Tls?.DisposeAsync() ?? _stream.DisposeAsync());
-        await reading;
-        _ended.SetResult();
+        try
+        {
+            // Neither loop is of any use without the other, whatever has ended it.
+            await Task.WhenAny(_closed.Task, reading, sending);
+            Close();
+            patience.CancelAfter(Linger);
+            await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await (Tls?.DisposeAsync() ?? _stream.DisposeAsync());
+            await Task.WhenAll(reading, sending);
+        }
+        finally
+        {
+            _ended.SetResult();
+        }
     }
 
     private async Task SendAsync(CancellationToken cancellation)
@@ -143,11 +152,10 @@ internal sealed class SocketConnection : AssociationHandle
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException or OperationCanceledException)
         {
-            // Closing below ends the read loop, which notifies remoting.
+            // The connection is closed next, which ends the read loop, which notifies remoting.
         }
 
         await reader.CompleteAsync();
-        Close();
     }
 
     private async Task ListenAsync()
@@ -177,9 +185,11 @@ internal sealed class SocketConnection : AssociationHandle
         {
             // The connection is of no use any more, whatever the reason.
         }
-
-        Close();
-        listener.Notify(new Disassociated(DisassociateInfo.Unknown));
+        finally
+        {
+            Close();
+            listener.Notify(new Disassociated(DisassociateInfo.Unknown));
+        }
     }
 
     /// <summary>Reads to the end of the connection, or of its TLS session.</summary>

@@ -85,7 +85,7 @@ internal sealed class SocketTransport : Transport, IDisposable
         _local = _settings.AddressOf(SchemeIdentifier, System.Name, ((IPEndPoint)_listener.LocalEndPoint!).Port);
         var incoming = new TaskCompletionSource<IAssociationEventListener>(
             TaskCreationOptions.RunContinuationsAsynchronously);
-        AcceptAsync(_listener, incoming.Task).LogFailure(_log);
+        AcceptAsync(_listener, incoming.Task).EndNodeOnFailure(System, "peer-listener");
         var timers = System.Scheduler.Advanced;
         if (_tls is not null)
             _reviews = timers.ScheduleRepeatedlyCancelable(TimeSpan.Zero, ReviewInterval, ReviewTrust);

@@ -36,6 +36,13 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         PollAgain();
     }
 
+    /// <summary>The former instance may have missed a change of the ring.</summary>
+    protected override void PostRestart(Exception reason)
+    {
+        repair.Status.ChangedAt = repair.Shared.Clock.Now;
+        base.PostRestart(reason);
+    }
+
     protected override void OnReceive(object message)
     {
         if (message is Status.Failure notSaved)

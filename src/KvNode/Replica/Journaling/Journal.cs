@@ -50,11 +50,13 @@ internal sealed class Journal(
         Refuse(_rules.Abandon(_groups.GiveUp(), "the journal has stopped"));
     }
 
-    /// <summary>Treats a child's exception as <see cref="LogFailed"/>, and stops the child.</summary>
-    protected override SupervisorStrategy SupervisorStrategy() => new OneForOneStrategy(cause =>
+    /// <summary>A log that throws is replaced like one that reports <see cref="LogFailed"/>.</summary>
+    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy((child, cause) =>
     {
-        Self.Tell(new LogFailed(cause), Sender);
-        return Directive.Stop;
+        if (child.Equals(_flusher))
+            return false;
+        Self.Tell(new LogFailed(cause), child);
+        return true;
     });
 
     protected override void OnReceive(object message)

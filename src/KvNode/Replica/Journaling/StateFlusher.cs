@@ -34,6 +34,15 @@ internal sealed class StateFlusher(
     protected override void PreStart() => Timers.StartPeriodicTimer(
         "interval", FlushDue.Instance, settings.FlushInterval * (1 - settings.FlushHeadStart), settings.FlushInterval);
 
+    /// <summary>The next instance flushes at once, for those who wait and for the commits so far.</summary>
+    protected override void PreRestart(Exception reason, object message)
+    {
+        foreach (var asker in _served.Concat(_askers))
+            Self.Tell(new FlushNow(), asker);
+        Self.Tell(FlushDue.Instance, Self);
+        base.PreRestart(reason, message);
+    }
+
     protected override void OnReceive(object message)
     {
         switch (message)

@@ -56,7 +56,8 @@ internal sealed class RowLoader : UntypedActor
     /// <summary>Fails pending requests, so that their senders do not wait in vain.</summary>
     protected override void PostStop()
     {
-        _batch.ForEach(request => request.Fail("the node is stopping"));
+        _batch.ForEach(request => request.Fail("the row loader has stopped"));
+        _backlog.Done(_batch.Count);
         Close();
     }
 

@@ -8,6 +8,7 @@ using Akka.Persistence.Sql.Config;
 using Akka.Persistence.Sql.Journal;
 using Akka.Persistence.Sql.Journal.Dao;
 using Akka.Persistence.Sql.Journal.Types;
+using KvNode.Lifecycle;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
 using LinqToDB;
@@ -69,6 +70,17 @@ internal sealed class SqlJournal : SqlWriteJournal
             _ => Write(messages), cancellationToken, TaskContinuationOptions.LazyCancellation, TaskScheduler.Default);
         _lastWrite = write;
         return write;
+    }
+
+    /// <summary>
+    /// Akka restarts the plugin, which then never answers the writes that were under way. Only a failure to initialize,
+    /// which the plugin tries again, comes before any write.
+    /// </summary>
+    protected override void PreRestart(Exception reason, object message)
+    {
+        if (message is not Status.Failure && Supervisor.Of(Context.System) is { } supervisor)
+            supervisor.End(supervisor.PartOf((ICell)Context)!.Name, reason);
+        base.PreRestart(reason, message);
     }
 
     protected override void PostStop()

@@ -45,6 +45,12 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
 
     protected override void PostStop() => _stopping.Cancel();
 
+    protected override void PostRestart(Exception reason)
+    {
+        _isAutomatic = null;
+        base.PostRestart(reason);
+    }
+
     protected override void OnReceive(object message)
     {
         switch (message)

@@ -40,9 +40,8 @@ internal sealed class IndexBuilder(DigestIndex index, StorageSettings settings) 
                 Self.Tell(Step.Instance, Self);
             _backoff.Reset();
         }
-        catch (Exception e)
+        catch (IOException e)
         {
-            // A custom table may throw anything, and a restart of this actor would retry without a pause.
             var pause = _backoff.Next();
             _log.Warning(StorageEvents.IndexFailed, pause.TotalMilliseconds, e.Message);
             Timers.StartSingleTimer(Name, Step.Instance, pause);

@@ -41,8 +41,9 @@ public sealed class PeerLinkTests : ActorTest
             Refusal = (_, _) => null,
         };
         var maxFrame = () => MaxParcel + PeerLink.Overhead;
+        var session = new LinkSession(MaxOnTheWay);
         _link = Sys.ActorOf(
-            Props.Create(() => new PeerLink(remoting, "b:1", MaxOnTheWay, maxFrame, replicas, _memory)));
+            Props.Create(() => new PeerLink(remoting, "b:1", session, maxFrame, replicas, _memory)));
     }
 
     [Fact]
@@ -55,6 +56,21 @@ public sealed class PeerLinkTests : ActorTest
         _link.Tell(Parcel(OtherRun, askedBy: Run, (number, new Held(null))));
 
         _asker.ExpectMsg(new Held(null));
+    }
+
+    [Fact]
+    public void After_a_restart_a_late_answer_does_not_go_to_another_request()
+    {
+        _link.Tell(Request, TestActor);
+        var (earlier, _) = Assert.Single(Next());
+        // Akka suspends a failed actor before it restarts it.
+        ((IInternalActorRef)_link).Suspend();
+        ((IInternalActorRef)_link).Restart(new InvalidOperationException("a bug"));
+        ExpectMsg<ReplicaFailed>();
+
+        _link.Tell(Request, _asker);
+
+        Assert.NotEqual(earlier, Assert.Single(Next()).Number);
     }
 
     [Fact]

@@ -13,6 +13,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     private readonly NetworkFaults _network = new(world, cluster);
     private readonly DiskFaults _disks = new(cluster);
     private readonly ClockFaults _clocks = new(world, cluster.Clocks);
+    private readonly ActorFailures _actors = new(world, cluster);
     private readonly ZoneOutages _outages = new(world, cluster);
 
     /// <summary>Lets them happen, each at its time from now on.</summary>
@@ -70,6 +71,9 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
                 foreach (var node in power.Nodes)
                     cluster.Machines[node].LosePower(planned.For);
                 break;
+            case ActorFailure failure:
+                _actors.Begin(failure);
+                break;
             case Stop stop:
                 cluster.Machines[stop.Node].Stop(planned.For);
                 break;
@@ -105,6 +109,9 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         cluster.Clocks.Note();
         switch (planned.Fault)
         {
+            case ActorFailure failure:
+                _actors.End(failure);
+                break;
             case Rolling:
                 _restarts[planned].End();
                 break;

@@ -39,6 +39,13 @@ internal sealed record RingChange(int Node) : Fault(FaultKinds.Ring)
     public override string ToString() => $"n{Node} makes another version of the ring";
 }
 
+/// <summary>An actor throws at its next message, or is sent one when the fault's time is over.</summary>
+/// <param name="Choice">Picks among the parts that run at that time, and among their actors.</param>
+internal sealed record ActorFailure(int Node, int Choice) : Fault(FaultKinds.Exception)
+{
+    public override string ToString() => $"an actor of n{Node} throws (choice {Choice})";
+}
+
 internal sealed record Crash(int Node) : Fault(FaultKinds.Crash)
 {
     public override string ToString() => $"crash n{Node}";

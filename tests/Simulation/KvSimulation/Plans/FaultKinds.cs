@@ -74,6 +74,9 @@ internal enum FaultKinds
     /// <summary>Zones are applied, changed or cancelled, or one loses its disks. Only if members change, too.</summary>
     Zones = 1048576,
 
+    /// <summary>A long-lived actor throws in place of handling a message.</summary>
+    Exception = 2097152,
+
     /// <summary>What takes an operator more than one action. Only with <see cref="RunOptions.Members"/>.</summary>
     Routines = NewDisks | Folder | Copies | Disaster | Relocation,
 
@@ -84,7 +87,7 @@ internal enum FaultKinds
     Gradual = Stop | Rolling | Congestion,
 
     /// <summary>What befalls one node at a time in a calm run.</summary>
-    OfOneNode = Crash | Power | Pause | Partition | Disk | Stop,
+    OfOneNode = Crash | Power | Pause | Partition | Disk | Stop | Exception,
 
-    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines | Outage | Zones,
+    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines | Outage | Zones | Exception,
 }

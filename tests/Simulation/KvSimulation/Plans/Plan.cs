@@ -57,6 +57,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
             .. new FaultPlanner(options, "outages", FaultKinds.Outage, Rarer * options.FaultInterval, -7_000_000).Plan()
                 .Select(aim.Aim),
+            .. new FaultPlanner(options, "exceptions", FaultKinds.Exception, options.FaultInterval, -9_000_000).Plan(),
         ];
     }
 }

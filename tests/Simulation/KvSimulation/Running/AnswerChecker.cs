@@ -17,12 +17,19 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
     /// <summary>The longest timeout of a request.</summary>
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(10) + Margin;
 
+    /// <summary>The longest that a failed front waits for its restart.</summary>
+    private static readonly TimeSpan FrontPause = TimeSpan.FromMilliseconds(100) + Margin;
+
     private readonly List<string> _objections = [];
+    private readonly Dictionary<Machine, TimeSpan> _frontFailedAt = [];
 
     /// <summary>One for each request that was not answered in time; none when all is well.</summary>
     public IReadOnlyList<string> Objections => _objections;
 
     public void Object(string objection) => _objections.Add(objection);
+
+    /// <summary>Its requests end with it. The listener, which is not simulated, answers them on a timer.</summary>
+    public void NoteFrontFailure(Machine machine) => _frontFailedAt[machine] = world.Now;
 
     /// <param name="reply">Completes with the answer of the machine's node.</param>
     public void Observe(Machine machine, ClientRequest request, Task reply) =>
@@ -56,6 +63,8 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
     private void Check(Open open)
     {
         if (open.Reply.IsCompleted || open.Machine.IsEnding)
+            return;
+        if (_frontFailedAt.TryGetValue(open.Machine, out var failedAt) && open.At < failedAt + FrontPause)
             return;
         var late = open.Process.GoesOnSince + LimitOf(open.Request) - world.Now;
         if (late > TimeSpan.Zero)

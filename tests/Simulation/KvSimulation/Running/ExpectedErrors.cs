@@ -5,8 +5,8 @@ namespace KvSimulation.Running;
 /// <summary>The errors that the nodes of a run may log, by their ids in docs/reference/events.md.</summary>
 internal sealed class ExpectedErrors
 {
-    /// <summary>Ends the message of every exception that a simulated disk throws.</summary>
-    private const string Injected = "(simulated)";
+    /// <summary>Ends the message of every exception that the simulation makes a disk or an actor throw.</summary>
+    public const string Injected = "(simulated)";
 
     private readonly HashSet<int> _events = [];
     private readonly HashSet<(int, string)> _reported = [];
@@ -19,11 +19,12 @@ internal sealed class ExpectedErrors
 
     /// <summary>Whether the error is unexpected, and the first of its kind in this run.</summary>
     public bool IsNews(int eventId, string category, string text) =>
-        !_events.Contains(eventId) && !IsDiskFault(eventId, text) && _reported.Add((eventId, category));
+        !_events.Contains(eventId) && !IsInjected(eventId, text) && _reported.Add((eventId, category));
 
-    /// <summary>Without an id, it is an actor that the fault has crashed.</summary>
-    private static bool IsDiskFault(int eventId, string text) =>
-        eventId != 0 && text.Contains(Injected, StringComparison.Ordinal);
+    /// <summary>A disk fault is no excuse for an actor or a task that fails.</summary>
+    private static bool IsInjected(int eventId, string text) => eventId is 0 or (>= 2004 and <= 2007)
+        ? eventId != 0 && text.Contains($"has a bug {Injected}", StringComparison.Ordinal)
+        : text.Contains(Injected, StringComparison.Ordinal);
 
     private static int[] EventsOf(Fault fault) => fault switch
     {

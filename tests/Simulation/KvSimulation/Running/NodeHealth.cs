@@ -58,6 +58,7 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
     private IEnumerable<int> Victims(Fault fault) => fault switch
     {
         Pause pause => [pause.Node],
+        ActorFailure failure => [failure.Node],
         DiskTrouble disk => [disk.Node],
         ClockJump jump => [jump.Node],
         ClockDrift drift => [drift.Node],
