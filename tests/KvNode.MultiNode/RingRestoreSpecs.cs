@@ -58,7 +58,7 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
     }
 
     [Fact]
-    public async Task Missing_backups_and_another_number_of_copies_are_reported_and_the_ring_serves()
+    public async Task Missing_backups_and_another_number_of_copies_are_reported_and_no_lost_key_is_called_absent()
     {
         NodeErrors.Expect(2723);
         var (asked, other) = (Restore(lost.Nodes[0]), Restore(lost.Nodes[0]));
@@ -73,12 +73,40 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
         await _pbm.Run("status", 0, "DATA LOSS: 256 of 256 partitions");
         await _pbm.Says("repair", $"without a backup of {missing}");
         Assert.Equal(256, (await metrics.Read(other)).Samples["kv_restore_lost_partitions"]);
-        Assert.True((await other.Client.Put("new", "value")).IsSuccess);
+        Assert.Equal(504, (int?)(await other.Client.Get("new")).Status);
         await _pbm.Run("accept-loss", 1, "add --force");
 
         await _pbm.Run("accept-loss --force", 0, "The loss is accepted");
 
         await _pbm.Says("accept-loss", "no loss to accept");
+        await Eventually.Holds(async () => (int?)(await other.Client.Get("new")).Status == 404, "the key is absent");
+    }
+
+    [Fact]
+    public async Task A_backup_of_another_ring_is_not_merged_and_cannot_be_accepted()
+    {
+        NodeErrors.Expect(2724);
+        TestNode[] nodes = [Restore(lost.Nodes[0]), Restore(lost.Nodes[1], backup => backup with { Ring = 1 })];
+
+        await StartAndAwaitRefusal(nodes, "different rings");
+
+        await _pbm.Run("accept-loss --force", 1, "from the backups of one ring");
+    }
+
+    [Fact]
+    public async Task Backups_further_apart_than_the_grace_period_are_merged_only_once_that_is_accepted()
+    {
+        NodeErrors.Expect(2723, 2724);
+        var month = (long)TimeSpan.FromDays(30).TotalMilliseconds;
+        TestNode[] nodes =
+            [Restore(lost.Nodes[0]), Restore(lost.Nodes[1], old => old with { Time = old.Time - month })];
+        await StartAndAwaitRefusal(nodes, "deleted between them may return");
+
+        await _pbm.Says("accept-loss", "without a backup of");
+        await _pbm.Says("accept-loss --force", "The loss is accepted");
+
+        await Eventually.Holds(() => nodes.All(node => node.Host.Status.IsReady), "the nodes have merged");
+        await Eventually.Holds(async () => (await nodes[1].Client.Put("new", "value")).IsSuccess, "the ring serves");
     }
 
     [Fact, Needs(Need.Time)]
@@ -96,6 +124,25 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
     }
 
     private static string BackupOf(TestNode node) => $"{node.DataFolder}.backup";
+
+    private async Task StartAndAwaitRefusal(TestNode[] nodes, string reason)
+    {
+        await Task.WhenAll(
+            _cluster.Start(nodes[0], [.. ThreeCopies, .. _pbm.Settings]), _cluster.Start(nodes[1], ThreeCopies));
+        foreach (var node in nodes)
+        {
+            await Eventually.Holds(() => node.Host.Status.Reason?.Contains(reason) == true, $"it says: {reason}");
+            Assert.Equal(503, (int?)(await node.Client.Get("key1", "ack=1")).Status);
+        }
+    }
+
+    private TestNode Restore(TestNode former, Func<RestoredBackup, RestoredBackup> change)
+    {
+        var node = Restore(former);
+        var file = new RestoreFile(Path.Combine(node.DataFolder, "restore"));
+        file.Save(new RestoreRecord(change(RestoreRecord.Read(file.Load())!.Backup!)).ToString());
+        return node;
+    }
 
     private TestNode Restore(TestNode former)
     {

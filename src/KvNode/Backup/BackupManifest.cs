@@ -58,7 +58,10 @@ internal sealed record BackupManifest(
     [JsonIgnore]
     public RestoredBackup Source => new(
         NodeAddress.Canonical(Node), RingIdentity ?? 0,
-        Members is null ? null : new BackupShare(Members, Copies!.Value, Partitions!, NewMembers) { Places = Places });
+        Members is null ? null : new BackupShare(Members, Copies!.Value, Partitions!, NewMembers) { Places = Places })
+    {
+        Time = Time.ToUnixTimeMilliseconds(),
+    };
 
     /// <summary>The ring that the entries belong to, and until when they have followed it.</summary>
     [JsonIgnore]

@@ -30,7 +30,11 @@ internal sealed class AnnouncedData
         // A database with a past, under a new folder and in a new ring, is a restored backup.
         if (data.Found is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
             && ring.State.Identity == 0)
-            ring.Restore.Begin(new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null));
+        {
+            var dump = new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null);
+            ring.Restore.Begin(dump with { Time = past.Lineage?.Time ?? 0 });
+        }
+
         var state = data.Store.State;
         await ring.OpenAsync(
             gossiper, new OwnData(() => state.Highest > Version.None, data.CheckForOtherRing, state.Table.KeepsTags));

@@ -49,4 +49,7 @@ internal static class RepairEvents
     [LogEvent(2723, "loss")]
     public const string BackupsMissing =
         "DATA LOSS: {0}. Restore the ring again from a complete set of backups, or run 'pbm kv accept-loss'";
+
+    [LogEvent(2724, "reason")]
+    public const string BackupsRefused = "this node does not merge the backups, and serves nothing: {0}";
 }

@@ -34,25 +34,47 @@ internal static class RestoreRules
             && share.Partitions.ToHashSet().SetEquals(RingShares.OwnedBy(self, ring, copies)),
     };
 
-    /// <param name="backups">Those of all nodes of the new ring. Several of one node count once.</param>
-    /// <returns>Null if no acknowledged write can be missing, or if no backup describes its ring.</returns>
-    public static RestoreLoss? LossOf(IReadOnlyCollection<RestoredBackup> backups)
+    /// <summary>Why the backups must never be merged; null if they are of one ring, as far as they say.</summary>
+    public static string? WhyForeign(IEnumerable<RestoredBackup> backups)
     {
-        var (partitions, missing) = (new HashSet<int>(), new SortedSet<string>(StringComparer.Ordinal));
-        foreach (var ring in backups.Where(backup => backup.Share is not null).Select(backup => backup.Ring).Distinct())
-        {
-            RestoredBackup[] own = [.. backups.Where(backup => backup.Ring == ring || backup.Ring == 0)];
-            BackupShare[] shares = [.. own.Select(backup => backup.Share).OfType<BackupShare>()];
-            string[] absent = [.. shares.SelectMany(NodesOf).Except(own.Select(backup => backup.Node))];
-            // No backup says where the writes since the switch of a move have gone.
-            var isUnknown = absent.Length > 0 && shares.Any(share => share.NewMembers is not null);
-            var lost = isUnknown ? [.. Enumerable.Range(0, Key.Partitions)] : WithoutMajority(own, shares);
-            partitions.UnionWith(lost);
-            missing.UnionWith(lost.Length > 0 ? absent : []);
-        }
-
-        return partitions.Count > 0 ? new RestoreLoss(partitions.Count, [.. missing]) : null;
+        var rings = backups.Where(backup => backup.Ring != 0).GroupBy(backup => backup.Ring)
+            .OrderBy(ring => ring.Key).Select(ring => $"ring {ring.Key:x16} ({NamesOf(ring)})").ToList();
+        return rings.Count > 1 ? $"the backups are of {rings.Count} different rings: {string.Join(", ", rings)}" : null;
     }
+
+    /// <summary>
+    /// Why a merge may bring deleted keys back: the older backup holds them, and the newer one has dropped their
+    /// tombstones. Null if it cannot.
+    /// </summary>
+    /// <param name="grace">Null = tombstones stay.</param>
+    public static string? WhyTooFarApart(IEnumerable<RestoredBackup> backups, TimeSpan? grace)
+    {
+        RestoredBackup[] dated = [.. backups.Where(backup => backup.Time > 0).OrderBy(backup => backup.Time)];
+        return dated is [var oldest, .., var newest] && newest.Time - oldest.Time > grace?.TotalMilliseconds
+            ? $"the backups of {oldest.Node} ({DateOf(oldest)}) and {newest.Node} ({DateOf(newest)}) are further "
+                + "apart than kv.tombstones.gc-grace, so keys that were deleted between them may return"
+            : null;
+    }
+
+    /// <param name="backups">Those of all nodes of the new ring, all of one ring. Several of a node count once.</param>
+    /// <returns>Null if no acknowledged write can be missing, or if no backup describes its ring.</returns>
+    public static RestoreLoss? LossOf(RestoredBackup[] backups)
+    {
+        BackupShare[] shares = [.. backups.Select(backup => backup.Share).OfType<BackupShare>()];
+        if (shares.Length == 0)
+            return null;
+        string[] absent =
+            [.. shares.SelectMany(NodesOf).Except(backups.Select(backup => backup.Node)).Order(StringComparer.Ordinal)];
+        // No backup says where the writes since the switch of a move have gone.
+        var isUnknown = absent.Length > 0 && shares.Any(share => share.NewMembers is not null);
+        var lost = isUnknown ? [.. Enumerable.Range(0, Key.Partitions)] : WithoutMajority(backups, shares);
+        return lost.Length > 0 ? new RestoreLoss(lost.Length, absent) { Closed = lost.ToHashSet() } : null;
+    }
+
+    private static string NamesOf(IEnumerable<RestoredBackup> backups) =>
+        string.Join(", ", backups.Select(backup => backup.Node).Order(StringComparer.Ordinal));
+
+    private static string DateOf(RestoredBackup backup) => $"{DateTimeOffset.FromUnixTimeMilliseconds(backup.Time):u}";
 
     private static IEnumerable<string> NodesOf(BackupShare share) => share.Members.Concat(share.NewMembers ?? []);
 
@@ -75,6 +97,12 @@ internal static class RestoreRules
 /// <param name="Missing">The former members without a restored backup.</param>
 internal sealed record RestoreLoss(int Partitions, IReadOnlyList<string> Missing)
 {
+    /// <summary>
+    /// Those partitions, which are not served until the loss is accepted. A record of an earlier release has none: its
+    /// ring has been serving them.
+    /// </summary>
+    public IReadOnlyCollection<int> Closed { get; init; } = [];
+
     public override string ToString() =>
         $"{Partitions} of {Key.Partitions} partitions may lack acknowledged writes, because the ring was restored "
         + (Missing.Count > 0

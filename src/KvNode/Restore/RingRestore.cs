@@ -1,5 +1,6 @@
 using KvMessages.Client;
 using KvMessages.Peer;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Ring;
 using KvNode.Storage.Stores;
@@ -7,9 +8,10 @@ using KvNode.Storage.Stores;
 namespace KvNode.Restore;
 
 /// <summary>
-/// This node's part in founding a ring from backups. Each first member has to <em>merge</em>: to fetch what all others
-/// hold of its partitions. Until then it answers nothing that another backup could prove wrong. Nodes that were started
-/// empty learn of the restore by gossip. Read <see cref="RestoreRules"/> next. Thread-safe.
+/// This node's part in founding a ring from backups. Each first member checks the backups, and then has to
+/// <em>merge</em>: to fetch what all others hold of its partitions. Until then it answers nothing that another backup
+/// could prove wrong. Nodes that were started empty learn of the restore by gossip. Read <see cref="RestoreRules"/>
+/// next. Thread-safe.
 /// </summary>
 /// <param name="store">Null = the record lasts only for this run.</param>
 /// <param name="address">This node's, canonical.</param>
@@ -21,13 +23,26 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
 
     private static readonly ReplicaFailed NotMerged = new("the node has yet to merge the other nodes' backups");
 
+    private static readonly ReplicaFailed Unchecked = new("the node has yet to check the other nodes' backups");
+
+    private static readonly ReplicaFailed Lost =
+        new("the ring was restored without enough backups of this partition: see 'pbm kv accept-loss'");
+
     private readonly Lock _saving = new();
     private volatile RestoreRecord? _record = RestoreRecord.Read(store?.Load());
     private volatile Verdict? _verdict;
+    private volatile BackupCheck _check = BackupCheck.None;
     private bool _isUnsaved;
 
     /// <summary>Null if the node's data folder has never been part of a restore.</summary>
     public RestoreRecord? Record => _record;
+
+    /// <summary>The latest in this run. Until one has passed, the node's entries meet no others.</summary>
+    public BackupCheck Check
+    {
+        get => _check;
+        set => _check = value;
+    }
 
     /// <summary>Gives the node a backup that came without a record, as a database dump does.</summary>
     /// <exception cref="IOException">The record cannot be saved.</exception>
@@ -67,13 +82,11 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
     public string? WhyRefused(HashRing ring, ClientRequest request) =>
         IsMerging(ring) && (request is AddEntity or { Condition: not null } || IsIncomplete(ring)) ? Merging : null;
 
-    /// <summary>The same for the requests of other coordinators.</summary>
-    public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) => !IsMerging(ring) ? null : request switch
-    {
-        PrepareReplica => NotMerged,
-        ReadReplica or WriteReplica or ReplaceReplica or ScanPage or ReadChanges when IsIncomplete(ring) => NotMerged,
-        _ => null,
-    };
+    /// <summary>The same for the requests of other coordinators, and what a loss keeps closed afterwards.</summary>
+    public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) =>
+        IsMerging(ring) ? WhileMerging(ring, request)
+        : UnacceptedLoss(ring.State!) is { Closed.Count: > 0 } loss && IsClosed(loss, request) ? Lost
+        : null;
 
     /// <exception cref="IOException">The node is still merging.</exception>
     public void Finish(RestoreLoss? loss) => Save(_record! with { IsMerged = true, Loss = loss });
@@ -84,17 +97,33 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
             ? loss
             : null;
 
-    /// <summary>Every request asks, so the verdict is kept until the ring or the record changes.</summary>
+    private static bool IsClosed(RestoreLoss loss, ReplicaRequest request) => request switch
+    {
+        ReadReplica or WriteReplica or ReplaceReplica or PrepareReplica => loss.Closed.Contains(request.Key.Partition),
+        _ => request is ScanPage or ReadChanges,
+    };
+
+    private ReplicaFailed? WhileMerging(HashRing ring, ReplicaRequest request) => request switch
+    {
+        PrepareReplica => NotMerged,
+        ReadReplica or WriteReplica or ReplaceReplica or ScanPage or ReadChanges when IsIncomplete(ring) => NotMerged,
+        ReadLeaves or ReadStamps or RepairReplica when !_check.IsPassed => Unchecked,
+        _ => null,
+    };
+
+    /// <summary>Every request asks, so the verdict is kept until the ring, the record or the check changes.</summary>
     private Verdict? Judge(HashRing ring)
     {
         if (_record is not { IsMerged: false } record)
             return null;
-        if (_verdict is { } known && known.Ring == ring && ReferenceEquals(known.Record, record))
+        var isPassed = _check.IsPassed;
+        if (_verdict is { } known && known.Ring == ring && ReferenceEquals(known.Record, record)
+            && known.IsPassed == isPassed)
             return known;
         var isMerging = RestoreRules.IsFounding(ring.State!, address);
-        var suffices = isMerging && RestoreRules.Suffices(
+        var suffices = isMerging && isPassed && RestoreRules.Suffices(
             record.Backup, ring, ring.State!.Find(address)!.Member, ring.Copies ?? configuredCopies);
-        return _verdict = new Verdict(ring, record, isMerging, suffices);
+        return _verdict = new Verdict(ring, record, isPassed, isMerging, suffices);
     }
 
     private void Save(RestoreRecord record)
@@ -123,7 +152,7 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
         }
     }
 
-    private sealed record Verdict(HashRing Ring, RestoreRecord Record, bool IsMerging, bool Suffices);
+    private sealed record Verdict(HashRing Ring, RestoreRecord Record, bool IsPassed, bool IsMerging, bool Suffices);
 
     private sealed class RecordFirst(RingRestore restore, IRingStore ring) : IRingStore
     {

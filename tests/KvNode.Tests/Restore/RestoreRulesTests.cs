@@ -76,14 +76,26 @@ public sealed class RestoreRulesTests
         BackupOf('e', Six).Share!.Partitions.Intersect(BackupOf('f', Six).Share!.Partitions).Count(),
         RestoreRules.LossOf(BackupsOf("abcd", Six))!.Partitions);
 
-    [Fact]
-    public void A_backup_of_another_ring_does_not_stand_in_for_a_missing_one()
+    [Theory]
+    [InlineData(7, null)]
+    [InlineData(0, null)]
+    [InlineData(8, "the backups are of 2 different rings: ring 0000000000000007 (a:1), ring 0000000000000008 (b:1)")]
+    public void Backups_of_different_rings_are_named(ulong ring, string? reason) =>
+        Assert.Equal(reason, RestoreRules.WhyForeign([BackupOf('a', Six), BackupOf('b', Six) with { Ring = ring }]));
+
+    [Theory]
+    [InlineData(1_000, 11_000, 10, false)]
+    [InlineData(1_000, 11_001, 10, true)]
+    [InlineData(11_001, 1_000, 10, true)]
+    [InlineData(0, 11_001, 10, false)]
+    [InlineData(1_000, 11_001, null, false)]
+    public void Backups_are_too_far_apart_beyond_the_grace_period(long one, long other, int? grace, bool isTooFar)
     {
-        var three = RingOf("abc", 3);
+        RestoredBackup[] backups = [BackupOf('a', Six) with { Time = one }, BackupOf('b', Six) with { Time = other }];
 
-        var loss = RestoreRules.LossOf([BackupOf('a', three), BackupOf('b', three) with { Ring = 8 }]);
+        var reason = RestoreRules.WhyTooFarApart(backups, grace * TimeSpan.FromSeconds(1));
 
-        Assert.Equal(Key.Partitions, loss!.Partitions);
+        Assert.Equal(isTooFar, reason?.Contains("deleted between them may return") == true);
     }
 
     [Fact]

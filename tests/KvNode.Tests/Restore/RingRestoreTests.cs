@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Peer;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Repair.Moves;
 using KvNode.Restore;
@@ -61,10 +62,13 @@ public sealed class RingRestoreTests
     }
 
     [Fact]
-    public void A_node_whose_backup_suffices_serves_at_once_but_promises_no_ballot()
+    public void A_node_whose_backup_suffices_serves_after_the_check_but_promises_no_ballot()
     {
         var restore = Start();
         restore.Begin(BackupOf('a', Three));
+
+        Assert.True(restore.IsIncomplete(Placed));
+        restore.Check = new BackupCheck(Foreign: null, TooFarApart: null, HasMajority: true);
 
         Assert.False(restore.IsIncomplete(Placed));
         Assert.Null(restore.Refusal(Placed, Read));
@@ -80,6 +84,45 @@ public sealed class RingRestoreTests
 
         Assert.Equal(["b:1"], Start().UnacceptedLoss(Three)!.Missing);
         Assert.Null(Start().UnacceptedLoss(AcceptLoss.OfRestore(Three).ApplyTo(Three, Three.Nodes[1], now: 9)));
+    }
+
+    [Theory]
+    [InlineData("another ring", null, true)]
+    [InlineData(null, "a month apart", true)]
+    [InlineData(null, null, false)]
+    public void Before_a_check_has_passed_neither_quorums_nor_repairs_get_at_the_entries(
+        string? foreign, string? apart, bool hasMajority)
+    {
+        var restore = Start();
+        restore.Begin(BackupOf('a', Three));
+
+        restore.Check = new BackupCheck(foreign, apart, hasMajority);
+
+        Assert.NotNull(restore.Refusal(Placed, Read));
+        Assert.NotNull(restore.Refusal(Placed, new ReadLeaves(0)));
+        Assert.Null(restore.Refusal(Placed, new ReadRoots([])));
+    }
+
+    [Fact]
+    public void Only_the_partitions_without_enough_backups_are_closed_until_the_loss_is_accepted()
+    {
+        var restore = Start();
+        restore.Begin(BackupOf('a', Three));
+        restore.Finish(new RestoreLoss(1, ["b:1"]) { Closed = [Read.Key.Partition] });
+        var accepted = HashRing.Of(AcceptLoss.OfRestore(Three).ApplyTo(Three, Three.Nodes[1], now: 9));
+
+        Assert.Contains("accept-loss", Start().Refusal(Placed, Read)!.Reason);
+        Assert.Null(Start().Refusal(Placed, new ReadReplica(Key.Of("other"))));
+        Assert.Null(Start().Refusal(accepted, Read));
+    }
+
+    [Fact]
+    public void A_loss_that_an_earlier_release_has_recorded_closes_nothing()
+    {
+        _store.Save("""{"backup":null,"isMerged":true,"loss":{"partitions":256,"missing":["b:1"]}}""");
+
+        Assert.NotNull(Start().UnacceptedLoss(Three));
+        Assert.Null(Start().Refusal(Placed, Read));
     }
 
     private RingRestore Start() => new(_store, "a:1", configuredCopies: 3, () => _enlisted++);

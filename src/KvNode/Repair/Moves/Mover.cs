@@ -19,9 +19,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     public const string Name = "mover";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly RestoreEnd _restoreEnd = new(repair, Context.GetLogger());
+    private readonly RestoreStage _restore = new(repair, Context.GetLogger());
     private Transfer? _transfer;
-    private long _era = repair.Ring.Era;
 
     /// <summary>When the work last went on, or the log said why it does not.</summary>
     private long _toldAt;
@@ -30,17 +29,11 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
 
     protected override void PreStart()
     {
+        repair.Status.Era ??= repair.Ring.Era;
         Context.System.EventStream.Subscribe(Self, typeof(RingChanged));
         Context.System.EventStream.Subscribe(Self, typeof(Poll));
-        _restoreEnd.LogLoss();
+        _restore.LogLoss();
         PollAgain();
-    }
-
-    /// <summary>The former instance may have missed a change of the ring.</summary>
-    protected override void PostRestart(Exception reason)
-    {
-        repair.Status.ChangedAt = repair.Shared.Clock.Now;
-        base.PostRestart(reason);
     }
 
     protected override void OnReceive(object message)
@@ -74,6 +67,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
             }
             else
             {
+                if (transfer.Stage == TransferStage.Restoring)
+                    await _restore.CheckAsync(transfer.Ring);
                 await transfer.RunAsync();
                 if (!transfer.NeedsSecondPass)
                     await EndAsync(transfer);
@@ -99,8 +94,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
 
     private Transfer? Choose(HashRing ring)
     {
-        if (ring.Era != _era)
-            (_era, repair.Status.ChangedAt) = (ring.Era, repair.Shared.Clock.Now);
+        if (ring.Era != repair.Status.Era)
+            (repair.Status.Era, repair.Status.ChangedAt) = (ring.Era, repair.Shared.Clock.Now);
         if (repair.StageIn(ring) is not { } stage)
         {
             repair.Status.Transfer = null;
@@ -128,7 +123,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         }
         else if (transfer.Stage == TransferStage.Restoring)
         {
-            await _restoreEnd.RunAsync(ring, done.BytesDone);
+            _restore.End(done.BytesDone);
         }
         else if (transfer.Stage == TransferStage.CleaningUp)
         {

@@ -2,7 +2,6 @@ using System.CommandLine;
 using KvMessages;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
-using KvNode.Restore;
 
 namespace KvNode.Admin.Commands.Palettes;
 
@@ -25,6 +24,10 @@ internal sealed class AcceptLossCommand(MoveSources sources)
         var isForced = given.GetValue(_force);
         if (LossRules.Unaccepted(survey) is { } ofCopies)
             return await AcceptAsync(ofCopies, survey, isForced, end);
+        if (sources.Context.Restore.Check is { IsComplete: true, Foreign: null, TooFarApart: { } apart } check)
+            return await AcceptAsync(check.Loss is null ? apart : $"{apart}.\n{check.Loss}", survey, isForced, end);
+        if (sources.Context.Restore.Check.Foreign is not null)
+            throw new CommandFailedException(sources.Context.Restore.Check.Objection!);
         if (survey.Restoring.Length > 0)
         {
             throw new CommandFailedException(
@@ -32,18 +35,18 @@ internal sealed class AcceptLossCommand(MoveSources sources)
         }
 
         if (RestoreNotes.LossIn(await sources.DescribeAsync(end)) is { } ofBackups)
-            return await AcceptAsync(ofBackups, survey, isForced, end);
+            return await AcceptAsync($"{ofBackups}", survey, isForced, end);
         throw new CommandFailedException(
             "there is no loss to accept" + (survey.Absence is { } absence ? $" without an answer from {absence}" : ""));
     }
 
-    private async Task<Answer> AcceptAsync(RestoreLoss loss, Survey survey, bool isForced, CancellationToken end)
+    private async Task<Answer> AcceptAsync(string loss, Survey survey, bool isForced, CancellationToken end)
     {
         if (!isForced)
         {
             throw new CommandFailedException(
-                $"{loss}.\nNothing was accepted. If you have a complete set of backups, restore the whole ring again. "
-                + "To give up the writes permanently, add --force");
+                $"{loss}.\nNothing was accepted. If you have a complete set of backups from one time, restore the "
+                + "whole ring again. To accept this permanently, add --force");
         }
 
         await sources.ChangeAsync(AcceptLoss.OfRestore(survey.Ring.State!), end);

@@ -1,0 +1,66 @@
+using Akka.Event;
+using KvMessages.Repair;
+using KvNode.Repair.Exchange;
+using KvNode.Repair.Watermarks;
+using KvNode.Restore;
+using KvNode.Ring;
+
+namespace KvNode.Repair.Moves;
+
+/// <summary>The steps before and after this node's merge of a restored ring's backups.</summary>
+internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
+{
+    private int _backups;
+
+    /// <summary>Compares the backups of the members that answer. Call it before every attempt to merge.</summary>
+    /// <param name="ring">That of the merge. While its version lasts, no node has lost the backup that it had.</param>
+    /// <exception cref="IOException">The merge has to wait.</exception>
+    public async Task CheckAsync(HashRing ring)
+    {
+        var request = new ReadRoots([]) { WantsRestore = true };
+        var calls = await new Caller(repair, ring).CallAsync(
+            ring.Nodes.Where(node => !ring.IsDead(node)).Select(node => new Call(node, request)));
+        var answered = Array.FindAll(calls, call => call.Fault is null);
+        var records = answered.Select(call => RestoreRecord.Read(call.Answer<Roots>().Restore));
+        RestoredBackup[] backups = [.. records.Select(record => record?.Backup).OfType<RestoredBackup>()];
+        var (former, isComplete) = (repair.Restore.Check, answered.Length == calls.Length);
+        var isAccepted = ring.State!.Find(repair.Self.Address)!.AcceptedLoss > 0;
+        var check = repair.Restore.Check = new BackupCheck(
+            RestoreRules.WhyForeign(backups),
+            isAccepted ? null : RestoreRules.WhyTooFarApart(backups, repair.Settings.Grace),
+            former.HasMajority || 2 * answered.Length > calls.Length)
+        {
+            IsComplete = isComplete,
+            Loss = isComplete ? RestoreRules.LossOf(backups) : null,
+        };
+        _backups = backups.DistinctBy(backup => backup.Node).Count();
+
+        if (check.Objection is { } objection)
+        {
+            if (objection != former.Objection)
+                log.Error(RepairEvents.BackupsRefused, objection);
+            throw new RepairException($"an operator: {objection}");
+        }
+
+        if (!isComplete)
+            throw new RepairException(string.Join("; ", calls.Select(call => call.Fault).OfType<string>()));
+    }
+
+    /// <param name="fetched">Bytes.</param>
+    /// <exception cref="IOException">The node is still merging.</exception>
+    public void End(long fetched)
+    {
+        // A cleanup and a repair follow, as after a move.
+        repair.Marks.Change(sheet => sheet with { CleanedAt = WatermarkSheet.CleanupDue });
+        repair.Status.ChangedAt = repair.Shared.Clock.Now;
+        repair.Restore.Finish(repair.Restore.Check.Loss);
+        log.Info(RepairEvents.Merged, _backups, fetched);
+        LogLoss();
+    }
+
+    public void LogLoss()
+    {
+        if (repair.Restore.UnacceptedLoss(repair.Ring.State!) is { } loss)
+            log.Error(RepairEvents.BackupsMissing, loss.ToString());
+    }
+}

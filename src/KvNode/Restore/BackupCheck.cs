@@ -1,0 +1,27 @@
+namespace KvNode.Restore;
+
+/// <summary>What a merging node has found out about the backups of the members that answer.</summary>
+/// <param name="Foreign">See <see cref="RestoreRules.WhyForeign"/>.</param>
+/// <param name="TooFarApart">See <see cref="RestoreRules.WhyTooFarApart"/>; null once that is accepted.</param>
+/// <param name="HasMajority">Any two majorities meet, so nodes with conflicting backups cannot both pass.</param>
+internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool HasMajority)
+{
+    /// <summary>Nobody has answered yet.</summary>
+    public static BackupCheck None { get; } = new(Foreign: null, TooFarApart: null, HasMajority: false);
+
+    /// <summary>What the backups lack; known only once all members have answered.</summary>
+    public RestoreLoss? Loss { get; init; }
+
+    public bool IsComplete { get; init; }
+
+    /// <summary>Whether the node's entries may meet those of others, in a quorum or a repair.</summary>
+    public bool IsPassed => HasMajority && Objection is null;
+
+    /// <summary>What stands in the way of a merge, and what to do; null if nothing does.</summary>
+    public string? Objection => (Foreign, TooFarApart) switch
+    {
+        ({ } foreign, _) => $"{foreign}. Restore the ring again, from the backups of one ring",
+        (_, { } apart) => $"{apart}. Restore the ring again from backups of one time, or run 'pbm kv accept-loss'",
+        _ => null,
+    };
+}
