@@ -22,8 +22,11 @@ internal readonly record struct BlobUsage(long Tables, long Blobs, long Garbage,
     /// <summary>Of a state whose tables were just merged: whether it is well below the point of being due.</summary>
     public bool IsTidy => Garbage <= AllowedGarbage(Live) / 2 && Files <= AllowedFiles / 2;
 
-    /// <summary>Each flush with a large value adds a file, however small. Files average a quarter of full.</summary>
-    private long AllowedFiles => SmallFilesAllowed + (4 * Blobs / FileSize);
+    /// <summary>
+    /// Each flush with a large value adds a file, however small. A collection rewrites the tables too, so it waits for
+    /// as many files as blobs and tables would fill to a quarter. Its cost per file then does not grow with the data.
+    /// </summary>
+    private long AllowedFiles => SmallFilesAllowed + (4 * (Blobs + Tables) / FileSize);
 
     /// <summary>Any blob since the last collection may have replaced another, so all count as garbage.</summary>
     /// <param name="collected">The <see cref="Live"/> bytes after that collection, less those deleted.</param>
@@ -40,8 +43,8 @@ internal readonly record struct BlobUsage(long Tables, long Blobs, long Garbage,
     /// <param name="free">Bytes on the disk.</param>
     public long Step(long free)
     {
-        var bytes = Math.Min(Math.Max(SlackFiles * FileSize, 2 * Tables), Math.Min(free / 8, Blobs / 4));
-        return Math.Max(1, (long)((double)bytes / Blobs * Files));
+        var wanted = Math.Min(Math.Max(SlackFiles * FileSize, 2 * Tables), Math.Max(Blobs / 4, Tables));
+        return Math.Clamp((long)((double)Math.Min(wanted, free / 8) / Blobs * Files), 1, Math.Max(1, Files));
     }
 
     private long AllowedGarbage(long live) => Math.Max(SlackFiles * FileSize, (long)(GarbageShare * (Tables + live)));

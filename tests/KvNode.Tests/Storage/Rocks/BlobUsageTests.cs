@@ -37,11 +37,23 @@ public sealed class BlobUsageTests
     }
 
     [Theory]
+    [InlineData(1_000)]
+    [InlineData(1_000_000_000)]
+    public void What_small_files_cost_in_rewritten_tables_does_not_grow_with_the_tables(long tables)
+    {
+        var usage = Usage(tables, blobs: 10, garbage: 0) with { Files = 4 * tables / FileSize };
+
+        Assert.False(usage.IsDue(collected: 10));
+        Assert.Equal(usage.Files, usage.Step(long.MaxValue));
+    }
+
+    [Theory]
     [InlineData(0, 1_000_000, long.MaxValue, 6)]
     [InlineData(500, 1_000_000, long.MaxValue, 100)]
     [InlineData(500, 1_000_000, 240, 3)]
     [InlineData(500, 1_000_000, 0, 1)]
-    [InlineData(500, 80, long.MaxValue, 2)]
+    [InlineData(10, 80, long.MaxValue, 2)]
+    [InlineData(500, 80, long.MaxValue, 8)]
     public void A_step_grows_with_the_tables_and_fits_on_the_disk(long tables, long blobs, long free, long files) =>
         Assert.Equal(files, Usage(tables, blobs, garbage: 0).Step(free));
 
