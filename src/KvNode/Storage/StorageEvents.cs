@@ -14,6 +14,9 @@ internal static class StorageEvents
     public const string BlobsAllowed =
         "the data folder now has format 5, with blob files for large values: earlier releases cannot open it";
 
+    [LogEvent(2409, "state", "lost")]
+    public const string NotSalvaged = "the salvage of {0} cannot read {1}";
+
     [LogEvent(2431, "reason")]
     public const string LookupFailed = "lookup failed: {0}";
 

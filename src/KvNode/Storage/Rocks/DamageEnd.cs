@@ -10,7 +10,7 @@ namespace KvNode.Storage.Rocks;
 /// </summary>
 internal static class DamageEnd
 {
-    /// <summary>How much longer than the last good key the damaged block's keys may be.</summary>
+    /// <summary>How much longer than the good keys around it the damaged block's keys may be.</summary>
     private const int MoreBytes = 8;
 
     /// <param name="open">Creates an iterator. One that has hit damage may end silently at its next seek.</param>
@@ -19,7 +19,30 @@ internal static class DamageEnd
     public static Iterator? Pass(Func<Iterator> open, ReadOnlySpan<byte> last)
     {
         var width = last.Length + MoreBytes;
-        var bad = new BigInteger(last, isUnsigned: true, isBigEndian: true) << (8 * MoreBytes);
+        while (Search(open, last, width) is { } end)
+        {
+            // Numbers this short cannot tell keys with a longer common prefix apart, and pass them all at once.
+            var needed = LengthOfKeyBefore(open, end) + MoreBytes;
+            if (needed <= width)
+                return open().Seek(end);
+            width = needed;
+        }
+
+        return null;
+    }
+
+    /// <returns>0 if the damage comes first.</returns>
+    private static int LengthOfKeyBefore(Func<Iterator> open, byte[] end)
+    {
+        using var rows = open();
+        rows.SeekForPrev(end);
+        return rows.Valid() ? rows.GetKeySpan().Length : 0;
+    }
+
+    /// <returns>The first readable position of this many bytes after <paramref name="last"/>.</returns>
+    private static byte[]? Search(Func<Iterator> open, ReadOnlySpan<byte> last, int width)
+    {
+        var bad = new BigInteger(last, isUnsigned: true, isBigEndian: true) << (8 * (width - last.Length));
         var most = (BigInteger.One << (8 * width)) - 1;
         var good = bad;
         for (var step = BigInteger.One; !IsReadable(open, good, width); step <<= 1)
@@ -39,7 +62,7 @@ internal static class DamageEnd
                 bad = middle;
         }
 
-        return open().Seek(BytesOf(good, width));
+        return BytesOf(good, width);
     }
 
     private static bool IsReadable(Func<Iterator> open, BigInteger key, int width)

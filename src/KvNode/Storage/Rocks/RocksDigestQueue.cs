@@ -11,7 +11,10 @@ namespace KvNode.Storage.Rocks;
 /// </summary>
 internal sealed class RocksDigestQueue(RocksDatabase database)
 {
-    private readonly IndexRows _rows = new(database, 'q');
+    /// <summary>Of its <see cref="IndexRows"/>.</summary>
+    public const char Kind = 'q';
+
+    private readonly IndexRows _rows = new(database, Kind);
     private readonly ArrayBufferWriter<byte> _packed = new();
     private readonly PackedDigests _part = new();
     private readonly List<ulong> _numbers = [];

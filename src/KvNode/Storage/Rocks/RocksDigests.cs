@@ -7,11 +7,14 @@ namespace KvNode.Storage.Rocks;
 /// <summary>Keeps a state's index in a column family, which is flushed atomically with the entries.</summary>
 internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queue) : IDigestStore
 {
+    /// <summary>Of the digests' <see cref="IndexRows"/>.</summary>
+    public const char Kind = 's';
+
     /// <summary>Its value is the next key to scan, or empty once the index is complete.</summary>
     private static readonly byte[] PositionKey = "p"u8.ToArray();
 
     private readonly IndexRows _branches = new(database, 'b');
-    private readonly IndexRows _digests = new(database, 's');
+    private readonly IndexRows _digests = new(database, Kind);
     private readonly byte[] _key = new byte[IndexRows.PrefixSize + Key.MaxBytes];
     private DigestLookup? _lookup;
 

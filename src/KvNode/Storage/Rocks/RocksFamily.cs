@@ -12,6 +12,6 @@ internal enum RocksFamily
     /// <summary>See <see cref="RocksMeta"/>.</summary>
     Meta,
 
-    /// <summary>See <see cref="IndexRows"/>. A read-only database does not open it.</summary>
+    /// <summary>See <see cref="IndexRows"/>. A read-only database opens it only on request.</summary>
     Index,
 }

@@ -117,7 +117,7 @@ internal static class RocksOptions
             { MetaName, Family(table, SmallBuffer) },
         };
         // A reader may leave out families, and cannot create one that an older state lacks.
-        if (!settings.IsReadOnly)
+        if (!settings.IsReadOnly || settings.ReadsIndex)
             families.Add(IndexName, IndexFamily(settings));
         return families;
     }

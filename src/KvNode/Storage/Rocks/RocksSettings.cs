@@ -17,6 +17,9 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>Nothing in the folder is changed.</summary>
     public bool IsReadOnly { get; init; }
 
+    /// <summary>Whether a read-only state opens its index too, which fails if it has none.</summary>
+    public bool ReadsIndex { get; init; }
+
     /// <summary>For a read-only state that another process may write.</summary>
     public FrozenState? Frozen { get; init; }
 
