@@ -42,7 +42,8 @@ internal sealed class SmallDisk : IDisposable
         _folder.Dispose();
     }
 
-    private static void Run(string program, params string[] arguments)
+    /// <summary>Runs a program that must succeed.</summary>
+    public static void Run(string program, params string[] arguments)
     {
         using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true })!;
         var error = process.StandardError.ReadToEnd();
