@@ -58,7 +58,7 @@ internal sealed class PeerTls(IPeerTrust trust) : Setup
     /// <returns>A session with a trusted peer. It does not own the connection.</returns>
     public async Task<Session> HandshakeAsync(Stream connection, Party peer, CancellationToken cancellation)
     {
-        var stream = new SslStream(connection, leaveInnerStreamOpen: true);
+        var stream = Wrap(connection);
         try
         {
             var session = new Session(stream, await ExchangeCertificatesAsync(stream, peer, cancellation));
@@ -80,6 +80,19 @@ internal sealed class PeerTls(IPeerTrust trust) : Setup
         LogRefusal(peer.Log, peer.Host ?? peer.Address, session.Certificate.Leaf, refusal);
         await SendRefusalAsync(session.Stream, refusal, cancellation);
         throw new AuthenticationException(refusal.Reason());
+    }
+
+    /// <exception cref="IOException">Another thread has just closed the connection, as during a renewal.</exception>
+    internal static SslStream Wrap(Stream connection)
+    {
+        try
+        {
+            return new SslStream(connection, leaveInnerStreamOpen: true);
+        }
+        catch (ArgumentException e) when (!connection.CanRead || !connection.CanWrite)
+        {
+            throw new IOException("the connection was closed before the TLS handshake", e);
+        }
     }
 
     private static async Task SendRefusalAsync(Stream stream, TlsNotice refusal, CancellationToken cancellation)
