@@ -50,6 +50,9 @@ public sealed class TestSecureFolder : IDisposable
 
     public void Use((string Certificate, string Key) node)
     {
+        // No system call replaces two files at once, so a running node may see the new key with the old certificate.
+        if (File.Exists(FileOf("node.key")))
+            NodeErrors.Expect("the key does not match the first certificate");
         Write("node.key", node.Key);
         Write("node.pem", node.Certificate);
     }
