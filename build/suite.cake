@@ -69,17 +69,23 @@ void RunOtherTests(string only)
         Array.ForEach(releasedCommits, BuildReleased);
         Test("KvCluster.Tests", "KvCluster.Tests.Builds", "Needs=Packages|Needs=Releases");
     });
-    var filter = $"{NeedsMore}&Needs!=Packages&Needs!=Releases";
     var background = Threads.Task.Run(() =>
     {
         foreach (var project in onlyCompute.Intersect(projects))
-            Test(project, $"{project}.More", filter, inBackground: true);
+            Test(project, $"{project}.More", FilterOf(project), inBackground: true);
     });
     InTwoLanes(
         [], [built],
         withRings.Intersect(projects).Union(projects).Except(onlyCompute)
-            .Select(project => (Action)(() => Test(project, $"{project}.More", project == BrowserTests ? "" : filter))));
+            .Select(project => (Action)(() => Test(project, $"{project}.More", FilterOf(project)))));
     background.Wait();
+
+    string FilterOf(string project) => project switch
+    {
+        BrowserTests => "",
+        "KvCluster.Tests" => $"{NeedsMore}&Needs!=Packages&Needs!=Releases",
+        _ => NeedsMore,
+    };
 }
 
 // Each lane begins when what it waits for has ended, and takes the next job that is left.
