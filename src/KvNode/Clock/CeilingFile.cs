@@ -87,5 +87,5 @@ public sealed class CeilingFile : ICeilingStore, IDisposable
 
     private static InvalidDataException Damaged(string path) => new(
         $"{path} is damaged: the node cannot tell which versions it has issued. If this machine's clock was never set "
-        + "back, delete the file; otherwise empty the data folder and let the replicas refill it");
+        + "back, move the file aside; otherwise move the data folder aside and let the replicas refill the node");
 }

@@ -86,7 +86,8 @@ public sealed class DataFolder : IDisposable
         folder.Dispose();
         throw new IOException(
             $"the data folder {path} already holds data ({name}): a backup can only be restored into an empty folder. "
-            + "If it was restored already, start the node without --restore");
+            + "If it was restored already, start the node without --restore. Otherwise move the folder aside, and keep "
+            + "it until the restore has succeeded");
     }
 
     /// <returns>The locked folder, its contents unchecked; null if a node uses it or it is not writable.</returns>
@@ -153,7 +154,7 @@ public sealed class DataFolder : IDisposable
         {
             throw new IOException(
                 $"{path} is not a complete data folder: it has no file '{FolderFiles.FormatName}'. If a restore was "
-                + "interrupted there, empty the folder and restore again");
+                + "interrupted there, restore again into an empty folder");
         }
 
         var found = File.ReadAllText(file).Trim();

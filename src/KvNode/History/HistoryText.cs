@@ -46,7 +46,7 @@ internal static class HistoryText
         {
             throw new IOException(
                 $"the node's history (the file 'history', or that row of the table 'meta') is damaged: {e.Message} "
-                + "Delete it: a node with peers is then refilled from them",
+                + "Move it aside: a node with peers is then refilled from them",
                 e);
         }
     }

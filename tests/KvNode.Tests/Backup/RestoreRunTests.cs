@@ -193,7 +193,7 @@ public sealed class RestoreRunTests : BackupTest
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start(Restored));
 
-        Assert.Contains("If a restore was interrupted there, empty the folder and restore again", refusal.Message);
+        Assert.Contains("If a restore was interrupted there, restore again into an empty folder", refusal.Message);
     }
 
     private void Refused(string message) =>

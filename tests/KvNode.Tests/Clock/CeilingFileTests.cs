@@ -83,7 +83,7 @@ public sealed class CeilingFileTests : IDisposable
         Damage(3, 20);
 
         using var file = new CeilingFile(_path);
-        Assert.Contains("delete the file", Assert.Throws<InvalidDataException>(() => file.Load()).Message);
+        Assert.Contains("move the file aside", Assert.Throws<InvalidDataException>(() => file.Load()).Message);
     }
 
     private void Save(params long[] ceilings)

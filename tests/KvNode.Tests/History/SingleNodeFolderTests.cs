@@ -48,7 +48,7 @@ public sealed class SingleNodeFolderTests : IDisposable
     {
         var refusal = await Assert.ThrowsAnyAsync<IOException>(() => PreparedFolders.Start(folder, more));
         Assert.Contains(reason, refusal.Message);
-        Assert.Contains("delete the file 'history'", refusal.Message);
+        Assert.Contains("move the file 'history'", refusal.Message);
     }
 
     private async Task Put(string value, params string[] more)

@@ -57,6 +57,6 @@ public sealed class RingFileTests : IDisposable
         File.WriteAllBytes(_path, content);
         var refusal = Assert.Throws<InvalidDataException>(() => new RingFile(_path).Load());
         Assert.Contains($"{_path} is damaged", refusal.Message);
-        Assert.Contains("Delete it", refusal.Message);
+        Assert.Contains("Move it aside", refusal.Message);
     }
 }

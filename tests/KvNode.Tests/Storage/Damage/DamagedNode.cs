@@ -37,7 +37,7 @@ internal static class DamagedNode
     private static bool IsClear(string refusal, string file) =>
         (refusal.Contains(file) || refusal.Contains("journal.db") || refusal.Contains("/state"))
         && (refusal.Contains("a backup") || refusal.Contains("replicas")
-            || refusal.Contains("this release supports only") || refusal.Contains("Delete it"));
+            || refusal.Contains("this release supports only") || refusal.Contains("Move it aside"));
 
     private static async Task<string> Served(HttpClient client)
     {
