@@ -84,7 +84,8 @@ internal static class MembershipEvents
     public const string JoinAwaitsZone = "this ring has zones: {0}";
 
     [LogEvent(2220, "load")]
-    public const string ZonesUneven = "{0}. Check 'pbm kv zones' for a mistyped zone, or add nodes to that zone";
+    public const string ZonesUneven =
+        "{0}. Check 'pbm kv zones' for a mistyped zone, or add nodes where a zone is small or missing";
 
     [LogEvent(2221, "members")]
     public const string CopiesOnAll =

@@ -10,7 +10,7 @@ namespace KvNode.Membership;
 internal sealed class RingAdvice(ILoggingAdapter log)
 {
     private HashRing? _reviewed;
-    private string? _overload;
+    private string? _imbalance;
 
     public void Review(HashRing ring)
     {
@@ -20,9 +20,10 @@ internal sealed class RingAdvice(ILoggingAdapter log)
         var members = ring.Members.Length;
         if (copies == RingCopies.All && members > Math.Max(RingCopies.Usual, _reviewed?.Members.Length ?? 0))
             log.Info(MembershipEvents.CopiesOnAll, members);
-        var overload = RingShares.Overload(ring.Next ?? ring, copies);
-        if (overload is not null && overload != _overload)
-            log.Warning(MembershipEvents.ZonesUneven, overload);
-        (_reviewed, _overload) = (ring, overload);
+        var placement = ring.Next ?? ring;
+        var imbalance = RingShares.Overload(placement, copies) ?? RingShares.Unevenness(placement);
+        if (imbalance is not null && imbalance != _imbalance)
+            log.Warning(MembershipEvents.ZonesUneven, imbalance);
+        (_reviewed, _imbalance) = (ring, imbalance);
     }
 }

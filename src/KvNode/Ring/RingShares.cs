@@ -37,4 +37,19 @@ internal static class RingShares
                 + $"{shares[fullest]} of {Key.Partitions} partitions, more than twice the mean of {mean:F0}"
             : null;
     }
+
+    /// <summary>With fewer zones than the usual number of copies, the missing ones count as empty.</summary>
+    /// <returns>Null unless one zone has at least two members more than another.</returns>
+    public static string? Unevenness(HashRing placement)
+    {
+        if (!placement.IsZoned)
+            return null;
+        var zones = placement.Members.CountBy(member => placement.ZoneOf(member)!)
+            .OrderBy(zone => zone.Key, StringComparer.Ordinal).ToList();
+        var fewest = zones.Count < RingCopies.Usual ? 0 : zones.Min(zone => zone.Value);
+        return zones.Exists(zone => zone.Value > fewest + 1)
+            ? "the nodes are not spread evenly over three or more zones: "
+                + string.Join(", ", zones.Select(zone => $"{zone.Value} in {zone.Key}"))
+            : null;
+    }
 }

@@ -33,6 +33,15 @@ public sealed class ZoneChecksTests
     }
 
     [Fact]
+    public void Unevenly_spread_nodes_need_no_force_but_get_a_warning()
+    {
+        var placement = HashRing.Of(Applied("x x x x y y z z"));
+
+        Assert.Null(ZoneChecks.Objection(Unzoned(8), placement));
+        Assert.Contains("4 in x, 2 in y, 2 in z", Assert.Single(ZoneChecks.Warnings(placement)));
+    }
+
+    [Fact]
     public void A_joiner_that_opens_a_zone_alone_needs_force_once()
     {
         var before = Applied("x x y y z z").Copying(new TakeIn("g:1"));

@@ -26,6 +26,14 @@ public sealed class ZoneGossipTests() : ActorTest(
     public void Zones_that_overload_a_node_are_logged() => EventFilter.Warning(contains: "i:1 (zone w) holds 192")
         .ExpectOne(() => Start(Unzoned(9).Copying(Applying("xxxyyyzzw")), "x"));
 
+    [Theory]
+    [InlineData("xxxyyz", "3 in x, 2 in y, 1 in z")]
+    [InlineData("xxy", "2 in x, 1 in y")]
+    [InlineData("xxx", "3 in x")]
+    public void An_uneven_spread_is_logged(string zones, string counts) =>
+        EventFilter.Warning(contains: $"not spread evenly over three or more zones: {counts}.")
+            .ExpectOne(() => Start(Zoned(zones), "x"));
+
     [Fact]
     public void A_peer_of_the_release_before_zones_is_not_blamed_for_its_storage() =>
         EventFilter.Warning(contains: "b:1 runs an earlier release")

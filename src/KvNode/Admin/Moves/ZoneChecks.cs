@@ -6,9 +6,13 @@ namespace KvNode.Admin.Moves;
 /// <summary>Finds the flaws of a placement's zones: a likely typo, an overloaded node, an indispensable zone.</summary>
 internal static class ZoneChecks
 {
-    public static IEnumerable<string> Warnings(HashRing placement) => placement.IsZoned
-        ? new[] { OnBalance(placement, Loners(placement)), OnFailure(placement) }.OfType<string>()
-        : [];
+    public static IEnumerable<string> Warnings(HashRing placement)
+    {
+        if (!placement.IsZoned)
+            return [];
+        var (balance, failure) = (OnBalance(placement, Loners(placement)), OnFailure(placement));
+        return new[] { balance, failure }.OfType<string>().DefaultIfEmpty(OnSpread(placement)).OfType<string>();
+    }
 
     /// <summary>Why applying zones needs force; null if it does not. A loner needs it only once.</summary>
     /// <param name="placement">Once the zones are applied.</param>
@@ -27,6 +31,10 @@ internal static class ZoneChecks
         return "a zone with a single node beside larger zones may be mistyped: "
             + string.Join(", ", loners.Select(node => $"{placement.ZoneOf(node)} ({node})"));
     }
+
+    private static string? OnSpread(HashRing placement) => RingShares.Unevenness(placement) is { } unevenness
+        ? $"{unevenness}. Nodes in the smaller zones hold more data; add nodes there"
+        : null;
 
     /// <summary>
     /// The nodes that are suspiciously alone in their zones. In a small ring, a typo overloads nobody, but still puts
