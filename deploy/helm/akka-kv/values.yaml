@@ -32,8 +32,11 @@ ring:
 
 # Keeps the copies of each key in different zones: docs/operate/kubernetes.md.
 zones:
-  # Spreads the pods evenly, and gives each node the zone in its pod's label topology.kubernetes.io/zone.
+  # Puts a new pod into the zone with the fewest, if it has room.
+  # Gives each node the zone in its pod's label topology.kubernetes.io/zone.
   enabled: false
+  # The zones to use, if the cluster has more than the ring should. Name every zone that has a volume. Empty = all.
+  names: []
   # Before Kubernetes 1.35, pods lack that label. true = an init container reads it from the Node, with a ClusterRole.
   # It connects to the API server, which any egress policy of yours must allow.
   fromNode: false
@@ -51,7 +54,7 @@ secure:
 
 # A CronJob that saves snapshots of the whole ring: docs/operate/kubernetes.md. Changing these restarts no node.
 snapshots:
-  # In cron's form, as "0 3 * * *". Empty = no CronJob.
+  # In cron's form, as "0 3 * * *". Empty = no CronJob, as with replicas=0.
   schedule: ""
   # s3://bucket/path; or, with a claim, /snapshots or a folder below it.
   place: ""
@@ -65,6 +68,10 @@ snapshots:
     # The URL of an S3-compatible store. Empty = Amazon S3.
     endpoint: ""
     region: ""
+    # path or virtual: whether the bucket is named in the URL's path or in its host. Empty = path with an endpoint.
+    addressing: ""
+    # A Secret whose ca.crt holds the private authority that signed the endpoint's certificate.
+    caSecret: ""
   # true = keeps the CronJob, but starts no save, and so prunes nothing.
   suspend: false
   # How long a save may take. No other one starts meanwhile.
@@ -127,7 +134,7 @@ antiAffinity:
   topologyKey: kubernetes.io/hostname
 nodeSelector: {}
 tolerations: []
-# One for topology.kubernetes.io/zone replaces that of zones.enabled.
+# DoNotSchedule on zones can keep a pod from returning to its volume, and so block a drain.
 topologySpreadConstraints: []
 priorityClassName: ""
 podAnnotations: {}

@@ -25,16 +25,14 @@ public sealed class ChartZoneSpecs : IDisposable
 
     private int _apiPort;
 
-    [Theory]
-    [InlineData("rack", 1)]
-    [InlineData(Label, 2)]
-    public async Task Pods_spread_evenly_unless_the_user_has_a_constraint_on_zones(string key, int skew)
+    [Fact]
+    public async Task Only_the_user_adds_a_spread_constraint()
     {
         var chart = await Chart.Render(
-            Enabled, $$"""--set-json=topologySpreadConstraints=[{"topologyKey": "{{key}}", "maxSkew": 2}]""");
+            Enabled, $$"""--set-json=topologySpreadConstraints=[{"topologyKey": "{{Label}}", "maxSkew": 2}]""");
 
-        Assert.Contains(chart.Pod.TopologySpreadConstraints, one => one.TopologyKey == key);
-        Assert.Equal(skew, chart.Pod.TopologySpreadConstraints.Single(one => one.TopologyKey == Label).MaxSkew);
+        Assert.Equal(2, chart.Pod.TopologySpreadConstraints.Single().MaxSkew);
+        Assert.Null((await Chart.Render(Enabled)).Pod.TopologySpreadConstraints);
     }
 
     [Fact]
@@ -46,8 +44,6 @@ public sealed class ChartZoneSpecs : IDisposable
         AssertFails("zones.fromNode=true", await Run(chart, chart.Container));
         _fields[$"metadata.labels['{Label}']"] = "eu-west-1a";
         Assert.Equal("eu-west-1a", (await Run(chart, chart.Container)).StandardOutput);
-        Assert.Equal(
-            chart.Set.Spec.Selector.MatchLabels, chart.Pod.TopologySpreadConstraints[0].LabelSelector.MatchLabels);
         Assert.Empty(chart.All<V1ClusterRole>("ClusterRole"));
     }
 

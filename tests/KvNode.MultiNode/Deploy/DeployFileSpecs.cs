@@ -33,7 +33,10 @@ public sealed class DeployFileSpecs
         var chart = await Chart.Render(Options);
 
         Assert.Single(chart.All<object>("ServiceMonitor"));
-        Assert.Single(chart.Pod.Affinity.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution);
+        Assert.Equal(
+            ["topology.kubernetes.io/zone", "kubernetes.io/hostname"],
+            chart.Pod.Affinity.PodAntiAffinity.PreferredDuringSchedulingIgnoredDuringExecution
+                .Select(term => term.PodAffinityTerm.TopologyKey));
         Assert.Equal("fast", chart.Set.Spec.VolumeClaimTemplates.Single().Spec.StorageClassName);
         Assert.Equal("ssd", chart.Pod.NodeSelector["disk"]);
         Assert.Equal("json", chart.Container.Env.Single(variable => variable.Name == "KV_LOG_FORMAT").Value);
@@ -139,7 +142,7 @@ public sealed class DeployFileSpecs
         [
             "replicas=2", "replicaCount=4", "copies=1", "ring.bootstrap=x", "image.tag=", "secure.tlsSecret=alone",
             "zones.enabled=x", "zones.fromNode=true", "secure.httpsSecret=alone", "enabled=false",
-            "fullnameOverride=1kv", "nameOverride=a_b", @"podLabels.app\.kubernetes\.io/name=shop",
+            "fullnameOverride=1kv", "nameOverride=a_b", @"podLabels.app\.kubernetes\.io/name=shop", "zones.names={a}",
         ];
         foreach (var value in values)
         {

@@ -69,11 +69,37 @@ serviceAccount: {{ quote . }}
 {{- end }}
 {{- end -}}
 
-{{- define "akka-kv.apart" -}}
-topologyKey: {{ .Values.antiAffinity.topologyKey | quote }}
-labelSelector:
-  matchLabels:
-    {{- include "akka-kv.selector" . | nindent 4 }}
+{{/*
+Zones are only a preference: a rule would also bind a pod that its volume ties to a zone, and could leave it pending.
+Anti-affinity gives the emptiest zone its full score, where that of a soft spread constraint fades as the ring grows.
+*/}}
+{{- define "akka-kv.affinity" -}}
+{{- $isZoned := not (empty (include "akka-kv.zoneSource" .)) -}}
+{{- $pods := dict "matchLabels" (include "akka-kv.selector" . | fromYaml) -}}
+{{- $apart := dict "topologyKey" .Values.antiAffinity.topologyKey "labelSelector" $pods -}}
+podAntiAffinity:
+  {{- if .Values.antiAffinity.required }}
+  requiredDuringSchedulingIgnoredDuringExecution: [{{ toJson $apart }}]
+  {{- end }}
+  {{- if or $isZoned (not .Values.antiAffinity.required) }}
+  preferredDuringSchedulingIgnoredDuringExecution:
+    {{- if $isZoned }}
+    - weight: 100
+      podAffinityTerm: {topologyKey: topology.kubernetes.io/zone, labelSelector: {{ toJson $pods }}}
+    {{- end }}
+    {{- if not .Values.antiAffinity.required }}
+    {{- /* An even spread over the zones comes before a machine for each pod. */}}
+    - weight: {{ ternary 10 100 $isZoned }}
+      podAffinityTerm: {{ toJson $apart }}
+    {{- end }}
+  {{- end }}
+{{- if $isZoned }}
+nodeAffinity:
+  requiredDuringSchedulingIgnoredDuringExecution:
+    nodeSelectorTerms:
+      - matchExpressions:
+          - {{ include "akka-kv.zoneMachines" . | indent 12 | trim }}
+{{- end }}
 {{- end -}}
 
 {{- define "akka-kv.files" -}}

@@ -4,6 +4,8 @@
 {{- ternary "pod" "node" (empty .Values.zones.fromNode) -}}
 {{- else if (.Values.zones).fromNode -}}
 {{- fail "zones.fromNode needs zones.enabled=true" -}}
+{{- else if (.Values.zones).names -}}
+{{- fail "zones.names needs zones.enabled=true" -}}
 {{- end -}}
 {{- end -}}
 
@@ -14,26 +16,15 @@
 {{- end -}}
 {{- end -}}
 
-{{/* Honoring taints leaves out a failed zone, whose lack of pods would keep any other pod from being rescheduled. */}}
-{{- define "akka-kv.zoneSpread" -}}
-topologyKey: topology.kubernetes.io/zone
-maxSkew: 1
-whenUnsatisfiable: DoNotSchedule
-nodeTaintsPolicy: Honor
-labelSelector:
-  matchLabels:
-    {{- include "akka-kv.selector" . | nindent 4 }}
-{{- end -}}
-
-{{/* A JSON array. The user's constraint on zones replaces the chart's, since Kubernetes refuses duplicates. */}}
-{{- define "akka-kv.spread" -}}
-{{- $given := .Values.topologySpreadConstraints | default list -}}
-{{- $own := include "akka-kv.zoneSpread" . | fromYaml -}}
-{{- $isNeeded := not (empty (include "akka-kv.zoneSource" .)) -}}
-{{- range $given -}}
-{{- $isNeeded = and $isNeeded (ne (toString .topologyKey) $own.topologyKey) -}}
-{{- end -}}
-{{ ternary (append $given $own) $given $isNeeded | toJson }}
+{{/* The machines that have a zone which the ring may use. */}}
+{{- define "akka-kv.zoneMachines" -}}
+key: topology.kubernetes.io/zone
+{{- with .Values.zones.names }}
+operator: In
+values: {{ toJson . }}
+{{- else }}
+operator: Exists
+{{- end }}
 {{- end -}}
 
 {{- define "akka-kv.zoneReader" -}}

@@ -37,28 +37,16 @@ spec:
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: {{ add .Values.stop.drainSeconds .Values.stop.quorumSeconds 30 }}
       securityContext: {{ toJson .Values.podSecurityContext }}
-      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" }}
+      {{- range $key := list "imagePullSecrets" "nodeSelector" "tolerations" "topologySpreadConstraints" }}
       {{- with get $.Values $key }}
       {{ $key }}: {{ toJson . }}
       {{- end }}
-      {{- end }}
-      {{- with include "akka-kv.spread" . | fromJsonArray }}
-      topologySpreadConstraints: {{ toJson . }}
       {{- end }}
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ toJson . }}
       {{- end }}
       affinity:
-        podAntiAffinity:
-          {{- if .Values.antiAffinity.required }}
-          requiredDuringSchedulingIgnoredDuringExecution:
-            - {{ include "akka-kv.apart" . | indent 14 | trim }}
-          {{- else }}
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                {{- include "akka-kv.apart" . | nindent 16 }}
-          {{- end }}
+        {{- include "akka-kv.affinity" . | nindent 8 }}
       {{- with include "akka-kv.zoneAccount" . | default .Values.serviceAccountName }}
       {{- include "akka-kv.account" . | nindent 6 }}
       {{- end }}
