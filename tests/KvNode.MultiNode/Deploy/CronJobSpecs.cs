@@ -44,6 +44,23 @@ public sealed class CronJobSpecs
     }
 
     [Fact]
+    public async Task S3_s_addressing_and_authority_are_passed_only_if_they_are_set()
+    {
+        var plain = await Chart.Render(Daily);
+        var chart = await Chart.Render(Daily, "--set=snapshots.s3.addressing=virtual,snapshots.s3.caSecret=roots");
+
+        Assert.Equal(["s3://bucket/kv"], plain.SnapshotPod.Containers.Single().Args);
+        Assert.Equal("tmp", plain.SnapshotPod.Volumes.Single().Name);
+        var container = chart.SnapshotPod.Containers.Single();
+        var volume = chart.SnapshotPod.Volumes.Single(one => one.Secret?.SecretName == "roots");
+        var mount = container.VolumeMounts.Single(one => one.Name == volume.Name);
+        var item = volume.Secret.Items.Single();
+        Assert.Equal("ca.crt", item.Key);
+        Assert.Equal(
+            ["s3://bucket/kv", "--s3-addressing=virtual", $"--s3-ca={mount.MountPath}/{item.Path}"], container.Args);
+    }
+
+    [Fact]
     public async Task Of_a_secured_ring_s_files_the_pod_gets_only_the_authorities()
     {
         var chart = await Chart.Render(Daily, "--set=secure.secret=keys,secure.tlsSecret=tls,snapshots.secret=saver");
@@ -69,7 +86,7 @@ public sealed class CronJobSpecs
     public async Task No_save_starts_while_it_is_suspended_or_the_ring_is_stopped()
     {
         Assert.True((await Chart.Render(Daily, "--set=snapshots.suspend=true")).Snapshots.Spec.Suspend);
-        Assert.True((await Chart.Render(Daily, "--set=replicas=0")).Snapshots.Spec.Suspend);
+        Assert.Empty((await Chart.Render(Daily, "--set=replicas=0")).All<V1CronJob>("CronJob"));
     }
 
     [Fact]
@@ -92,6 +109,8 @@ public sealed class CronJobSpecs
             ("snapshots.place=/snapshots", "would not outlast"),
             ("snapshots.place=/snapshots/../tmp,snapshots.claim=saved", "would not outlast"),
             ("snapshots.place=/snapshots,snapshots.claim=saved,snapshots.s3.region=home", "is a folder"),
+            ("snapshots.place=/snapshots,snapshots.claim=saved,snapshots.s3.caSecret=roots", "is a folder"),
+            ("snapshots.s3.addressing=host", "addressing"),
             ("snapshots.claim=saved", "is in S3"),
             ("secure.secret=keys", "needs snapshots.secret"),
         ];

@@ -7,10 +7,10 @@
 {{ $name }}-snapshot
 {{- end -}}
 
-{{/* Each pod's own name, so that the command can skip a node that fails. A stopped ring keeps the first. */}}
+{{/* Each pod's own name, so that the command can skip a node that fails. */}}
 {{- define "akka-kv.snapshotUrls" -}}
 {{- $url := ternary "http://%s-%d.%s:8080" "https://%s-%d.%s:8443" (empty (include "akka-kv.secret" .)) -}}
-{{- range $i := until (int (max 1 .Values.replicas)) -}}
+{{- range $i := until (int .Values.replicas) -}}
 {{ if $i }},{{ end }}{{ printf $url (include "akka-kv.name" $) $i (include "akka-kv.domain" $) }}
 {{- end -}}
 {{- end -}}
@@ -29,7 +29,7 @@
   {{- end -}}
 {{- else if not (and $snapshots.claim (regexMatch "^/snapshots(/|$)" (clean $place))) -}}
   {{- fail (printf "snapshots.place = %s would not outlast the pod: set snapshots.claim, and use /snapshots or a folder below it" $place) -}}
-{{- else if or ($snapshots.s3).endpoint ($snapshots.s3).region -}}
+{{- else if $snapshots.s3 | default dict | values | compact -}}
   {{- fail "snapshots.s3 is set, but snapshots.place is a folder: remove one of them" -}}
 {{- end -}}
 {{- if and (include "akka-kv.secret" .) (not $snapshots.secret) -}}

@@ -1,6 +1,10 @@
 {{- if (.Values.snapshots).schedule }}
 {{- include "akka-kv.checkSnapshots" . }}
+{{- end }}
+{{- /* A stopped ring has no CronJob. A suspended one would make up for a missed save while the pods are starting. */}}
+{{- if and (.Values.snapshots).schedule (int .Values.replicas) }}
 {{- $snapshots := .Values.snapshots }}
+{{- $s3 := $snapshots.s3 | default dict }}
 {{- $secured := include "akka-kv.secret" . }}
 apiVersion: batch/v1
 kind: CronJob
@@ -11,7 +15,7 @@ metadata:
     {{- include "akka-kv.labels" . | nindent 4 }}
 spec:
   schedule: {{ quote $snapshots.schedule }}
-  suspend: {{ or $snapshots.suspend (eq (int .Values.replicas) 0) }}
+  suspend: {{ $snapshots.suspend | default false }}
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
@@ -48,10 +52,13 @@ spec:
               command: [akka-kv, snapshot, save{{ with $snapshots.keep }}, --keep={{ int . }}{{ end }}]
               args:
                 - {{ include "akka-kv.argument" $snapshots.place }}
-                {{- range $option, $value := $snapshots.s3 }}
+                {{- range $option, $value := omit $s3 "caSecret" }}
                 {{- if $value }}
                 - {{ include "akka-kv.argument" (printf "--s3-%s=%s" $option $value) }}
                 {{- end }}
+                {{- end }}
+                {{- if $s3.caSecret }}
+                - --s3-ca=/etc/akka-kv/s3/ca.pem
                 {{- end }}
               {{- with $snapshots.secret }}
               envFrom:
@@ -76,6 +83,9 @@ spec:
                 {{- if $secured }}
                 - {name: authorities, mountPath: /etc/akka-kv/secure, readOnly: true}
                 {{- end }}
+                {{- if $s3.caSecret }}
+                - {name: s3-authorities, mountPath: /etc/akka-kv/s3, readOnly: true}
+                {{- end }}
                 {{- if $snapshots.claim }}
                 - {name: snapshots, mountPath: /snapshots}
                 {{- end }}
@@ -92,6 +102,10 @@ spec:
                   - secret:
                       name: {{ quote $authorities.name }}
                       items: [{key: {{ $authorities.key }}, path: ca.pem}]
+            {{- end }}
+            {{- with $s3.caSecret }}
+            - name: s3-authorities
+              secret: {secretName: {{ quote . }}, items: [{key: ca.crt, path: ca.pem}]}
             {{- end }}
             {{- with $snapshots.claim }}
             - name: snapshots
