@@ -47,7 +47,7 @@ from_conda_forge() {
     verb=create
     rm -rf "$tools"
   fi
-  timeout 180 micromamba "$verb" -y -q -p "$tools" -c conda-forge "$@"
+  timeout 300 micromamba "$verb" -y -q -p "$tools" -c conda-forge "$@"
 }
 
 # install SOURCE PACKAGE...
@@ -84,6 +84,10 @@ if has micromamba; then
   missing=()
   has docker-compose || missing+=(docker-compose)
   has helm || missing+=(kubernetes-helm)
+  has etcd || missing+=(etcd)
+  has kubectl || missing+=(kubernetes-client)
+  # A later release may drop flags that the tests pass, or conda-forge's old etcd.
+  { has kube-apiserver && has kube-controller-manager && has kube-scheduler; } || missing+=(kubernetes-server=1.34)
   has weed || missing+=(seaweedfs)
   [ ${#missing[@]} -eq 0 ] || install from_conda_forge "${missing[@]}"
 fi

@@ -20,6 +20,9 @@ public enum Need
     /// <summary><c>script</c>, which runs a command in a terminal.</summary>
     Terminal,
 
+    /// <summary>Kubernetes' servers, with etcd, <c>kubectl</c>, Helm, and the released charts from git.</summary>
+    Kubernetes,
+
     /// <summary>Git, and the released commits to build from.</summary>
     Releases,
 

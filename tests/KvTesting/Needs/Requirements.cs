@@ -48,6 +48,13 @@ internal static class Requirements
     private static readonly Requirement Releases = new(
         "the released commits (a full git clone)", Succeeds(HasReleases), Apt("git", "git"), Apt("tar", "tar"));
 
+    private static readonly Requirement Helm = CondaForge("helm", "kubernetes-helm");
+
+    private static readonly Requirement Kubernetes = new(
+        "Kubernetes' servers (micromamba install -c conda-forge kubernetes-server)",
+        Succeeds("hash kube-apiserver kube-controller-manager kube-scheduler"),
+        CondaForge("etcd", "etcd"), CondaForge("kubectl", "kubernetes-client"), Helm, Releases);
+
     private static readonly Dictionary<Need, Requirement> All = new()
     {
         [Need.Bubblewrap] = Bubblewrap,
@@ -55,7 +62,8 @@ internal static class Requirements
             "Chromium (apt install chromium, or set KV_CHROMIUM)", () => Programs.Chromium is not null),
         [Need.Curl] = new("curl 7.84 or later (apt install curl)", Succeeds(CurlIsRecent)),
         [Need.DockerCompose] = CondaForge("docker-compose", "docker-compose"),
-        [Need.Helm] = CondaForge("helm", "kubernetes-helm"),
+        [Need.Helm] = Helm,
+        [Need.Kubernetes] = Kubernetes,
         [Need.OpenSsl] = Apt("openssl", "openssl"),
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
         [Need.Promtool] = new("promtool (tests/install.sh, or a release of Prometheus)", Has("promtool")),
