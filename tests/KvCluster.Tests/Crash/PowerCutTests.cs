@@ -1,7 +1,7 @@
 namespace KvCluster.Tests.Crash;
 
 /// <summary>Unlike kill -9, a power cut also loses what the node has written but not synced.</summary>
-[Needs(Need.Mounts)]
+[Needs(Need.LoopDevices)]
 public sealed class PowerCutTests
 {
     [Fact]

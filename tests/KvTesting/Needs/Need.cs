@@ -33,6 +33,9 @@ public enum Need
     Ipv6,
     Mounts,
 
+    /// <summary>An ext4 image, mounted through a loop device.</summary>
+    LoopDevices,
+
     /// <summary><c>strace</c>, attached to a process that it did not start.</summary>
     Tracing,
 

@@ -18,6 +18,12 @@ internal static class Requirements
     private const string CanMount =
         """disk=$(mktemp -d); trap 'rmdir "$disk"' EXIT; mount -t tmpfs tmpfs "$disk"; umount -l "$disk" """;
 
+    private const string CanMountImage =
+        """
+        disk=$(mktemp -d); trap 'rmdir "$disk"; rm "$disk.img"' EXIT
+        truncate -s 8M "$disk.img"; mkfs.ext4 -q "$disk.img"; mount -o loop "$disk.img" "$disk"; umount "$disk"
+        """;
+
     private const string CanTrace =
         "sleep 60 & strace -p $! 2>&1 | { read -r said; kill -KILL $!; [[ $said = *attached ]]; }";
 
@@ -79,6 +85,9 @@ internal static class Requirements
         [Need.Ipv6] = new("IPv6 on the loopback interface", HasIpv6Loopback),
         [Need.Mounts] = new(
             "permission to mount (in a container: --privileged)", Succeeds(CanMount), Root, Apt("mount", "mount")),
+        [Need.LoopDevices] = new(
+            "loop devices (in a container: --privileged)", Succeeds(CanMountImage),
+            Root, Apt("mount", "mount"), Apt("mkfs.ext4", "e2fsprogs")),
         [Need.Tracing] = new(
             "permission to trace processes (root, with CAP_SYS_PTRACE)", Succeeds(CanTrace), Apt("strace", "strace")),
         [Need.NetworkNamespaces] = Namespaces,
