@@ -122,7 +122,7 @@ internal static class ReplicaStartup
         Action syncAndRecord = () => progress.Sync(() =>
         {
             sync();
-            return database?.HasStayedUp() != false;
+            return database?.HasAllCommits() != false;
         });
         var syncer = Props.Create(() => new JournalSyncer(node, state, syncAndRecord, interval));
         return node.System.ActorOf(syncer.WithDispatcher(StorageDispatchers.Blocking), JournalSyncer.Name);

@@ -46,6 +46,13 @@ internal sealed class PostgresNode : IAsyncDisposable
             Assert.Equal(key, await _client.GetStringAsync($"?id={key}&timeout=30000"));
     }
 
+    /// <param name="url">Relative to <c>/v0/entity</c>.</param>
+    public async Task<HttpStatusCode> StatusOf(string url)
+    {
+        using var response = await _client.GetAsync($"{url}&timeout=30000");
+        return response.StatusCode;
+    }
+
     public async ValueTask DisposeAsync()
     {
         _client.Dispose();

@@ -15,12 +15,12 @@ public sealed class PostgresProcess : IDisposable
         "$0/initdb" -D "$folder" -U kv -A trust -E UTF8 --locale=C --no-sync >&2 && echo "$folder"
         """;
 
-    // A line is an orderly end; without one the owner is dead, and nobody else will delete the data.
+    // A line names the signal of an orderly end; without one the owner is dead, and nobody else will delete the data.
     private const string Serve =
         """
         "$0" -D "$@" & server=$!
         read -r line; ended=$?
-        kill -QUIT $server 2> /dev/null
+        kill -${line:-QUIT} $server 2> /dev/null
         wait $server
         [ $ended -eq 0 ] || rm -rf "$1"
         """;
@@ -91,9 +91,14 @@ public sealed class PostgresProcess : IDisposable
             WaitForEnd(id);
     }
 
-    public void Dispose()
+    /// <summary>A fast shutdown, as by <c>pg_ctl restart</c>: it ends the sessions and writes a checkpoint.</summary>
+    public void ShutDown() => End("INT");
+
+    public void Dispose() => End("QUIT");
+
+    private void End(string signal)
     {
-        _shell.StandardInput.WriteLine();
+        _shell.StandardInput.WriteLine(signal);
         _shell.WaitForExit();
         _shell.Dispose();
     }

@@ -31,6 +31,14 @@ public sealed class PostgresServer : IDisposable
     /// <summary>Starts a server that was killed.</summary>
     public void Start() => _process = PostgresProcess.Start(_folder, Port, _options);
 
+    /// <summary>An orderly restart, which loses no commit.</summary>
+    public void Restart()
+    {
+        _process!.ShutDown();
+        _process = null;
+        Start();
+    }
+
     /// <summary>kill -9 to every process of the server. Its nodes may log failed commits, syncs and flushes.</summary>
     public void Kill()
     {

@@ -13,10 +13,7 @@ internal interface IJournalDatabase : IDisposable
     /// <exception cref="EntryTableException">The database cannot be reached; the call may be repeated.</exception>
     void Sync();
 
-    /// <summary>Whether the database has been up since the journal was read, and so has all its commits.</summary>
+    /// <summary>False if the database has lost commits since the journal was read, as in a crash.</summary>
     /// <exception cref="EntryTableException">The database cannot be reached.</exception>
-    bool HasStayedUp();
-
-    /// <summary>Called before the journal is read from its beginning.</summary>
-    void BeginRecovery();
+    bool HasAllCommits();
 }

@@ -9,6 +9,7 @@ using Akka.Persistence.Sql.Journal;
 using Akka.Persistence.Sql.Journal.Dao;
 using Akka.Persistence.Sql.Journal.Types;
 using KvNode.Storage.Journals;
+using KvNode.Storage.Postgres;
 using KvNode.Storage.Sqlite;
 using LinqToDB;
 
@@ -27,7 +28,9 @@ internal sealed class SqlJournal : SqlWriteJournal
     private readonly IScheduler _clock = Context.System.Scheduler;
     private readonly EventJournalTableConfig _table;
     private readonly ByteArrayJournalSerializer _serializer;
-    private readonly IJournalDatabase? _database = JournalSetup.DatabaseOf(Context.System);
+
+    /// <summary>Null with any other database.</summary>
+    private readonly PostgresJournalCalls? _postgres;
 
     /// <summary>Null if the plugin writes.</summary>
     private readonly DataOptions? _sqlite;
@@ -45,24 +48,45 @@ internal sealed class SqlJournal : SqlWriteJournal
         var writer = _table.UseWriterUuidColumn ? RandomNumberGenerator.GetHexString(WriterIdLength) : null;
         _serializer = new ByteArrayJournalSerializer(
             plugin, Context.System.Serialization, plugin.PluginConfig.TagSeparator, writer);
+        var database = JournalSetup.DatabaseOf(Context.System);
+        if (database is PostgresJournalDatabase postgres)
+            _postgres = new PostgresJournalCalls(postgres, plugin.TableConfig, ((ActorCell)Context).TaskScheduler);
         // In the other modes an event also has rows in a table of tags.
         if (plugin.PluginConfig.TagMode == TagMode.Csv)
-            _sqlite = (_database as SqliteJournalDatabase)?.Options;
+            _sqlite = (database as SqliteJournalDatabase)?.Options;
     }
 
     /// <summary>A write that has timed out may still commit, and a recovery must not miss it.</summary>
     public override async Task<long> ReadHighestSequenceNrAsync(
         string persistenceId, long fromSequenceNr, CancellationToken cancellationToken)
     {
-        _database?.BeginRecovery();
         // Its writer is told if it fails.
         await _lastWrite.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return await base.ReadHighestSequenceNrAsync(persistenceId, fromSequenceNr, cancellationToken);
+        return await (_postgres?.ReadEndAsync(persistenceId, Read, cancellationToken) ?? Read());
+
+        Task<long> Read() => base.ReadHighestSequenceNrAsync(persistenceId, fromSequenceNr, cancellationToken);
+    }
+
+    protected override Task DeleteMessagesToAsync(
+        string persistenceId, long toSequenceNr, CancellationToken cancellationToken)
+    {
+        return _postgres?.DeleteAsync(Delete, cancellationToken) ?? Delete();
+
+        Task Delete() => base.DeleteMessagesToAsync(persistenceId, toSequenceNr, cancellationToken);
     }
 
     protected override Task<IImmutableList<Exception>> WriteMessagesAsync(
         IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
+        if (_postgres is not null)
+        {
+            var all = messages.ToList();
+            var attempts = _postgres.WriteAsync(
+                all[^1], () => base.WriteMessagesAsync(all, cancellationToken), cancellationToken);
+            _lastWrite = attempts;
+            return attempts;
+        }
+
         if (_sqlite is null)
             return base.WriteMessagesAsync(messages, cancellationToken);
         var write = _lastWrite.ContinueWith(

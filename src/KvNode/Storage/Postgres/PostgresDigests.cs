@@ -28,6 +28,19 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
 
     public int BatchSize => 2_000;
 
+    /// <summary>Tunes the planner of a new connection for the index's statements.</summary>
+    public static void Prepare(PostgresSession session)
+    {
+        // The planner would scan a table of middling size for each batch, at three times the cost of its lookups.
+        session.Execute("SET enable_seqscan = off");
+        session.Execute("SET enable_bitmapscan = off");
+        // Version 11 lacks this setting, and decides by itself whether to plan each batch anew.
+        if (session.Connection.PostgreSqlVersion.Major >= 12)
+            session.Execute("SET plan_cache_mode = force_generic_plan");
+        // Scans that have no alternative now look costly enough to be compiled.
+        session.Execute("SET jit = off");
+    }
+
     public void Enqueue(IReadOnlyList<Entry> entries) => _queue.Enqueue(entries);
 
     public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold, BatchSize);
@@ -83,7 +96,8 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
 
     private List<EntryStamp> Select(string where, params NpgsqlParameter[] parameters) => link.Run(session =>
     {
-        using var command = session.Command($"SELECT place, stored FROM entry_stamp WHERE {where}", parameters);
+        using var command = session.Command(
+            $"SELECT place, stored FROM entry_stamp WHERE {where}", Copies(parameters));
         using var rows = command.ExecuteReader();
         var digests = new List<EntryStamp>();
         while (rows.Read())
@@ -95,15 +109,15 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         return digests;
     });
 
-    /// <summary>Commits in a second step, so that a statement delayed past its timeout changes nothing.</summary>
-    private void Commit(string sql, params NpgsqlParameter[] parameters) => link.Run(session =>
+    private void Commit(string sql, params NpgsqlParameter[] parameters) => link.Commit(session =>
     {
-        using var transaction = session.Begin();
-        using var command = session.Command(sql, parameters);
-        command.ExecuteNonQuery();
-        transaction.Commit();
-        return true;
+        using var command = session.Command(sql, Copies(parameters));
+        return command.ExecuteNonQuery();
     });
+
+    /// <summary>A parameter serves one statement, and the link may run a second.</summary>
+    private static NpgsqlParameter[] Copies(NpgsqlParameter[] parameters) =>
+        Array.ConvertAll(parameters, static parameter => parameter.Clone());
 
     private static NpgsqlParameter PlacesOf(IEnumerable<EntryStamp> digests) =>
         Column([.. digests.Select(digest => PlaceOf(digest.Key.Hash, digest.Key.Utf8.Span))], NpgsqlDbType.Bytea);

@@ -9,37 +9,34 @@ namespace KvNode.Storage.Postgres;
 /// Scans rows with keyset pagination, in one transaction that sees one snapshot. Each page is streamed row by row, so
 /// large values do not pile up in memory.
 /// </summary>
-internal sealed class PostgresEntryCursor : IEntryCursor
+internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) : IEntryCursor
 {
     /// <summary>Rows per page. Kept small, because an abandoned scan must read the rest of its page.</summary>
     private const int Page = 64;
 
-    private readonly PostgresSession _session;
-    private readonly NpgsqlTransaction _transaction;
-    private readonly Key? _to;
-    private ReadOnlyMemory<byte> _from;
+    /// <summary>Null before the first page. Later ones need its snapshot, so they take no new connection.</summary>
+    private PostgresSession? _session;
+
+    private NpgsqlTransaction? _transaction;
+    private ReadOnlyMemory<byte> _from = from.Utf8;
     private bool _excludesFrom;
     private NpgsqlCommand? _command;
     private NpgsqlDataReader? _rows;
     private int _read;
     private bool _ended;
 
-    public PostgresEntryCursor(PostgresSession session, Key from, Key? to)
+    public Entry? Next()
     {
-        _session = session;
-        _from = from.Utf8;
-        _to = to;
-        _transaction = PostgresFailure.Wrap(session.Place, () => session.Begin(IsolationLevel.RepeatableRead));
+        var session = _session ??= link.Run(Begin);
+        return PostgresFailure.Wrap(session.Place, () => NextRow(session));
     }
-
-    public Entry? Next() => PostgresFailure.Wrap(_session.Place, NextRow);
 
     public void Dispose()
     {
         try
         {
             ClosePage();
-            _transaction.Dispose();
+            _transaction?.Dispose();
         }
         catch (NpgsqlException)
         {
@@ -47,18 +44,26 @@ internal sealed class PostgresEntryCursor : IEntryCursor
         }
     }
 
-    private Entry? NextRow()
+    private PostgresSession Begin(PostgresSession session)
+    {
+        var transaction = session.Begin(IsolationLevel.RepeatableRead);
+        _rows = OpenPage(session);
+        _transaction = transaction;
+        return session;
+    }
+
+    private Entry? NextRow(PostgresSession session)
     {
         while (!_ended)
         {
-            var rows = _rows ??= OpenPage();
+            var rows = _rows ??= OpenPage(session);
             if (rows.Read())
             {
                 _read++;
                 // Advance before decoding, so that a damaged row is not read again.
                 _from = rows.GetFieldValue<byte[]>(0);
                 _excludesFrom = true;
-                return PostgresEntryReader.EntryOf(rows, _session.Place);
+                return PostgresEntryReader.EntryOf(rows, session.Place);
             }
 
             _ended = _read < Page;
@@ -68,13 +73,13 @@ internal sealed class PostgresEntryCursor : IEntryCursor
         return null;
     }
 
-    private NpgsqlDataReader OpenPage()
+    private NpgsqlDataReader OpenPage(PostgresSession session)
     {
         _read = 0;
-        var from = _excludesFrom ? "key > $1" : "key >= $1";
-        _command = _to is null
-            ? _session.Command(PageOf(from), Value(_from))
-            : _session.Command(PageOf($"{from} AND key < $2"), Value(_from), Value(_to.Utf8));
+        var start = _excludesFrom ? "key > $1" : "key >= $1";
+        _command = to is null
+            ? session.Command(PageOf(start), Value(_from))
+            : session.Command(PageOf($"{start} AND key < $2"), Value(_from), Value(to.Utf8));
         return _command.ExecuteReader();
     }
 

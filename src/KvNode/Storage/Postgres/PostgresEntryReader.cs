@@ -6,27 +6,35 @@ using static KvNode.Storage.Postgres.PostgresSession;
 
 namespace KvNode.Storage.Postgres;
 
-internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEntryReader
+internal sealed class PostgresEntryReader : IEntryReader
 {
     internal const string Columns = "key, version, stored, checksum";
 
-    private readonly PostgresSession _session = new(settings);
+    private readonly PostgresLink _link;
 
-    public void Find(IReadOnlyList<Key> keys, Entry?[] found) => PostgresFailure.Wrap(_session.Place, () =>
+    /// <exception cref="EntryTableException">The database cannot be reached, or refuses the user.</exception>
+    public PostgresEntryReader(PostgresTableSettings settings)
+    {
+        // Reading needs no lock.
+        _link = new PostgresLink(settings with { Lock = null });
+        _link.Open();
+    }
+
+    public void Find(IReadOnlyList<Key> keys, Entry?[] found) => _link.Run(session =>
     {
         var keysAsked = new byte[keys.Count][];
         for (var i = 0; i < keys.Count; i++)
             keysAsked[i] = keys[i].Utf8.ToArray();
         var entries = new Dictionary<Key, Entry>(keys.Count);
         using (var command = keysAsked.Length == 1
-            ? _session.Command($"SELECT {Columns} FROM entry WHERE key = $1", Value(keysAsked[0].AsMemory()))
-            : _session.Command(
+            ? session.Command($"SELECT {Columns} FROM entry WHERE key = $1", Value(keysAsked[0].AsMemory()))
+            : session.Command(
                 $"SELECT {Columns} FROM entry WHERE key = ANY($1)", Column(keysAsked, NpgsqlDbType.Bytea)))
         using (var rows = command.ExecuteReader())
         {
             while (rows.Read())
             {
-                var entry = EntryOf(rows, _session.Place);
+                var entry = EntryOf(rows, session.Place);
                 entries[entry.Key] = entry;
             }
         }
@@ -36,11 +44,11 @@ internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEnt
         return true;
     });
 
-    public IEntryCursor Scan(Key from, Key? to) => new PostgresEntryCursor(_session, from, to);
+    public IEntryCursor Scan(Key from, Key? to) => new PostgresEntryCursor(_link, from, to);
 
-    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) => PostgresFailure.Wrap(_session.Place, () =>
+    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) => _link.Run(session =>
     {
-        using var command = _session.Command(
+        using var command = session.Command(
             $"""
             SELECT {Columns} FROM entry WHERE expires <= $1 AND (expires, key) > ($2, $3)
             ORDER BY expires, key LIMIT $4
@@ -55,7 +63,7 @@ internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEnt
         {
             try
             {
-                page.Add(EntryOf(rows, _session.Place));
+                page.Add(EntryOf(rows, session.Place));
             }
             catch (EntryDamagedException)
             {
@@ -66,7 +74,7 @@ internal sealed class PostgresEntryReader(PostgresTableSettings settings) : IEnt
         return page;
     });
 
-    public void Dispose() => _session.Dispose();
+    public void Dispose() => _link.Dispose();
 
     /// <param name="rows">Positioned on a row with the <see cref="Columns"/>.</param>
     /// <param name="place">The table's location, for error messages.</param>

@@ -33,14 +33,15 @@ public sealed class PostgresEntryTable : IEntryTable
     /// format.</exception>
     public static PostgresEntryTable Open(PostgresTableSettings settings)
     {
-        using var session = new PostgresSession(settings);
-        return PostgresFailure.Wrap(session.Place, () =>
+        using var link = new PostgresLink(settings with { Lock = null });
+        var id = link.Run(session =>
         {
             PostgresSchema.CreateOrCheck(session, settings.Schema);
-            // The former owner may flush until it has released the lock, so the checkpoints are read afterwards.
-            settings.Lock?.Take(PostgresSchema.ReadId(session));
-            return new PostgresEntryTable(settings, session);
+            return PostgresSchema.ReadId(session);
         });
+        // The former owner may flush until it has released the lock, so the checkpoints are read afterwards.
+        settings.Lock?.Take(id);
+        return link.Run(session => new PostgresEntryTable(settings, session));
     }
 
     public TableSize Size => _size;
@@ -59,8 +60,9 @@ public sealed class PostgresEntryTable : IEntryTable
         return new PostgresEntryWriter(_settings, size => _size = size);
     }
 
-    IDigestStore IEntryTable.OpenDigests() =>
-        _hasIndex ? new PostgresDigests(_indexLink = new PostgresLink(_settings)) : new MemoryDigests();
+    IDigestStore IEntryTable.OpenDigests() => _hasIndex
+        ? new PostgresDigests(_indexLink = new PostgresLink(_settings, PostgresDigests.Prepare))
+        : new MemoryDigests();
 
     /// <summary>Makes the space reusable. <c>VACUUM FULL</c> would shrink the files, but block all reads.</summary>
     public void Reclaim(CancellationToken stop)

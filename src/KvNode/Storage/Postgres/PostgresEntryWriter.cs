@@ -7,7 +7,7 @@ namespace KvNode.Storage.Postgres;
 
 /// <summary>
 /// Writes with asynchronous commits. A server crash loses at most the commits since the last <see cref="Sync"/>, whose
-/// entries the journal still has.
+/// entries the journal still has. So a writer never reconnects: the whole flush must be repeated.
 /// </summary>
 internal sealed class PostgresEntryWriter : IEntryWriter
 {

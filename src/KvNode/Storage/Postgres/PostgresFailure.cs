@@ -26,6 +26,21 @@ internal static class PostgresFailure
         }
     }
 
+    /// <summary>
+    /// Whether the server or the network has ended the connection. A timeout does not count: the server may still be at
+    /// work, and the caller has waited long enough.
+    /// </summary>
+    public static bool IsDisconnect(Exception? failure) => failure switch
+    {
+        null or TimeoutException => false,
+        // 57P is a shutdown, a terminated backend or an idle timeout; 08 is a connection exception.
+        PostgresException server => server.SqlState is ['5', '7', 'P', ..] or ['0', '8', ..],
+        NpgsqlException { InnerException: IOException or SocketException } => true,
+        // The plugin adds the failure of its rollback.
+        AggregateException several => several.InnerExceptions.Any(IsDisconnect),
+        _ => IsDisconnect(failure.InnerException),
+    };
+
     private static string Advice(string? state) => state switch
     {
         PostgresErrorCodes.InvalidPassword or PostgresErrorCodes.InvalidAuthorizationSpecification =>

@@ -18,7 +18,7 @@ internal sealed class PostgresHistory(PostgresLock schema) : ITableHistory, IDis
     }
 
     public bool TryReplace(string? expected, string history) =>
-        (_link ??= new PostgresLink(schema.Settings with { Lock = schema })).Run(session =>
+        (_link ??= new PostgresLink(schema.Settings with { Lock = schema })).Commit(session =>
         {
             var value = new NpgsqlParameter { Value = history };
             using var command = expected is null

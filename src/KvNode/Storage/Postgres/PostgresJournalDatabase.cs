@@ -14,18 +14,14 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
     /// <summary>The plugin has about ten statements, and runs one of them for every event.</summary>
     private const int PreparedStatements = 20;
 
-    private const int NoTerm = -1;
-
     private readonly NpgsqlDataSource _pool;
     private readonly PostgresLock? _schema;
     private readonly bool _isSynced;
-
-    /// <summary>The term of the schema's lock in which the journal was last read.</summary>
-    private int _term = NoTerm;
+    private volatile PostgresJournalEnd? _end;
 
     /// <param name="isSynced">Whether each commit must be durable at once.</param>
     /// <param name="schema">Admits the connections; null if the node has only its journal in this database. All commits
-    /// are then synchronous, since nothing would notice that the server has lost some.</param>
+    /// are then synchronous, since a sync needs the lock's connection.</param>
     public PostgresJournalDatabase(string provider, string connection, bool isSynced, PostgresLock? schema)
     {
         (_schema, _isSynced) = (schema, isSynced || schema is null);
@@ -46,21 +42,28 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
 
     public DataOptions Options { get; }
 
+    /// <summary>Each new connection checks that the server has this event. Null while it is unknown.</summary>
+    public PostgresJournalEnd? End
+    {
+        get => _end;
+        set => _end = value;
+    }
+
     public void Sync()
     {
         if (!_isSynced)
             _schema!.Sync();
     }
 
-    public bool HasStayedUp() => _schema is null || _schema.Renew() == Volatile.Read(ref _term);
+    public bool HasAllCommits() =>
+        _schema is null || End is not { } end || _schema.Run(session => end.IsIn(session.Connection));
 
-    /// <summary>Closes the idle connections, so that the recovery opens one and learns the current term.</summary>
-    public void BeginRecovery()
+    /// <summary>Closes the pool's connections. Whatever has ended one has probably ended the others.</summary>
+    public void Disconnect()
     {
-        if (_schema is null)
-            return;
         _pool.Clear();
-        Volatile.Write(ref _term, NoTerm);
+        // Given several hosts, Npgsql would avoid one for 10 s after it has ended a connection.
+        (_pool as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
     }
 
     public void Dispose() => _pool.Dispose();
@@ -85,12 +88,12 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
         using var command = connection.CreateCommand();
         command.CommandText = _isSynced ? PostgresSession.CommitDurably : "SET synchronous_commit = off";
         command.ExecuteNonQuery();
-        if (_schema is null)
-            return;
-        _schema.Admit(connection);
+        _schema?.Admit(connection);
         // A server that has crashed or failed over may lack the last events. The next one would leave a gap.
-        var term = _schema.Renew();
-        if (Interlocked.CompareExchange(ref _term, term, NoTerm) is var known and not NoTerm && known != term)
-            throw new EntryTableException("the connection to PostgreSQL was lost, so the journal must be read again");
+        if (End is { } end && !end.IsIn(connection))
+        {
+            throw new EntryTableException(
+                $"PostgreSQL lost event {end.SequenceNr} in a crash or failover, so the journal must be read again");
+        }
     }
 }

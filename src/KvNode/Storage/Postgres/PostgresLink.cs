@@ -1,36 +1,61 @@
+using System.Data;
+
 namespace KvNode.Storage.Postgres;
 
-/// <summary>The index's connection. It commits synchronously, and is opened on first use and after a failure.</summary>
-internal sealed class PostgresLink(PostgresTableSettings settings) : IDisposable
+/// <summary>
+/// A connection that is kept between uses. It is opened on first use and after a failure. A restart of the server, an
+/// idle timeout or an operator may end it at any time, which only its next use shows; that use then gets a new one.
+/// </summary>
+/// <param name="settings">Their lock, if they have one, admits each connection.</param>
+/// <param name="prepare">Runs first on each connection.</param>
+internal sealed class PostgresLink(PostgresTableSettings settings, Action<PostgresSession>? prepare = null)
+    : IDisposable
 {
     private readonly Lock _gate = new();
     private PostgresSession? _session;
     private bool _isDisposed;
 
-    /// <exception cref="EntryTableException">The work has failed; a write may still have been committed.</exception>
+    /// <exception cref="EntryTableException">The database cannot be reached, or refuses the user.</exception>
+    public void Open() => Run(static _ => true);
+
+    /// <param name="work">Must be safe to run twice, even if the server has completed it the first time.</param>
+    /// <exception cref="EntryTableException">The work has failed.</exception>
     public T Run<T>(Func<PostgresSession, T> work)
     {
         lock (_gate)
         {
-            if (_isDisposed)
-                throw new EntryTableException($"the table in the schema {settings.Schema} is closed");
-            var isNew = _session is null;
-            var session = _session ??= PostgresSession.ToWrite(settings);
+            // A scan uses the connection after its call, and may have seen it break.
+            if (_session?.Connection.State == ConnectionState.Closed)
+                Close();
+            var wasOpen = _session is not null;
             try
             {
-                return PostgresFailure.Wrap(session.Place, () =>
-                {
-                    if (isNew)
-                        Prepare(session);
-                    return work(session);
-                });
+                return RunOnce(work);
             }
-            catch (EntryTableException)
+            catch (EntryTableException e) when (wasOpen && PostgresFailure.IsDisconnect(e))
             {
-                _session = null;
-                session.Dispose();
-                throw;
+                return RunOnce(work);
             }
+        }
+    }
+
+    /// <summary>
+    /// Runs the work in a transaction, and commits in a second step that is never repeated. So the work takes effect at
+    /// most once, and a statement that is delayed past its timeout changes nothing.
+    /// </summary>
+    /// <exception cref="EntryTableException">The work has failed, but may still have been committed.</exception>
+    public T Commit<T>(Func<PostgresSession, T> work)
+    {
+        lock (_gate)
+        {
+            // A failure closes the connection, and with it the transaction.
+            var (transaction, result) = Run(session => (session.Begin(), work(session)));
+            return RunOnce(_ =>
+            {
+                using (transaction)
+                    transaction.Commit();
+                return result;
+            });
         }
     }
 
@@ -39,19 +64,35 @@ internal sealed class PostgresLink(PostgresTableSettings settings) : IDisposable
         lock (_gate)
         {
             _isDisposed = true;
-            _session?.Dispose();
+            Close();
         }
     }
 
-    private static void Prepare(PostgresSession session)
+    private T RunOnce<T>(Func<PostgresSession, T> work)
     {
-        // The planner would scan a table of middling size for each batch, at three times the cost of its lookups.
-        session.Execute("SET enable_seqscan = off");
-        session.Execute("SET enable_bitmapscan = off");
-        // Version 11 lacks this setting, and decides by itself whether to plan each batch anew.
-        if (session.Connection.PostgreSqlVersion.Major >= 12)
-            session.Execute("SET plan_cache_mode = force_generic_plan");
-        // Scans that have no alternative now look costly enough to be compiled.
-        session.Execute("SET jit = off");
+        if (_isDisposed)
+            throw new EntryTableException($"the table in the schema {settings.Schema} is closed");
+        var isNew = _session is null;
+        var session = _session ??= PostgresSession.ToWrite(settings);
+        try
+        {
+            return PostgresFailure.Wrap(session.Place, () =>
+            {
+                if (isNew)
+                    prepare?.Invoke(session);
+                return work(session);
+            });
+        }
+        catch (Exception e) when (e is not EntryDamagedException)
+        {
+            Close();
+            throw;
+        }
+    }
+
+    private void Close()
+    {
+        _session?.Dispose();
+        _session = null;
     }
 }

@@ -15,8 +15,7 @@ namespace KvNode.Storage.Postgres;
 /// So the token cannot change while such a connection is open, and after a change the former owner cannot open one.
 /// Commits pay nothing for this.
 /// </remarks>
-/// <param name="patience">How long a start waits for the lock: the server needs time to notice a dead holder.</param>
-internal sealed class PostgresLock(PostgresTableSettings settings, TimeSpan patience) : IDisposable
+internal sealed class PostgresLock : IDisposable
 {
     private const string Advice = "give each node a schema of its own (kv.storage.postgres.schema)";
 
@@ -25,38 +24,51 @@ internal sealed class PostgresLock(PostgresTableSettings settings, TimeSpan pati
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly string _token = RandomNumberGenerator.GetHexString(TokenLength);
-    private readonly string _meta = $"{PostgresSession.Quoted(settings.Schema)}.meta";
-    private readonly string _place = PostgresSession.PlaceOf(settings);
+    private readonly string _meta;
+    private readonly string _place;
+    private readonly TimeSpan _patience;
 
-    /// <summary>Guards <see cref="_session"/>.</summary>
-    private readonly Lock _gate = new();
+    /// <summary>Holds the lock while no other connection is open.</summary>
+    private readonly PostgresLink _link;
 
-    /// <summary>Holds the lock while no other connection is open; null after a failure.</summary>
-    private PostgresSession? _session;
+    /// <summary>Null before <see cref="Take"/>.</summary>
+    private long? _key;
 
-    private long _key;
-    private int _term;
     private volatile bool _isOwner;
     private volatile bool _isLost;
 
-    public PostgresTableSettings Settings => settings;
+    /// <param name="patience">How long a start waits for the lock: the server needs time to notice a dead
+    /// holder.</param>
+    public PostgresLock(PostgresTableSettings settings, TimeSpan patience)
+    {
+        (Settings, _patience) = (settings, patience);
+        _meta = $"{PostgresSession.Quoted(settings.Schema)}.meta";
+        _place = PostgresSession.PlaceOf(settings);
+        _link = new PostgresLink(settings, session =>
+        {
+            // Only the first connection may take the lock exclusively and store the token.
+            if (_key is not null)
+                Admit(session.Connection);
+        });
+    }
+
+    public PostgresTableSettings Settings { get; }
 
     /// <summary>Takes the lock exclusively. Connections are admitted only after <see cref="Claim"/>.</summary>
     /// <param name="id">The id of the schema's entry table.</param>
     /// <exception cref="EntryTableException">Another node holds the lock.</exception>
-    public void Take(string id) => PostgresFailure.Wrap(_place, () =>
+    public void Take(string id) => _link.Run(session =>
     {
-        _session = new PostgresSession(settings);
-        _session.Execute(PostgresSession.NoticeDeadClient);
-        using var hash = _session.Command(
+        session.Execute(PostgresSession.NoticeDeadClient);
+        using var hash = session.Command(
             "SELECT hashtextextended($1, 0)", new NpgsqlParameter { Value = $"akka-kv {id}" });
         _key = (long)hash.ExecuteScalar()!;
         // A request that waits in the lock's queue would keep the owner from opening connections.
-        for (var waited = TimeSpan.Zero; !Call(_session.Connection, "pg_try_advisory_lock"); waited += Pause)
+        for (var waited = TimeSpan.Zero; !Call(session.Connection, "pg_try_advisory_lock"); waited += Pause)
         {
-            if (waited >= patience)
+            if (waited >= _patience)
                 throw new EntryTableException($"another node is using {_place}: {Advice}");
-            _session.Execute($"SELECT pg_sleep({Pause.Milliseconds} / 1000.0)");
+            session.Execute($"SELECT pg_sleep({Pause.Milliseconds} / 1000.0)");
         }
 
         return true;
@@ -64,13 +76,13 @@ internal sealed class PostgresLock(PostgresTableSettings settings, TimeSpan pati
 
     /// <summary>Makes this node the owner, which fences the former one off. Called after <see cref="Take"/>.</summary>
     /// <exception cref="EntryTableException">The server refuses the write, or the lock is lost again.</exception>
-    public void Claim() => PostgresFailure.Wrap(_place, () =>
+    public void Claim() => _link.Run(session =>
     {
-        _session!.Execute(
+        session.Execute(
             $"INSERT INTO meta VALUES ('owner', '{_token}') ON CONFLICT (name) DO UPDATE SET value = excluded.value");
         // A session's own locks never conflict.
-        Call(_session.Connection, "pg_try_advisory_lock_shared");
-        Call(_session.Connection, "pg_advisory_unlock");
+        Call(session.Connection, "pg_try_advisory_lock_shared");
+        Call(session.Connection, "pg_advisory_unlock");
         return _isOwner = true;
     });
 
@@ -89,30 +101,12 @@ internal sealed class PostgresLock(PostgresTableSettings settings, TimeSpan pati
     });
 
     /// <summary>Checks that the lock is held, and takes it again if its connection has ended.</summary>
-    /// <returns>The term: a number that rises each time the lock is taken again.</returns>
     /// <inheritdoc cref="Admit" path="/exception"/>
-    public int Renew()
+    public void Renew() => Run(session =>
     {
-        lock (_gate)
-        {
-            var wasConnected = _session is not null;
-            try
-            {
-                return Run(Check);
-            }
-            catch (EntryTableException e) when (wasConnected && e is not TableStoppedException)
-            {
-                // The connection has ended since its last use, and the server may be back already.
-                return Run(Check);
-            }
-        }
-
-        int Check(PostgresSession session)
-        {
-            CheckToken(session.Connection);
-            return _term;
-        }
-    }
+        CheckToken(session.Connection);
+        return true;
+    });
 
     /// <summary>Makes one synchronous commit. The server has one log, so this syncs all earlier commits too.</summary>
     /// <inheritdoc cref="Admit" path="/exception"/>
@@ -131,48 +125,25 @@ internal sealed class PostgresLock(PostgresTableSettings settings, TimeSpan pati
         WHERE current_setting(name) = 'off'
         """)) ?? "";
 
+    /// <summary>Uses the lock's own connection.</summary>
+    /// <inheritdoc cref="PostgresLink.Run" path="/param"/>
+    /// <inheritdoc cref="Admit" path="/exception"/>
+    public T Run<T>(Func<PostgresSession, T> work)
+    {
+        ThrowUnlessOwner();
+        return _link.Run(work);
+    }
+
     public void Dispose()
     {
         _isOwner = false;
-        lock (_gate)
-            Disconnect();
-    }
-
-    private T Run<T>(Func<PostgresSession, T> work)
-    {
-        lock (_gate)
-        {
-            ThrowUnlessOwner();
-            try
-            {
-                return PostgresFailure.Wrap(_place, () => work(_session ?? Reconnect()));
-            }
-            catch (EntryTableException)
-            {
-                Disconnect();
-                throw;
-            }
-        }
-    }
-
-    private PostgresSession Reconnect()
-    {
-        _session = new PostgresSession(settings);
-        Admit(_session.Connection);
-        _term++;
-        return _session;
-    }
-
-    private void Disconnect()
-    {
-        _session?.Dispose();
-        _session = null;
+        _link.Dispose();
     }
 
     private bool Call(NpgsqlConnection connection, string function)
     {
         using var command = new NpgsqlCommand($"SELECT {function}($1)", connection);
-        command.Parameters.Add(PostgresSession.Value(_key));
+        command.Parameters.Add(PostgresSession.Value(_key!.Value));
         return (bool)command.ExecuteScalar()!;
     }
 

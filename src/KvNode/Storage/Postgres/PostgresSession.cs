@@ -43,6 +43,8 @@ internal sealed class PostgresSession : IDisposable
     {
         var builder = Parse(settings.ConnectionString);
         (builder.Pooling, builder.Enlist) = (false, false);
+        // Given several hosts, Npgsql would avoid one for 10 s after it has ended a connection.
+        builder.HostRecheckSeconds = 0;
         (builder.AutoPrepareMinUsages, builder.MaxAutoPrepare) = (2, PreparedStatements);
         Place = PlaceOf(settings);
         _connection = new NpgsqlConnection(builder.ConnectionString);

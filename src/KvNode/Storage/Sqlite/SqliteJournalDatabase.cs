@@ -66,12 +66,8 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
         }
     }
 
-    public bool HasStayedUp() => true;
-
-    public void BeginRecovery()
-    {
-        // A file cannot lose commits while this process lives.
-    }
+    /// <summary>A file cannot lose commits while this process lives.</summary>
+    public bool HasAllCommits() => true;
 
     /// <summary>An open connection would keep the log from being merged into the file.</summary>
     public void Dispose() => SqliteConnection.ClearAllPools();

@@ -16,11 +16,7 @@ public sealed class PostgresLockTests : IDisposable
 
     public PostgresLockTests()
     {
-        // The name tells this node's connections from those of other tests.
-        var settings = _home.Settings("entries");
-        _lock = new PostgresLock(
-            settings with { ConnectionString = $"{settings.ConnectionString};Application Name={settings.Schema}" },
-            Patience);
+        _lock = new PostgresLock(NamedConnections.Of(Settings), Patience);
         _table = PostgresEntryTable.Open(_lock.Settings with { Lock = _lock });
         _lock.Claim();
     }
@@ -66,7 +62,7 @@ public sealed class PostgresLockTests : IDisposable
         Assert.Throws<TableStoppedException>(() => Open(journal));
         Assert.Throws<TableStoppedException>(_table.OpenWriter);
         Assert.Throws<TableStoppedException>(() => ((IEntryTable)_table).OpenDigests().WritePosition(null));
-        Assert.Throws<TableStoppedException>(() => _lock.Renew());
+        Assert.Throws<TableStoppedException>(_lock.Renew);
     }
 
     /// <summary>Earlier releases take the lock, but store no token.</summary>
@@ -83,29 +79,61 @@ public sealed class PostgresLockTests : IDisposable
     [Fact]
     public void A_node_that_was_refused_before_its_claim_leaves_the_owner_in_place()
     {
-        var term = _lock.Renew();
         Disconnect();
         Take(_table.Id).Dispose();
         using var session = new PostgresSession(Settings);
         // Waits until the server has noticed that.
         session.Execute($"SELECT pg_advisory_xact_lock(hashtextextended('akka-kv {_table.Id}', 0))");
 
-        Assert.Equal(term + 1, _lock.Renew());
-        _table.OpenWriter().Dispose();
+        _lock.Renew();
         IsTaken();
+        _table.OpenWriter().Dispose();
     }
 
     [Fact]
-    public void After_a_lost_connection_the_journal_gets_no_new_one_before_it_is_read_again()
+    public void A_kept_connection_is_not_replaced_once_another_node_has_claimed_the_schema()
     {
-        using var journal = Journal(isSynced: false);
-        using var first = Open(journal);
+        var digests = ((IEntryTable)_table).OpenDigests();
+        using var history = new PostgresHistory(_lock);
+        digests.WritePosition(null);
+        Assert.True(history.TryReplace(null, "first"));
         Disconnect();
+        using (var next = Take(_table.Id))
+            next.Claim();
 
-        Assert.Contains("must be read again", Assert.Throws<EntryTableException>(() => Open(journal)).Message);
+        Assert.Throws<TableStoppedException>(() => digests.WritePosition(null));
+        Assert.Throws<TableStoppedException>(() => history.TryReplace("first", "second"));
+    }
 
-        journal.BeginRecovery();
+    [Fact]
+    public void A_node_that_loses_its_connection_before_its_claim_cannot_claim()
+    {
+        Disconnect();
+        using (var next = new PostgresLock(_lock.Settings, Patience))
+        {
+            next.Take(_table.Id);
+            Disconnect();
+
+            Assert.Contains("does not hold the lock", Assert.Throws<EntryTableException>(next.Claim).Message);
+        }
+
+        _lock.Renew();
+    }
+
+    [Fact]
+    public void A_server_that_lacks_the_last_event_gets_no_new_one_before_the_journal_is_read_again()
+    {
+        const string endsWithSeven = "SELECT $1 = 'journal' AND $2 <= 7";
+        using var journal = Journal(isSynced: false);
+        journal.End = new PostgresJournalEnd(endsWithSeven, "journal", 7);
         Open(journal).Dispose();
+        Assert.True(journal.HasAllCommits());
+
+        journal.End = new PostgresJournalEnd(endsWithSeven, "journal", 8);
+        journal.Disconnect();
+
+        Assert.False(journal.HasAllCommits());
+        Assert.Contains("must be read again", Assert.Throws<EntryTableException>(() => Open(journal)).Message);
     }
 
     [Theory]
@@ -144,12 +172,5 @@ public sealed class PostgresLockTests : IDisposable
         Assert.Contains("another node is using PostgreSQL 127.0.0.1:", refusal.Message);
     }
 
-    /// <summary>Ends the node's connections, as a restart of the server does.</summary>
-    private void Disconnect()
-    {
-        using var session = new PostgresSession(Settings);
-        var end = "SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity "
-            + $"WHERE application_name = '{Settings.Schema}'";
-        Assert.True(SpinWait.SpinUntil(() => session.Text(end) == "0", Patience), "the connections have not ended");
-    }
+    private void Disconnect() => NamedConnections.End(Settings);
 }

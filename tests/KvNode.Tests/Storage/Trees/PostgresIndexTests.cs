@@ -87,7 +87,7 @@ public sealed class PostgresIndexTests : IDisposable
     public void A_batch_of_digests_is_looked_up_by_its_keys_where_the_planner_would_scan()
     {
         Execute("ANALYZE entry_stamp");
-        using var link = new PostgresLink(_home.Settings("entries"));
+        using var link = new PostgresLink(_home.Settings("entries"), PostgresDigests.Prepare);
 
         var plan = link.Run(session => session.Text("EXPLAIN SELECT * FROM entry_stamp WHERE place = ANY('{a,b}')"));
 
