@@ -59,7 +59,7 @@ public class PostgresTests
         Assert.Empty(HistoryChecker.Objections(history.Operations));
     }
 
-    private static string[] ConfiguredFor(PostgresServer server) =>
+    internal static string[] ConfiguredFor(PostgresServer server) =>
     [
         "--config", Path.Combine(Repository.Root, "hocon", "postgres.conf"),
         "--set", $"kv.storage.postgres.connection-string={server.ConnectionString}",
