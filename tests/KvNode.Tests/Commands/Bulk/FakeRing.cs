@@ -59,7 +59,7 @@ internal sealed class FakeRing : HttpMessageHandler
         {
             return batch is null
                 ? Page(HttpUtility.ParseQueryString(request.RequestUri.Query)["after"] ?? "")
-                : Answer(200, new { results = batch["operations"]!.AsArray().Select(Put).ToList() });
+                : Answer(200, new { results = batch["operations"]!.AsArray().Select(Run).ToList() });
         }
     }
 
@@ -82,6 +82,16 @@ internal sealed class FakeRing : HttpMessageHandler
             .Select(entry => new { key = entry.Key, version, value = Encoding.UTF8.GetBytes(entry.Value) })
             .ToList();
         return Answer(200, new { entries, next = entries.Count == 1000 ? entries[^1].key : null });
+    }
+
+    private object Run(JsonNode? operation)
+    {
+        var key = (string)operation!["key"]!;
+        if ((string?)operation["op"] != "get")
+            return Put(operation);
+        return Values.TryGetValue(key, out var value)
+            ? new { key, status = 200, version = AnyVersion, value = Encoding.UTF8.GetBytes(value) }
+            : new { key, status = 404 };
     }
 
     private object Put(JsonNode? put)

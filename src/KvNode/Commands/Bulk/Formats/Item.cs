@@ -11,6 +11,9 @@ internal sealed record Item(Place Place, string Key, byte[] Value, DateTimeOffse
     /// <summary>What the source keeps with this entry and the store cannot, as a sentence's end.</summary>
     public string? Loss { get; init; }
 
+    /// <summary>False if it is empty in a format where a value that was left out looks the same.</summary>
+    public bool HasValue { get; init; } = Value.Length > 0;
+
     public static Item Bad(Place place, string problem) => new(place, "", []) { Problem = problem };
 
     /// <summary>Runs a parser, whose <see cref="FormatException"/> makes the record a bad one.</summary>

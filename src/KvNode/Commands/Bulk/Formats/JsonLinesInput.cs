@@ -49,7 +49,7 @@ internal static class JsonLinesInput
             (null, null) => throw new FormatException("It has neither 'value' nor 'valueBase64'."),
             _ => throw new FormatException("It has both 'value' and 'valueBase64'. Keep one."),
         };
-        return new(place, key, value, Cells.ParseTime(members.Text("expiresat") ?? ""));
+        return new(place, key, value, Cells.ParseTime(members.Text("expiresat") ?? "")) { HasValue = true };
     }
 
     private static JsonDocument Document(string line)

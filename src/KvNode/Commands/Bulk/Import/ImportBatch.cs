@@ -31,6 +31,8 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     /// <summary>The keys for which a node may still hold a put that would overwrite a later one.</summary>
     public HashSet<string> InDoubt { get; } = new(StringComparer.Ordinal);
 
+    public IEnumerable<string> Keys => _lines.Keys;
+
     public bool HasEntries => _lines.Count > 0;
 
     public bool IsFull => _records >= MaxRecords || _size >= MaxSize;

@@ -30,6 +30,9 @@ internal static class ImportCommand
     private static readonly Option<bool> NoOverwrite =
         DataCommand.Flag("--no-overwrite", "skip keys that already have a value");
 
+    private static readonly Option<bool> AllowBlanking =
+        DataCommand.Flag("--allow-blanking", "let an input without values replace existing values with empty ones");
+
     private static readonly Option<bool> Resume =
         DataCommand.Flag("--resume", "continue an interrupted import of this input, if there is one");
 
@@ -52,7 +55,8 @@ internal static class ImportCommand
     public static Command Create() => BulkCommand.Running(
         new("import", "Stores the entries of a file or pipe: JSON Lines, CSV, or an export of etcd or Consul")
         {
-            Source, Prefix, Format, TextEncoding, SkipBadLines, NoOverwrite, Resume, AssumeStopped, State, MaxLineSize,
+            Source, Prefix, Format, TextEncoding, SkipBadLines, NoOverwrite, AllowBlanking, Resume, AssumeStopped,
+            State, MaxLineSize,
         },
         RunAsync);
 
@@ -64,6 +68,7 @@ internal static class ImportCommand
             parsed.GetValue(NoOverwrite), parsed.GetValue(SkipBadLines), parsed.GetValue(AssumeStopped))
         {
             Patience = command.Timeout,
+            AllowBlanking = parsed.GetValue(AllowBlanking),
         };
         var encoding = parsed.GetValue(TextEncoding) is { } name
             ? CommandFailure.FromOptions(() => InputEncoding.Named(name))

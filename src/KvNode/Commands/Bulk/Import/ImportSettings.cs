@@ -14,6 +14,9 @@ internal sealed record ImportSettings(
     /// </summary>
     public TimeSpan LongestBatch => TimeSpan.FromSeconds(Math.Clamp(Patience.TotalSeconds / 3, 5, 60));
 
+    /// <summary>An input without values may replace those in the ring with empty ones.</summary>
+    public bool AllowBlanking { get; init; }
+
     public ImportWording Wording { get; init; } = ImportWording.Default;
 
     /// <summary>The id of the snapshot that is restored; null for any other input.</summary>

@@ -12,6 +12,7 @@ internal sealed class Importer(
     private readonly Queue<(ImportBatch Batch, Task Writing, ImportPosition Mark)> _running = new();
     private readonly Tally _tally = new();
     private readonly HashSet<string> _inDoubt = new(StringComparer.Ordinal);
+    private readonly BlankingCheck _blanking = new(client, settings);
     private bool _hasBegun;
 
     /// <summary>What an early end leaves behind, for the user; null if nothing was sent.</summary>
@@ -25,7 +26,7 @@ internal sealed class Importer(
     /// <exception cref="KvException">The ring has failed or refused.</exception>
     public async Task<Tally> RunAsync(IEnumerable<Item> input, bool resume, Func<double?> share)
     {
-        using var items = input.GetEnumerator();
+        using var items = input.Select(_blanking.Observe).GetEnumerator();
         _tally.Earlier = await checkpoints.BeginAsync(items, resume);
         try
         {
@@ -99,6 +100,7 @@ internal sealed class Importer(
                 + "First make sure that every node is either ready or stopped.");
         }
 
+        await _blanking.RequireHarmlessAsync(batch.Keys);
         _hasBegun |= batch.HasEntries;
         _running.Enqueue((batch, batch.WriteAsync(client), checkpoints.Mark()));
     }
