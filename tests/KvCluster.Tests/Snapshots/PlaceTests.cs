@@ -16,6 +16,12 @@ public sealed class PlaceTests : IDisposable
     [InlineData("save s3:/bucket", 2, "a folder or s3://bucket/path")]
     [InlineData("save bucket --s3-endpoint $KV_URL", 2, "need a place of the form")]
     [InlineData("list s3://bucket/../b --s3-endpoint $KV_URL", 2, "must not contain")]
+    [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-addressing host", 2, "path or virtual")]
+    [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-addressing virtual", 2, "needs a host name")]
+    [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-ca /dev/null", 2, "holds no PEM certificate")]
+    [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-ca missing", 2, "Check --s3-ca")]
+    [InlineData("prune .", 2, "which snapshots to keep")]
+    [InlineData($"delete . --id {Id}", 1, "holds no snapshot")]
     [InlineData("verify . --id ../other", 2, "not the id of a snapshot")]
     [InlineData("restore . --overwrite --no-overwrite", 2, "not both")]
     [InlineData("list s3://bucket --s3-endpoint $KV_URL", 1, "Set AWS_ACCESS_KEY_ID")]
@@ -44,8 +50,10 @@ public sealed class PlaceTests : IDisposable
             "HTTP/1.1 200 OK\r\nContent-Length: 100\r\nConnection: close\r\n\r\n{",
             ScriptedServer.Answer(200, "application/json", Manifest));
 
-        Assert.Equal($"The snapshot {Id} is intact: 0 entries of the ring r.", await _shell.Run(
-            $"{Seaweed.Credentials}; akka-kv snapshot verify s3://bucket --s3-endpoint {store.Url} --s3-region here"));
+        var said = await _shell.Run(
+            $"{Seaweed.Credentials}; akka-kv snapshot verify s3://bucket --s3-endpoint {store.Url} --s3-region here");
+
+        Assert.EndsWith($"Trying again for up to 120 s.\nThe snapshot {Id} is intact: 0 entries of the ring r.", said);
 
         static string Page(string content) =>
             ScriptedServer.Answer(200, "application/xml", $"<ListBucketResult>{content}</ListBucketResult>");

@@ -8,8 +8,11 @@ internal sealed class Seaweed : IDisposable
     private const string Identities =
         """{"identities":[{"name":"kv","credentials":[{"accessKey":"id","secretKey":"key"}],"actions":["Admin"]}]}""";
 
+    private const string Retention =
+        "<ObjectLockConfiguration><ObjectLockEnabled>Enabled</ObjectLockEnabled><Rule><DefaultRetention>"
+        + "<Mode>COMPLIANCE</Mode><Days>1</Days></DefaultRetention></Rule></ObjectLockConfiguration>";
+
     private readonly TestFolder _folder = new();
-    private readonly int _port = FreePorts.Next();
     private readonly ChildProcess _server;
 
     public Seaweed()
@@ -25,7 +28,7 @@ internal sealed class Seaweed : IDisposable
             [
                 "-logtostderr", "server", $"-dir={folder}", "-ip=127.0.0.1", "-ip.bind=127.0.0.1",
                 "-master.telemetry=false", "-master.peers=none", "-master.volumeSizeLimitMB=64", "-volume.max=32",
-                "-s3", $"-s3.port={_port}", "-s3.port.iceberg=0", $"-s3.config={folder}/s3.json",
+                "-s3", $"-s3.port={Port}", "-s3.port.iceberg=0", $"-s3.config={folder}/s3.json",
                 $"-s3.localSocket={folder}/s3.sock", $"-filer.localSocket={folder}/filer.sock",
                 .. ports.Select(name => $"-{name}={FreePorts.Next()}"),
             ],
@@ -38,14 +41,29 @@ internal sealed class Seaweed : IDisposable
         "unset ${!AWS_@}; export HOME=$PWD AWS_EC2_METADATA_DISABLED=true "
         + "AWS_ACCESS_KEY_ID=id AWS_SECRET_ACCESS_KEY=key";
 
-    public string Options => $"--s3-endpoint http://127.0.0.1:{_port} --s3-region us-east-1";
+    public int Port { get; } = FreePorts.Next();
 
-    public async Task CreateBucket(Shell shell, string name)
+    public string Options => $"--s3-endpoint http://127.0.0.1:{Port} --s3-region us-east-1";
+
+    /// <summary>The command for a signed request.</summary>
+    public string Curl(string target) =>
+        $"curl -sSf --aws-sigv4 aws:amz:us-east-1:s3 -u id:key 'http://127.0.0.1:{Port}/{target}'";
+
+    /// <param name="withObjectLock">It then keeps each new version for a day, against anyone's will.</param>
+    public async Task CreateBucket(Shell shell, string name, bool withObjectLock = false)
     {
-        var put = $"curl -sSf -X PUT --aws-sigv4 aws:amz:us-east-1:s3 -u id:key http://127.0.0.1:{_port}/{name}";
+        var put = $"{Curl(name)} -X PUT" + (withObjectLock ? " -H 'x-amz-bucket-object-lock-enabled: true'" : "");
         await Eventually.Holds(
             () => shell.Run(put), said => said == "" || _server.HasExited, "a new bucket", Shell.Limit, everyMs: 200);
         Assert.False(_server.HasExited, _server.Output);
+        if (!withObjectLock)
+            return;
+        // Older versions of curl do not send the hash that they sign.
+        Assert.Equal("", await shell.Run(
+            $"""
+            {Curl($"{name}?object-lock=")} -X PUT -H 'Content-Type: application/xml' --data-binary '{Retention}' \
+              -H "x-amz-content-sha256: $(printf %s '{Retention}' | sha256sum | cut -c -64)"
+            """));
     }
 
     public void Dispose()

@@ -69,6 +69,40 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
             """));
     }
 
+    [Fact, Needs(Need.ShellTools)]
+    public async Task The_snapshots_of_an_emptied_ring_go_only_when_the_operator_removes_them()
+    {
+        var said = await _shell.Run(
+            """
+            save() { akka-kv snapshot save place --prefix emptied/ --timeout 1m "$@"; }
+            count() { echo "left: $(ls place | wc -l)"; }
+            akka-kv put emptied/k value
+            save > /dev/null 2>&1
+            akka-kv delete emptied/k
+            id=$(save --keep 1); count
+            akka-kv snapshot prune place --keep 1 --accept-drop --dry-run; count
+            akka-kv snapshot prune place --keep 1 --accept-drop; count
+            akka-kv snapshot delete place --id $id --dry-run; count
+            akka-kv snapshot delete place --id $id; count
+            """);
+
+        Assert.Matches(
+            @"
+Keeping .*
+.*dropped sharply.*
+left: 2
+Would prune .*
+left: 2
+Pruned .*
+left: 1
+"
+            + @"Would delete .*
+left: 1
+Deleted .*
+left: 0$",
+            said);
+    }
+
     [Fact]
     public async Task Keys_that_are_limited_to_the_prefix_save_and_restore_a_secured_ring()
     {

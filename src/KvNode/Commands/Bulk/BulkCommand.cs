@@ -79,6 +79,8 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
 
     public static TimeSpan TimeoutIn(ParseResult parsed) => Runner.TimeoutIn(parsed);
 
+    public static bool HasTimeout(ParseResult parsed) => parsed.GetValue(Runner.Timeout) is not null;
+
     private static Task<int> RunAsync(ParseResult parsed, Func<BulkCommand, Task> run)
     {
         BulkCommand? command = null;

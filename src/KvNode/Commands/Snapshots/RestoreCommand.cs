@@ -44,7 +44,7 @@ internal static class RestoreCommand
             Patience = command.Timeout,
         };
 
-        using var place = PlaceOptions.Open(parsed);
+        using var place = PlaceOptions.Open(parsed, progress.Note);
         var snapshot = new SnapshotCatalog(place).Open(PlaceOptions.IdIn(parsed), progress.Note);
         var state = StateOf(parsed, place, snapshot.Id);
         progress.Note($"Using the snapshot {snapshot.Id}: {SnapshotText.Summary(snapshot.Manifest)}.");

@@ -8,32 +8,105 @@ namespace KvNode.Commands.Snapshots;
 internal sealed class SnapshotCatalog(ISnapshotPlace place)
 {
     /// <returns>The oldest first.</returns>
-    public IReadOnlyList<StoredSnapshot> List() =>
-    [
-        .. place.Folders().Where(SnapshotNames.IsId).Order(StringComparer.Ordinal)
-            .Select(Find).OfType<StoredSnapshot>(),
-    ];
+    public IReadOnlyList<StoredSnapshot> List() => [.. Ids().Select(id => Find(id)).OfType<StoredSnapshot>()];
+
+    /// <summary>Reads no manifest, so an unreadable one does not hold it up.</summary>
+    public IReadOnlyList<StoredSnapshot> ListUnfinished()
+    {
+        try
+        {
+            return
+            [
+                .. Ids().Select(id => Find(id, skipFinished: true)).OfType<StoredSnapshot>()
+                    .Where(snapshot => snapshot.Status == SnapshotStatus.Unfinished),
+            ];
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // The first save creates the place.
+            return [];
+        }
+    }
+
+    /// <exception cref="CommandFailure">There is no such snapshot.</exception>
+    public StoredSnapshot Get(string id) => Find(id) ?? throw Unusable($"{place.Name} holds no snapshot {id}.");
 
     /// <param name="id">Null for the newest.</param>
     /// <exception cref="CommandFailure">There is no such snapshot, or it has no usable manifest.</exception>
-    public SnapshotReader Open(string? id, Action<string> note) => (id is null ? Newest(note) : Find(id)) switch
+    public SnapshotReader Open(string? id, Action<string> note) => (id is null ? Newest(note) : Get(id)) switch
     {
         { Manifest: { } manifest } found => new(place, found.Id, manifest),
         { Problem: { } problem } => throw Unusable(problem),
-        { } found => throw Unusable(
+        var found => throw Unusable(
             $"{place.PathOf(found.Id, SnapshotNames.Manifest)} is missing, so the snapshot is unfinished."),
-        null => throw Unusable($"{place.Name} holds no snapshot {id}."),
     };
 
-    /// <summary>The manifest goes first, so that what an interruption leaves does not pass for complete.</summary>
-    public void Delete(StoredSnapshot snapshot)
+    /// <summary>
+    /// The manifest goes first, so that what an interruption leaves does not pass for complete. The mark of
+    /// <see cref="TryAbandon"/> goes last.
+    /// </summary>
+    public Removal Delete(string id)
     {
-        foreach (var file in snapshot.Files.OrderBy(file => file.Name != SnapshotNames.Manifest))
-            place.Delete(snapshot.Id, file.Name);
+        var files = FilesOf(id).Select(file => file.Name)
+            .OrderBy(file => (file != SnapshotNames.Manifest, file == SnapshotNames.Abandoned));
+        var removal = Removal.Deleted;
+        foreach (var file in files)
+        {
+            if (place.Delete(id, file) == Removal.Hidden)
+                removal = Removal.Hidden;
+        }
+
+        return removal;
+    }
+
+    /// <summary>
+    /// Precedes the deletion of an unfinished snapshot, whose save may still run. This writes a mark and then looks for
+    /// the manifest; the save writes the manifest and then, in <see cref="RequireUntouched"/>, looks for the mark. At
+    /// least one sees the other, so a save never reports success, and prunes, while its parts are being deleted.
+    /// </summary>
+    /// <returns>False if it has been finished meanwhile. The mark stays, as another command may rely on it.</returns>
+    public bool TryAbandon(StoredSnapshot snapshot)
+    {
+        try
+        {
+            if (!snapshot.IsMarkedAbandoned)
+                place.Write(snapshot.Id, SnapshotNames.Abandoned, ArraySegment<byte>.Empty);
+        }
+        catch (PlaceFailure e) when (e.Trouble == PlaceTrouble.Full)
+        {
+            // Only the deletion can make room, and a place that takes no empty file takes no manifest either.
+        }
+
+        return !FilesOf(snapshot.Id).Exists(file => file.Name == SnapshotNames.Manifest);
+    }
+
+    /// <exception cref="IOException">Another command has begun to delete the snapshot that is being saved.</exception>
+    public void RequireUntouched(string id, SnapshotManifest manifest)
+    {
+        // In this order: a mark that is gone again has outlasted the parts.
+        if (place.Read(id, SnapshotNames.Abandoned, limit: 0) is not null
+            || manifest.Parts.Select(part => part.Name).Except(FilesOf(id).Select(file => file.Name)).Any())
+        {
+            throw new IOException(
+                $"The snapshot {id} was removed while it was being saved, for example by a later save that needed the "
+                + "room. Save again.");
+        }
+    }
+
+    /// <summary>Tells an outage of the whole place from the trouble of one snapshot.</summary>
+    /// <exception cref="IOException">The place cannot be listed either.</exception>
+    public void RequireReachable(Exception failure)
+    {
+        if (failure is PlaceFailure { Trouble: PlaceTrouble.Outage })
+            place.Folders();
     }
 
     private static CommandFailure Unusable(string why) =>
         new(ExitCode.Failure, $"{why} To choose another with --id, see 'akka-kv snapshot list'.");
+
+    private IEnumerable<string> Ids() => place.Folders().Where(SnapshotNames.IsId).Order(StringComparer.Ordinal);
+
+    private List<StoredFile> FilesOf(string id) => [.. place.Files(id).Where(file => SnapshotNames.IsFile(file.Name))];
 
     private StoredSnapshot Newest(Action<string> note)
     {
@@ -44,15 +117,16 @@ internal sealed class SnapshotCatalog(ISnapshotPlace place)
         return newest;
     }
 
-    private StoredSnapshot? Find(string id)
+    private StoredSnapshot? Find(string id, bool skipFinished = false)
     {
         List<StoredFile> files = [];
         try
         {
-            files.AddRange(place.Files(id).Where(file => SnapshotNames.IsFile(file.Name)));
-            if (files.Count == 0)
+            files = FilesOf(id);
+            var isFinished = files.Exists(file => file.Name == SnapshotNames.Manifest);
+            if (files.Count == 0 || (isFinished && skipFinished))
                 return null;
-            return files.Exists(file => file.Name == SnapshotNames.Manifest) && ReadManifest(id) is { } manifest
+            return isFinished && ReadManifest(id) is { } manifest
                 ? new(id, files, manifest, FirstFault(id, files, manifest))
                 : new(id, files);
         }
@@ -63,6 +137,11 @@ internal sealed class SnapshotCatalog(ISnapshotPlace place)
         catch (UnauthorizedAccessException e)
         {
             return new(id, files, Problem: $"{e.Message} Only the user who saved a snapshot can read it.");
+        }
+        catch (IOException e)
+        {
+            RequireReachable(e);
+            return new(id, files, Problem: e.Message);
         }
     }
 

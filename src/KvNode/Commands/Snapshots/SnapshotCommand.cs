@@ -4,7 +4,7 @@ using KvNode.Commands.Data;
 
 namespace KvNode.Commands.Snapshots;
 
-/// <summary><c>akka-kv snapshot</c>, and its two commands that need no ring.</summary>
+/// <summary><c>akka-kv snapshot</c>, and its commands <c>list</c> and <c>verify</c>.</summary>
 internal static class SnapshotCommand
 {
     public const string Name = "snapshot";
@@ -19,11 +19,13 @@ internal static class SnapshotCommand
         BulkCommand.RunningWithoutRing(
             PlaceOptions.AddTo(new("verify", "Checks every checksum, line and count") { PlaceOptions.Id }), Verify),
         RestoreCommand.Create(),
+        RemovalCommands.CreateDelete(),
+        RemovalCommands.CreatePrune(),
     };
 
     private static void List(ParseResult parsed, Progress progress)
     {
-        using var place = PlaceOptions.Open(parsed);
+        using var place = PlaceOptions.Open(parsed, progress.Note);
         var snapshots = new SnapshotCatalog(place).List();
         if (snapshots.Count == 0)
         {
@@ -39,7 +41,7 @@ internal static class SnapshotCommand
 
     private static void Verify(ParseResult parsed, Progress progress)
     {
-        using var place = PlaceOptions.Open(parsed);
+        using var place = PlaceOptions.Open(parsed, progress.Note);
         var snapshot = new SnapshotCatalog(place).Open(PlaceOptions.IdIn(parsed), progress.Note);
         snapshot.Verify(prefix: "", progress);
         progress.Note($"The snapshot {snapshot.Id} is intact: {SnapshotText.Summary(snapshot.Manifest)}.");

@@ -10,13 +10,14 @@ namespace KvNode.Commands.Snapshots;
 internal sealed class SnapshotSaver(
     KvClient client, RingChecks ring, ISnapshotPlace place, Progress progress, TimeProvider time)
 {
+    private const string NothingSaved = "No snapshot was saved. Earlier snapshots are untouched.";
+
     private readonly SnapshotCatalog _catalog = new(place);
-    private Func<string?> _aftermath = () => null;
 
     public int PartLength { get; init; } = SnapshotPart.FullLength;
 
     /// <summary>What an early end leaves behind, for the user; null if nothing.</summary>
-    public string? Aftermath => _aftermath();
+    public string? Aftermath { get; private set; }
 
     /// <param name="chance">Keeps apart the ids of saves that start at once.</param>
     public async Task<SnapshotReader> SaveAsync(string prefix, int chance)
@@ -27,24 +28,55 @@ internal sealed class SnapshotSaver(
         if (identity is null)
             progress.Note("The ring has no identity yet, so this snapshot will never be pruned, nor replace another.");
 
+        Aftermath = NothingSaved;
+        Sweep(snapshot => SnapshotRetention.IsAbandoned(snapshot, time.GetUtcNow()));
         var start = time.GetUtcNow();
         var id = SnapshotNames.Id(start, chance);
-        using var target = new SnapshotTarget(place, id, prefix, PartLength);
-        _aftermath = () => target.Aftermath;
-        progress.Begin("Saving");
-        await new Exporter(client, target, progress).RunAsync();
-        return Finish(id, target.Describe(identity, start, time.GetUtcNow()));
+        try
+        {
+            using var target = new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength);
+            progress.Begin("Saving");
+            await new Exporter(client, target, progress).RunAsync();
+            return Finish(id, target.Describe(identity, start, time.GetUtcNow()));
+        }
+        catch (Exception e) when (e is not PlaceFailure { Trouble: PlaceTrouble.Outage })
+        {
+            Withdraw(id);
+            throw;
+        }
     }
 
-    public void Prune(SnapshotReader saved, SnapshotRetention retention)
+    public void Prune(string id, SnapshotRetention retention)
     {
         if (retention.KeepsAll)
             return;
-        _aftermath = () => $"The snapshot {saved.Id} is complete, but pruning is not. The next save tries again.";
-        foreach (var snapshot in retention.Surplus(_catalog.List(), saved.Id, saved.Manifest))
+        Aftermath = $"The snapshot {id} is complete, but pruning is not. The next save tries again.";
+        var snapshots = _catalog.List();
+        new SnapshotPruner(place, progress.Note).Prune(snapshots, retention.AfterSave(snapshots, id, time.GetUtcNow()));
+    }
+
+    /// <returns>Whether it has removed any. Remains that cannot be removed are named, and fail no save.</returns>
+    private bool Sweep(Func<StoredSnapshot, bool> isDue)
+    {
+        var pruner = new SnapshotPruner(place, progress.Note);
+        pruner.Sweep(_catalog.ListUnfinished().Where(isDue));
+        return pruner.Removed > 0;
+    }
+
+    private void Write(string id, string file, ArraySegment<byte> content)
+    {
+        Aftermath = file == SnapshotNames.Manifest
+            ? $"To see whether the snapshot is complete, run 'akka-kv snapshot verify' with --id {id}."
+            : $"The snapshot {id} is unfinished, and a later save will remove it. Earlier snapshots are untouched.";
+        try
         {
-            _catalog.Delete(snapshot);
-            progress.Note($"Pruned {snapshot.Id}.");
+            place.Write(id, file, content);
+        }
+        catch (PlaceFailure e) when (e.Trouble == PlaceTrouble.Full)
+        {
+            if (!Sweep(snapshot => SnapshotRetention.YieldsTo(snapshot, id)))
+                throw;
+            place.Write(id, file, content);
         }
     }
 
@@ -52,13 +84,31 @@ internal sealed class SnapshotSaver(
     {
         if (manifest.Fault() is { } fault)
             throw new InvalidDataException($"The snapshot could not be restored: {fault}. Use 'akka-kv backup'.");
-        new SnapshotReader(place, id, manifest).Verify(manifest.Prefix, progress);
+        _catalog.RequireUntouched(id, manifest);
+        var saved = new SnapshotReader(place, id, manifest);
+        saved.Verify(manifest.Prefix, progress);
 
-        _aftermath = () => $"To see whether the snapshot is complete, run 'akka-kv snapshot verify' with --id {id}.";
         var json = manifest.ToJson();
-        place.Write(id, SnapshotNames.Manifest, json);
-        var saved = _catalog.Open(id, progress.Note);
-        return saved.Manifest.ToJson().SequenceEqual(json) ? saved : throw new InvalidDataException(
-            $"{place.PathOf(id, SnapshotNames.Manifest)} differs from what was written. Check the storage.");
+        Write(id, SnapshotNames.Manifest, json);
+        _catalog.RequireUntouched(id, manifest);
+        return place.Read(id, SnapshotNames.Manifest, json.Length)?.Bytes.SequenceEqual(json) == true
+            ? saved
+            : throw new InvalidDataException(
+                $"{place.PathOf(id, SnapshotNames.Manifest)} differs from what was written. Check the storage.");
+    }
+
+    private void Withdraw(string id)
+    {
+        if (Aftermath == NothingSaved)
+            return;
+        try
+        {
+            _catalog.Delete(id);
+            Aftermath = NothingSaved;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            progress.Note($"The files of this save could not be removed. {e.Message}");
+        }
     }
 }

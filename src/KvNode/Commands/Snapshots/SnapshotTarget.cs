@@ -3,13 +3,14 @@ using System.Text.Json;
 using KvNode.Commands.Bulk.Export;
 using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Snapshots.Layout;
-using KvNode.Commands.Snapshots.Places;
 
 namespace KvNode.Commands.Snapshots;
 
 /// <summary>Cuts an export into parts. Each is compressed in memory, so no temporary file is needed.</summary>
+/// <param name="write">Stores a file of the snapshot.</param>
 /// <param name="partLength">The bytes of lines after which a part ends.</param>
-internal sealed class SnapshotTarget(ISnapshotPlace place, string id, string prefix, int partLength) : IExportTarget
+internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, string prefix, int partLength)
+    : IExportTarget
 {
     private readonly List<SnapshotPart> _parts = [];
     private readonly MemoryStream _packed = new();
@@ -21,9 +22,8 @@ internal sealed class SnapshotTarget(ISnapshotPlace place, string id, string pre
 
     public bool IsTerminal => false;
 
-    public string Aftermath => _parts.Count == 0
-        ? "No snapshot was saved."
-        : $"The snapshot {id} is unfinished. Earlier snapshots are untouched.";
+    /// <summary>That is for the save to say, since it may still remove the parts.</summary>
+    public string? Aftermath => null;
 
     public void Write(ReadOnlySpan<byte> lines, ExportState reached)
     {
@@ -68,7 +68,7 @@ internal sealed class SnapshotTarget(ISnapshotPlace place, string id, string pre
         lines.Dispose();
         var name = SnapshotNames.Part(_parts.Count + 1);
         var content = new ArraySegment<byte>(_packed.GetBuffer(), 0, (int)_packed.Length);
-        place.Write(id, name, content);
+        write(name, content);
         var entries = _reached.Entries - before.Entries;
         _parts.Add(new(name, firstKey, _reached.After!, entries, content.Count, SnapshotPart.ChecksumOf(content)));
         _packed.SetLength(0);

@@ -1,21 +1,44 @@
 using Akka.Kv.Client;
+using KvNode.Commands.Data;
 using KvNode.Commands.Snapshots;
-using KvNode.Commands.Snapshots.Layout;
 
 namespace KvNode.Tests.Commands.Snapshots;
 
 public sealed class SaveTests : SnapshotTest
 {
     [Fact]
-    public async Task A_failed_save_stays_unfinished_and_prunes_nothing()
+    public async Task A_failed_save_removes_its_parts_and_prunes_nothing()
     {
         var good = await Save();
         Source.RefusedAfter = "k1500";
 
         await Assert.ThrowsAsync<KvRefusedException>(() => Save(keep: 1));
 
-        Assert.Equal([SnapshotStatus.Complete, SnapshotStatus.Unfinished], Catalog.List().Select(one => one.Status));
-        Assert.Equal(good.Id, Catalog.Open(id: null, Said.WriteLine).Id);
+        Assert.Equal([good.Id], Place.Folders());
+    }
+
+    [Fact]
+    public async Task The_last_snapshot_of_an_emptied_ring_outlives_any_number_of_saves()
+    {
+        var good = await Save(keep: 1);
+        Source.Values.Clear();
+
+        await Save(keep: 1);
+        await Save(keep: 1);
+        var last = await Save(keep: 1);
+
+        Assert.Equal([good.Id, last.Id], Ids);
+        Assert.Contains($"Keeping {good.Id} despite the limits: it has 3,000 entries", Said.ToString());
+    }
+
+    [Fact]
+    public async Task A_snapshot_that_cannot_be_pruned_fails_the_command_after_the_others_are_pruned()
+    {
+        var (plain, stuck) = (await Save(), await Save());
+
+        await Assert.ThrowsAsync<CommandFailure>(() => Save(keep: 1, place: Refusing($"delete {stuck.Id}")));
+
+        Assert.Contains($"{stuck.Id} could not be removed. Refused.{Said.NewLine}Pruned {plain.Id}.", Said.ToString());
     }
 
     [Fact]

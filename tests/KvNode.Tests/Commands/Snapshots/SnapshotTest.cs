@@ -30,26 +30,42 @@ public abstract class SnapshotTest : IDisposable
 
     internal SnapshotCatalog Catalog => new(Place);
 
+    internal IEnumerable<string> Ids => Catalog.List().Select(snapshot => snapshot.Id);
+
     public void Dispose() => _folder.Delete(recursive: true);
 
-    internal async Task<SnapshotReader> Save(int? keep = null, string prefix = "")
+    /// <param name="calls">Their beginning, as in "delete ID".</param>
+    internal WatchedPlace Refusing(string calls) => new(Place, Time)
+    {
+        Before = call =>
+        {
+            if (call.StartsWith(calls))
+                throw new IOException("Refused.");
+        },
+    };
+
+    internal async Task<SnapshotReader> Save(int? keep = null, string prefix = "", ISnapshotPlace? place = null)
     {
         Time.Advance(TimeSpan.FromHours(1));
         using var client = Source.Connect();
         using var probe = Source.Probe();
         var ring = new RingChecks(client, probe, TimeSpan.Zero, Time);
-        var saver = new SnapshotSaver(client, ring, Place, new(Said, false, Time), Time) { PartLength = 100_000 };
+        var saver = new SnapshotSaver(client, ring, place ?? Place, new(Said, false, Time), Time)
+        {
+            PartLength = 100_000,
+        };
         var saved = await saver.SaveAsync(prefix, chance: 0);
-        saver.Prune(saved, new(keep, KeepFor: null));
+        saver.Prune(saved.Id, new(keep, KeepFor: null));
         return saved;
     }
 
-    internal async Task<Tally> Restore(RestoreSettings? settings = null, string? id = null)
+    internal async Task<Tally> Restore(
+        RestoreSettings? settings = null, string? id = null, ISnapshotPlace? place = null)
     {
         using var client = Target.Connect();
         using var probe = Target.Probe();
         var state = new StateFile<ImportState>(Path.Combine(_folder.FullName, "state"), Time);
         var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
-        return await restorer.RunAsync(Catalog.Open(id, Said.WriteLine), state);
+        return await restorer.RunAsync(new SnapshotCatalog(place ?? Place).Open(id, Said.WriteLine), state);
     }
 }

@@ -8,6 +8,9 @@ internal static partial class SnapshotNames
 {
     public const string Manifest = "snapshot.json";
 
+    /// <summary>An empty file that tells a running save that its snapshot is being deleted.</summary>
+    public const string Abandoned = "abandoned";
+
     /// <summary>Marks a file that is still being written.</summary>
     public const string PartialSuffix = ".partial";
 
@@ -28,6 +31,6 @@ internal static partial class SnapshotNames
     [GeneratedRegex(@"\A[0-9]{8}T[0-9]{6}\.[0-9]{3}Z-[0-9a-f]{6}\z")]
     private static partial Regex IdPattern();
 
-    [GeneratedRegex(@"\A([0-9]{5}\.jsonl\.gz|snapshot\.json)(\.partial)?\z")]
+    [GeneratedRegex(@"\A([0-9]{5}\.jsonl\.gz|snapshot\.json|abandoned)(\.partial)?\z")]
     private static partial Regex FilePattern();
 }

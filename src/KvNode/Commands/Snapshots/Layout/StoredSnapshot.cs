@@ -13,6 +13,8 @@ internal sealed record StoredSnapshot(
         (_, null) => SnapshotStatus.Complete,
         _ => SnapshotStatus.Damaged,
     };
+
+    public bool IsMarkedAbandoned => Files.Any(file => file.Name == SnapshotNames.Abandoned);
 }
 
 internal sealed record StoredFile(string Name, long Size, DateTimeOffset WrittenAt);
@@ -27,6 +29,6 @@ internal enum SnapshotStatus
     /// <summary>A part is missing, or has the wrong size.</summary>
     Damaged,
 
-    /// <summary>Its manifest is damaged, has a later format, or belongs to another user.</summary>
+    /// <summary>Its manifest is damaged, has a later format, or cannot be read from the place.</summary>
     Unreadable,
 }

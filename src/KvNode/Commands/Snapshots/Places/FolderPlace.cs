@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using KvNode.Commands.Snapshots.Layout;
 using KvNode.Files;
 
@@ -7,6 +8,10 @@ namespace KvNode.Commands.Snapshots.Places;
 internal sealed class FolderPlace(string root) : ISnapshotPlace
 {
     private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+    /// <summary>The system's codes for a full disk and an exceeded quota.</summary>
+    private static readonly int[] NoRoom =
+        OperatingSystem.IsWindows() ? [39, 112] : [28, OperatingSystem.IsLinux() ? 122 : 69];
 
     public string Name { get; } = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
 
@@ -20,7 +25,7 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
         }
         catch (DirectoryNotFoundException e)
         {
-            throw new IOException($"There is no folder {Name}.", e);
+            throw new DirectoryNotFoundException($"There is no folder {Name}.", e);
         }
     }
 
@@ -61,13 +66,24 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
     public void Write(string id, string file, ArraySegment<byte> content)
     {
         var (folder, path) = (Path.Combine(Name, id), PathOf(id, file));
-        DiskSync.CreateFolder(folder, OwnerOnly | UnixFileMode.UserExecute);
-        WriteFile(path + SnapshotNames.PartialSuffix, content);
-        File.Move(path + SnapshotNames.PartialSuffix, path, overwrite: true);
-        DiskSync.SyncFolder(folder);
+        var partial = path + SnapshotNames.PartialSuffix;
+        try
+        {
+            DiskSync.CreateFolder(folder, OwnerOnly | UnixFileMode.UserExecute);
+            // An earlier attempt may have left it.
+            File.Delete(partial);
+            WriteFile(partial, content);
+            File.Move(partial, path, overwrite: true);
+            DiskSync.SyncFolder(folder);
+        }
+        catch (IOException e) when (IsFull(e))
+        {
+            throw new PlaceFailure(
+                PlaceTrouble.Full, $"{e.Message.TrimEnd('.')}. Make room in {Name}, or keep fewer snapshots.", e);
+        }
     }
 
-    public void Delete(string id, string file)
+    public Removal Delete(string id, string file)
     {
         var folder = Path.Combine(Name, id);
         try
@@ -81,11 +97,17 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
         {
             // Another save has pruned the same snapshot.
         }
+
+        return Removal.Deleted;
     }
 
     public void Dispose()
     {
     }
+
+    /// <summary>By its text: a network share may tell only the sync, whose failure has no code.</summary>
+    private static bool IsFull(IOException failure) => NoRoom.Any(
+        code => failure.Message.Contains(Marshal.GetPInvokeErrorMessage(code).TrimEnd('.'), StringComparison.Ordinal));
 
     private static void WriteFile(string path, ReadOnlySpan<byte> content)
     {

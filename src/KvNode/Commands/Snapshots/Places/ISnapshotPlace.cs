@@ -13,6 +13,7 @@ internal interface ISnapshotPlace : IDisposable
 
     string PathOf(string id, string file);
 
+    /// <exception cref="DirectoryNotFoundException">The place is a folder that does not exist.</exception>
     IReadOnlyList<string> Folders();
 
     /// <returns>None if there is no such folder.</returns>
@@ -23,11 +24,20 @@ internal interface ISnapshotPlace : IDisposable
     FileContent? Read(string id, string file, long limit);
 
     /// <summary>The file appears whole or not at all, and is durable on return.</summary>
+    /// <exception cref="PlaceFailure">At least if the place is full.</exception>
     void Write(string id, string file, ArraySegment<byte> content);
 
     /// <summary>Deletes a file durably, if it exists. A folder goes with its last file.</summary>
-    void Delete(string id, string file);
+    Removal Delete(string id, string file);
 }
 
 /// <param name="Bytes">Empty if the size exceeds the reader's limit.</param>
 internal sealed record FileContent(long Size, byte[] Bytes);
+
+internal enum Removal
+{
+    Deleted,
+
+    /// <summary>A versioned bucket has put a delete marker before the file, and keeps its versions.</summary>
+    Hidden,
+}

@@ -6,13 +6,17 @@ namespace KvNode.Commands.Snapshots.Places;
 /// <summary>Where in S3 the snapshots lie.</summary>
 /// <param name="Root">Begins the key of every object: empty, or ending with a slash.</param>
 /// <param name="Endpoint">Null for Amazon's own.</param>
-internal sealed record S3Address(string Bucket, string Root, Uri? Endpoint, string? Region)
+/// <param name="IsPathStyle">The bucket is named in a request's path, rather than in its host.</param>
+internal sealed record S3Address(string Bucket, string Root, Uri? Endpoint, string? Region, bool IsPathStyle)
 {
     public const string Scheme = "s3://";
 
+    /// <summary>PEM of the only authorities to trust; null for those of the machine.</summary>
+    public string? AuthorityFile { get; init; }
+
     /// <param name="place">Begins with the scheme. Its path is taken literally, without percent-decoding.</param>
-    /// <exception cref="CommandFailure">One of the three is malformed.</exception>
-    public static S3Address Parse(string place, string? endpoint, string? region)
+    /// <exception cref="CommandFailure">One of them is malformed.</exception>
+    public static S3Address Parse(string place, string? endpoint, string? region, string? addressing)
     {
         var names = place[Scheme.Length..].TrimEnd('/').Split('/');
         // Neither the place nor the endpoint is quoted, since either may hold a password.
@@ -23,8 +27,19 @@ internal sealed record S3Address(string Bucket, string Root, Uri? Endpoint, stri
         if (region is not null && !IsName(region))
             throw CommandFailure.Usage($"--s3-region is {Cells.Quote(region)}, but needs a name such as eu-west-1.");
         var root = string.Concat(names[1..].Select(name => $"{name}/"));
-        return new(names[0], root, endpoint is null ? null : ParseEndpoint(endpoint), region);
+        var url = endpoint is null ? null : ParseEndpoint(endpoint);
+        return new(names[0], root, url, region, ChoosesPathStyle(addressing, url));
     }
+
+    private static bool ChoosesPathStyle(string? addressing, Uri? endpoint) => addressing switch
+    {
+        null => endpoint is not null,
+        "path" => true,
+        "virtual" when endpoint?.HostNameType is UriHostNameType.IPv4 or UriHostNameType.IPv6 =>
+            throw CommandFailure.Usage("--s3-addressing virtual needs a host name in --s3-endpoint, not an address."),
+        "virtual" => false,
+        _ => throw CommandFailure.Usage($"--s3-addressing is {Cells.Quote(addressing)}, but must be path or virtual."),
+    };
 
     private static bool IsName(string text) =>
         text.Length > 0 && text.All(c => char.IsAsciiLetterOrDigit(c) || c is '-' or '.' or '_');

@@ -1,114 +1,84 @@
-using System.Net;
-using System.Net.Sockets;
-using System.Xml;
-using Amazon;
-using Amazon.Runtime;
-using Amazon.Runtime.Credentials;
 using Amazon.S3;
 
 namespace KvNode.Commands.Snapshots.Places;
 
-/// <summary>Sets up the SDK's client, bounds its waits, and turns its failures into messages.</summary>
-/// <param name="patience">How long a call may make no progress.</param>
-internal sealed class S3Connection(S3Address address, TimeSpan patience, TimeProvider time) : IDisposable
+/// <summary>
+/// Bounds the waits of the SDK's client, and repeats its calls through an outage. The SDK itself repeats a request only
+/// for a few seconds, and a download that breaks off not at all.
+/// </summary>
+/// <param name="timeout">How long one attempt may make no progress.</param>
+/// <param name="patience">How long a call is repeated, from its first failure.</param>
+internal sealed class S3Connection(
+    AmazonS3Client client, TimeSpan timeout, TimeSpan patience, Action<string> note, TimeProvider time) : IDisposable
 {
-    private const int MaxAttempts = 3;
+    public static readonly TimeSpan DefaultPatience = TimeSpan.FromMinutes(2);
 
-    private AmazonS3Client? _client;
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(5);
 
     /// <param name="what">Follows "Cannot" in a message.</param>
     /// <param name="send">May be run again.</param>
-    /// <exception cref="IOException">The call has failed.</exception>
+    /// <exception cref="PlaceFailure">The call has failed.</exception>
     public T Call<T>(string what, Func<S3Call, Task<T>> send)
     {
-        for (var attempt = 1; ; attempt++)
+        long? firstFailure = null;
+        for (var pause = FirstPause; ; pause = pause * 2 < LongestPause ? pause * 2 : LongestPause)
         {
             try
             {
-                _client ??= new(FindCredentials(), Configure());
-                // The SDK documents no timeout for asynchronous calls.
-                using var silence = new CancellationTokenSource(patience, time);
-                return send(new(_client, () => Prolong(silence), silence.Token)).GetAwaiter().GetResult();
+                return Attempt(what, send);
             }
-            catch (IOException) when (attempt < MaxAttempts)
+            catch (PlaceFailure e) when (e.Trouble == PlaceTrouble.Outage)
             {
-                // The SDK repeats a failed request, but not a download that breaks off.
+                if (firstFailure is null)
+                    note($"{e.Message} Trying again for up to {patience.TotalSeconds:0.###} s.");
+                var spent = time.GetElapsedTime(firstFailure ??= time.GetTimestamp());
+                if (spent >= patience)
+                {
+                    throw new PlaceFailure(
+                        e.Trouble,
+                        $"{e.Message} Gave up after {spent.TotalSeconds:0} s. "
+                        + "Check the store and --s3-endpoint, or raise --timeout.",
+                        e);
+                }
             }
-            catch (Exception e) when (e is AmazonServiceException or AmazonClientException or HttpRequestException
-                or IOException or SocketException or OperationCanceledException or TimeoutException or XmlException)
-            {
-                throw new IOException($"Cannot {what}: {Explain(e)}", e);
-            }
+
+            using var timer = new PeriodicTimer(pause, time);
+            timer.WaitForNextTickAsync().AsTask().GetAwaiter().GetResult();
         }
     }
 
-    public void Dispose() => _client?.Dispose();
+    public void Dispose() => client.Dispose();
 
-    private static AWSCredentials FindCredentials()
+    private T Attempt<T>(string what, Func<S3Call, Task<T>> send)
     {
+        // The SDK documents no timeout for asynchronous calls.
+        using var silence = new CancellationTokenSource(timeout, time);
         try
         {
-            var credentials = DefaultAWSCredentialsIdentityResolver.GetCredentials();
-            // The last source of the chain, the machine's role, fails only when it is used.
-            _ = credentials.GetCredentials() ?? throw new AmazonClientException("No source has any.");
-            return credentials;
+            return send(new(client, () => Prolong(silence), silence.Token)).GetAwaiter().GetResult();
         }
         catch (Exception e)
         {
-            // Each source has exceptions of its own, without a common base.
-            throw new AmazonClientException(
-                "found no usable credentials. Set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE. "
-                + $"The AWS SDK reports: {OneLine(e)}", e);
+            // The SDK lets the exceptions of its parsers through, so an odd answer can end in any type.
+            var (trouble, why) = silence.IsCancellationRequested
+                ? (PlaceTrouble.Outage, $"no progress in {timeout.TotalSeconds:0.###} s.")
+                : S3Failures.Judge(e);
+            throw new PlaceFailure(trouble, $"Cannot {what}: {why}", e);
         }
     }
-
-    private static string OneLine(Exception failure) => failure.Message.ReplaceLineEndings(" ").TrimEnd(' ', '.');
 
     private void Prolong(CancellationTokenSource silence)
     {
         try
         {
-            silence.CancelAfter(patience);
+            silence.CancelAfter(timeout);
         }
         catch (ObjectDisposedException)
         {
             // The SDK reports an upload's progress from a thread of its own, sometimes after the call has ended.
         }
     }
-
-    private AmazonS3Config Configure()
-    {
-        var config = new AmazonS3Config
-        {
-            // Compatible stores reject the checksums that the SDK adds by default. The manifest has its own.
-            RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
-            ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
-        };
-        if (address.Endpoint is { } endpoint)
-        {
-            // Setting RegionEndpoint would clear the URL.
-            (config.ServiceURL, config.ForcePathStyle) = (endpoint.AbsoluteUri, true);
-            config.AuthenticationRegion = address.Region ?? "us-east-1";
-        }
-        else if (address.Region is { } region)
-        {
-            config.RegionEndpoint = RegionEndpoint.GetBySystemName(region);
-        }
-
-        return config;
-    }
-
-    private string Explain(Exception failure) => failure switch
-    {
-        OperationCanceledException or TimeoutException =>
-            $"no answer in {patience.TotalSeconds:0.###} s. Check --s3-endpoint, or raise --timeout.",
-        AmazonS3Exception { ErrorCode: "NoSuchBucket" } => $"there is no bucket {address.Bucket}. Create it first.",
-        AmazonServiceException { StatusCode: HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized } =>
-            $"{OneLine(failure)}. Check the credentials, and their permissions for the bucket.",
-        AmazonClientException { InnerException: not null } => $"{OneLine(failure)}.",
-        _ => $"{OneLine(failure is HttpRequestException ? failure.GetBaseException() : failure)}. "
-            + "Check the store, --s3-endpoint and --s3-region.",
-    };
 }
 
 /// <param name="Progressed">Restarts the wait that ends in <paramref name="Cancellation"/>.</param>

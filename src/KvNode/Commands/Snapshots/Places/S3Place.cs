@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Amazon.S3;
 using Amazon.S3.Model;
 using KvNode.Commands.Snapshots.Layout;
@@ -7,6 +8,9 @@ namespace KvNode.Commands.Snapshots.Places;
 /// <summary>Snapshots in S3. It uses only put, get, list and delete, which every compatible store has.</summary>
 internal sealed class S3Place(S3Address address, S3Connection connection) : ISnapshotPlace
 {
+    /// <summary>Far beyond any part, yet the sum over a snapshot's files cannot overflow.</summary>
+    private const long MaxSize = 1L << 43;
+
     public string Name { get; } = $"{S3Address.Scheme}{address.Bucket}/{address.Root}".TrimEnd('/');
 
     public string PathOf(string id, string file) => $"{Name}/{id}/{file}";
@@ -20,7 +24,9 @@ internal sealed class S3Place(S3Address address, S3Connection connection) : ISna
         .. from page in Pages(KeyOf(id, ""))
            from file in page.S3Objects ?? []
            select new StoredFile(
-               LastName(file.Key), file.Size ?? 0, file.LastModified?.ToUniversalTime() ?? DateTimeOffset.MaxValue),
+               LastName(file.Key),
+               Math.Clamp(file.Size ?? 0, 0, MaxSize),
+               file.LastModified?.ToUniversalTime() ?? DateTimeOffset.MaxValue),
     ];
 
     public FileContent? Read(string id, string file, long limit) =>
@@ -46,19 +52,32 @@ internal sealed class S3Place(S3Address address, S3Connection connection) : ISna
                 BucketName = address.Bucket,
                 Key = KeyOf(id, file),
                 InputStream = new MemoryStream(content.Array!, content.Offset, content.Count, writable: false),
+                // A bucket with Object Lock takes no upload without a checksum, and every store knows this one.
+                MD5Digest = Convert.ToBase64String(MD5.HashData(content)),
                 // Not every compatible store decodes it.
                 UseChunkEncoding = false,
                 StreamTransferProgress = (_, _) => call.Progressed(),
             },
             call.Cancellation));
 
-    public void Delete(string id, string file) => connection.Call(
-        $"delete {PathOf(id, file)}",
-        call => call.Client.DeleteObjectAsync(address.Bucket, KeyOf(id, file), call.Cancellation));
+    /// <remarks>It names no version: versions are the user's protection against a wrong deletion.</remarks>
+    public Removal Delete(string id, string file) => connection.Call($"delete {PathOf(id, file)}", async call =>
+    {
+        try
+        {
+            var answer = await call.Client.DeleteObjectAsync(address.Bucket, KeyOf(id, file), call.Cancellation);
+            return bool.TryParse(answer.DeleteMarker, out var isMarker) && isMarker ? Removal.Hidden : Removal.Deleted;
+        }
+        catch (AmazonS3Exception e) when (e.ErrorCode == "NoSuchKey")
+        {
+            // Unlike Amazon's, some stores say so, as when a deletion is repeated.
+            return Removal.Deleted;
+        }
+    });
 
     public void Dispose() => connection.Dispose();
 
-    private static string LastName(string key) => key.TrimEnd('/').Split('/')[^1];
+    private static string LastName(string? key) => (key ?? "").TrimEnd('/').Split('/')[^1];
 
     /// <summary>Behind a proxy, an answer may not state its length.</summary>
     private static async Task<FileContent> DownloadAsync(GetObjectResponse answer, long limit, S3Call call)
@@ -81,6 +100,7 @@ internal sealed class S3Place(S3Address address, S3Connection connection) : ISna
     private IEnumerable<ListObjectsV2Response> Pages(string prefix)
     {
         var request = new ListObjectsV2Request { BucketName = address.Bucket, Prefix = prefix, Delimiter = "/" };
+        var tokens = new HashSet<string>(StringComparer.Ordinal);
         while (true)
         {
             var page = connection.Call(
@@ -88,7 +108,7 @@ internal sealed class S3Place(S3Address address, S3Connection connection) : ISna
             yield return page;
             if (page.IsTruncated != true)
                 yield break;
-            if (page.NextContinuationToken is not { Length: > 0 } next || next == request.ContinuationToken)
+            if (page.NextContinuationToken is not { Length: > 0 } next || !tokens.Add(next))
                 throw new IOException($"Cannot list all of {Name}: the store does not support ListObjectsV2's paging.");
             request.ContinuationToken = next;
         }

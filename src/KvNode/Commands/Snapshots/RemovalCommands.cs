@@ -1,0 +1,53 @@
+using System.CommandLine;
+using KvNode.Commands.Bulk;
+using KvNode.Commands.Data;
+using KvNode.Commands.Snapshots.Layout;
+
+namespace KvNode.Commands.Snapshots;
+
+/// <summary><c>akka-kv snapshot delete</c> and <c>prune</c>.</summary>
+internal static class RemovalCommands
+{
+    private static readonly Option<string> Id =
+        new("--id") { Description = "the snapshot", HelpName = "ID", Required = true };
+
+    private static readonly Option<bool> DryRun = DataCommand.Flag("--dry-run", "only say what would be removed");
+
+    private static readonly Option<bool> AcceptDrop = DataCommand.Flag(
+        "--accept-drop", "also prune snapshots with over twice as many entries as the newest");
+
+    public static Command CreateDelete() => BulkCommand.RunningWithoutRing(
+        PlaceOptions.AddTo(new("delete", "Deletes one snapshot, whatever its status") { Id, DryRun }), Delete);
+
+    public static Command CreatePrune() => BulkCommand.RunningWithoutRing(
+        PlaceOptions.AddTo(new("prune", "Removes the snapshots beyond the limits, and the remains of failed saves")
+        {
+            RetentionOptions.Keep, RetentionOptions.KeepFor, AcceptDrop, DryRun,
+        }),
+        Prune);
+
+    private static void Delete(ParseResult parsed, Progress progress)
+    {
+        var id = PlaceOptions.CheckId(parsed.GetRequiredValue(Id));
+        using var place = PlaceOptions.Open(parsed, progress.Note);
+        var pruner = new SnapshotPruner(place, progress.Note) { IsDryRun = parsed.GetValue(DryRun) };
+        pruner.Delete(new SnapshotCatalog(place).Get(id));
+        if (pruner.Removed == 0)
+            throw new CommandFailure(ExitCode.Failure, "Nothing was deleted. To delete it anyway, repeat the command.");
+    }
+
+    private static void Prune(ParseResult parsed, Progress progress)
+    {
+        var retention = RetentionOptions.In(parsed) with { AcceptsDrop = parsed.GetValue(AcceptDrop) };
+        if (retention.KeepsAll)
+            throw CommandFailure.Usage("Say which snapshots to keep, with --keep, --keep-for or both.");
+
+        using var place = PlaceOptions.Open(parsed, progress.Note);
+        var (snapshots, now) = (new SnapshotCatalog(place).List(), TimeProvider.System.GetUtcNow());
+        var pruner = new SnapshotPruner(place, progress.Note) { IsDryRun = parsed.GetValue(DryRun) };
+        pruner.Sweep(snapshots.Where(snapshot => SnapshotRetention.IsAbandoned(snapshot, now)));
+        pruner.Prune(snapshots, retention.ForEachSeries(snapshots, now));
+        if (pruner.Removed == 0)
+            progress.Note("Nothing to prune.");
+    }
+}

@@ -1,0 +1,54 @@
+using System.Text.RegularExpressions;
+using KvCluster.Tests.Conditions;
+using KvCluster.Tests.Data;
+
+namespace KvCluster.Tests.Snapshots;
+
+[Collection(nameof(SharedRing))]
+[Needs(Need.SeaweedFs, Need.Curl, Need.ShellTools)]
+public sealed class S3FaultTests(SharedRing ring) : IDisposable
+{
+    private readonly Shell _shell = new(ring.Cluster[0].Url);
+    private readonly Seaweed _s3 = new();
+
+    public void Dispose()
+    {
+        _s3.Dispose();
+        _shell.Dispose();
+    }
+
+    [Fact]
+    public async Task A_bucket_with_Object_Lock_is_saved_to_pruned_and_restored_from_through_faults()
+    {
+        await _s3.CreateBucket(_shell, "locked", withObjectLock: true);
+        await using var proxy = new FaultyProxy(_s3.Port);
+        var place = $"s3://locked/kv {proxy.Options} --timeout 1m";
+        var save = $"akka-kv snapshot save {place} --prefix locked/ --keep 1";
+
+        // More often than the SDK tries. The server has stored the part each time.
+        proxy.Tamper = Spoil("^PUT .*gz ", 4, _ => Refusal(503, "SlowDown"));
+        Assert.Matches(@"SlowDown.*Trying again.*\nSaved 1 entry", await Run($"akka-kv put locked/k saved; {save}"));
+
+        // The part is stored, but the save hears otherwise, and cannot list its files to remove them.
+        proxy.Tamper = Spoil("^PUT .*gz |^GET .*prefix=kv%2F2", 99, _ => Refusal(403, "AccessDenied"));
+        Assert.Contains("is unfinished, and a later save will remove it", await Run(save));
+
+        proxy.Tamper = Spoil("^PUT .*gz ", 1, _ => Refusal(507, "StorageFull"));
+        Assert.Matches(@"^Hid the unfinished snapshot .*\nSaved .*\n.*\nHid 2.* delete markers", await Run(save));
+
+        proxy.Tamper = Spoil("^GET .*gz ", 4, answer => answer[..^10]);
+        Assert.Matches(@"(?s)Trying again.*Restored 1 entry\.\nsaved$", await Run(
+            $"akka-kv delete locked/k; akka-kv snapshot restore {place}; akka-kv get locked/k"));
+
+        var versions = await Run(_s3.Curl("locked?versions="));
+        Assert.Equal(2, Regex.Count(versions, @"<Version><Key>[^<]*snapshot\.json<"));
+    }
+
+    private static string Refusal(int status, string code) =>
+        ScriptedServer.Answer(status, "application/xml", $"<Error><Code>{code}</Code><Message>No</Message></Error>");
+
+    private static Func<string, string, string> Spoil(string requests, int times, Func<string, string> spoil) =>
+        (request, answer) => Regex.IsMatch(request, requests) && times-- > 0 ? spoil(answer) : answer;
+
+    private Task<string> Run(string script) => _shell.Run($"{Seaweed.Credentials}; {script}");
+}
