@@ -84,9 +84,7 @@ internal sealed class ClusterJoiner(
                 Sender.Tell(new ClusterView(_system?.Cluster, WhyWithoutCluster()), Self);
                 break;
             case SystemEnded ended:
-                // Otherwise it was abandoned in a restart of this actor.
-                if (ended.System == _system)
-                    Ended();
+                Ended(ended.System);
                 break;
             case Leave:
                 _leaver = Sender;
@@ -178,8 +176,11 @@ internal sealed class ClusterJoiner(
         _system.Abandon();
     }
 
-    private void Ended()
+    private void Ended(ClusterSystem system)
     {
+        // It was abandoned in a restart of this actor.
+        if (system != _system)
+            return;
         _system = null;
         host.Tell(new SchedulerHost.RegionChanged(null), Self);
         _leaver?.Tell(Done.Instance, Self);

@@ -44,8 +44,11 @@ public sealed class HostLogger : UntypedActor
     }
 
     /// <summary>Akka restarts it at once, and logs that. The pause keeps a broken log from taking a core.</summary>
-    protected override void PostRestart(Exception reason) =>
-        Context.System.Scheduler.ScheduleTellOnce(PauseAfterFailure, Self, LogTarget.Of(Context.System), Self);
+    protected override void PostRestart(Exception reason)
+    {
+        var (self, target) = (Self, LogTarget.Of(Context.System));
+        Context.System.Scheduler.Advanced.ScheduleOnce(PauseAfterFailure, () => self.Tell(target, self));
+    }
 
     private void Begin(ILoggerFactory? target)
     {

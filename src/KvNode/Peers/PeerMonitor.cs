@@ -2,7 +2,6 @@ using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
 using KvMessages.Peer;
-using KvNode.Clock;
 using KvNode.Lifecycle;
 using KvNode.Peers.Health;
 using KvNode.Settings;
