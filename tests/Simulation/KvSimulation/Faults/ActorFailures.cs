@@ -47,9 +47,9 @@ internal sealed class ActorFailures(SimulationWorld world, Cluster cluster)
     private InvalidOperationException Fire(ActorFailure fault, Machine machine, ActorCell victim)
     {
         _armed.Remove(fault);
-        cluster.Reached.Add($"exception in {Parts[victim.Props.Type].Name}");
-        if (victim.Self.Equals(machine.Node?.Front))
-            cluster.Answers.NoteFrontFailure(machine);
+        var part = Parts[victim.Props.Type].Name;
+        cluster.Reached.Add($"exception in {part}");
+        cluster.Answers.NoteFailure(machine, part);
         return new InvalidOperationException($"{victim.Self.Path.Name} has a bug {ExpectedErrors.Injected}");
     }
 

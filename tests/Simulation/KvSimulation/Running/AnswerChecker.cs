@@ -17,19 +17,25 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
     /// <summary>The longest timeout of a request.</summary>
     private static readonly TimeSpan Quiet = TimeSpan.FromSeconds(10) + Margin;
 
-    /// <summary>The longest that a failed front waits for its restart.</summary>
-    private static readonly TimeSpan FrontPause = TimeSpan.FromMilliseconds(100) + Margin;
+    /// <summary>The longest that a failed part which serves requests waits for its restart.</summary>
+    private static readonly TimeSpan RestartPause = TimeSpan.FromMilliseconds(100) + Margin;
 
     private readonly List<string> _objections = [];
-    private readonly Dictionary<Machine, TimeSpan> _frontFailedAt = [];
+    private readonly Dictionary<(Machine, string Part), TimeSpan> _failedAt = [];
 
     /// <summary>One for each request that was not answered in time; none when all is well.</summary>
     public IReadOnlyList<string> Objections => _objections;
 
     public void Object(string objection) => _objections.Add(objection);
 
-    /// <summary>Its requests end with it. The listener, which is not simulated, answers them on a timer.</summary>
-    public void NoteFrontFailure(Machine machine) => _frontFailedAt[machine] = world.Now;
+    public void NoteFailure(Machine machine, string part) => _failedAt[(machine, part)] = world.Now;
+
+    /// <summary>
+    /// Requests end with the front, and watches with their hub. The listener, which is not simulated, then answers them
+    /// on a timer.
+    /// </summary>
+    public bool HasFailedSince(Machine machine, string part, TimeSpan time) =>
+        _failedAt.TryGetValue((machine, part), out var failedAt) && time < failedAt + RestartPause;
 
     /// <param name="reply">Completes with the answer of the machine's node.</param>
     public void Observe(Machine machine, ClientRequest request, Task reply) =>
@@ -64,7 +70,7 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
     {
         if (open.Reply.IsCompleted || open.Machine.IsEnding)
             return;
-        if (_frontFailedAt.TryGetValue(open.Machine, out var failedAt) && open.At < failedAt + FrontPause)
+        if (HasFailedSince(open.Machine, "front", open.At))
             return;
         var late = open.Process.GoesOnSince + LimitOf(open.Request) - world.Now;
         if (late > TimeSpan.Zero)

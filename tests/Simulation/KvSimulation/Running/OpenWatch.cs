@@ -170,7 +170,10 @@ internal sealed class OpenWatch(
     /// <summary>A node that was paused may have taken its client for idle.</summary>
     private void GiveUp()
     {
-        if (_process is { IsDead: false, IsStopped: false } && _process.GoesOnSince < _start && !machine.IsEnding)
+        var isLost = cluster.Answers.HasFailedSince(machine, "front", _askedAt)
+            || cluster.Answers.HasFailedSince(machine, "watches", _start);
+        if (_process is { IsDead: false, IsStopped: false } && _process.GoesOnSince < _start && !machine.IsEnding
+            && !isLost)
             cluster.Answers.Object($"n{machine.Number} has not answered {watcher} from {_askedAt} to {world.Now}");
         End("silence");
     }
