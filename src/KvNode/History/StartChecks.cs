@@ -130,8 +130,8 @@ internal static class StartChecks
                 + $"treat values that it lacks as deleted, and drop them, if they are {AgeOf(f.OldValue.Value!)}. "
                 + "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty "
                 + "data folder, with kv.ring.nodes naming all members, and without --join. To keep the ring's current "
-                + "data, give this node an empty data folder (and database schema) instead. Keep the present ones until "
-                + "you have checked the result. See docs/operate/backup.md"),
+                + "data, give this node an empty data folder (and database schema) instead. Keep the present ones "
+                + "until you have checked the result. See docs/operate/backup.md"),
 
         // 9. Has a peer seen later data of this node? Peers may answer long after the start.
         RefillIf<WitnessFacts>(

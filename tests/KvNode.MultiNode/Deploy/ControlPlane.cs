@@ -125,6 +125,3 @@ public sealed class ControlPlane : IAsyncLifetime
 
     private string PathOf(string file) => Path.Combine(_folder.Path, file);
 }
-
-[CollectionDefinition(nameof(ControlPlane))]
-public sealed class ControlPlaneDefinition : ICollectionFixture<ControlPlane>;

@@ -194,7 +194,8 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
             .. Repairs.Quick, "kv.log.level=info", "kv.hints.enabled=on", "kv.peers.history-interval=50ms",
             "kv.cluster { enabled = on, sharding = off, start-delay = 100ms, look-interval = 200ms }",
             "kv.repair { interval = 500ms, retry-after = 200ms }", "kv.tombstones.gc-grace=1s",
-            "kv.clock.max-drift=2s",
+            // A sweep stays behind the time by the drift.
+            "kv.clock { max-drift = 2s, ceiling-window = 500ms }",
             "kv.storage { sweep-interval = 100ms, flush-interval = 200ms, scrub-interval = 200ms }",
         ];
 

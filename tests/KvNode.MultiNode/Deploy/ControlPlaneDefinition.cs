@@ -1,0 +1,4 @@
+namespace KvNode.MultiNode.Deploy;
+
+[CollectionDefinition(nameof(ControlPlane))]
+public sealed class ControlPlaneDefinition : ICollectionFixture<ControlPlane>;
