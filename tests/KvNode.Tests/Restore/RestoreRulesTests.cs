@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Backup;
 using KvNode.Membership;
 using KvNode.Restore;

@@ -1,6 +1,5 @@
 using KvMessages;
 using KvNode.Storage;
-using KvNode.Storage.Rocks;
 
 namespace KvNode.Tests.Storage.Rocks;
 
