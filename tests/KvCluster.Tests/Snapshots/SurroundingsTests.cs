@@ -70,6 +70,21 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
     }
 
     [Fact, Needs(Need.ShellTools)]
+    public async Task Pruning_keeps_everything_while_the_newest_snapshot_is_damaged()
+    {
+        var said = await _shell.Run(
+            """
+            save() { akka-kv snapshot save place --prefix rotten/ --timeout 1m 2> /dev/null; }
+            akka-kv put rotten/k value
+            save > /dev/null
+            printf X | dd of=place/$(save)/00001.jsonl.gz conv=notrunc status=none
+            akka-kv snapshot prune place --keep 1 || echo "exit $?, left: $(ls place | wc -l)"
+            """);
+
+        Assert.Matches(@"Nothing was pruned, because the newest snapshot, \S+, is damaged.*\nexit 1, left: 2$", said);
+    }
+
+    [Fact, Needs(Need.ShellTools)]
     public async Task The_snapshots_of_an_emptied_ring_go_only_when_the_operator_removes_them()
     {
         var said = await _shell.Run(

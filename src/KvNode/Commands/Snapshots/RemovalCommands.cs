@@ -46,8 +46,27 @@ internal static class RemovalCommands
         var (snapshots, now) = (new SnapshotCatalog(place).List(), TimeProvider.System.GetUtcNow());
         var pruner = new SnapshotPruner(place, progress.Note) { IsDryRun = parsed.GetValue(DryRun) };
         pruner.Sweep(snapshots.Where(snapshot => SnapshotRetention.IsAbandoned(snapshot, now)));
-        pruner.Prune(snapshots, retention.ForEachSeries(snapshots, now));
+        var plan = retention.ForEachSeries(snapshots, now);
+        foreach (var successor in SnapshotRetention.Successors(snapshots, plan))
+            RequireWhole(new SnapshotReader(place, successor.Id, successor.Manifest!), progress);
+        pruner.Prune(snapshots, plan);
         if (pruner.Removed == 0)
             progress.Note("Nothing to prune.");
+    }
+
+    /// <summary>A listing shows only the sizes of the parts.</summary>
+    private static void RequireWhole(SnapshotReader successor, Progress progress)
+    {
+        try
+        {
+            successor.Verify(successor.Manifest.Prefix, progress);
+        }
+        catch (InvalidDataException)
+        {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"Nothing was pruned, because the newest snapshot, {successor.Id}, is damaged. "
+                + "Save another one, or delete it and prune again.");
+        }
     }
 }

@@ -114,6 +114,12 @@ internal sealed class SnapshotCatalog(ISnapshotPlace place)
         var newest = SnapshotChoice.Newest(all, place.Name);
         foreach (var later in all.SkipWhile(snapshot => snapshot.Id != newest.Id).Skip(1))
             note($"Skipping the later snapshot {later.Id}, which is unfinished.");
+        if (all.LastOrDefault(old => SnapshotRetention.IsSharpDrop(old, newest)) is { } larger)
+        {
+            note($"The newest snapshot has far fewer entries than {larger.Id} ({larger.Manifest!.Entries:N0}). "
+                + "If data was lost between them, name that one with --id.");
+        }
+
         return newest;
     }
 

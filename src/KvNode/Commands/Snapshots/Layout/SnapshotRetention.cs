@@ -30,7 +30,18 @@ internal sealed record SnapshotRetention(int? Keep, TimeSpan? KeepFor)
 
     /// <summary>The newest complete snapshot of each series stays, however old it is.</summary>
     public PrunePlan ForEachSeries(IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset now) =>
-        Plan(snapshots, NewestFirst(snapshots).Where(IsGood).DistinctBy(SeriesOf), now);
+        Plan(snapshots, NewestOfEachSeries(snapshots), now);
+
+    /// <summary>The snapshots that stand in for those which a plan removes.</summary>
+    public static IEnumerable<StoredSnapshot> Successors(IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan) =>
+        NewestOfEachSeries(snapshots).IntersectBy(plan.Surplus.Select(SeriesOf), SeriesOf);
+
+    /// <summary>Whether the ring may have been emptied between the two.</summary>
+    public static bool IsSharpDrop(StoredSnapshot old, StoredSnapshot newest) =>
+        old.Manifest?.Entries > 2 * newest.Manifest?.Entries;
+
+    private static IEnumerable<StoredSnapshot> NewestOfEachSeries(IEnumerable<StoredSnapshot> snapshots) =>
+        NewestFirst(snapshots).Where(IsGood).DistinctBy(SeriesOf);
 
     private static bool IsGood(StoredSnapshot snapshot) =>
         snapshot is { Status: SnapshotStatus.Complete, IsMarkedAbandoned: false };
@@ -48,7 +59,7 @@ internal sealed record SnapshotRetention(int? Keep, TimeSpan? KeepFor)
         // Each is compared with the newest, not with its successor, so that it stays through any number of saves.
         var byDrop = newestOnes
             .SelectMany(newest => BeyondLimits(snapshots, newest, now), (newest, old) => (Old: old, Newest: newest))
-            .ToLookup(pair => !AcceptsDrop && pair.Old.Manifest!.Entries > 2 * pair.Newest.Manifest!.Entries);
+            .ToLookup(pair => !AcceptsDrop && IsSharpDrop(pair.Old, pair.Newest));
         return new([.. byDrop[false].Select(pair => pair.Old)], [.. byDrop[true]]);
     }
 
