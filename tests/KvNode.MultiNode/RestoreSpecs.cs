@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using KvNode.Backup;
 using KvNode.Lifecycle;
 using KvNode.MultiNode.Support;
+using KvNode.Repair.Moves;
 using KvNode.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -133,6 +134,8 @@ public sealed class RestoreSpecs : IAsyncLifetime
         Node.PutBack(null, "ring");
         await Peer.Stop();
         await Node.Start([], Settings);
+        await Eventually.Holds(() => Node.Host.Status.IsReady, "the node has merged its backup");
+        await Node.Change(AcceptLoss.OfRestore(await Node.Ring()));
         await Node.AssertFilled(Keys);
         await Node.Stop();
     }

@@ -35,10 +35,12 @@ internal static class RestoreRules
     };
 
     /// <summary>Why the backups must never be merged; null if they are of one ring, as far as they say.</summary>
-    public static string? WhyForeign(IEnumerable<RestoredBackup> backups)
+    /// <param name="backups">Each with the address of the node that was restored from it.</param>
+    public static string? WhyForeign(IEnumerable<(string Holder, RestoredBackup Backup)> backups)
     {
-        var rings = backups.Where(backup => backup.Ring != 0).GroupBy(backup => backup.Ring)
-            .OrderBy(ring => ring.Key).Select(ring => $"ring {ring.Key:x16} ({NamesOf(ring)})").ToList();
+        var rings = backups.Where(one => one.Backup.Ring != 0).OrderBy(one => one.Holder, StringComparer.Ordinal)
+            .GroupBy(one => one.Backup.Ring, one => one.Holder)
+            .Select(ring => $"ring {ring.Key:x16} (restored on {string.Join(", ", ring)})").ToList();
         return rings.Count > 1 ? $"the backups are of {rings.Count} different rings: {string.Join(", ", rings)}" : null;
     }
 
@@ -70,9 +72,6 @@ internal static class RestoreRules
         var lost = isUnknown ? [.. Enumerable.Range(0, Key.Partitions)] : WithoutMajority(backups, shares);
         return lost.Length > 0 ? new RestoreLoss(lost.Length, absent) { Closed = lost.ToHashSet() } : null;
     }
-
-    private static string NamesOf(IEnumerable<RestoredBackup> backups) =>
-        string.Join(", ", backups.Select(backup => backup.Node).Order(StringComparer.Ordinal));
 
     private static string DateOf(RestoredBackup backup) => $"{DateTimeOffset.FromUnixTimeMilliseconds(backup.Time):u}";
 

@@ -78,9 +78,13 @@ public sealed class RestoreRulesTests
     [Theory]
     [InlineData(7, null)]
     [InlineData(0, null)]
-    [InlineData(8, "the backups are of 2 different rings: ring 0000000000000007 (a:1), ring 0000000000000008 (b:1)")]
-    public void Backups_of_different_rings_are_named(ulong ring, string? reason) =>
-        Assert.Equal(reason, RestoreRules.WhyForeign([BackupOf('a', Six), BackupOf('b', Six) with { Ring = ring }]));
+    [InlineData(
+        8,
+        "the backups are of 2 different rings: ring 0000000000000007 (restored on x:1), "
+        + "ring 0000000000000008 (restored on y:1)")]
+    public void Backups_of_different_rings_are_named(ulong ring, string? reason) => Assert.Equal(
+        reason,
+        RestoreRules.WhyForeign([("x:1", BackupOf('a', Six)), ("y:1", BackupOf('b', Six) with { Ring = ring })]));
 
     [Theory]
     [InlineData(1_000, 11_000, 10, false)]

@@ -21,12 +21,16 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         var calls = await new Caller(repair, ring).CallAsync(
             ring.Nodes.Where(node => !ring.IsDead(node)).Select(node => new Call(node, request)));
         var answered = Array.FindAll(calls, call => call.Fault is null);
-        var records = answered.Select(call => RestoreRecord.Read(call.Answer<Roots>().Restore));
-        RestoredBackup[] backups = [.. records.Select(record => record?.Backup).OfType<RestoredBackup>()];
+        var held = (
+            from call in answered
+            let backup = RestoreRecord.Read(call.Answer<Roots>().Restore)?.Backup
+            where backup is not null
+            select (call.Node.Address, Backup: backup)).ToList();
+        RestoredBackup[] backups = [.. held.Select(one => one.Backup)];
         var (former, isComplete) = (repair.Restore.Check, answered.Length == calls.Length);
         var isAccepted = ring.State!.Find(repair.Self.Address)!.AcceptedLoss > 0;
         var check = repair.Restore.Check = new BackupCheck(
-            RestoreRules.WhyForeign(backups),
+            RestoreRules.WhyForeign(held),
             isAccepted ? null : RestoreRules.WhyTooFarApart(backups, repair.Settings.Grace),
             former.HasMajority || 2 * answered.Length > calls.Length)
         {
