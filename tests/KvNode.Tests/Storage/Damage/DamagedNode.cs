@@ -14,8 +14,10 @@ internal static class DamagedNode
     /// </returns>
     public static async Task<string> Outcome(string folder, string file)
     {
-        // The journal's plugin logs an event that it cannot read, and then the node refuses to start.
+        // The journal's plugin logs an event that it cannot read, or whose writer or number is out of order. Then the
+        // node refuses to start.
         NodeErrors.Expect("An exception occured inside SelectAsync");
+        NodeErrors.Expect("Invalid replayed event");
         // The events that report damage.
         NodeErrors.Expect(2405, 2406, 2431, 2442, 2443, 2801);
         try
