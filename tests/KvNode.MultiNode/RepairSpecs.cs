@@ -85,18 +85,46 @@ public sealed class RepairSpecs : IAsyncLifetime
         var node = _cluster[2];
         await node.Fill(Keys, All);
         Assert.True((await node.Client.Put("large", new string('x', 100_000), All)).IsSuccess);
-        await node.Stop();
-        var rows = new DirectoryInfo(Path.Combine(node.DataFolder, "state")).GetFiles()
-            .Where(file => file.Extension is ".sst" or ".blob").MaxBy(file => file.Length)!;
-        var bytes = await File.ReadAllBytesAsync(rows.FullName);
-        bytes[bytes.Length / 2] ^= 1;
-        await File.WriteAllBytesAsync(rows.FullName, bytes);
+        await StopAndDamage(node);
 
         await _cluster.Start(node, Repairs.Quick);
 
         Assert.True((await node.Ring()).Find(node.Address)!.HasLostData);
         await _cluster.Nodes.Hold(3 * (Keys + 1));
         Assert.All(await _cluster.Held("large"), entry => Assert.Equal(100_000, entry!.Value.Length));
+    }
+
+    [Fact]
+    public async Task Without_another_copy_a_damaged_key_fails_until_its_loss_is_accepted()
+    {
+        NodeErrors.Expect(2406, 2442, 2443);
+        using var pbm = new Support.Pbm();
+        var node = _cluster.Add();
+        // The default limit could leave the value in the journal alone.
+        await _cluster.Start(node, "kv.shutdown.flush-timeout=1m");
+        await node.Fill(10);
+        Assert.True((await node.Client.Put("large", new string('x', 100_000))).IsSuccess);
+        await StopAndDamage(node);
+        await _cluster.Start(node, pbm.Settings);
+        Assert.Equal(504, (int?)(await node.Client.Get("large")).Status);
+        await pbm.Run("status", 0, "has damaged entries");
+        await pbm.Run("accept-loss", 1, "add --force");
+
+        await pbm.Run("accept-loss --force", 0, "The loss is accepted");
+
+        Assert.Equal(404, (int?)(await node.Client.Get("large")).Status);
+        await node.AssertFilled(10);
+        await pbm.Run("accept-loss", 1, "no loss to accept");
+    }
+
+    private static async Task StopAndDamage(TestNode node)
+    {
+        await node.Stop();
+        var rows = new DirectoryInfo(Path.Combine(node.DataFolder, "state")).GetFiles()
+            .Where(file => file.Extension is ".sst" or ".blob").MaxBy(file => file.Length)!;
+        var bytes = await File.ReadAllBytesAsync(rows.FullName);
+        bytes[bytes.Length / 2] ^= 1;
+        await File.WriteAllBytesAsync(rows.FullName, bytes);
     }
 
     private async Task Start(string[] settings)

@@ -35,7 +35,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
     /// <param name="cluster">The actor that manages cluster membership; null when that is turned off.</param>
     /// <param name="backUp">Copies the node's data to a folder; it may block.</param>
     public async Task StartCommandsAsync(
-        PbmSettings pbm, RepairStartup repair, IActorRef gossiper, IActorRef journal, IActorRef? cluster,
+        PbmSettings pbm, RepairStartup repair, IActorRef gossiper, LocalReplica entries, IActorRef? cluster,
         Func<string, Answer> backUp)
     {
         var refusals = CommandAccess.CreateCounter(node.Meter);
@@ -44,7 +44,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         var store = new KvPalette(new KvSources
         {
             Reporter = node.Remoting.Resolve(node.Remoting.Address, Reporter.Name),
-            Flush = end => journal.Ask<FlushDone>(new FlushNow(), end),
+            Flush = end => entries.Journal.Ask<FlushDone>(new FlushNow(), end),
             // No timeout: the backup ends when it is complete, or when the node stops.
             BackUp = folder =>
                 node.System.ActorOf(BackupWorker.Props(backUp)).Ask<Answer>(folder, Timeout.InfiniteTimeSpan),
@@ -56,7 +56,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         [
             .. new MemberCommands(moves).Create(), new ZonesCommand(moves).Create(), new PlanCommand(moves).Create(),
             .. new MoveCommands(moves).Create(), new CanStopCommand(moves).Create(),
-            new AcceptLossCommand(moves).Create(),
+            new AcceptLossCommand(moves, entries).Create(),
         ];
         foreach (var command in more)
             store.Add(command);

@@ -67,6 +67,9 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
         if (ring.State is not { } state)
             return null;
         var warnings = ZoneNotes.Of(ring, members).ToList();
+        var damaged = members.Select(member => member.Report).Where(report => report?.Storage.DamagedRows > 0);
+        warnings.AddRange(damaged.Select(
+            report => $"{report!.Address} has damaged entries. See docs/operate/troubleshoot.md, 'Damage on disk'"));
         if (state.Header.Copies?.Wanted == RingCopies.All
             && MoveNotes.OnKeepingAll(state.Present.Count(node => node.IsWanted)) is { } advice)
             warnings.Add(advice);

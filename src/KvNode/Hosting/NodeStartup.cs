@@ -124,7 +124,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
 
         var backup = new LiveBackup(node, settings, store.Table);
         await admin.StartCommandsAsync(
-            settings.Pbm, data.Repair, identity.Gossiper, store.Journal, services.Cluster, backup.Take);
+            settings.Pbm, data.Repair, identity.Gossiper, store, services.Cluster, backup.Take);
         http.Announce(listener);
         return new NodeHost(node, front, coordinators, listener, context.Shared);
     }

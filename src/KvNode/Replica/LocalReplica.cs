@@ -44,6 +44,16 @@ internal sealed record LocalReplica
         Damage.Lost = Table.LostRanges;
     }
 
+    /// <summary>Likewise, in a running node, whose scrub has reported those ranges as damage.</summary>
+    /// <inheritdoc cref="ForgetLost" path="/exception"/>
+    public void AcceptLost()
+    {
+        var isAllDamage = Damage.Ranges.Count <= Damage.Lost;
+        ForgetLost();
+        if (isAllDamage)
+            Damage.Set([], rows: 0);
+    }
+
     /// <summary>Like <see cref="IEntryState.TryFind"/>, but a damaged row counts as absent.</summary>
     public bool TryFindUndamaged(Key key, out Entry? entry)
     {

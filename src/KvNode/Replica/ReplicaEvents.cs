@@ -49,7 +49,7 @@ internal static class ReplicaEvents
     public const string StateIncomplete =
         "{0} was damaged and has lost rows in {1} key ranges; the damaged files are kept next to it. If other nodes "
         + "hold copies, this node is refilled from them. Otherwise reads of missing keys in these ranges will fail: "
-        + "restore a backup";
+        + "restore a backup, or run 'pbm kv accept-loss'";
 
     [LogEvent(2413, "reason")]
     public const string TrimFailed = "cannot trim the journal; retrying after the next flush: {0}";

@@ -2,11 +2,13 @@ using System.CommandLine;
 using KvMessages;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
+using KvNode.Replica;
+using KvNode.Storage;
 
 namespace KvNode.Admin.Commands.Palettes;
 
 /// <summary><c>kv accept-loss</c>: describes a loss of data, and gives the lost writes up.</summary>
-internal sealed class AcceptLossCommand(MoveSources sources)
+internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
 {
     private readonly Option<bool> _force = new("--force")
     {
@@ -15,13 +17,15 @@ internal sealed class AcceptLossCommand(MoveSources sources)
     };
 
     public Command Create() =>
-        new NodeCommand("accept-loss", "Accepts the loss of most copies, or of a restore's backups", AcceptLossAsync)
+        new NodeCommand("accept-loss", "Accepts the loss of copies, or of a restore's backups", AcceptLossAsync)
             { _force };
 
     private async Task<Answer> AcceptLossAsync(ParseResult given, CancellationToken end)
     {
-        var survey = await sources.SurveyAsync(end);
         var isForced = given.GetValue(_force);
+        if (store.Damage.Lost > 0)
+            return AcceptSalvage(isForced);
+        var survey = await sources.SurveyAsync(end);
         if (LossRules.Unaccepted(survey) is { } ofCopies)
             return await AcceptAsync(ofCopies, survey, isForced, end);
         if (sources.Context.Restore.Check is { IsComplete: true, Foreign: null, TooFarApart: { } apart } check)
@@ -38,6 +42,30 @@ internal sealed class AcceptLossCommand(MoveSources sources)
             return await AcceptAsync($"{ofBackups}", survey, isForced, end);
         throw new CommandFailedException(
             "there is no loss to accept" + (survey.Absence is { } absence ? $" without an answer from {absence}" : ""));
+    }
+
+    /// <summary>Where keys have other copies, the node has been refilled instead, and has forgotten the loss.</summary>
+    private Answer AcceptSalvage(bool isForced)
+    {
+        var loss = $"this node has lost entries to damage in {store.Damage.Lost} key ranges, of which the ring has no "
+            + "other copy. Event 2409 in its log names them";
+        if (!isForced)
+        {
+            throw new CommandFailedException(
+                $"{loss}.\nNothing was accepted. To treat those keys as absent, so that listings, snapshots and "
+                + "backups work again, add --force");
+        }
+
+        try
+        {
+            store.AcceptLost();
+        }
+        catch (EntryTableException e)
+        {
+            throw new CommandFailedException($"nothing was accepted: {e.Message}");
+        }
+
+        return new Answer($"{loss}.\nThe loss is accepted");
     }
 
     private async Task<Answer> AcceptAsync(string loss, Survey survey, bool isForced, CancellationToken end)
