@@ -103,16 +103,17 @@ public sealed class RepairSpecs : IAsyncLifetime
         // The default limit could leave the value in the journal alone.
         await _cluster.Start(node, "kv.shutdown.flush-timeout=1m");
         await node.Fill(10);
-        Assert.True((await node.Client.Put("large", new string('x', 100_000))).IsSuccess);
+        // It sorts first, and so shares no block with the other keys.
+        Assert.True((await node.Client.Put("big", new string('x', 100_000))).IsSuccess);
         await StopAndDamage(node);
         await _cluster.Start(node, pbm.Settings);
-        Assert.Equal(504, (int?)(await node.Client.Get("large")).Status);
+        Assert.Equal(504, (int?)(await node.Client.Get("big")).Status);
         await pbm.Run("status", 0, "has damaged entries");
         await pbm.Run("accept-loss", 1, "add --force");
 
         await pbm.Run("accept-loss --force", 0, "The loss is accepted");
 
-        Assert.Equal(404, (int?)(await node.Client.Get("large")).Status);
+        Assert.Equal(404, (int?)(await node.Client.Get("big")).Status);
         await node.AssertFilled(10);
         await pbm.Run("accept-loss", 1, "no loss to accept");
     }
