@@ -117,8 +117,9 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
     private async Task IsRefilled()
     {
         var refilled = Logs("refilled");
-        var version = await Node.Change(new Renew());
-        await ring.Cluster.Nodes.Agree("the peers hear of the loss", state => state.Version == version);
+        var former = (await Node.Ring()).Find(Node.Address)!.Incarnation;
+        await Node.Change(new Renew());
+        await ring.Cluster.Nodes.Agree("all hear of the loss", state => state.Find(Node.Address)!.Incarnation > former);
         await refilled;
     }
 
