@@ -121,6 +121,7 @@ public sealed class DatabaseSpecs : IAsyncLifetime
         Node.Empty();
         Peer.Empty();
         await StartBoth();
+        await _cluster.Nodes.AreReady();
         await Peer.AssertFilled(Keys);
     }
 

@@ -70,6 +70,7 @@ public sealed class RestoreSpecs : IAsyncLifetime
         await _cluster.Start(Node, Settings);
         await Node.Stop();
         await Found(Node, Peer);
+        await _cluster.Nodes.AreReady();
         await RepairTwice();
         await Peer.AssertFilled(Keys);
     }

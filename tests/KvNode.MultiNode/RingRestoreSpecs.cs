@@ -105,7 +105,7 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
         await _pbm.Says("accept-loss", "without a backup of");
         await _pbm.Says("accept-loss --force", "The loss is accepted");
 
-        await Eventually.Holds(() => nodes.All(node => node.Host.Status.IsReady), "the nodes have merged");
+        await nodes.AreReady();
         await Eventually.Holds(async () => (await nodes[1].Client.Put("new", "value")).IsSuccess, "the ring serves");
     }
 

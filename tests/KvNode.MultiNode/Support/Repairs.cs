@@ -36,6 +36,10 @@ internal static class Repairs
     public static Task Hold(this IEnumerable<TestNode> nodes, long rows) => Eventually.Holds(
         async () => (await Task.WhenAll(nodes.Select(Rows))).Sum(), sum => sum == rows, $"{rows} rows", Patience);
 
+    /// <summary>A restored node has started before it has checked or merged the others' backups.</summary>
+    public static Task AreReady(this IEnumerable<TestNode> nodes) =>
+        Eventually.Holds(() => nodes.All(node => node.Host.Status.IsReady), "the nodes are ready", Patience);
+
     /// <summary>Returns when these nodes are the members, and no move is under way.</summary>
     public static Task AreTheRing(params TestNode[] nodes) => Eventually.Holds(
         () => Task.FromResult(nodes.Select(node => node.Host.Replication.Ring)),
