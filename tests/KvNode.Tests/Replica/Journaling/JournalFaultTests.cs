@@ -126,8 +126,6 @@ public sealed class JournalFaultTests : ActorTest
     public void A_group_that_the_state_does_not_take_is_brought_there_when_the_journal_is_opened_anew()
     {
         var journal = Start();
-        // Behind the event of the start.
-        Write(journal, "first");
         _state.Fault = new EntryTableException("no space left");
 
         var refusal = Assert.IsType<JournalRefusal>(Write(journal, "a"));
@@ -227,10 +225,11 @@ public sealed class JournalFaultTests : ActorTest
         Assert.NotNull(Held("again"));
     }
 
+    /// <summary>Waits for the event of the start too, which a test's fault would otherwise hit first.</summary>
     private IActorRef Start()
     {
         var journal = Open();
-        AwaitCondition(() => _recovered.Task.IsCompletedSuccessfully);
+        AwaitCondition(() => _recovered.Task.IsCompletedSuccessfully && _state.Mark.SequenceNr == 1);
         return journal;
     }
 
