@@ -25,7 +25,8 @@ public sealed class HintCounters
     public long Dropped => Outcomes.Where(IsDrop).Sum(outcome => this[outcome]);
 
     /// <summary>The backlog of each peer that has one, by address.</summary>
-    public IReadOnlyDictionary<string, HintBacklog> Pending => _pending;
+    /// <remarks>A copy: LINQ counts a collection before it copies it, and so fails on one that changes.</remarks>
+    public IReadOnlyDictionary<string, HintBacklog> Pending => _pending.ToArray().ToDictionary(StringComparer.Ordinal);
 
     public HintBacklog PendingFor(string peer) => _pending.GetValueOrDefault(peer) ?? HintBacklog.None;
 
