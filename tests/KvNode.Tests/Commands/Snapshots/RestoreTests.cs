@@ -31,6 +31,19 @@ public sealed class RestoreTests : SnapshotTest
         Assert.Equal((Source.Values["k0001"], "stays"), (Target.Values["k0001"], Target.Values["other"]));
     }
 
+    [Fact]
+    public async Task Restoring_the_snapshot_of_an_emptied_ring_names_the_last_full_one()
+    {
+        var full = await Save();
+        Source.Values.Clear();
+        Source.Values["k"] = "v";
+        await Save();
+
+        Assert.Equal(1, (await Restore()).Written);
+
+        Assert.Contains($"far fewer entries than {full.Id}", Said.ToString());
+    }
+
     [Theory]
     [InlineData(false, 2048)]
     [InlineData(true, 0)]
