@@ -71,6 +71,10 @@ internal sealed class KvPalette(KvSources sources)
             throw new CommandFailedException(
                 $"the flush did not finish within {Display.Duration(limit)} and continues; see the node's log");
         }
+        catch (AskTimeoutException e)
+        {
+            throw new CommandFailedException($"{e.Message}; see the node's log");
+        }
 
         var took = sources.Time.GetElapsedTime(began);
         return new Answer(
