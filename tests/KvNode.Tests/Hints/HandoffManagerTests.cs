@@ -89,10 +89,14 @@ public sealed class HandoffManagerTests : ActorTest
         Leave(1);
         _replica.ExpectMsg<WriteReplica>(Patience);
 
-        // And not answered. Then the next one is.
-        Assert.Equal(1, Take());
+        // And not answered. The next ones are, until an answer is in time.
+        AwaitCondition(() =>
+        {
+            if (_replica.HasMessages)
+                Assert.Equal(1, Take());
+            return _counters[HintOutcome.Delivered] == 1;
+        });
 
-        AwaitAssert(() => Assert.Equal(1, _counters[HintOutcome.Delivered]), Patience);
         AwaitAssert(() => Assert.Equal(0, _peer.Condition.InFlight), Patience);
     }
 
@@ -156,7 +160,8 @@ public sealed class HandoffManagerTests : ActorTest
 
     protected override void AfterAll()
     {
-        base.AfterAll();
+        // The kit would stop the store only afterwards, and a sync makes files.
+        Shutdown(Patience);
         Directory.Delete(_folder, recursive: true);
     }
 
