@@ -27,7 +27,8 @@ public sealed class BackgroundPriorityTests() : ActorTest(Nice.WithFallback(Test
     private static int OwnNice() => int.Parse(
         File.ReadAllText("/proc/thread-self/stat").Split(')')[^1].Split(' ')[17], CultureInfo.InvariantCulture);
 
-    private IActorRef Start() => Sys.ActorOf(Props.Create<Reporter>().WithDispatcher(StorageDispatchers.Background));
+    /// <summary>A child starts its dispatcher on this thread. A pool thread may have another nice value.</summary>
+    private IActorRef Start() => ChildActorOf(Props.Create<Reporter>().WithDispatcher(StorageDispatchers.Background));
 
     private sealed class Reporter : UntypedActor
     {
