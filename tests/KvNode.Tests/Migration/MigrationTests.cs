@@ -1,8 +1,7 @@
-using System.Net;
-using System.Net.Sockets;
 using KvNode.Settings;
 using KvNode.Storage.Sqlite;
 using KvTesting.Network;
+using KvTesting.Processes;
 using KvTesting.Releases;
 
 namespace KvNode.Tests.Migration;
@@ -37,12 +36,7 @@ public sealed class MigrationTests : IDisposable
     public async Task A_folder_stays_as_it_was_while_a_peer_runs_the_release_that_wrote_it()
     {
         using var former = new FormerNode();
-        int port;
-        using (var free = new TcpListener(IPAddress.Loopback, 0))
-        {
-            free.Start();
-            port = ((IPEndPoint)free.LocalEndpoint).Port;
-        }
+        var port = FreePorts.Next();
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start(
             _data, $"kv.node.remote-port={port}", $"kv.ring.nodes=\"127.0.0.1:{port}, {former.Address}\""));
