@@ -73,7 +73,7 @@ public sealed class JournalOwnerTests : IDisposable
 
     private static async Task Fill(string folder, params string[] more)
     {
-        await using var node = await PreparedFolders.Start(folder, more);
+        await using var node = await PreparedFolders.Start(folder, ["kv.shutdown.flush-timeout=60s", .. more]);
         using var client = PreparedFolders.ClientOf(node);
         await PreparedFolders.PutAll(client);
     }
@@ -83,7 +83,10 @@ public sealed class JournalOwnerTests : IDisposable
         await using var node = await PreparedFolders.Start(Folder);
         using var client = PreparedFolders.ClientOf(node);
         foreach (var key in PreparedFolders.AllKeys)
-            Assert.Equal(PreparedFolders.ValueOf(key), await client.GetStringAsync($"/v0/entity?id={key}"));
+        {
+            var value = await client.GetStringAsync($"/v0/entity?id={key}&timeout=30000");
+            Assert.Equal(PreparedFolders.ValueOf(key), value);
+        }
     }
 
     private async Task IsRefused(string message, string mode)

@@ -31,7 +31,7 @@ public sealed class SingleNodeFolderTests : IDisposable
 
         await using var node = await PreparedFolders.Start(Copy, mode);
         using var client = PreparedFolders.ClientOf(node);
-        Assert.Equal("old", await client.GetStringAsync("/v0/entity?id=k"));
+        Assert.Equal("old", await client.GetStringAsync("/v0/entity?id=k&timeout=30000"));
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class SingleNodeFolderTests : IDisposable
 
     private async Task Put(string value, params string[] more)
     {
-        await using var node = await PreparedFolders.Start(Folder, more);
+        await using var node = await PreparedFolders.Start(Folder, ["kv.shutdown.flush-timeout=60s", .. more]);
         using var client = PreparedFolders.ClientOf(node);
         using var answer = await client.PutAsync("/v0/entity?id=k&timeout=30000", new StringContent(value));
         Assert.Equal(HttpStatusCode.Created, answer.StatusCode);

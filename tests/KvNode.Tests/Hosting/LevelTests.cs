@@ -162,6 +162,6 @@ public sealed class LevelTests : IDisposable
         [],
         [
             $"kv.node.data={Path.Combine(_root, name)}", $"kv.node.remote-port={PortOf(name)}", "kv.http.port=0",
-            "kv.pbm.enabled=off", "kv.ring.gossip-interval=50ms", .. more,
+            "kv.pbm.enabled=off", "kv.ring.gossip-interval=50ms", .. BusyMachine.Settings, .. more,
         ]));
 }

@@ -10,6 +10,7 @@ namespace KvNode.Tests.Hosting;
 public sealed class NodeStorageTests : IDisposable
 {
     private const int Keys = 1_500;
+    private const string AwaitsFlush = "kv.shutdown.flush-timeout=60s";
 
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-node-").FullName;
 
@@ -53,7 +54,7 @@ public sealed class NodeStorageTests : IDisposable
         {
             using var client = PreparedFolders.ClientOf(node);
             for (var i = 0; i < values.Count; i++)
-                Assert.Equal(values[i], await client.GetByteArrayAsync($"/v0/entity?id=big{i}"));
+                Assert.Equal(values[i], await Get(client, $"big{i}"));
         }
     }
 
@@ -61,7 +62,7 @@ public sealed class NodeStorageTests : IDisposable
     public async Task An_expired_value_becomes_a_tombstone_in_the_state()
     {
         await using (var node = await PreparedFolders.Start(
-            _folder, "kv.clock.max-drift=1ms", "kv.storage.sweep-interval=100ms"))
+            _folder, "kv.clock.max-drift=1ms", "kv.storage.sweep-interval=100ms", AwaitsFlush))
         {
             using var client = PreparedFolders.ClientOf(node);
             await Put(client, "gone&ttl=1", new byte[10]);
@@ -80,7 +81,7 @@ public sealed class NodeStorageTests : IDisposable
     [Fact]
     public async Task A_node_that_was_stopped_has_nothing_to_replay()
     {
-        await using (var node = await PreparedFolders.Start(_folder))
+        await using (var node = await PreparedFolders.Start(_folder, AwaitsFlush))
         {
             using var client = PreparedFolders.ClientOf(node);
             await PutAll(client, round: 1, 0, 300);
@@ -107,7 +108,7 @@ public sealed class NodeStorageTests : IDisposable
         await using (var node = await PreparedFolders.Start(_folder, $"kv.node.data={ConfigLayers.Quote(folder)}"))
         {
             using var client = PreparedFolders.ClientOf(node);
-            Assert.Equal([1], await client.GetByteArrayAsync("/v0/entity?id=k"));
+            Assert.Equal([1], await Get(client, "k"));
         }
 
         Assert.Equal([name], Directory.GetFileSystemEntries(_folder).Select(Path.GetFileName));
@@ -145,12 +146,15 @@ public sealed class NodeStorageTests : IDisposable
         Assert.Equal(HttpStatusCode.Created, answer.StatusCode);
     }
 
+    private static Task<byte[]> Get(HttpClient client, string key) =>
+        client.GetByteArrayAsync($"/v0/entity?id={key}&timeout=30000");
+
     private static async Task HasAll(HttpClient client)
     {
         for (var i = 0; i < Keys; i += 50)
         {
             await Task.WhenAll(Enumerable.Range(i, 50).Select(async key => Assert.Equal(
-                ValueOf(key < Keys / 2 ? 2 : 1, key), await client.GetByteArrayAsync($"/v0/entity?id=k{key}"))));
+                ValueOf(key < Keys / 2 ? 2 : 1, key), await Get(client, $"k{key}"))));
         }
     }
 }

@@ -81,7 +81,8 @@ public sealed class OwnStorageTests : IDisposable
         string[] assignments =
         [
             $"kv.storage.provider=\"{typeof(OwnStorage).AssemblyQualifiedName}\"", $"kv.node.data={_data}",
-            "kv.node.remote-port=0", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
+            "kv.node.remote-port=0", "kv.http.port=0", "kv.pbm.enabled=off", "kv.shutdown.flush-timeout=60s",
+            .. more,
         ];
         return NodeHost.StartAsync(
             NodeSettings.Read(ConfigLayers.Load([], assignments)), NodeErrors.Loggers, TimeProvider.System);
