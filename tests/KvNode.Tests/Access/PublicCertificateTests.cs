@@ -67,7 +67,8 @@ public sealed class PublicCertificateTests : IDisposable
     private Task<NodeHost> StartAsync(params string[] settings) => NodeHost.StartAsync(
         NodeSettings.Read(ConfigLayers.Load([], [
             $"kv.access.folder={_own.Path}", $"kv.node.data={_own.FileOf("data")}", "kv.node.remote-port=0",
-            "kv.http.host=127.0.0.1", "kv.http.port=0", "kv.http.https-port=0", "petabridge.cmd.port=0", .. settings,
+            "kv.http.host=127.0.0.1", "kv.http.port=0", "kv.http.https-port=0", "petabridge.cmd.port=0",
+            .. BusyMachine.Settings, .. settings,
         ])),
         NodeErrors.Loggers, TimeProvider.System);
 

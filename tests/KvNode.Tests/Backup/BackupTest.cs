@@ -43,7 +43,8 @@ public abstract class BackupTest : IDisposable
     {
         string[] assignments =
         [
-            "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
+            "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off",
+            .. BusyMachine.Settings, .. more,
         ];
         return await NodeHost.StartAsync(
             NodeSettings.Read(ConfigLayers.Load([], assignments)), NodeErrors.Loggers, TimeProvider.System);

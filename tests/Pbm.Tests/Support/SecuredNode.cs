@@ -50,7 +50,7 @@ internal sealed class SecuredNode : IAsyncDisposable
     public async Task StartWholeAsync() => _running = await NodeHost.StartAsync(
         NodeSettings.Read(ConfigLayers.Load([], [
             $"kv.access.folder={Folder.Path}", $"kv.node.data={Folder.FileOf("data")}", "kv.node.remote-port=0",
-            "kv.http.enabled=off", "petabridge.cmd.port=0", "kv.access.reload-interval=10ms",
+            "kv.http.enabled=off", "petabridge.cmd.port=0", "kv.access.reload-interval=10ms", .. BusyMachine.Settings,
         ])),
         _loggers, TimeProvider.System);
 

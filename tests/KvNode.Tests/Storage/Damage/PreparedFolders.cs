@@ -54,7 +54,8 @@ public sealed class PreparedFolders : IAsyncLifetime
     {
         string[] assignments =
         [
-            "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off", .. more,
+            "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off",
+            .. BusyMachine.Settings, .. more,
         ];
         return NodeHost.StartAsync(
             NodeSettings.Read(ConfigLayers.Load([], assignments)), NodeErrors.Loggers, TimeProvider.System);
