@@ -44,8 +44,7 @@ public sealed class ScrubberTests : ActorTest
 
         table.Rows = [Good("a"), Good("b"), Good("c")];
 
-        AwaitCondition(() => _damage.Ranges.Count == 0);
-        Assert.Equal(0, _damage.Rows);
+        AwaitCondition(() => _damage.Ranges.Count == 0 && _damage.Rows == 0);
     }
 
     [Fact]
