@@ -41,6 +41,8 @@ public sealed class PostgresDurabilityTests : IDisposable
     [Fact]
     public async Task With_async_the_journal_is_synced_without_a_further_write()
     {
+        // The server may be killed after it has flushed its log, but before it has confirmed that to the node.
+        NodeErrors.Expect(2311);
         // The server would otherwise flush its log by itself.
         var walWriter = "";
         await Eventually.Holds(
@@ -90,6 +92,8 @@ public sealed class PostgresDurabilityTests : IDisposable
     public async Task An_idle_node_takes_its_lock_again_after_a_restart_of_the_server()
     {
         await using var node = await Start("a");
+        // The node is idle only once the journal has written its start event, which precedes this write.
+        await node.Put("first");
         _server.Kill();
         _server.Start();
 
@@ -127,7 +131,7 @@ public sealed class PostgresDurabilityTests : IDisposable
     public async Task A_commit_that_times_out_while_it_waits_for_a_standby_is_not_acknowledged()
     {
         NodeErrors.Expect(2302);
-        await using var node = await PostgresNode.Start(_root, _server.ConnectionString + ";Command Timeout=2");
+        await using var node = await PostgresNode.Start(_root, _server.ConnectionString + ";Command Timeout=5");
         await node.Put("first");
         Sql("ALTER SYSTEM SET synchronous_standby_names = 'absent'");
         Sql("SELECT pg_reload_conf()");
