@@ -81,13 +81,14 @@ public sealed class CommandTests
     public async Task A_command_that_takes_too_long_is_given_up()
     {
         await using var node = await TestNode.StartAsync();
-        Assert.Equal((1, "The command did not finish within 0.5 s"), await node.RunAsync("text idle", timeout: 0.5));
+        // The headers have to arrive within the same time.
+        Assert.Equal((1, "The command did not finish within 5 s"), await node.RunAsync("text idle", timeout: 5));
     }
 
     [Fact]
     public async Task A_node_that_stops_ends_its_commands_and_frees_its_port()
     {
-        var node = await TestNode.StartAsync();
+        var node = await TestNode.StartToStopAsync();
         var counted = node.RunAsync("text count");
         await CountsAsync(node, 1);
         await node.DisposeAsync();
@@ -102,7 +103,7 @@ public sealed class CommandTests
     [Fact]
     public async Task A_failed_connection_has_its_own_exit_code()
     {
-        var node = await TestNode.StartAsync();
+        var node = await TestNode.StartToStopAsync();
         await node.DisposeAsync();
         var (exitCode, output) = await node.RunAsync("text echo hello");
         Assert.Equal(3, exitCode);

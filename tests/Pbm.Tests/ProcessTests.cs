@@ -10,7 +10,7 @@ public sealed class ProcessTests
     public async Task Exit_codes_tell_what_happened()
     {
         NodeErrors.Expect("it broke");
-        await using var node = await TestNode.StartAsync();
+        await using var node = await TestNode.StartToStopAsync();
         Assert.Equal((0, "hello world\n", ""), await Run("", node.Address, "text", "echo", "-m", "hello world"));
         Assert.Equal((1, "", "it broke\n"), await Run("", node.Address, "text", "fail"));
         Assert.Equal(2, (await Run("", node.Address, "text", "sing")).ExitCode);

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using KvNode.Admin.Commands;
 using KvNode.Settings;
+using KvTesting.Processes;
 using Microsoft.Extensions.Logging;
 
 namespace Pbm.Tests.Support;
@@ -34,12 +35,12 @@ internal sealed class TestNode : IAsyncDisposable
 
     public string Address => $"127.0.0.1:{Url.Port}";
 
-    public static async Task<TestNode> StartAsync(PbmSettings? settings = null, params Command[] more)
-    {
-        var text = new TextPalette();
-        var server = await StartAsync(settings ?? Settings, [text.Create(), .. more], NodeErrors.Loggers);
-        return new TestNode(server ?? throw new InvalidOperationException("it does not listen"), text);
-    }
+    public static Task<TestNode> StartAsync(PbmSettings? settings = null, params Command[] more) =>
+        StartWithAsync(settings ?? Settings, more, TimeProvider.System);
+
+    /// <summary>For a test that stops it: it waits for its last replies, and nobody takes its port.</summary>
+    public static Task<TestNode> StartToStopAsync() =>
+        StartWithAsync(Settings with { Port = FreePorts.Next() }, [], new PatientClock());
 
     public static Task<CommandServer?> StartAsync(
         PbmSettings settings, IReadOnlyCollection<Command> palettes, ILoggerFactory loggers) =>
@@ -57,4 +58,18 @@ internal sealed class TestNode : IAsyncDisposable
     }
 
     public ValueTask DisposeAsync() => _server.DisposeAsync();
+
+    private static async Task<TestNode> StartWithAsync(PbmSettings settings, Command[] more, TimeProvider time)
+    {
+        var text = new TextPalette();
+        var server = await CommandServer.StartAsync(
+            settings, [text.Create(), .. more], access: null, NodeErrors.Loggers, time);
+        return new TestNode(server ?? throw new InvalidOperationException("it does not listen"), text);
+    }
+
+    private sealed class PatientClock : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, Eventually.Patience, period);
+    }
 }
