@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Cluster;
 using KvNode.Admin.Commands.Palettes;
@@ -60,7 +61,10 @@ public sealed class PaletteTests : IAsyncLifetime
         Assert.Equal((0, $"{one} is joining through {one}"), await _node.RunAsync($"cluster join -a {one}"));
         await ShowsAsync($"{one} | [store] | up |  | 1.2.3\nCount: 1 node");
         using var enough = new CancellationTokenSource();
-        var followed = _node.RunAsync("cluster tail", interrupt: enough.Token);
+        using var tail = new LineWriter();
+        using var follower = new NodeClient(new PbmOptions(_node.Url, null, []), tail, tail);
+        var followed = follower.RunAsync(["cluster", "tail"], enough.Token);
+        await Eventually.Holds(() => tail.Lines.Contains($"{one} up"), "the tail has begun");
 
         await Cluster.Get(_second).JoinAsync(one);
         await ShowsAsync("Count: 2 nodes");
@@ -68,11 +72,12 @@ public sealed class PaletteTests : IAsyncLifetime
             $"{two} | active | ", (await _node.RunAsync("remote show")).Output, StringComparison.Ordinal);
         Assert.Equal((0, $"{two} is leaving"), await _node.RunAsync($"cluster leave {two}"));
         await ShowsAsync("Count: 1 node");
+        await Eventually.Holds(() => tail.Lines.Contains($"{two} exiting"), "the tail shows the exit");
         await enough.CancelAsync();
+        Assert.Equal(0, await followed);
         Assert.Equal(
             [$"{two} joining", $"{two} up", $"{two} leaving", $"{two} exiting"],
-            (await followed).Output.Split('\n').Where(line => line.StartsWith($"{two}", StringComparison.Ordinal))
-                .Take(4));
+            tail.Lines.Where(line => line.StartsWith($"{two}", StringComparison.Ordinal)).Take(4));
     }
 
     [Theory]
@@ -89,4 +94,16 @@ public sealed class PaletteTests : IAsyncLifetime
     private Task ShowsAsync(string end) => Eventually.Holds(
         () => _node.RunAsync("cluster show"),
         answer => answer.Output.EndsWith(end, StringComparison.Ordinal), $"cluster show says {end}", Limit);
+
+    /// <summary>Can be read while a command still prints.</summary>
+    private sealed class LineWriter : StringWriter
+    {
+        public ConcurrentQueue<string> Lines { get; } = new();
+
+        public override Task WriteLineAsync(string? value)
+        {
+            Lines.Enqueue(value ?? "");
+            return Task.CompletedTask;
+        }
+    }
 }
