@@ -170,6 +170,9 @@ public sealed class RangeCoordinatorTests : ActorTest
         Answer("a:1", [RangeSamples.Of("k1", 1)], next: null);
         Answer("c:1", [], next: null);
         _servers["b:1"].ExpectMsg<ScanPage>();
+        // An asker ends when it has passed its answer on.
+        ExpectTerminated(Watch(_servers["a:1"].LastSender));
+        ExpectTerminated(Watch(_servers["c:1"].LastSender));
         timers.Release();
 
         Assert.Equal(["k1 1"], Shown(_client.ExpectMsg<RangeChunk>()));

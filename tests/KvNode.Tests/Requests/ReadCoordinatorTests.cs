@@ -188,7 +188,11 @@ public class ReadCoordinatorTests : ActorTest
     {
         using var timers = new HeldTimers(Sys);
         var coordinator = _stage.Get(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
-        Hold(Local, 5);
+        var ahead = Version.Of(_stage.Shared.Now + 30_000, 0, 2);
+        Local.ExpectMsg<ReadReplica>();
+        Local.Reply(new Held(Entry.Put(Stage.Key, ahead, new byte[1])));
+        // The clock shows that the answer has reached the coordinator.
+        AwaitCondition(() => _stage.Shared.Clock.TryNext(out var next) && next > ahead);
         timers.Release();
 
         Assert.Equal(1, _stage.Client.ExpectMsg<NotEnoughReplicas>().Acks);

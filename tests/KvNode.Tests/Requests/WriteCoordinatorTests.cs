@@ -186,6 +186,8 @@ public class WriteCoordinatorTests : ActorTest
         using var timers = new HeldTimers(Sys);
         var coordinator = _stage.Put(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
         Journal(0);
+        // The answer passes through an asker, which the deadline would overtake.
+        AwaitCondition(() => _stage.PeerAt(0).Condition.InFlight == 0);
         timers.Release();
 
         var failure = _stage.Client.ExpectMsg<NotEnoughReplicas>();

@@ -42,6 +42,7 @@ public class WriteHintTests : ActorTest
         var coordinator = _stage.Put(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
         Journal(0);
         Journal(2);
+        _stage.Client.ExpectMsg<Written>();
         timers.Release();
         ExpectTerminated(coordinator);
 
