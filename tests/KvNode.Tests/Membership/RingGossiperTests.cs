@@ -141,7 +141,7 @@ public sealed class RingGossiperTests : ActorTest
     [Fact]
     public void Many_requests_with_another_ring_version_get_one_immediate_update()
     {
-        var gossiper = Start("kv.ring.ask-again-after=1h");
+        var gossiper = Start("kv.ring.ask-again-after=1h", "kv.ring.gossip-interval=1h");
         _b.ExpectMsg<RingDigest>();
 
         for (var i = 0; i < 100; i++)

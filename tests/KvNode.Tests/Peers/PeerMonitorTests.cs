@@ -133,7 +133,7 @@ public sealed class PeerMonitorTests : ActorTest
     {
         var monitor = Start();
         monitor.Tell(new PeerAlive("b:1", 1));
-        AwaitCondition(() => _peer.Silence < TimeSpan.FromSeconds(1));
+        AwaitCondition(() => _peer.Breaks > 0);
         Assert.True(_peer.TryBegin(new PendingRequest(TestActor), out _));
 
         monitor.Tell(new PeerHello("b:1", 2));

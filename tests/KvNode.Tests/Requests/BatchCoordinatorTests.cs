@@ -60,7 +60,11 @@ public sealed class BatchCoordinatorTests : ActorTest
     [Fact]
     public void Missed_deadlines_open_the_breakers_of_the_other_nodes_only()
     {
+        using var timers = new HeldTimers(Sys);
         Start(Delete("a", Brief), Delete("b", Brief), Delete("c", Brief));
+        foreach (var replica in _stage.Replicas)
+            replica.ReceiveN(3);
+        timers.Release();
 
         AwaitCondition(() => _stage.Peers.Others.All(peer => peer.State == HealthState.Open));
         AwaitCondition(() => _stage.Peers.Self.Condition is (HealthState.Closed, _, 0));

@@ -47,11 +47,13 @@ public class OtherRingTests : ActorTest
     [Fact]
     public void An_answer_of_another_ring_that_arrives_twice_has_the_replica_asked_again_once()
     {
+        using var timers = new HeldTimers(Sys);
         _stage.Put(TwoOfThree);
         var replica = _stage.Replicas[0];
         var first = replica.ExpectMsg<WriteReplica>();
         replica.Reply(OtherRing(5));
         replica.Reply(OtherRing(5));
+        timers.Release();
 
         Assert.Equal(first, replica.ExpectMsg<WriteReplica>());
         replica.ExpectNoMsg(TimeSpan.FromMilliseconds(100));
