@@ -36,7 +36,8 @@ public sealed class RangeReaderTests : ActorTest
         Assert.Equal(Keys(3, 10), second.Entries.Select(entry => entry.Key.ToString()));
         Assert.Equal([1, 9, 1, 1], second.Entries.Take(4).Select(entry => (int)entry.Version.Value));
         Assert.Null(second.Next);
-        Assert.Equal((1, 0), (_table.Scans, _table.Cursors));
+        // The reader answers first, and then closes its cursor.
+        AwaitAssert(() => Assert.Equal((1, 0), (_table.Scans, _table.Cursors)));
     }
 
     [Fact]

@@ -80,7 +80,10 @@ public class VersionProbeTests : ActorTest
         _stage.Put(TwoOfThree, new string('v', 64 << 10));
         string[] replicas = ["a:1", "b:1", "c:1"];
         foreach (var replica in replicas)
-            Assert.True(Answer<ReadReplica>(replica, new Confirmed(Ahead)).IsOfVersion);
+            Assert.True(_stage.ProbeOf(replica).ExpectMsg<ReadReplica>().IsOfVersion);
+        // Two answers start the write, which could overtake the third lookup.
+        foreach (var replica in replicas)
+            _stage.ProbeOf(replica).Reply(new Confirmed(Ahead));
 
         var versions = replicas.Select(replica =>
             Answer<WriteReplica>(replica, new Superseded(Later) { IsOverwritten = true }).Entry.Version).ToList();
