@@ -2,17 +2,22 @@ using System.Net;
 using System.Net.Sockets;
 using KvNode.Remoting;
 using KvTesting.Network;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Remoting;
 
 public sealed class FormerReleaseTests
 {
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+
+    private readonly FakeTimeProvider _time = new();
+
     [Fact]
     public async Task A_node_of_the_former_release_is_recognised()
     {
         using var node = new FormerNode();
 
-        Assert.True(await Ask(node.Address, TimeSpan.FromSeconds(20)));
+        Assert.True(await Ask(node.Address));
     }
 
     [Fact]
@@ -22,11 +27,12 @@ public sealed class FormerReleaseTests
         using (var node = new FormerNode())
             address = node.Address;
 
-        Assert.False(await Ask(address, TimeSpan.FromSeconds(20)));
+        Assert.False(await Ask(address));
     }
 
     [Fact]
-    public async Task A_silent_node_is_not_of_the_former_release() => Assert.False(await AskOneThat(_ => { }));
+    public async Task A_silent_node_is_not_of_the_former_release() =>
+        Assert.False(await AskOneThat(_ => _time.Advance(Patience)));
 
     [Fact]
     public async Task A_node_that_closes_the_connection_is_not_of_the_former_release() =>
@@ -39,16 +45,16 @@ public sealed class FormerReleaseTests
     public async Task A_node_with_another_answer_is_not_of_the_former_release(string what, byte[] answer) =>
         Assert.False(await AskOneThat(client => client.GetStream().Write(answer)), what);
 
-    private static async Task<bool> AskOneThat(Action<TcpClient> answers)
+    private async Task<bool> AskOneThat(Action<TcpClient> answers)
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        var asked = Ask($"127.0.0.1:{((IPEndPoint)listener.LocalEndpoint).Port}", TimeSpan.FromMilliseconds(500));
+        var asked = Ask($"127.0.0.1:{((IPEndPoint)listener.LocalEndpoint).Port}");
         using var client = await listener.AcceptTcpClientAsync();
         answers(client);
         return await asked;
     }
 
-    private static Task<bool> Ask(string address, TimeSpan patience) =>
-        new FormerRelease(null, patience, TimeProvider.System).RunsAtAsync(address);
+    private Task<bool> Ask(string address) =>
+        new FormerRelease(null, Patience, _time).RunsAtAsync(address).WaitAsync(Eventually.Patience);
 }

@@ -7,7 +7,6 @@ using Google.Protobuf;
 using KvNode.Remoting;
 using KvNode.Remoting.Sockets;
 using KvNode.Settings;
-using KvTesting.Network;
 
 namespace KvNode.Tests.Remoting;
 
@@ -170,18 +169,20 @@ public sealed class SocketTransportTests : ActorTest
     public async Task The_second_address_of_a_name_gets_its_turn_when_the_first(string fault)
     {
         var peer = new Address("tcp", "kv", "two.test", 1);
-        using var right = new Listener((client, end) => Answer(client.GetStream(), peer, end));
+        using var right = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         using var first = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         using var filler = new TcpClient();
-        first.Bind(new IPEndPoint(OtherLoopback, right.Port));
+        right.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        var port = ((IPEndPoint)right.LocalEndPoint!).Port;
+        first.Bind(new IPEndPoint(OtherLoopback, port));
         if (fault != "refuses")
             first.Listen(backlog: 0);
         if (fault == "drops packets")
-            await filler.ConnectAsync(OtherLoopback, right.Port);
+            await filler.ConnectAsync(OtherLoopback, port);
         await _near.Listen();
         if (fault is "accepts and is silent" or "is another node")
         {
-            var failed = Listen(await Dial(peer, right.Port));
+            var failed = Listen(await Dial(peer, port));
             if (fault == "is another node")
             {
                 await using var stream = new NetworkStream(await first.AcceptAsync(), ownsSocket: true);
@@ -190,8 +191,13 @@ public sealed class SocketTransportTests : ActorTest
             }
         }
 
-        var answer = await Listen(await Dial(peer, right.Port)).Next<InboundPayload>();
+        // No earlier, or it could win the first dial on a busy machine.
+        right.Listen();
+        var received = Listen(await Dial(peer, port));
+        await using var accepted = new NetworkStream(await right.AcceptAsync().WaitAsync(Limit), ownsSocket: true);
+        await Answer(accepted, peer, default);
 
+        var answer = await received.Next<InboundPayload>();
         Assert.Equal("two.test:1", Handshake.Parse(answer.Payload)!.Node);
     }
 
