@@ -14,7 +14,7 @@ public sealed class AdminTests : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        _listener = await Listener.StartAsync(Listener.Settings with { ReportTimeout = TimeSpan.Zero });
+        _listener = await Listener.StartAsync();
         _listener.Reporter.Answer = request => request switch
         {
             InspectKey inspect => new KeyReport(inspect.Key.ToString(), inspect.Key.Partition, []),
@@ -86,9 +86,9 @@ public sealed class AdminTests : IAsyncLifetime
     [Fact]
     public async Task A_report_that_does_not_come_is_504()
     {
-        _listener.Reporter.Answer = _ => null;
+        await using var silent = await Listener.StartAsync(Listener.Settings with { ReportTimeout = TimeSpan.Zero });
 
-        var answer = await _listener.SendAsync("GET", "/v0/cluster");
+        var answer = await silent.SendAsync("GET", "/v0/cluster");
 
         Assert.Equal((504, "No Report"), (answer.Status, answer.Reason));
         Assert.Contains("within 1 s", answer.Problem().GetProperty("detail").GetString());

@@ -21,8 +21,8 @@ public sealed class ClientShareTests
         front.Answer = _ => null;
         using var first = await listener.ConnectAsync();
         using var second = await listener.ConnectAsync();
-        await first.SendAsync(Listener.Request("PUT", "/v0/entity?id=a", "v"));
-        await second.SendAsync(Listener.Request("PUT", "/v0/entity?id=b", "v"));
+        await first.SendAsync(Listener.Request("PUT", "/v0/entity?id=a&timeout=20000", "v"));
+        await second.SendAsync(Listener.Request("PUT", "/v0/entity?id=b&timeout=20000", "v"));
         await Eventually.Holds(() => front.Requests.Count == 2, "both requests reached the front");
 
         var refused = await listener.SendAsync(method, target, method == "PUT" ? "v" : null);

@@ -120,7 +120,7 @@ public sealed class ConnectionTests : IAsyncLifetime
     {
         _listener.Front.Answer = _ => null;
         using var client = await _listener.ConnectAsync();
-        await client.SendAsync(Listener.Request("GET", "/v0/entity?id=k"));
+        await client.SendAsync(Listener.Request("GET", "/v0/entity?id=k&timeout=20000"));
         client.FinishSending();
         await Eventually.Holds(() => _listener.Front.Requests.Count == 1, "the front was asked");
 

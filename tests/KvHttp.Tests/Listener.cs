@@ -41,7 +41,7 @@ internal sealed class Listener : IAsyncDisposable
 
     public int Port => Server.Port;
 
-    public static HttpSettings Settings { get; } = new() { NodesInRing = () => 3 };
+    public static HttpSettings Settings { get; } = new() { NodesInRing = () => 3, ReportTimeout = Eventually.Soon };
 
     public static async Task<Listener> StartAsync(
         HttpSettings? settings = null, Func<NodeParts, NodeParts>? adapt = null, LogLevel level = LogLevel.Warning,

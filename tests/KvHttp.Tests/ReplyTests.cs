@@ -105,7 +105,7 @@ public sealed class ReplyTests : IAsyncLifetime
         _listener.Front.Answer = _ => null;
         using (var client = await _listener.ConnectAsync())
         {
-            await client.SendAsync(Listener.Request("PUT", "/v0/entity?id=k", "v"));
+            await client.SendAsync(Listener.Request("PUT", "/v0/entity?id=k&timeout=20000", "v"));
             await Eventually.Holds(() => _listener.Front.Requests.Count == 1, "the front was asked");
             client.Reset();
         }

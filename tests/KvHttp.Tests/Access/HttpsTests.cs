@@ -9,7 +9,7 @@ namespace KvHttp.Tests.Access;
 /// <summary>What TLS changes about connections.</summary>
 public sealed class HttpsTests
 {
-    private static readonly string Get = Listener.Request("GET", "/v0/entity?id=k", null, As("admin"));
+    private static readonly string Get = Listener.Request("GET", "/v0/entity?id=k&timeout=20000", null, As("admin"));
 
     private readonly FakeAccess _access = new();
 
