@@ -20,7 +20,14 @@ public sealed class BurstTests : IAsyncLifetime
     private Listener _listener = null!;
 
     public async Task InitializeAsync() => _listener = await Listener.StartAsync(
-        Listener.Settings with { TimeProvider = _time, MinDataRate = 0, MaxScans = 1 },
+        Listener.Settings with
+        {
+            TimeProvider = _time,
+            MinDataRate = 0,
+            MaxScans = 1,
+            MaxTimeout = TimeSpan.FromDays(1),
+            RangeIdleTimeout = TimeSpan.FromDays(1),
+        },
         node => node with { Memory = _budget });
 
     public async Task DisposeAsync() => await _listener.DisposeAsync();
@@ -122,13 +129,20 @@ public sealed class BurstTests : IAsyncLifetime
         Assert.False(endless.Ended.Task.IsCompleted);
 
         _budget.Lease().Resize(38 * Mebibyte);
-        var put = _listener.SendAsync("PUT", Entity + "&timeout=30000", new string('v', Mebibyte));
+        var put = _listener.SendAsync("PUT", Entity + "&timeout=86400000", new string('v', Mebibyte));
         _listener.Front.Answer = _ => Done;
         await _listener.WaitingAsync(1);
-        _time.Advance(TimeSpan.FromSeconds(4));
+        // The range may still be filling the sockets' buffers, and each chunk gets its own time.
+        await Eventually.Holds(
+            () =>
+            {
+                if (_budget.IsShort)
+                    _time.Advance(TimeSpan.FromSeconds(4));
+                return endless.Ended.Task.IsCompleted;
+            },
+            "the range has ended");
 
         Assert.Equal(201, (await put).Status);
-        await endless.Ended.Task.WaitAsync(Eventually.Patience);
     }
 
     [Fact]

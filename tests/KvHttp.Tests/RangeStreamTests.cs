@@ -1,6 +1,7 @@
 using KvHttp.Settings;
 using KvMessages;
 using KvMessages.Client;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests;
 
@@ -20,11 +21,11 @@ public sealed class RangeStreamTests
         using var client = await listener.ConnectAsync();
 
         await client.SendAsync(Request);
+        Assert.Equal(200, (await client.ReadAsync()).Status);
         var asked = await StandstillAsync(range);
 
         // The operating system may buffer several megabytes between the two sockets.
         Assert.InRange(asked, 1, Chunks / 4);
-        Assert.Equal(200, (await client.ReadAsync()).Status);
         for (var chunk = 0; chunk < Chunks; chunk++)
             Assert.Equal(ChunkSize, (await client.ReadChunkAsync())!.Length);
         Assert.Null(await client.ReadChunkAsync());
@@ -50,15 +51,21 @@ public sealed class RangeStreamTests
     [Fact]
     public async Task A_client_that_reads_nothing_for_too_long_is_cut_off()
     {
-        var range = new ScriptedRange(Forever());
+        var (range, time) = (new ScriptedRange(Forever()), new FakeTimeProvider());
         await using var listener =
-            await StartAsync(range, Listener.Settings with { RangeIdleTimeout = TimeSpan.FromMilliseconds(300) });
+            await StartAsync(range, Listener.Settings with { TimeProvider = time, MinDataRate = 0 });
         using var client = await listener.ConnectAsync();
 
         await client.SendAsync(Request);
 
-        await range.Ended.Task.WaitAsync(Eventually.Patience);
         Assert.Equal(200, (await client.ReadAsync()).Status);
+        await Eventually.Holds(
+            () =>
+            {
+                time.Advance(Listener.Settings.RangeIdleTimeout);
+                return range.Ended.Task.IsCompleted;
+            },
+            "the range has ended");
         await Assert.ThrowsAsync<EndOfStreamException>(client.ReadChunksAsync);
         await Eventually.Holds(
             () => listener.Log.Lines.Any(line => line.Contains("did not read a chunk", StringComparison.Ordinal)),
@@ -87,7 +94,7 @@ public sealed class RangeStreamTests
     {
         var range = new ScriptedRange([Chunk("a"), null]);
         await using var listener =
-            await StartAsync(range, Listener.Settings with { RangePageTimeout = TimeSpan.FromMilliseconds(1) });
+            await StartAsync(range, Listener.Settings with { RangePageTimeout = TimeSpan.FromSeconds(3) });
         using var client = await listener.ConnectAsync();
 
         await client.SendAsync(Request);

@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Client;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests.Watches;
 
@@ -30,8 +31,16 @@ public sealed class StreamEndTests
     [Fact]
     public async Task A_client_that_does_not_read_holds_the_stream_back_and_is_cut_off()
     {
-        await using var listener = await Listener.StartAsync(Listener.Settings with { RangeIdleTimeout = Short });
+        var time = new FakeTimeProvider();
+        await using var listener = await Listener.StartAsync(Listener.Settings with { TimeProvider = time });
         using var client = await OpenAsync(listener, _endless);
+        await Eventually.Holds(
+            () =>
+            {
+                time.Advance(Listener.Settings.RangeIdleTimeout);
+                return !listener.Front.Cancelled.IsEmpty;
+            },
+            "the client is cut off", Eventually.Soon);
 
         await IsFreedAsync(listener);
 
