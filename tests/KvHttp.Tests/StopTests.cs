@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Akka.Actor;
 using KvMessages.Client;
+using KvTesting.Processes;
 
 namespace KvHttp.Tests;
 
@@ -81,7 +82,7 @@ public sealed class StopTests
     [Fact]
     public async Task The_port_can_be_bound_again_at_once()
     {
-        await using var first = await Listener.StartAsync();
+        await using var first = await Listener.StartAsync(Listener.Settings with { Port = FreePorts.Next() });
         using var idle = await first.ConnectAsync();
         await idle.SendAsync(Listener.Request("PUT", "/v0/entity?id=k", "v"));
         Assert.Equal(201, (await idle.ReadAsync()).Status);
