@@ -22,14 +22,18 @@ public sealed class CrowdTests
     [Fact]
     public async Task Time_in_a_queue_that_moves_does_not_count_towards_the_deadline()
     {
+        var haveQueued = new TaskCompletionSource();
         using var node = new ScriptedNode(_ =>
         {
+            haveQueued.Task.Wait();
             _time.Advance(Clients.Patience / 4);
             return Reply.Created(1);
         });
         using var kv = ClientOf(places: 1, node);
 
-        await Task.WhenAll(Enumerable.Range(0, 20).Select(i => kv.PutAsync($"k{i}", "v"))).WaitAsync(Clients.Patience);
+        var calls = Task.WhenAll(Enumerable.Range(0, 20).Select(i => kv.PutAsync($"k{i}", "v")));
+        haveQueued.SetResult();
+        await calls.WaitAsync(Clients.Patience);
 
         Assert.Equal(20, node.Requests.Count);
     }
