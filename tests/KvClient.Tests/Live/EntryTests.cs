@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Akka.Kv.Client.Tests.Support;
 
 namespace Akka.Kv.Client.Tests.Live;
 
@@ -82,6 +83,13 @@ public sealed partial class EntryTests(SharedRing ring)
     [Fact]
     public async Task A_view_sends_its_quorum()
     {
+        // Another test may just have restarted a replica. Reads are repeated until each node reaches it again.
+        foreach (var url in ring.Urls)
+        {
+            using var direct = new KvClient(Clients.OptionsFor([url.AbsoluteUri]));
+            await direct.WithQuorum(3).GetAsync("quorum");
+        }
+
         await _kv.WithQuorum(3).PutAsync("quorum", "v");
 
         Assert.Equal("v", await _kv.WithQuorum(1, 1).GetTextAsync("quorum"));
