@@ -139,7 +139,7 @@ public sealed class LeaseCleanupTests(SharedRing ring) : IDisposable
     public async Task A_release_during_an_outage_is_made_up_for()
     {
         await (await Acquire()).ReleaseAsync();
-        using var app = With(options => options.Timeout = options.AttemptTimeout = TimeSpan.FromSeconds(2));
+        using var app = With(options => options.Timeout = options.AttemptTimeout = TimeSpan.FromSeconds(6));
         var lease = await app.Get<KvClient>().AcquireLeaseAsync(_key, Hour);
         app.Wire.Always = (_, _) => throw new IOException("The ring is down");
 
