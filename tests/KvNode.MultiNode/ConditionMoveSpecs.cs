@@ -1,5 +1,4 @@
 using KvNode.MultiNode.Support;
-using KvNode.Ring;
 
 namespace KvNode.MultiNode;
 
@@ -17,7 +16,7 @@ public sealed class ConditionMoveSpecs : IAsyncLifetime
     {
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];
         await Task.WhenAll(nodes.Select(node => _cluster.Start(node, [.. Repairs.Quick, Three])));
-        await nodes.Agree("all have started", ring => ring.Allows(RingLevel.Identified));
+        await nodes.AreFounded();
         _load = new CounterLoad([nodes[0].Client, nodes[1].Client], clients: 4);
         await _load.WaitForProgress(Step);
     }

@@ -1,6 +1,5 @@
 using System.Net;
 using KvNode.MultiNode.Support;
-using KvNode.Ring;
 using KvNode.Settings;
 using KvTesting.Postgres;
 using ReleasedStorage;
@@ -182,6 +181,6 @@ public sealed class ConditionSpecs(SharedRing ring) : IAsyncLifetime
     private async Task StartAll(Func<TestNode, string[]> settings)
     {
         await Task.WhenAll(_cluster.Nodes.Select(node => _cluster.Start(node, [.. Repairs.Quick, .. settings(node)])));
-        await _cluster.Nodes.Agree("all have started", state => state.Allows(RingLevel.Identified));
+        await _cluster.Nodes.AreFounded();
     }
 }

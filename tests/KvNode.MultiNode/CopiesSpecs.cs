@@ -17,6 +17,7 @@ public sealed class CopiesSpecs : IAsyncLifetime
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];
         await Task.WhenAll(nodes.Select(node => Start(node)));
         await Keep(1);
+        await nodes.HaveMet();
         await _cluster[0].Fill(Keys);
     }
 

@@ -170,7 +170,7 @@ public sealed class DatabaseSpecs : IAsyncLifetime
     private async Task StartBoth()
     {
         await Task.WhenAll(_cluster.Start(Node, InDatabase), _cluster.Start(Peer, Settings));
-        await _cluster.Nodes.Agree("both have started", ring => ring.Identity != 0);
+        await _cluster.Nodes.AreFounded();
     }
 
     private Task StopBoth() => Task.WhenAll(Node.Stop(), Peer.Stop());

@@ -19,7 +19,7 @@ public sealed class FolderSpecs : IAsyncLifetime
     {
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];
         await Start(nodes);
-        await nodes.Agree("all have started", ring => ring.Identity != 0);
+        await nodes.AreFounded();
     }
 
     public async Task DisposeAsync() => await _cluster.DisposeAsync();
@@ -125,5 +125,9 @@ public sealed class FolderSpecs : IAsyncLifetime
 
     private static Task Stop(params TestNode[] nodes) => Task.WhenAll(nodes.Select(node => node.Stop()));
 
-    private Task Start(params TestNode[] nodes) => Task.WhenAll(nodes.Select(node => _cluster.Start(node, Settings)));
+    private async Task Start(params TestNode[] nodes)
+    {
+        await Task.WhenAll(nodes.Select(node => _cluster.Start(node, Settings)));
+        await nodes.HaveMet();
+    }
 }

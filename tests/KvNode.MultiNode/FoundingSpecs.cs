@@ -148,6 +148,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         await Eventually.Holds(
             () => Task.FromResult(string.Concat(nodes.Select(node => node.Host.Status.Reason))),
             reasons => reasons.Length == 0, "all are ready", Repairs.Patience);
+        await nodes.HaveMet();
         return RingOf(nodes[0]);
     }
 

@@ -93,6 +93,6 @@ public sealed class IdentitySpecs : IAsyncLifetime
     private async Task<RingState> Found()
     {
         await Task.WhenAll(_cluster.Nodes.Select(node => _cluster.Start(node, Repairs.Quick)));
-        return await _cluster.Nodes.Agree("the ring has an identity", ring => ring.Identity != 0);
+        return await _cluster.Nodes.AreFounded();
     }
 }

@@ -62,6 +62,8 @@ public sealed class OwnRingSpecs : IAsyncLifetime
         Assert.True((await _nodes[0].Client.Put("alone", "before")).IsSuccess);
         await _nodes[0].Stop();
         await Task.WhenAll(_nodes.Select(node => node.Start(Ring)));
+        await _nodes[1..].HaveMet();
+        await _nodes[1..].AreReady();
     }
 
     private async Task<int> Health(TestNode node) => (int)(

@@ -135,7 +135,8 @@ public sealed class RefillSpecs : IAsyncLifetime
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];
         await Task.WhenAll(
             nodes.Select(node => _cluster.Start(node, [.. Repairs.Quick, .. node == nodes[0] ? _pbm.Settings : []])));
-        await nodes.Agree("all have started", ring => ring.Allows(RingLevel.Identified));
+        await nodes.AreFounded();
+        await nodes.AreReady();
         await nodes[0].Fill(Keys, All);
         return (nodes[0], nodes[1], nodes[2]);
     }

@@ -132,6 +132,6 @@ public sealed class RepairSpecs : IAsyncLifetime
     {
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add()];
         await Task.WhenAll(nodes.Select(node => _cluster.Start(node, settings)));
-        await nodes.Agree("all have started", ring => ring.Nodes.All(node => node.Incarnation > 0));
+        await nodes.AreFounded();
     }
 }

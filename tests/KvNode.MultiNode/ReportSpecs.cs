@@ -15,6 +15,8 @@ public sealed class ReportSpecs(SharedRing ring)
     public async Task Three_nodes_each_tells_of_all_and_how_far_their_clocks_are_ahead()
     {
         await using var cluster = await TestCluster.Start(TimeSpan.Zero, TimeSpan.Zero, TimeSpan.FromSeconds(30));
+        await cluster.Nodes.AreFounded();
+        await cluster.Nodes.AreReady();
         foreach (var node in cluster.Nodes)
         {
             var report = await Cluster(node);

@@ -144,7 +144,7 @@ public sealed class RestoreSpecs : IAsyncLifetime
     private async Task Found(params TestNode[] nodes)
     {
         await Task.WhenAll(nodes.Select(node => _cluster.Start(node, Settings)));
-        await nodes.Agree("all have started", ring => ring.Identity != 0);
+        await nodes.AreFounded();
     }
 
     private async Task RepairTwice()

@@ -162,7 +162,7 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
         {
             TestNode[] nodes = [.. Enumerable.Range(0, 5).Select(_ => _cluster.Add())];
             await Task.WhenAll(nodes.Select(node => _cluster.Start(node, ThreeCopies)));
-            await nodes.Agree("all have started", ring => ring.Identity != 0);
+            await nodes.AreFounded();
             await nodes[0].Fill(Keys);
             await Task.WhenAll(nodes.Select(node => node.Stop()));
             foreach (var node in nodes)

@@ -1,5 +1,4 @@
 using KvNode.MultiNode.Support;
-using KvNode.Ring;
 
 namespace KvNode.MultiNode;
 
@@ -27,7 +26,7 @@ public sealed class ZoneCommandSpecs : IAsyncLifetime
         TestNode[] nodes = [_cluster.Add(), _cluster.Add(), _cluster.Add(), _cluster.Add()];
         var last = nodes[^1];
         await Task.WhenAll(nodes.Select(node => Start(node, node == last ? "off" : "east")));
-        await nodes.Agree("all have started", ring => ring.Allows(RingLevel.Identified));
+        await nodes.AreFounded();
         await nodes[0].Fill(Keys);
         await _pbm.Says("zones --apply", $"no zone is known for {last.Address}");
         await last.Stop();

@@ -87,6 +87,7 @@ public sealed class ZonedRingSpecs : IAsyncLifetime
         var nodes = Array.ConvertAll(zones, Add);
         await Start(nodes);
         await AreInTheirZones();
+        await nodes.HaveMet();
         await nodes[0].Fill(Keys, $"ack={Math.Min(3, nodes.Length)}");
         return nodes;
     }

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.Membership;
+using KvNode.Peers.Health;
 using KvNode.Ring;
 
 namespace KvNode.MultiNode.Support;
@@ -30,6 +31,25 @@ internal static class Keepers
             rings => rings.All(ring => ring.Version == rings[0].Version) && condition(rings[0]), what, Patience);
         return rings[0];
     }
+
+    /// <summary>Returns when the founding has stopped changing the ring, and each node would ask the others.</summary>
+    public static async Task<RingState> AreFounded(this IReadOnlyList<TestNode> nodes)
+    {
+        var founded = await nodes.Agree("the ring has an identity", ring => ring.Identity != 0);
+        await nodes.HaveMet();
+        return founded;
+    }
+
+    /// <summary>
+    /// Of nodes that start together, the first finds the others down. It asks none of them until one has answered it,
+    /// which may be after all starts have returned.
+    /// </summary>
+    public static Task HaveMet(this IReadOnlyList<TestNode> nodes) => Eventually.Holds(
+        () => nodes.All(node => nodes.All(other => other == node || HasMet(node, other))), "the nodes have met");
+
+    /// <summary>A peer without a break has never been heard: its breaker is only closed to begin with.</summary>
+    private static bool HasMet(TestNode node, TestNode other) => !node.Host.Replication.Clock.IsApart
+        && node.Host.Replication.Peers.FindOther(other.Address) is { Breaks: > 0, State: HealthState.Closed };
 
     private static ActorSelection SchedulerOf(TestNode node) =>
         node.Host.System.ActorSelection($"/user/{RingGossiper.Name}");

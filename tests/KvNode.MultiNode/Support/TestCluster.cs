@@ -95,6 +95,7 @@ internal sealed class TestCluster : IAsyncDisposable
         try
         {
             await Task.WhenAll(Nodes.Select(node => Start(node, settings)));
+            await Nodes.HaveMet();
             return this;
         }
         catch

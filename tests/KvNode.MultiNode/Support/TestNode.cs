@@ -49,6 +49,8 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
             "kv.shutdown.idle-timeout=10ms",
             // The specs see what reads mend: hints would be there before them.
             "kv.hints.enabled=off",
+            // A node that gives up on its peers' first answers refuses the first requests.
+            "kv.peers.hello-timeout=5s",
             .. BusyMachine.Settings,
             .. more,
         ];
