@@ -14,6 +14,9 @@ public sealed class ClockSpecs
     {
         NodeErrors.Expect(2121);
         await using var cluster = await TestCluster.Start(Right, Right, TimeSpan.FromHours(1));
+        // It takes two readings to be outvoted, and a slow answer makes the difference look smaller.
+        await Eventually.Holds(
+            () => cluster[2].Host.Status.Reason?.Contains("clock is 3600 s ahead") == true, "it has read both clocks");
 
         var ahead = await cluster[2].Client.Put("k", "from the future");
         var right = await cluster[0].Client.Put("k", "of today");
@@ -23,7 +26,8 @@ public sealed class ClockSpecs
         Assert.Contains("clock is 3600 s ahead", ahead.Body);
         Assert.True(right.IsSuccess, right.ToString());
         var bound = DateTimeOffset.UtcNow.AddMinutes(1).ToUnixTimeMilliseconds();
-        Assert.InRange((await cluster.Held("k"))[0]!.Version.Milliseconds, 0, bound);
+        var held = await Eventually.Holds(() => cluster.Held("k"), all => all[0] is not null, "it is stored", Limit);
+        Assert.InRange(held[0]!.Version.Milliseconds, 0, bound);
     }
 
     /// <summary>It cannot know that its clock is an hour ahead.</summary>

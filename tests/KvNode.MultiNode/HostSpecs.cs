@@ -24,7 +24,7 @@ public sealed class HostSpecs : IAsyncLifetime
     public async Task A_stopped_node_has_released_its_ports_and_its_folder()
     {
         var node = Node("a");
-        await node.Start([node.Address]);
+        await node.Start([node.Address], $"kv.http.port={FreePorts.Next()}");
         var (remote, http) = (int.Parse(node.Address.Split(':')[1]), node.Host.HttpPort);
         var ended = node.Host.WhenEnded;
 
@@ -52,8 +52,8 @@ public sealed class HostSpecs : IAsyncLifetime
     public async Task A_node_restarted_on_its_ports_and_folder_has_what_it_acknowledged()
     {
         var node = Node("a");
-        await node.Start([node.Address]);
-        var http = node.Host.HttpPort;
+        var http = FreePorts.Next();
+        await node.Start([node.Address], $"kv.http.port={http}");
         Assert.True((await node.Client.Put("k", "v")).IsSuccess);
         await node.Stop();
 

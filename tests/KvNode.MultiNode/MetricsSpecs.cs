@@ -17,10 +17,15 @@ public sealed partial class MetricsSpecs : IDisposable
     public async Task Three_nodes_after_a_write_to_all_replicas_each_has_measured_its_own_part()
     {
         await using var cluster = await TestCluster.Start(3);
+        // A replica with another version of the ring would be asked, and measured, twice.
+        await cluster.Nodes.AreFounded();
         var (asked, other) = (cluster[0], cluster[1]);
         Assert.True((await asked.Client.Put("k", "v", "ack=3&from=3")).IsSuccess);
 
-        var samples = (await _client.Read(asked)).Samples;
+        var samples = await Eventually.Holds(
+            async () => (await _client.Read(asked)).Samples,
+            seen => seen["kv_requests_total{operation=\"put\",outcome=\"ok\"}"] > 0,
+            "the request is counted, which follows its response", Eventually.Patience);
         var others = (await _client.Read(other)).Samples;
 
         Assert.Equal(1, samples["kv_requests_total{operation=\"put\",outcome=\"ok\"}"]);

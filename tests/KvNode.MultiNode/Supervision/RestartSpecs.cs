@@ -66,9 +66,12 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
     {
         NodeErrors.Expect(Failures.Reason);
         var actor = await Node.Find(part, part == "partition" ? Replicas.NameOf(Key.Of(Plain).Partition) : null);
+        var logged = Logs(Failures.Reason);
 
         await actor.Throw();
 
+        // Logged any later, the error would count against a test that does not expect it.
+        await logged;
         await Work[part](this);
         await Eventually.Holds(() => Node.Host.Status.IsReady, "the node is ready");
     }
@@ -109,6 +112,8 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         await away.Stop();
         await Succeeds(() => Node.Client.Put(Plain, "missed"));
         await Eventually.Holds(() => counters.PendingFor(away.Address).Count > 0, "a hint is stored");
+        // If its first reading of a peer's clock takes as long as the short drift, its saved ceiling looks too high.
+        NodeErrors.Expect(2121);
         await ring.Cluster.Start(away, Ring.Settings);
         await Eventually.Holds(() => counters.Pending.Count == 0, "the hint is delivered");
         await Writes();
@@ -209,7 +214,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
             TestNode[] nodes = [Cluster.Add(), Cluster.Add(), Cluster.Add()];
             nodes[0].Loggers = Log;
             await Task.WhenAll(nodes.Select(node => Cluster.Start(node, Settings)));
-            await nodes.Agree("all have started", state => state.Identity != 0);
+            await nodes.AreFounded();
         }
 
         public async Task DisposeAsync()

@@ -79,7 +79,9 @@ public sealed class SingleNodeSpecs : IAsyncLifetime
         Assert.Equal("the part 'flusher' has failed 5 times in a row: see the log", Node.Host.Status.Reason);
         var samples = (await metrics.Read(Node)).Samples;
         Assert.Equal((0, 5), (samples["kv_ready"], samples["kv_part_failures_total{part=\"flusher\"}"]));
-        Assert.Contains(_log.Lines, line => line.Contains("the part 'flusher' failed, and restarts in 1600 ms"));
+        await Eventually.Holds(
+            () => _log.Lines.Any(line => line.Contains("the part 'flusher' failed, and restarts in 1600 ms")),
+            "the last failure is logged");
     }
 
     [Fact]
