@@ -12,6 +12,7 @@ public static class BusyMachine
         "kv.admin.report-timeout=4s", "kv.http.overload-wait=5s", "kv.shutdown.drain-timeout=10s",
     ];
 
-    /// <summary>The same, for a command line.</summary>
-    public static IReadOnlyList<string> Arguments { get; } = [.. Settings.SelectMany(one => new[] { "--set", one })];
+    /// <summary>The same, for a command line. A new process also needs longer until its peers have heard it.</summary>
+    public static IReadOnlyList<string> Arguments { get; } =
+        [.. Settings.Append("kv.peers.hello-timeout=5s").SelectMany(one => new[] { "--set", one })];
 }

@@ -14,7 +14,7 @@ public sealed class TutorialTests(Packages packages) : IClassFixture<Packages>, 
     /// <summary>On busy cores, cold nodes miss the default time limits. No step waits for one of them.</summary>
     private const string Patience =
         "--set kv.replication.deadline=20s --set kv.replication.slow-after=20s --set kv.peers.silent-after=20s "
-        + "--set kv.hints.catch-up-timeout=30s --set kv.admin.report-timeout=20s";
+        + "--set kv.hints.catch-up-timeout=30s --set kv.admin.report-timeout=20s --set kv.peers.hello-timeout=20s";
 
     private static readonly TimeSpan StepLimit = TimeSpan.FromMinutes(2);
 
