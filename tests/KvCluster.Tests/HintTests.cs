@@ -28,7 +28,9 @@ public class HintTests
         await Eventually.Holds(
             async () => all.Except(await Held(cluster[2])).Count(), missing => missing == 0,
             "the node that was killed holds every write", Limit);
-        Assert.Contains("hints delivered (totals: ", cluster[0].Process.Output + cluster[1].Process.Output);
+        await Eventually.Holds(
+            () => (cluster[0].Process.Output + cluster[1].Process.Output).Contains("hints delivered (totals: "),
+            "a peer logs the end of its delivery", Limit);
     }
 
     /// <summary>At the rate at which a delivery begins it would take far longer than the node has.</summary>
@@ -43,8 +45,12 @@ public class HintTests
         await cluster[2].Kill();
         await Fill(cluster[0], Keys);
 
+        var logged = cluster[0].Process.Output.Length;
         cluster.Launch(cluster[2], "--set", "kv.hints.catch-up-timeout=0s");
         await cluster[2].WaitUntilReady();
+        await Eventually.Holds(
+            () => cluster[0].Process.Output[logged..].Contains($"{cluster[2].Address} is up"),
+            "the node with the hints knows that its peer is back");
         await cluster[0].Stop();
 
         Assert.Equal(Keys, (await Held(cluster[1])).Length);
