@@ -18,7 +18,8 @@ public class RangeKillTests
     [Fact]
     public async Task A_range_that_is_open_when_its_node_is_killed_is_broken_off_and_leaves_nothing_behind()
     {
-        using var cluster = await Cluster.Start(1, Restless);
+        using var cluster = await Cluster.Start(
+            1, [.. Restless, "--set", "kv.range.snapshot-age=1h", "--set", "kv.range.idle-timeout=1h"]);
         var node = cluster[0];
         await Fill(node, "before");
         using var client = new HttpClient();
