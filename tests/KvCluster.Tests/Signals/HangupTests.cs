@@ -89,5 +89,6 @@ public sealed class HangupTests
         () => Task.FromResult(output()), seen => seen.Contains(text, StringComparison.Ordinal), text,
         Eventually.Patience);
 
-    private string Command(string verb) => $"dotnet \"$NODE\" {verb} --data \"$DATA\" {Ports}";
+    private string Command(string verb) =>
+        $"dotnet \"$NODE\" {verb} --data \"$DATA\" {Ports} " + string.Join(' ', BusyMachine.Arguments);
 }
