@@ -26,6 +26,8 @@ public sealed class PowerCutTests
             await load.WaitForProgress(500, Eventually.Patience);
             // A node that still ran would see its disk fail, which no machine without power does.
             node.Pause();
+            await Eventually.Holds(
+                () => File.ReadAllText($"/proc/{node.Process.Id}/stat").Contains(") T "), "the node is paused");
             disk.CutPower();
             await node.Kill();
             await load.Stop();
