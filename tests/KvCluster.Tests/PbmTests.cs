@@ -8,13 +8,14 @@ public sealed class PbmTests
     [Fact, Needs(Need.Time)]
     public async Task The_members_are_shown_also_the_lost_one_until_it_is_declared_dead()
     {
-        using var cluster = await StartCluster(delay: "0s");
-        var all = await Shows(cluster[0], "cluster show", "Count: 3 nodes", "| up |");
+        // Only the command may down the lost member.
+        using var cluster = await StartCluster(delay: "0s", "akka.cluster.split-brain-resolver.stable-after=1h");
+        string[] allUp = ["Count: 3 nodes", .. cluster.Nodes.Select(node => $"[{node.Address}] | up |")];
+        var all = await Shows(cluster[0], "cluster show", allUp);
         Assert.Equal(4, all.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
-        Assert.Contains($"[127.0.0.1:{cluster[2].RemotePort}]", all, StringComparison.Ordinal);
 
         await cluster[2].Kill();
-        await Shows(cluster[0], "cluster show", "Count: 3 nodes", "| up | unreachable |");
+        await Shows(cluster[0], "cluster show", "Count: 3 nodes", $"[{cluster[2].Address}] | up | unreachable |");
         await Run(cluster[0], "cluster", "down-unreachable");
         await Shows(cluster[1], "cluster show", "Count: 2 nodes");
     }
@@ -65,8 +66,8 @@ public sealed class PbmTests
         Assert.Contains("replica-255", await Run(cluster[0], "actor", "hierarchy"), StringComparison.Ordinal);
     }
 
-    private static Task<Cluster> StartCluster(string delay) =>
-        Cluster.Start(new RingOptions { Nodes = 3, Copies = null, Settings = [$"kv.cluster.start-delay={delay}"] });
+    private static Task<Cluster> StartCluster(string delay, params string[] more) => Cluster.Start(
+        new RingOptions { Nodes = 3, Copies = null, Settings = [$"kv.cluster.start-delay={delay}", .. more] });
 
     /// <summary>Each look starts a process, which takes time from the nodes.</summary>
     private static Task<string> Shows(Node node, string command, params string[] parts) => Eventually.Holds(
