@@ -26,6 +26,7 @@ public sealed class HybridClock : IDisposable
     private long _last;
 
     private long _refused;
+    private bool _isDisposed;
 
     private volatile ClockComparison _comparison;
 
@@ -46,7 +47,7 @@ public sealed class HybridClock : IDisposable
         if (lone is null)
             _ceiling.KeepAhead(Now, LastTime);
         var period = _ceiling.Period;
-        _timer = time.CreateTimer(static clock => ((HybridClock)clock!).ExtendAhead(), this, period, period);
+        _timer = time.CreateTimer(static clock => ((HybridClock)clock!).OnTimer(), this, period, period);
     }
 
     /// <summary>Versions refused because they were too far ahead of the wall clock.</summary>
@@ -169,7 +170,23 @@ public sealed class HybridClock : IDisposable
         return true;
     }
 
-    public void Dispose() => _timer.Dispose();
+    /// <summary>Waits for a save by the timer, so that the store can be closed next.</summary>
+    public void Dispose()
+    {
+        _timer.Dispose();
+        lock (_ceiling.Saving)
+            _isDisposed = true;
+    }
+
+    /// <summary>A call that has begun goes on after the timer's disposal.</summary>
+    private void OnTimer()
+    {
+        lock (_ceiling.Saving)
+        {
+            if (!_isDisposed)
+                ExtendAhead();
+        }
+    }
 
     private void ExtendAhead()
     {
