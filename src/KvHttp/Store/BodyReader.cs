@@ -71,7 +71,8 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
             return Refused(reason);
 
         using var transfer = new SlowTransfer(admission.Memory, settings, size, isUpload: true);
-        using var cutOff = transfer.CutOff.Register(request.BodyReader.CancelPendingRead);
+        using var cutOff = transfer.CutOff.Register(
+            static reader => Interrupt((PipeReader)reader!), request.BodyReader);
         var body = await ReadRestAsync(request.BodyReader, transfer);
         if (transfer.CutOff.IsCancellationRequested)
             request.HttpContext.CloseAfterwards();
@@ -93,6 +94,19 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
                 return Consume(reader, buffer, new Body(Copy(buffer)));
             transfer.Progress();
             reader.AdvanceTo(buffer.Start, buffer.End);
+        }
+    }
+
+    /// <summary>Runs in a timer, where an exception would end the process.</summary>
+    private static void Interrupt(PipeReader reader)
+    {
+        try
+        {
+            reader.CancelPendingRead();
+        }
+        catch (OperationCanceledException)
+        {
+            // The server has just aborted the connection, which ends the read too.
         }
     }
 
