@@ -14,7 +14,16 @@ internal sealed class HealthRoute(HttpSettings settings, INodeHealth health)
         ? context.SendAsync(200, "application/json", Live)
         : context.RefuseAsync(Problems.NotLive(health.Reason));
 
-    public ValueTask ReadyAsync(HttpContext context) => health.Ready
-        ? context.SendAsync(200, "application/json", Ready)
-        : context.RefuseAsync(Problems.NotReady(health.Reason, settings.RetryAfter));
+    public ValueTask ReadyAsync(HttpContext context) => WhyNotReady() is { } reason
+        ? context.RefuseAsync(Problems.NotReady(reason, settings.RetryAfter))
+        : context.SendAsync(200, "application/json", Ready);
+
+    /// <summary>Looks twice: the reason has no meaning if the node has become ready meanwhile.</summary>
+    private string? WhyNotReady()
+    {
+        if (health.Ready)
+            return null;
+        var reason = health.Reason;
+        return health.Ready ? null : reason;
+    }
 }

@@ -16,12 +16,13 @@ internal sealed class NodeDescription(RepairContext repair, LocalReplica store, 
     public NodeReport Now()
     {
         var (status, shared, peers) = (repair.Node.Status, repair.Shared, repair.Shared.Peers);
+        var (state, reason) = status.Condition;
         return new NodeReport
         {
             Address = peers.Self.Member.Address,
             Url = status.Url,
-            State = status.State,
-            Reason = status.Reason,
+            State = state,
+            Reason = reason,
             Version = Build.Version,
             StartedAt = status.StartedAt.ToUnixTimeMilliseconds(),
             Time = shared.Now,

@@ -31,8 +31,9 @@ internal static class Readiness
         var ring = repair.Ring;
         var stage = repair.StageIn(ring);
         var progress = repair.Status.Transfer is { } begun && begun.Stage == stage ? begun : null;
-        if (stage == TransferStage.Refilling)
-            return OfRefill(repair.Marks.Lost(ring).Length, progress);
+        // The refill may have ended since the stage was read.
+        if (stage == TransferStage.Refilling && repair.Marks.Lost(ring).Length is > 0 and var lost)
+            return OfRefill(lost, progress);
         if (repair.Restore.IsIncomplete(ring))
             return OfRestore(progress);
         // Only the new node: all members may gain partitions at once, and a load balancer would then have none left.

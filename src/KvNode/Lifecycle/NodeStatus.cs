@@ -48,6 +48,16 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     /// <summary>The reasons of all refusals and failing checks; null when there are none.</summary>
     public string? Reason => string.Join("; ", Reasons) is { Length: > 0 } reasons ? reasons : null;
 
+    /// <summary><see cref="State"/> and <see cref="Reason"/> from one reading, so that they agree.</summary>
+    public (string State, string? Reason) Condition
+    {
+        get
+        {
+            var (state, reason) = (_state, Reason);
+            return (state == Ready && reason is not null ? NotReady : state, reason);
+        }
+    }
+
     private IEnumerable<string> Reasons => Refusals.Values.Select(refusal => refusal.Reason)
         .Concat(Volatile.Read(ref _checks).Select(check => check()).OfType<string>());
 

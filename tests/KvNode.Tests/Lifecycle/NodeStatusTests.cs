@@ -25,6 +25,20 @@ public sealed class NodeStatusTests
     }
 
     [Fact]
+    public void The_state_and_the_reason_agree_while_a_check_changes()
+    {
+        var looks = 0;
+        _status.AddCheck(() => looks++ == 0 ? "refilling" : null);
+
+        var (before, after) = (_status.Condition, _status.Condition);
+
+        Assert.Equal("not-ready", before.State);
+        Assert.Equal("refilling", before.Reason);
+        Assert.Equal("ready", after.State);
+        Assert.Null(after.Reason);
+    }
+
+    [Fact]
     public void A_refusal_applies_to_all_requests_until_it_is_cleared()
     {
         _status.Set("ring", new Refusal("another ring"));
