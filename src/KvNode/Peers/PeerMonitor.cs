@@ -171,7 +171,9 @@ internal sealed class PeerMonitor(
                 Probe(peer);
         }
 
-        _greeting.Heard(peer);
+        // A hello may overtake the answer, without which this node asks no peer.
+        if (isAnswer)
+            _greeting.Heard(peer);
     }
 
     private void RecordAnswer(Peer peer, string address)

@@ -48,6 +48,20 @@ public sealed class PeerMonitorTests : ActorTest
     }
 
     [Fact]
+    public void A_peer_s_own_hello_does_not_end_the_wait_for_its_answer()
+    {
+        var monitor = Start();
+        monitor.Tell(new PeerAlive("c:1", 1));
+
+        monitor.Tell(new PeerHello("b:1", 1), TestActor);
+
+        FishForMessage(message => message is PeerAlive);
+        Assert.False(_settled.Task.IsCompleted);
+        monitor.Tell(new PeerAlive("b:1", 1));
+        AwaitCondition(() => _settled.Task.IsCompleted);
+    }
+
+    [Fact]
     public void Peers_that_are_down_need_not_be_waited_for()
     {
         Start();
