@@ -43,6 +43,24 @@ public sealed class HostLogger : UntypedActor
         }
     }
 
+    /// <summary>Akka's stop overtakes the mailbox, which may hold the reason why the node ends.</summary>
+    protected override void PostStop()
+    {
+        var queued = ((ActorCell)Context).Mailbox.MessageQueue;
+        while (queued.TryDequeue(out var envelope))
+        {
+            if (envelope.Message is LogEvent logged)
+                _early.Add(logged);
+        }
+
+        Begin(LogTarget.Of(Context.System).Loggers);
+    }
+
+    protected override void PreRestart(Exception reason, object message)
+    {
+        // Without the usual PostStop, the queued lines wait for the next instance.
+    }
+
     /// <summary>Akka restarts it at once, and logs that. The pause keeps a broken log from taking a core.</summary>
     protected override void PostRestart(Exception reason)
     {
