@@ -37,6 +37,14 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay, Func<int> ma
         var link = Props.Create(() => new PeerLink(node.Remoting, peer, session, maxFrame, Own, node.PeerMemory));
         // Actor names cannot contain the brackets of an IPv6 address.
         var name = peer.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);
-        return node.System.ActorOf(link.WithDispatcher(Dispatcher), $"link-{name}");
+        try
+        {
+            return node.System.ActorOf(link.WithDispatcher(Dispatcher), $"link-{name}");
+        }
+        catch (InvalidOperationException)
+        {
+            // The actor system is terminating, and the caller is at its last message.
+            return node.System.DeadLetters;
+        }
     }
 }
