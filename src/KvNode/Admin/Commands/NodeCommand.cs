@@ -8,7 +8,8 @@ namespace KvNode.Admin.Commands;
 /// <summary>A command that a node carries out for <c>pbm</c>. It needs the role admin, unless stated.</summary>
 internal sealed class NodeCommand : Command
 {
-    private static readonly Option<string> Form = MakeForm();
+    /// <summary>Not static: an option keeps each command that has it, and so would keep a stopped node.</summary>
+    private readonly Option<string> _form = MakeForm();
 
     private Role _role = Role.Admin;
     private Operand? _readKey;
@@ -20,7 +21,7 @@ internal sealed class NodeCommand : Command
         : base(name, description)
     {
         Run = run;
-        Options.Add(Form);
+        Options.Add(_form);
     }
 
     public NodeCommand(string name, string description, Func<ParseResult, CancellationToken, Task<Answer>> run)
@@ -32,7 +33,9 @@ internal sealed class NodeCommand : Command
 
     /// <summary>The option that asks for JSON, as it was given; null = text is wanted.</summary>
     public static System.CommandLine.Parsing.OptionResult? JsonIn(ParseResult given) =>
-        given.GetValue(Form) == "json" ? given.GetResult(Form) : null;
+        given.CommandResult.Command is NodeCommand command && given.GetValue(command._form) == "json"
+            ? given.GetResult(command._form)
+            : null;
 
     public void Add(Operand operand) => operand.AddTo(this);
 
