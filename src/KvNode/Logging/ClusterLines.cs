@@ -14,7 +14,7 @@ internal sealed class ClusterLines(Config config)
 
     /// <summary>Whether the line belongs at debug level.</summary>
     public bool IsRoutine(LogEvent line) =>
-        _isQuiet && (line is not Error || IsRetry(line)) && LogEvents.Of(line).Id.Id == 0;
+        _isQuiet && (line is not Error || IsRetry(line) || IsLateStart(line)) && LogEvents.Of(line).Id.Id == 0;
 
     /// <summary>
     /// The shard coordinator's state is on all members, so its reads and writes time out until a lost one is downed. It
@@ -23,4 +23,8 @@ internal sealed class ClusterLines(Config config)
     private static bool IsRetry(LogEvent line) => line.Message is LogMessage { Format: var text }
         && text.StartsWith("{0}: The ShardCoordinator was unable to ", StringComparison.Ordinal)
         && text.Contains("-state-timeout'", StringComparison.Ordinal);
+
+    /// <summary>Sharding starts in the background, and its actors refuse to once the node has left.</summary>
+    private static bool IsLateStart(LogEvent line) =>
+        line.Cause?.GetBaseException().Message == "Cluster node must not be terminated";
 }

@@ -17,4 +17,16 @@ public sealed class ClusterLinesTests
 
         Assert.Equal(isRoutine, lines.IsRoutine(new Error(null, "coordinator", typeof(object), text)));
     }
+
+    [Theory]
+    [InlineData("Cluster node must not be terminated", true)]
+    [InlineData("The cluster node does not have the role", false)]
+    public void An_actor_that_fails_to_start_is_routine_only_once_the_node_has_left(string reason, bool isRoutine)
+    {
+        var cause = new InvalidOperationException("Exception during creation", new IOException(reason));
+
+        var lines = new ClusterLines("akka.actor.provider = cluster");
+
+        Assert.Equal(isRoutine, lines.IsRoutine(new Error(cause, "replicator", typeof(object), reason)));
+    }
 }
