@@ -98,12 +98,13 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     /// <summary>Reports that the node is ready, until it begins to stop.</summary>
     public void Announce(KvHttpServer? server)
     {
-        node.Status.Serve(server is null ? null : UrlOf(server));
         node.Stop.Add(StopPhase.Announce, "status", TimeSpan.Zero, () =>
         {
             node.Status.Stop();
             return Task.CompletedTask;
         });
+        // Last: from here on the gossiper may restart the node, and a stop takes only the steps known by then.
+        node.Status.Serve(server is null ? null : UrlOf(server));
     }
 
     /// <summary>The configured zone says where the node runs, whether or not the ring places copies by it.</summary>
