@@ -76,7 +76,8 @@ public sealed class DeferredLookupTests : PartitionTest
 
     protected override void AfterAll()
     {
-        base.AfterAll();
+        // The kit would stop the node's actors and close their table only afterwards.
+        Shutdown(Eventually.Patience);
         _table.Dispose();
         _folder.Dispose();
         _empty.Dispose();

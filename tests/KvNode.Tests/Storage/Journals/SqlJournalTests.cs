@@ -103,7 +103,7 @@ public sealed class SqlJournalTests : ActorTest
 
     protected override void AfterAll()
     {
-        _systems.ForEach(system => Shutdown(system));
+        _systems.ForEach(system => Shutdown(system, Eventually.Patience));
         foreach (var path in Directory.EnumerateFiles(_folder, "*.db"))
         {
             using var pooled = new SqliteConnection(JournalFile.ConnectionTo(path));
