@@ -3,7 +3,10 @@ using KvNode.Commands;
 
 namespace KvNode.Tests.Commands;
 
+/// <summary>Runs alone, since other tests would take the freed blocks.</summary>
 [Needs(Need.Linux)]
+[Collection(nameof(NativeHeapTests))]
+[CollectionDefinition(nameof(NativeHeapTests), DisableParallelization = true)]
 public sealed class NativeHeapTests
 {
     /// <summary>Below the size at which malloc maps a block by itself.</summary>
@@ -20,7 +23,7 @@ public sealed class NativeHeapTests
 
         time.FireTimers();
 
-        // Other tests may have taken some of them meanwhile.
+        // The runtime's threads may have taken some of them meanwhile.
         Assert.InRange(freed.Count(block => IsResident(block + Size / 2)), 0, freed.Count / 2);
         groups.ForEach(group => Marshal.FreeHGlobal(group[^1]));
     }
