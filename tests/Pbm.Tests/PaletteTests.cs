@@ -20,6 +20,7 @@ public sealed class PaletteTests : IAsyncLifetime
           actor.provider = cluster
           remote.dot-netty.tcp { hostname = "127.0.0.1", port = 0 }
           cluster { roles = [store], app-version = "1.2.3" }
+          cluster.failure-detector.acceptable-heartbeat-pause = 15s
           coordinated-shutdown { exit-clr = off, phases.cluster-leave.timeout = 1s }
         }
         """;
