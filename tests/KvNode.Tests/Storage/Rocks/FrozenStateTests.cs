@@ -68,11 +68,14 @@ public sealed class FrozenStateTests : IDisposable
         WriteLastRow(table);
         var dropped = Files[^1].FullName;
         await Eventually.Holds(() => WriteLastRow(table) > 0 && !File.Exists(dropped), "the file is dropped");
+        var rows = RocksFolder.ReadAll(table).Rows;
+        // Compactions could overtake the opening, which a backup then repeats. The manifest keeps the drop.
+        table.Dispose();
 
         using var links = Links(maxHandles: 100);
         using var backup = Open(links);
 
-        Assert.Equal(RocksFolder.ReadAll(table).Rows, RocksFolder.ReadAll(backup).Rows);
+        Assert.Equal(rows, RocksFolder.ReadAll(backup).Rows);
     }
 
     [Fact]
