@@ -7,8 +7,8 @@ namespace KvCoordination.Tests.Support;
 /// <summary>The actor systems of one test. They have one name, and a prefix that no other test has.</summary>
 internal sealed class Systems : IAsyncDisposable
 {
-    /// <summary>A lease that expires within a test. Its holder is told two seconds earlier.</summary>
-    public const string Brief = "heartbeat-timeout = 5s, safety-margin = 2s";
+    /// <summary>A lease that expires within a test. Its validity and its margin each outlast a stall.</summary>
+    public const string Brief = "heartbeat-timeout = 10s, safety-margin = 4s";
 
     private const string Clustered = """
         akka.actor.provider = cluster
