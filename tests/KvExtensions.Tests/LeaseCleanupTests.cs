@@ -121,17 +121,19 @@ public sealed class LeaseCleanupTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task A_lost_lease_frees_its_key_when_the_margin_is_over()
     {
-        var time = new FakeTimeProvider();
+        var rest = TimeSpan.FromSeconds(59);
+        var time = new WatchedTime(rest);
         using var app = With(options => options.TimeProvider = time);
         var lease = await app.Get<KvClient>().AcquireLeaseAsync(_key, Hour);
         lease.Lost.Register(() => throw new InvalidOperationException("A bug, on the timer's thread."));
 
-        time.Advance(TimeSpan.FromMinutes(59));
+        time.Advance(Hour.Duration - rest);
         Assert.False(lease.IsHeld);
         await Eventually.Holds(() => app.Log.Any(line => line.Contains("is lost")), "the loss is logged");
         Assert.NotNull(await ring.Client.GetAsync(_key));
 
-        time.Advance(TimeSpan.FromMinutes(1));
+        await Eventually.Holds(() => time.HasTimer, "a timer runs for the rest of the margin");
+        time.Advance(rest);
         await UntilFree();
     }
 
@@ -163,4 +165,20 @@ public sealed class LeaseCleanupTests(SharedRing ring) : IDisposable
 
     private Task UntilFree() =>
         Eventually.Holds(async () => await ring.Client.GetAsync(_key) is null, "the key is free");
+
+    /// <summary>Tells when a timer was set for so long. An advance just before that would not count for it.</summary>
+    private sealed class WatchedTime(TimeSpan awaited) : FakeTimeProvider
+    {
+        private volatile bool _hasTimer;
+
+        public bool HasTimer => _hasTimer;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            var timer = base.CreateTimer(callback, state, dueTime, period);
+            if (dueTime == awaited)
+                _hasTimer = true;
+            return timer;
+        }
+    }
 }

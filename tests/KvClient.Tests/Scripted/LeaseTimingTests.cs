@@ -32,7 +32,8 @@ public sealed class LeaseTimingTests
         _time.Advance(TimeSpan.FromSeconds(0.1));
 
         Assert.False(lease.IsHeld);
-        Assert.True(lease.Lost.IsCancellationRequested);
+        // The fake clock leaves its due timers to the renewal's thread, if that one is just setting a timer.
+        await lease.Lost.Cancelled();
         Assert.Contains("ttl=100000", node.Requests[0].Line);
     }
 
