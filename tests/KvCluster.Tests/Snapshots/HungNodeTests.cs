@@ -11,7 +11,9 @@ public sealed class HungNodeTests(SharedRing ring)
     {
         using var shell = new Shell(ring.Cluster[0].Url);
         var victim = ring.Cluster[2];
-        var restore = $"akka-kv snapshot restore place --overwrite --url {ring.Cluster[0].Url},{victim.Url}";
+        // A node that hangs earlier is avoided, and gets no put.
+        await using var wire = new Tripwire([victim]) { BeforeFirstBatch = victim.Pause };
+        var restore = $"akka-kv snapshot restore place --overwrite --url {ring.Cluster[0].Url},{wire.Urls}";
         await shell.Run(
             """
             seq 6000 | sed 's|.*|{"key":"hung/&","value":"saved"}|' | akka-kv import --timeout 1m
@@ -20,13 +22,8 @@ public sealed class HungNodeTests(SharedRing ring)
 
         try
         {
-            // The state appears just before the first put. A node that hangs earlier is avoided, and gets none.
-            Assert.Matches(@"a node may hang.*\n.*--resume.*\n7$", await shell.Run(
-                $"""
-                {restore} --state state &
-                until [ -e state ]; do kill -0 $! || exit; sleep 0.01; done
-                kill -STOP {victim.Process.Id}; wait $!; echo $?
-                """));
+            Assert.Matches(
+                @"a node may hang.*\n.*--resume.*\n7$", await shell.Run($"{restore} --state state; echo $?"));
         }
         finally
         {

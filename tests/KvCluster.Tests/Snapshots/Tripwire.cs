@@ -15,14 +15,18 @@ internal sealed class Tripwire : IAsyncDisposable
     private readonly List<string> _urls = [];
     private readonly Task _serving;
     private long _bytesLeft;
+    private bool _hasSeenBatch;
 
-    public Tripwire(IEnumerable<Node> nodes, long bytes)
+    public Tripwire(IEnumerable<Node> nodes, long bytes = long.MaxValue)
     {
         _bytesLeft = bytes;
         _serving = Task.WhenAll(nodes.Select(Serve));
     }
 
     public string Urls => string.Join(',', _urls);
+
+    /// <summary>Runs just before the first batch is passed on to a node.</summary>
+    public Action? BeforeFirstBatch { get; init; }
 
     /// <summary>The node whose answer is held up.</summary>
     public Task<Node> Tripped => _tripped.Task;
@@ -53,8 +57,19 @@ internal sealed class Tripwire : IAsyncDisposable
         using var server = new TcpClient();
         await server.ConnectAsync(IPAddress.Loopback, node.HttpPort, _stop.Token);
         await Task.WhenAny(
-            client.GetStream().CopyToAsync(server.GetStream(), _stop.Token),
+            PassRequests(client.GetStream(), server.GetStream()),
             PassAnswers(server.GetStream(), client.GetStream(), node));
+    }
+
+    private async Task PassRequests(Stream from, Stream to)
+    {
+        var block = new byte[1 << 14];
+        while (await from.ReadAsync(block, _stop.Token) is var count and > 0)
+        {
+            if (block.AsSpan(0, count).StartsWith("POST /v0/batch"u8) && !Interlocked.Exchange(ref _hasSeenBatch, true))
+                BeforeFirstBatch?.Invoke();
+            await to.WriteAsync(block.AsMemory(0, count), _stop.Token);
+        }
     }
 
     private async Task PassAnswers(Stream from, Stream to, Node node)
