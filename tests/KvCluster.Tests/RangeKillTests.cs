@@ -25,7 +25,7 @@ public class RangeKillTests
         using var client = new HttpClient();
         await using var range = await client.GetStreamAsync(new Uri(node.Url, "/v0/entities?start=k"));
         await range.ReadExactlyAsync(new byte[ValueSize]);
-        await Fill(node, "during");
+        await FillUntilMerged(node);
 
         await node.Kill();
 
@@ -37,6 +37,22 @@ public class RangeKillTests
         await using var whole = await client.GetStreamAsync(new Uri(node.Url, "/v0/entities?start=k"));
         Assert.True(await CountToEnd(whole) > (long)Keys * ValueSize);
     }
+
+    /// <summary>A slow disk makes fewer flushes of one round, perhaps too few for a compaction.</summary>
+    private static Task FillUntilMerged(Node node)
+    {
+        var before = Compactions(node);
+        return Eventually.Holds(
+            async () =>
+            {
+                await Fill(node, "during");
+                return Compactions(node) > before;
+            },
+            "files of the range are merged", Limit);
+    }
+
+    private static int Compactions(Node node) => File.ReadLines(Path.Combine(node.DataFolder, "state", "LOG"))
+        .Count(line => line.Contains("[default] compacted to:", StringComparison.Ordinal));
 
     private static async Task Fill(Node node, string round)
     {
