@@ -90,9 +90,9 @@ public sealed class NameSpecs
         await using var cluster = TestCluster.Empty();
         var node = cluster.Add();
 
-        var refusal = await Assert.ThrowsAsync<IOException>(() => node.Start(
-            [], $"kv.ring.join=\"localhost:{node.ListenPort}\"", "kv.ring.join-timeout=1ms",
-            $"{Tcp}.connection-timeout=2s"));
+        // The search still lasts as long as a dial may.
+        var refusal = await Assert.ThrowsAsync<IOException>(
+            () => node.Start([], $"kv.ring.join=\"localhost:{node.ListenPort}\"", "kv.ring.join-timeout=1ms"));
 
         Assert.Contains($"{node.Address}: this node itself", refusal.Message);
     }
