@@ -16,10 +16,13 @@ internal static class Failures
     public static async Task<ActorCell> Find(this TestNode node, string part, string? name = null)
     {
         var type = Parts.Single(one => one.Name == part).Actor;
-        return await Eventually.Holds(
+        var found = await Eventually.Holds(
             () => Task.FromResult(node.Actors()
                 .FirstOrDefault(cell => cell.Props.Type == type && (name is null || cell.Self.Path.Name == name))),
             cell => cell is not null, $"{part} runs", Eventually.Patience) ?? throw new InvalidOperationException();
+        // A cell is there before its actor, whose creation would discard a behaviour that was set earlier.
+        await found.Self.Ask<ActorIdentity>(new Identify(null), Eventually.Patience);
+        return found;
     }
 
     public static IEnumerable<ActorCell> Actors(this TestNode node) =>
