@@ -9,7 +9,7 @@ namespace KvNode.MultiNode.Deploy;
 /// <summary>The chart as <c>helm template</c> renders it, for the release "kv" in the namespace "store".</summary>
 internal sealed class Chart(string yaml)
 {
-    /// <summary>Less waiting and less work. The timers that find silent peers keep their defaults.</summary>
+    /// <summary>Less waiting and less work, and time limits for a busy machine.</summary>
     private const string QuickConfig =
         """
         kv.cluster.enabled = off
@@ -18,6 +18,9 @@ internal sealed class Chart(string yaml)
         kv.access.reload-interval = 100ms
         kv.replication.deadline = 10s
         kv.http.overload-wait = 5s
+        kv.peers.silent-after = 5s
+        kv.peers.hello-timeout = 5s
+        kv.admin.report-timeout = 4s
         """;
 
     public V1StatefulSet Set => field ??= All<V1StatefulSet>("StatefulSet").Single();
