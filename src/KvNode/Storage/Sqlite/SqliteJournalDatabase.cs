@@ -23,6 +23,9 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
     /// <summary>The path as SQLite has resolved it; empty before the first connection, or without a file.</summary>
     private volatile string _path = "";
 
+    /// <summary>The connection string, which names the pool; null before the first connection.</summary>
+    private volatile string? _pool;
+
     /// <param name="isSynced">Whether each commit is durable at once.</param>
     public SqliteJournalDatabase(string provider, string connection, bool isSynced)
     {
@@ -69,8 +72,16 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
     /// <summary>A file cannot lose commits while this process lives.</summary>
     public bool HasAllCommits() => true;
 
-    /// <summary>An open connection would keep the log from being merged into the file.</summary>
-    public void Dispose() => SqliteConnection.ClearAllPools();
+    /// <summary>
+    /// An open connection would keep the log from being merged into the file. Other nodes of the process keep theirs.
+    /// </summary>
+    public void Dispose()
+    {
+        if (_pool is null)
+            return;
+        using var own = new SqliteConnection(_pool);
+        SqliteConnection.ClearPool(own);
+    }
 
     private static int CheckpointPagesOf(string path) =>
         File.Exists(path) && new DriveInfo(path).TotalSize < SmallDisk ? CheckpointPages / 2 : CheckpointPages;
@@ -99,6 +110,7 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
             return;
         using var command = connection.CreateCommand();
         _path = connection.DataSource ?? "";
+        _pool = (connection as SqliteConnection)?.ConnectionString;
         command.CommandText = $"{_pragmas}; PRAGMA wal_autocheckpoint={CheckpointPagesOf(_path)}";
         command.ExecuteNonQuery();
         _prepared.Add(native, _pragmas);
