@@ -13,7 +13,7 @@ internal static class OperatorMutants
         new(
             "ready-before-refilled",
             "A node reports ready while it is being refilled",
-            new Edit("src/KvNode/Admin/Readiness.cs", "if (stage == TransferStage.Refilling)", "if (stage is < 0)"))
+            new Edit("src/KvNode/Admin/Readiness.cs", "if (stage == TransferStage.Refilling &&", "if (stage is < 0 &&"))
         {
             ChangesMembers = true,
             Options = SlowRefills,
