@@ -46,7 +46,7 @@ public sealed class HostLogger : UntypedActor
     /// <summary>Akka's stop overtakes the mailbox, which may hold the reason why the node ends.</summary>
     protected override void PostStop()
     {
-        var queued = ((ActorCell)Context).Mailbox.MessageQueue;
+        var queued = ((ActorCell)Context).Mailbox!.MessageQueue;
         while (queued.TryDequeue(out var envelope))
         {
             if (envelope.Message is LogEvent logged)
