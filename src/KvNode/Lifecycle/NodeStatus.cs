@@ -10,11 +10,12 @@ namespace KvNode.Lifecycle;
 /// <param name="startedAt">By its wall clock.</param>
 internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 {
+    private const string Starting = "starting";
     private const string Ready = "ready";
     private const string NotReady = "not-ready";
     private const string Stopping = "stopping";
 
-    private volatile string _state = "starting";
+    private volatile string _state = Starting;
     private volatile string? _url;
     private volatile string? _putRefusal;
     private ImmutableSortedDictionary<string, Refusal> _refusals = ImmutableSortedDictionary<string, Refusal>.Empty;
@@ -35,6 +36,8 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     /// <summary>The start is over, and the stop has not begun.</summary>
     public bool HasStarted => _state == Ready;
+
+    public bool IsStarting => _state == Starting;
 
     public bool IsStopping => _state == Stopping;
 

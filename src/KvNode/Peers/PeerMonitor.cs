@@ -93,11 +93,7 @@ internal sealed class PeerMonitor(
                 Lost(quarantined.Address, "quarantined by Akka.Remote");
                 break;
             case ThisActorSystemQuarantinedEvent refused:
-                // A peer that gets a late handshake of this node's previous run takes this run for the outdated one.
-                // That lasts until one of the two has a new actor system.
-                var refuser = $"{refused.RemoteAddress.Host}:{refused.RemoteAddress.Port}";
-                _log.Warning(PeerEvents.NodeQuarantined, refuser);
-                node.Stop.Restart(node.Time);
+                LeaveQuarantine(refused);
                 break;
             case AssociatedEvent made:
                 if (FindOther(made.RemoteAddress) is { } connected)
@@ -118,6 +114,22 @@ internal sealed class PeerMonitor(
         // The peers learn of the last commits, and so can tell a copy that lacks them.
         foreach (var peer in peers.Others.Where(peer => peer.State != HealthState.Open))
             Probe(peer);
+    }
+
+    /// <summary>
+    /// A peer that gets a late handshake of this node's previous run takes this run for the outdated one. That lasts
+    /// until one of the two has a new actor system. The restart waits for the end of the start, which it would fail.
+    /// </summary>
+    private void LeaveQuarantine(ThisActorSystemQuarantinedEvent refused)
+    {
+        if (node.Status.IsStarting)
+        {
+            Timers.StartSingleTimer(nameof(LeaveQuarantine), refused, settings.ProbeInterval);
+            return;
+        }
+
+        _log.Warning(PeerEvents.NodeQuarantined, $"{refused.RemoteAddress.Host}:{refused.RemoteAddress.Port}");
+        node.Stop.Restart(node.Time);
     }
 
     private void Answer(PeerHello hello)

@@ -25,6 +25,7 @@ public sealed class PeerMonitorTests : ActorTest
     private readonly TestProbe _b;
     private readonly TestProbe _c;
     private readonly Peer _peer;
+    private NodeStatus _status = null!;
 
     public PeerMonitorTests()
     {
@@ -192,11 +193,15 @@ public sealed class PeerMonitorTests : ActorTest
     }
 
     [Fact]
-    public async Task A_node_that_a_peer_has_put_in_quarantine_ends_to_be_started_again()
+    public async Task A_node_that_a_peer_has_put_in_quarantine_restarts_once_its_start_is_over()
     {
-        Start();
+        var monitor = Start();
 
         Publish(new ThisActorSystemQuarantinedEvent(Own, Other));
+        monitor.Tell(new PeerHello("b:1", 1), TestActor);
+        FishForMessage(message => message is PeerAlive);
+        Assert.False(NodeStop.Of(Sys).IsRestart);
+        _status.Serve(url: null);
 
         await _ended.Task.WaitAsync(Stage.Deadline);
         Assert.True(NodeStop.Of(Sys).IsRestart);
@@ -240,6 +245,7 @@ public sealed class PeerMonitorTests : ActorTest
             LongestDial = (redialAfter ?? Stage.Deadline) - settings.SilentAfter,
             Disconnected = _disconnected,
         });
+        _status = node.Status;
         node.Stop.Add(StopPhase.Announce, "test", TimeSpan.Zero, () => Task.FromResult(_ended.TrySetResult()));
         var common = new Dictionary<string, string> { ["key"] = "own" };
         var witness = Witnesses.OfNewFolder(_stage.Peers.Ring.State!);
