@@ -128,7 +128,8 @@ internal sealed class PeerMonitor(
             return;
         }
 
-        _log.Warning(PeerEvents.NodeQuarantined, $"{refused.RemoteAddress.Host}:{refused.RemoteAddress.Port}");
+        var refuser = $"{refused.RemoteAddress.Host}:{refused.RemoteAddress.Port}";
+        _log.Warning(PeerEvents.NodeQuarantined, refuser);
         node.Stop.Restart(node.Time);
     }
 
