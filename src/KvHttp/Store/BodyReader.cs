@@ -120,7 +120,9 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
     }
 
     /// <summary>
-    /// Kestrel reports most malformed bodies as bad requests, but an overflowing chunk length as an I/O error.
+    /// Kestrel reports most malformed bodies as bad requests, but an overflowing chunk length as an I/O error. Any
+    /// other I/O error is a broken connection, such as one that ends inside a TLS record. That must be aborted, or
+    /// Kestrel tries to read the rest of the body and logs an error.
     /// </summary>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
     private static async ValueTask<ReadResult> NextAsync(PipeReader reader)
@@ -131,7 +133,9 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
         }
         catch (IOException error) when (error is not (ConnectionResetException or BadHttpRequestException))
         {
-            throw new BadHttpRequestException(error.Message, error);
+            if (error.InnerException is OverflowException)
+                throw new BadHttpRequestException(error.Message, error);
+            throw new ConnectionResetException(error.Message, error);
         }
     }
 
