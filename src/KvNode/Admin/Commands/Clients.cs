@@ -41,6 +41,10 @@ internal sealed class Clients(int max, int maxOpen, TimeProvider time)
             else
                 await connection.Transport.Output.WriteAsync(Refusal);
         }
+        catch (Exception fault) when (fault is ConnectionResetException or ConnectionAbortedException)
+        {
+            // The connection ended before HTTP took it over. Kestrel would log that as an error.
+        }
         finally
         {
             Interlocked.Decrement(ref _count);

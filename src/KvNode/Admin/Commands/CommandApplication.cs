@@ -1,5 +1,6 @@
 using System.Text.Json;
 using KvNode.Admin.Commands.Wire;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -60,11 +61,18 @@ internal sealed class CommandApplication(
         {
             await RefuseAsync(context, StatusCodes.Status400BadRequest, $"malformed command: {fault.Message}");
         }
-        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
+        catch (Exception fault) when (IsDisconnect(fault, context))
         {
-            // The client has disconnected, so no reply can be sent.
+            // No reply can be sent. Without the abort, Kestrel would try to read the rest of the body.
+            context.Abort();
         }
     }
+
+    /// <summary>A read of the body may fail before Kestrel marks the request as aborted.</summary>
+    private static bool IsDisconnect(Exception fault, HttpContext context) =>
+        fault is IOException or ConnectionAbortedException
+            or TaskCanceledException { InnerException: ConnectionAbortedException }
+        || (fault is OperationCanceledException && context.RequestAborted.IsCancellationRequested);
 
     private async Task CarryOutAsync(string[] words, HttpContext context)
     {
@@ -93,6 +101,10 @@ internal sealed class CommandApplication(
         catch (OperationCanceledException) when (revoked.IsCancellationRequested)
         {
             await Reply(new CommandReply("the API key was revoked, or has lost the role", CommandReply.Denied));
+        }
+        catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
+        {
+            // The client has gone. A write notices that at once, while linked tokens are cancelled later.
         }
         catch (OperationCanceledException) when (end.IsCancellationRequested)
         {
