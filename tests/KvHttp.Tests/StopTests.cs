@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Akka.Actor;
 using KvMessages.Client;
 using KvTesting.Processes;
+using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Tests;
 
@@ -77,6 +78,23 @@ public sealed class StopTests
 
         Assert.True(await client.IsClosedAsync(), "the connection was kept");
         Assert.Single(listener.Log.Lines);
+    }
+
+    [Fact]
+    public async Task An_upload_that_the_stop_cuts_off_is_no_error()
+    {
+        await using var listener = await Listener.StartAsync(
+            Listener.Settings with { MinDataRate = 0 }, level: LogLevel.Debug);
+        using var client = await listener.ConnectAsync();
+        await client.SendAsync(
+            Listener.Request("PUT", "/v0/entity?id=k", null, "Content-Length: 10", "Expect: 100-continue"));
+        Assert.Equal(100, (await client.ReadAsync(toHead: true)).Status);
+
+        await listener.Server.StopAsync(TimeSpan.Zero).WaitAsync(Eventually.Patience);
+
+        await Eventually.Holds(
+            () => listener.Log.Lines.Any(line => line.Contains("The client of PUT /v0/entity disconnected")),
+            "the upload counts as a disconnect");
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using KvHttp.Logging;
 using KvHttp.Responses;
 using KvHttp.Settings;
@@ -34,7 +35,7 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
             context.CloseAfterwards();
             await context.RefuseAsync(Problems.MalformedBody(error, settings));
         }
-        catch (Exception error) when (error is ConnectionResetException or ConnectionAbortedException)
+        catch (Exception error) when (IsDisconnect(error))
         {
             HttpLog.ClientGone(log, request.Method, request.Path.Value!, error.Message);
             context.Abort();
@@ -45,6 +46,10 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
             await context.RefuseAsync(Problems.Internal);
         }
     }
+
+    /// <summary>Kestrel wraps an abort during a body's read, and passes on a timeout of the socket as it is.</summary>
+    private static bool IsDisconnect(Exception error) => error is ConnectionResetException or SocketException
+        or ConnectionAbortedException or TaskCanceledException { InnerException: ConnectionAbortedException };
 
     private static Func<HttpContext, ValueTask> Refusing(ProblemDocument problem) =>
         context => context.RefuseAsync(problem);
