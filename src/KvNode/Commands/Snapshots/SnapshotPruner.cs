@@ -20,8 +20,12 @@ internal sealed class SnapshotPruner(ISnapshotPlace place, Action<string> note)
     /// <exception cref="CommandFailure">The place has refused to remove a snapshot, now or earlier.</exception>
     public void Prune(IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan)
     {
-        foreach (var snapshot in snapshots.Where(snapshot => snapshot.Status == SnapshotStatus.Unreadable))
-            note($"Keeping {snapshot.Id}, which is unreadable: {snapshot.Problem}");
+        foreach (var snapshot in snapshots.Except(plan.Surplus).Where(snapshot => snapshot.Problem is not null))
+        {
+            var status = snapshot.Status == SnapshotStatus.Damaged ? "damaged" : "unreadable";
+            note($"Keeping {snapshot.Id}, which is {status}: {snapshot.Problem}");
+        }
+
         foreach (var (held, newest) in plan.Held)
         {
             note($"Keeping {held.Id} despite the limits: it has {Progress.Entries(held.Manifest!.Entries)}, and the "

@@ -30,6 +30,17 @@ public sealed class DamageTests : SnapshotTest
         Assert.Equal(1000, (await Restore(new("k1"))).Written);
     }
 
+    [Fact]
+    public async Task Pruning_names_a_damaged_snapshot_that_it_keeps()
+    {
+        var damaged = (await Save()).Id;
+        File.Delete(Place.PathOf(damaged, LastPart));
+
+        await Save(keep: 2);
+
+        Assert.Contains($"Keeping {damaged}, which is damaged", Said.ToString());
+    }
+
     [Theory]
     [InlineData("x \" z", "has a bad line. Line 2")]
     [InlineData("x z", "has only 2 of 3 entries")]
