@@ -47,6 +47,8 @@ internal sealed class RemotingLines
     {
         if (!IsOfRemoting(line))
             return true;
+        if (IsSendAfterStop(line))
+            return false;
         var message = line.Message as LogMessage;
         var text = message?.Format ?? line.Message?.ToString() ?? "";
         if (line is Info && BeginsWith(OfLifecycle, text))
@@ -58,6 +60,12 @@ internal sealed class RemotingLines
             text += message!.Parameters().First();
         return !BeginsWith(OfConnections, text) && TryRecord((line.LogClass, text), line.Timestamp);
     }
+
+    /// <summary>Akka's own actors may outlive remoting while a node stops.</summary>
+    private static bool IsSendAfterStop(LogEvent line) => line.Cause is RemoteTransportException
+    {
+        Message: "Attempted to send remote message but Remoting is not running.",
+    };
 
     private static bool BeginsWith(string[] prefixes, string text) =>
         Array.Exists(prefixes, prefix => text.StartsWith(prefix, StringComparison.Ordinal));

@@ -32,6 +32,16 @@ public sealed class RemotingLinesTests
         Assert.True(new RemotingLines().TryAdmit(Of(source, type, text)));
     }
 
+    [Theory]
+    [InlineData("Attempted to send remote message but Remoting is not running.", false)]
+    [InlineData("No transport is loaded for protocol", true)]
+    public void A_failed_send_is_routine_only_once_remoting_has_stopped(string reason, bool isLogged)
+    {
+        var line = new Error(new RemoteTransportException(reason), "peer", typeof(RemoteActorRef), "swallowing");
+
+        Assert.Equal(isLogged, _lines.TryAdmit(line));
+    }
+
     [Fact]
     public void Other_lines_of_remoting_are_logged_without_repeats()
     {
