@@ -78,7 +78,7 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
         }
 
         await sources.ChangeAsync(AcceptLoss.OfRestore(survey.Ring.State!), end);
-        return new Answer($"{loss}.\nThe loss is accepted");
+        return new Answer($"{loss}.\nThe loss is accepted. Other nodes may answer 504 for a few more seconds");
     }
 
     private async Task<Answer> AcceptAsync(Loss loss, Survey survey, bool isForced, CancellationToken end)
