@@ -45,10 +45,10 @@ internal sealed class RemotingLines
     /// <summary>Records a line to detect its repeats. False if it belongs at debug level.</summary>
     public bool TryAdmit(LogEvent line)
     {
+        if (IsUseAfterStop(line))
+            return false;
         if (!IsOfRemoting(line))
             return true;
-        if (IsSendAfterStop(line))
-            return false;
         var message = line.Message as LogMessage;
         var text = message?.Format ?? line.Message?.ToString() ?? "";
         if (line is Info && BeginsWith(OfLifecycle, text))
@@ -62,10 +62,8 @@ internal sealed class RemotingLines
     }
 
     /// <summary>Akka's own actors may outlive remoting while a node stops.</summary>
-    private static bool IsSendAfterStop(LogEvent line) => line.Cause is RemoteTransportException
-    {
-        Message: "Attempted to send remote message but Remoting is not running.",
-    };
+    private static bool IsUseAfterStop(LogEvent line) => line.Cause is RemoteTransportException { Message: var text }
+        && text.Contains("but Remoting is not running", StringComparison.Ordinal);
 
     private static bool BeginsWith(string[] prefixes, string text) =>
         Array.Exists(prefixes, prefix => text.StartsWith(prefix, StringComparison.Ordinal));

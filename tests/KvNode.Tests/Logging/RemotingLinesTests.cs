@@ -34,10 +34,11 @@ public sealed class RemotingLinesTests
 
     [Theory]
     [InlineData("Attempted to send remote message but Remoting is not running.", false)]
+    [InlineData("Attempted to quarantine address akka.tcp://kv@a:1 with uid 1 but Remoting is not running", false)]
     [InlineData("No transport is loaded for protocol", true)]
-    public void A_failed_send_is_routine_only_once_remoting_has_stopped(string reason, bool isLogged)
+    public void A_failure_of_remoting_is_routine_only_once_it_has_stopped(string reason, bool isLogged)
     {
-        var line = new Error(new RemoteTransportException(reason), "peer", typeof(RemoteActorRef), "swallowing");
+        var line = new Error(new RemoteTransportException(reason), "watcher", typeof(object), reason);
 
         Assert.Equal(isLogged, _lines.TryAdmit(line));
     }
