@@ -22,10 +22,11 @@ public sealed partial class MetricsSpecs : IDisposable
         var (asked, other) = (cluster[0], cluster[1]);
         Assert.True((await asked.Client.Put("k", "v", "ack=3&from=3")).IsSuccess);
 
-        var samples = await Eventually.Holds(
+        await Eventually.Holds(
             async () => (await _client.Read(asked)).Samples,
             seen => seen["kv_requests_total{operation=\"put\",outcome=\"ok\"}"] > 0,
             "the request is counted, which follows its response", Eventually.Patience);
+        var samples = (await _client.Read(asked)).Samples;
         var others = (await _client.Read(other)).Samples;
 
         Assert.Equal(1, samples["kv_requests_total{operation=\"put\",outcome=\"ok\"}"]);
@@ -59,12 +60,14 @@ public sealed partial class MetricsSpecs : IDisposable
         await stopped.Stop();
         Assert.True((await keeper.Client.Put("k", "v")).IsSuccess);
 
-        var seen = await Eventually.Holds(
+        await Eventually.Holds(
             async () => (await _client.Read(keeper)).Samples,
             samples => samples.ContainsKey($"kv_hints_pending{{peer=\"{stopped.Address}\"}}"),
             "a hint is kept for the one that has stopped",
             TimeSpan.FromSeconds(10));
 
+        // A scrape reads one metric after another, so only the next one has all that came before.
+        var seen = (await _client.Read(keeper)).Samples;
         Assert.Equal(1, seen["kv_hints_stored_total"]);
         Assert.Equal(0, seen["kv_hints_dropped_total{reason=\"log_full\"}"]);
         Assert.Equal(0, seen[$"kv_peer_up{{peer=\"{stopped.Address}\"}}"]);
