@@ -88,7 +88,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
     {
         var handoffs = Handoffs();
         handoffs.ForEach(Check);
-        if (counters.Pending.Count > 0 || handoffs.Exists(handoff => handoff.Asker is not null))
+        if (counters.HasPending || handoffs.Exists(handoff => handoff.Asker is not null))
             return;
         Timers.Cancel(nameof(Poll));
     }

@@ -28,6 +28,8 @@ public sealed class HintCounters
     /// <remarks>A copy: LINQ counts a collection before it copies it, and so fails on one that changes.</remarks>
     public IReadOnlyDictionary<string, HintBacklog> Pending => _pending.ToArray().ToDictionary(StringComparer.Ordinal);
 
+    internal bool HasPending => !_pending.IsEmpty;
+
     public HintBacklog PendingFor(string peer) => _pending.GetValueOrDefault(peer) ?? HintBacklog.None;
 
     /// <summary>A summary for the log, without the outcomes that never occurred.</summary>

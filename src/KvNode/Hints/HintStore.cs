@@ -76,7 +76,7 @@ internal sealed class HintStore(
         }
 
         // Empty logs have nothing to sync or to expire.
-        if (buffer.Counters.Pending.Count > 0 && !Timers.IsTimerActive(nameof(Tick)))
+        if (buffer.Counters.HasPending && !Timers.IsTimerActive(nameof(Tick)))
             ScheduleSync();
     }
 
