@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using KvMessages;
 using KvNode.Files;
 using KvNode.History;
+using KvNode.Platform;
 using KvNode.Restore;
 using KvNode.Ring;
 

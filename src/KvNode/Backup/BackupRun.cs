@@ -1,6 +1,7 @@
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
+using KvNode.Platform;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
 

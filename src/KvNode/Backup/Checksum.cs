@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Backup;
 

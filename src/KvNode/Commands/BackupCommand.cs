@@ -1,8 +1,8 @@
 using KvNode.Backup;
 using KvNode.Hosting;
 using KvNode.Logging;
+using KvNode.Platform;
 using KvNode.Settings;
-using KvNode.Storage.Rocks;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Commands;

@@ -1,4 +1,4 @@
-using KvNode.Hosting;
+using KvNode.Platform;
 using KvNode.Settings;
 
 namespace KvNode.Commands;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using KvMessages;
+using KvNode.Platform;
 
 namespace KvNode.Files;
 

@@ -1,4 +1,5 @@
 using System.Text;
+using KvNode.Platform;
 
 namespace KvNode.Files;
 

@@ -1,4 +1,4 @@
-using KvNode.Files;
+using KvNode.Platform;
 using Microsoft.Win32.SafeHandles;
 
 namespace KvNode.Hints;

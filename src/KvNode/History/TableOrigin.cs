@@ -1,5 +1,5 @@
 using System.Text;
-using KvNode.Files;
+using KvNode.Platform;
 using KvNode.Storage;
 
 namespace KvNode.History;

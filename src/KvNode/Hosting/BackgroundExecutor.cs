@@ -1,6 +1,6 @@
 using Akka.Configuration;
 using Akka.Dispatch;
-using KvNode.Storage;
+using KvNode.Platform;
 
 namespace KvNode.Hosting;
 

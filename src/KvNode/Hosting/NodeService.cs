@@ -1,4 +1,5 @@
 using KvNode.Lifecycle;
+using KvNode.Platform;
 using KvNode.Settings;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

@@ -1,3 +1,4 @@
+using KvNode.Platform;
 using Microsoft.Extensions.Hosting;
 
 namespace KvNode.Hosting;

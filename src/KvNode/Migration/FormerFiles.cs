@@ -1,4 +1,5 @@
 using KvNode.Files;
+using KvNode.Platform;
 using KvNode.Storage.Sqlite;
 
 namespace KvNode.Migration;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Migration;
 

@@ -44,6 +44,7 @@ public sealed class FloorTests
         (Basement, "Lifecycle", ["Logging"]),
         (Basement, "Logging", ["Settings"]),
         (Basement, "Settings", []),
+        (Basement, "Platform", []),
     ];
 
     public static TheoryData<string> Folders => [.. Floors.Select(row => row.Folder)];

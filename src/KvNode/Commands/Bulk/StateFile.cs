@@ -1,6 +1,6 @@
 using System.Text.Json;
 using KvNode.Commands.Data;
-using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Bulk;
 

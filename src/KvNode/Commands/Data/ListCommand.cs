@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using System.Text;
 using Akka.Kv.Client;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Data;
 

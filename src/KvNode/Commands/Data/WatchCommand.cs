@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Akka.Kv.Client;
-using KvNode.Hosting;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Data;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Secure;
 

@@ -1,4 +1,4 @@
-using KvNode.Files;
+using KvNode.Platform;
 using KvNode.Storage.Sqlite;
 using Microsoft.Data.Sqlite;
 

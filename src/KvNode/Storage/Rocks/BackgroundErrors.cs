@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Akka.Event;
-using KvNode.Files;
+using KvNode.Platform;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvMessages;
+using KvNode.Platform;
 
 namespace KvNode.Storage.Rocks;
 

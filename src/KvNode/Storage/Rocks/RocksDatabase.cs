@@ -1,4 +1,4 @@
-using KvNode.Files;
+using KvNode.Platform;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

@@ -1,3 +1,4 @@
+using KvNode.Platform;
 using KvNode.Storage.State;
 using RocksDbSharp;
 

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Lifecycle;
+using KvNode.Platform;
 using KvNode.Storage.Rocks;
 
 namespace KvNode.Storage.Space;

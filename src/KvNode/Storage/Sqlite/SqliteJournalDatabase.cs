@@ -1,6 +1,6 @@
 using System.Data.Common;
 using System.Runtime.CompilerServices;
-using KvNode.Files;
+using KvNode.Platform;
 using KvNode.Storage.Journals;
 using LinqToDB;
 using Microsoft.Data.Sqlite;

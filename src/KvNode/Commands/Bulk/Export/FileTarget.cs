@@ -1,6 +1,6 @@
 using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
-using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Bulk.Export;
 

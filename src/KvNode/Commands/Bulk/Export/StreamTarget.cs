@@ -1,6 +1,7 @@
 using System.Text;
 using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Bulk.Export;
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using KvNode.Commands.Snapshots.Layout;
-using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Snapshots.Places;
 

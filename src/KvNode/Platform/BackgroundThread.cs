@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace KvNode.Storage;
+namespace KvNode.Platform;
 
 /// <summary>
 /// Starts threads that give way to requests when the cores are busy. <see cref="Thread.Priority"/> has no effect on

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace KvNode.Hosting;
+namespace KvNode.Platform;
 
 /// <summary>Completes a task on SIGINT or SIGTERM, instead of letting the signal end the process.</summary>
 internal sealed class StopSignal : IDisposable

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
-using KvNode.Commands;
+using KvNode.Platform;
 
-namespace KvNode.Tests.Commands;
+namespace KvNode.Tests.Platform;
 
 /// <summary>Runs alone, since other tests would take the freed blocks.</summary>
 [Needs(Need.Linux)]

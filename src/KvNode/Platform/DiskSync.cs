@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
 
-namespace KvNode.Files;
+namespace KvNode.Platform;
 
 /// <summary>
 /// Syncs files to disk. <see cref="RandomAccess.FlushToDisk"/> does the same, but on Unix it does not report failures

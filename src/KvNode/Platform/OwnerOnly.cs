@@ -1,4 +1,4 @@
-namespace KvNode.Backup;
+namespace KvNode.Platform;
 
 /// <summary>Closes a backup to other users. On Windows, files keep the rights that they inherit.</summary>
 internal static class OwnerOnly

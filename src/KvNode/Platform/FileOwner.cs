@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace KvNode.Commands.Secure;
+namespace KvNode.Platform;
 
 /// <summary>Copies a file's owner and group on Linux, for which .NET has no call.</summary>
 internal static class FileOwner

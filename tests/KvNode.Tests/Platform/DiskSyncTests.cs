@@ -1,6 +1,6 @@
-using KvNode.Files;
+using KvNode.Platform;
 
-namespace KvNode.Tests.Files;
+namespace KvNode.Tests.Platform;
 
 public sealed class DiskSyncTests : IDisposable
 {

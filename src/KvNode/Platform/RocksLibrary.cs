@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.InteropServices;
 using RocksDbSharp;
 
-namespace KvNode.Storage.Rocks;
+namespace KvNode.Platform;
 
 /// <summary>Finds the native RocksDB library for the imports that build/RocksBinder gives the binding.</summary>
 internal static class RocksLibrary

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace KvNode.Commands;
+namespace KvNode.Platform;
 
 /// <summary>Keeps glibc's malloc from holding on to memory that RocksDB and the JIT compiler have freed.</summary>
 internal static class NativeHeap

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Threading.Channels;
 
-namespace KvNode.Hosting;
+namespace KvNode.Platform;
 
 /// <summary>Turns SIGHUP into requests to reload. It no longer ends the process, even after disposal.</summary>
 internal sealed class ReloadSignal : IDisposable

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace KvNode.Files;
+namespace KvNode.Platform;
 
 /// <summary>Recognizes a lack of file descriptors. Unlike a failed sync it loses nothing, so a retry is safe.</summary>
 internal static class DescriptorShortage

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace KvNode.Commands.Data;
+namespace KvNode.Platform;
 
 /// <summary>
 /// Notices that the reader of standard output has gone, as <c>head</c> does. The console's stream hides that, and a
