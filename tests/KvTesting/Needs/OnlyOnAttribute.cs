@@ -1,0 +1,14 @@
+using Xunit.Sdk;
+
+namespace KvTesting.Needs;
+
+/// <summary>
+/// Keeps a test, or all tests of a class, from running on other systems, where it does not count as skipped either.
+/// On its own systems it stays in the plain <c>./build.sh test</c>, unlike one with <see cref="NeedsAttribute"/>.
+/// </summary>
+[AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
+[TraitDiscoverer("KvTesting.Needs.OnlyOnTrait", "KvTesting")]
+public sealed class OnlyOnAttribute(Systems systems) : Attribute, ITraitAttribute
+{
+    public Systems Systems { get; } = systems;
+}
