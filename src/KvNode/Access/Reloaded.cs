@@ -60,7 +60,9 @@ internal sealed class Reloaded<TFiles, TValue>
         _judged = _seen;
         try
         {
-            (_value, IsStale) = (_load(_seen, _value), false);
+            // A full fence: whoever subscribes to NodeAccess.Changed just now is either told, or reads the new value.
+            Interlocked.Exchange(ref _value, _load(_seen, _value));
+            IsStale = false;
         }
         catch (SettingsException e)
         {
