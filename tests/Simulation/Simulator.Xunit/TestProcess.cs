@@ -19,7 +19,7 @@ internal sealed class TestProcess
 
     private TestProcess(Assembly tests)
     {
-        _process = Process.Start(new ProcessStartInfo(Environment.ProcessPath!)
+        _process = Process.Start(new ProcessStartInfo("dotnet")
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -7,7 +7,7 @@ internal static class OwnProcess
 {
     public static async Task<(int ExitCode, string Output, string Errors)> Run(string scenario, ulong seed)
     {
-        var start = new ProcessStartInfo(Environment.ProcessPath!)
+        var start = new ProcessStartInfo("dotnet")
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,

@@ -38,7 +38,7 @@ public sealed class WeaverTests : IDisposable
         var weaver = Path.Combine(
             AppContext.BaseDirectory.Replace("Simulator.Tests", "Simulator.Weaver"), "Simulator.Weaver.dll");
         using var process = Process.Start(new ProcessStartInfo(
-            Environment.ProcessPath!, ["exec", weaver, typeof(VirtualRuntime).Assembly.Location, _output, assembly])
+            "dotnet", ["exec", weaver, typeof(VirtualRuntime).Assembly.Location, _output, assembly])
         {
             RedirectStandardError = true,
         })!;
