@@ -15,7 +15,7 @@ public static class StopwatchHooks
     public static long ElapsedMilliseconds(Stopwatch stopwatch) => (long)Elapsed(stopwatch).TotalMilliseconds;
 
     public static long ElapsedTicks(Stopwatch stopwatch) => VirtualRuntime.Current is { } runtime
-        ? ElapsedOf(runtime.Time).Ticks * (Stopwatch.Frequency / TimeSpan.TicksPerSecond)
+        ? (long)((Int128)ElapsedOf(runtime.Time).Ticks * Stopwatch.Frequency / TimeSpan.TicksPerSecond)
         : stopwatch.ElapsedTicks;
 
     private static TimeSpan ElapsedOf(TimeProvider time) => time.GetElapsedTime(0);
