@@ -52,9 +52,9 @@ internal static class Folders
     private static void Copy(string from, string to, string pattern = "*")
     {
         Directory.CreateDirectory(to);
-        // A running node holds its lock, and a file that ends with "new" is about to be renamed.
+        // A running node holds its locks, and a file that ends with "new" is about to be renamed.
         foreach (var file in Directory.GetFiles(from, pattern)
-            .Where(file => Path.GetFileName(file) != "lock" && Path.GetExtension(file) != ".new"))
+            .Where(file => Path.GetFileName(file) is not ("lock" or "LOCK") && Path.GetExtension(file) != ".new"))
             File.Copy(file, Path.Combine(to, Path.GetFileName(file)));
         foreach (var folder in Directory.GetDirectories(from, pattern))
             Copy(folder, Path.Combine(to, Path.GetFileName(folder)));

@@ -5,6 +5,7 @@ using KvNode.Files;
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;
 using KvNode.Tests.Storage;
+using KvNode.Tests.Storage.Sqlite;
 
 namespace KvNode.Tests.Backup;
 
@@ -75,7 +76,7 @@ public sealed class BackupRunTests : BackupTest
             node.Text("SELECT count(*) FROM journal");
             for (var i = 1; i <= 3; i++)
                 SmallFolder.Append(Data, SmallFolder.Flushed + i, Samples.Put("new", 500));
-            left = File.ReadAllBytes(log);
+            left = LiveLog.Of(new FolderFiles(Data).Journal);
         }
 
         left[100] ^= 1;
@@ -150,7 +151,7 @@ public sealed class BackupRunTests : BackupTest
         Assert.Equal(
             manifest.Files.Select(file => file.Name).Append(BackupManifest.FileName).Order(),
             Directory.EnumerateFiles(Target, "*", SearchOption.AllDirectories)
-                .Select(file => Path.GetRelativePath(Target, file)).Order());
+                .Select(file => Path.GetRelativePath(Target, file).Replace(Path.DirectorySeparatorChar, '/')).Order());
     }
 
     [Fact]

@@ -98,6 +98,7 @@ public sealed class HintLogTests : IDisposable
     {
         Append(0, 3);
         var size = HintCodec.SizeOf(HintSamples.Hint(0).Entry);
+        _log.Dispose();
         var whole = File.ReadAllBytes(Segments[0]);
         for (var length = 2 * size + 1; length < whole.Length; length++)
         {

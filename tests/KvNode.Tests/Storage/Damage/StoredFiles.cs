@@ -24,8 +24,8 @@ internal sealed class StoredFiles(string path)
         // SQLite makes the others anew, and a lock is a lock only while a process holds it. A running node may
         // rename a ".new" file at any moment.
         foreach (var file in Directory.GetFiles(path, "*", SearchOption.AllDirectories)
-            .Where(file => !file.EndsWith("-shm") && !file.EndsWith("/lock") && !file.EndsWith("/reserve"))
-            .Where(file => !file.EndsWith(".new")))
+            .Where(file => System.IO.Path.GetFileName(file) is not ("lock" or "LOCK" or "reserve"))
+            .Where(file => !file.EndsWith("-shm") && !file.EndsWith(".new")))
         {
             var copy = System.IO.Path.Combine(target, System.IO.Path.GetRelativePath(path, file));
             Directory.CreateDirectory(System.IO.Path.GetDirectoryName(copy)!);

@@ -39,8 +39,12 @@ internal sealed class RocksFolder : IDisposable
             copy.Dispose();
         }
 
+        // On Windows the lock cannot be read, and a listing may show an old length for an open file.
         List<(string Name, long Length)> Files() =>
-            [.. new DirectoryInfo(State).GetFiles().Where(file => file.Exists).Select(f => (f.Name, f.Length))];
+        [
+            .. Directory.GetFiles(State).Select(path => new FileInfo(path))
+                .Where(file => file.Exists && file.Name != "LOCK").Select(file => (file.Name, file.Length)),
+        ];
     }
 
     /// <summary>Writes rows in one file, each with its number as value.</summary>

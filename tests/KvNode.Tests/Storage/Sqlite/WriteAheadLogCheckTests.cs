@@ -88,7 +88,7 @@ public sealed class WriteAheadLogCheckTests : IDisposable
         file.Execute("CREATE TABLE t (number INTEGER PRIMARY KEY, bytes BLOB)");
         for (var i = 0; i < Transactions; i++)
             file.Execute($"INSERT INTO t VALUES ({i}, zeroblob(9000))");
-        return File.ReadAllBytes(database + "-wal");
+        return LiveLog.Of(database);
     }
 
     private static int LastTransaction(byte[] log)
