@@ -21,7 +21,7 @@ public sealed class AccessTests
         Says(4, "unknown or revoked", await node.RunAsync(other.AdminKey, "text echo hi"));
         Says(4, "'text echo' needs the role admin, which the API key 'most'", await node.RunAsync(most, "text echo a"));
         Says(3, "only over HTTPS: use pbm --ca", await SecuredNode.PbmAsync(admin, $"{node.Address} help"));
-        Says(3, "is not trusted", await SecuredNode.PbmAsync(admin, $"--ca {other.CaFile} {node.Address} help"));
+        Says(3, "is not trusted", await SecuredNode.PbmAsync(admin, $"--ca \"{other.CaFile}\" {node.Address} help"));
         Says(3, "is not trusted", await SecuredNode.PbmAsync(admin, $"https://{node.Address} help"));
         Assert.Equal(["unauthorized", "unauthorized", "forbidden", "https-required"], node.Refusals);
         Assert.Equal(4, (await Assert.ThrowsAsync<NoAnswerException>(() => node.CompleteAsync(null, ""))).ExitCode);

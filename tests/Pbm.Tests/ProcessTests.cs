@@ -43,6 +43,8 @@ public sealed class ProcessTests
         process.StandardInput.Close();
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         await process.WaitForExitAsync(deadline.Token);
-        return (process.ExitCode, await output, await errors);
+        return (process.ExitCode, Lines(await output), Lines(await errors));
     }
+
+    private static string Lines(string text) => text.Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
 }

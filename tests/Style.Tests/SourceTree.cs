@@ -33,7 +33,7 @@ internal static class SourceTree
         .Where(file => extensions.Contains(file.Extension))
         .Select(file => new SourceFile(
             Path.GetRelativePath(Repository.Root, file.FullName).Replace('\\', '/'),
-            System.IO.File.ReadAllText(file.FullName)))
+            System.IO.File.ReadAllText(file.FullName).Replace("\r\n", "\n", StringComparison.Ordinal)))
         .OrderBy(file => file.Path, StringComparer.Ordinal)];
 
     private static IEnumerable<FileInfo> Walk(DirectoryInfo folder) => folder.EnumerateFiles()

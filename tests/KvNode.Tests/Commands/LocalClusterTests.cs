@@ -28,7 +28,7 @@ public sealed class LocalClusterTests : SecureCommandTest
         Assert.True(Load("127.0.0.1").Keys.Find(key)!.Admin);
         var third = string.Join(' ', second.Nodes[2].Arguments);
         Assert.Contains("--https-port 8445", third);
-        Assert.Contains($"kv.access.folder=\"{At("127.0.0.1")}\"", third);
+        Assert.Contains($"kv.access.folder={ConfigLayers.Quote(At("127.0.0.1"))}", third);
     }
 
     [Fact]

@@ -192,7 +192,9 @@ public sealed class NodeSettingsTests
         Assert.Equal(5000, akka.GetInt("akka.remote.dot-netty.tcp.port"));
         Assert.Equal((1 << 30) + 65536, akka.GetByteSize("akka.remote.dot-netty.tcp.maximum-frame-size"));
         Assert.Equal((1 << 20) + 65536, settings.FormerFrame);
-        Assert.Equal("Data Source=/tmp/x/journal.db", akka.GetString("akka.persistence.journal.sql.connection-string"));
+        Assert.Equal(
+            $"Data Source={Path.GetFullPath("/tmp/x/journal.db")}",
+            akka.GetString("akka.persistence.journal.sql.connection-string"));
     }
 
     [Fact]

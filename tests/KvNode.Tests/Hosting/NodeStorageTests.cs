@@ -91,10 +91,14 @@ public sealed class NodeStorageTests : IDisposable
         Assert.Equal(0, new StoredFiles(_folder).Events());
     }
 
+    [Fact, OnlyOn(Systems.Unix)]
+    public Task A_data_folder_may_have_a_name_that_Windows_forbids() =>
+        A_data_folder_may_have_any_name(" 'a' \"b\" \\c\\ ${HOME} #d %41 {e} = ü");
+
     [Theory]
     [InlineData("a;b")]
     [InlineData("a;Mode=ReadOnly")]
-    [InlineData(" 'a' \"b\" \\c\\ ${HOME} #d %41 {e} = ü")]
+    [InlineData(" 'a' ${HOME} #d %41 {e} = ü")]
     public async Task A_data_folder_may_have_any_name(string name)
     {
         var folder = Path.Combine(_folder, name);

@@ -61,17 +61,17 @@ internal sealed class SecuredNode : IAsyncDisposable
     }
 
     public Task<(int ExitCode, string Output)> RunAsync(string? key, string command) =>
-        PbmAsync(key, $"--ca {Folder.CaFile} {Address} {command}");
+        PbmAsync(key, $"--ca \"{Folder.CaFile}\" {Address} {command}");
 
     public async Task<string[]> CompleteAsync(string? key, string line)
     {
-        using var client = new NodeClient(Read(key, $"--ca={Folder.CaFile} {Address}"), Console.Out, Console.Out);
+        using var client = new NodeClient(Read(key, $"--ca=\"{Folder.CaFile}\" {Address}"), Console.Out, Console.Out);
         return await client.CompleteAsync(line);
     }
 
     public static async Task<(int ExitCode, string Output)> PbmAsync(string? key, string line)
     {
-        var (options, output) = (Read(key, $"--timeout 30 {line}"), new StringWriter());
+        var (options, output) = (Read(key, $"--timeout 30 {line}"), new StringWriter { NewLine = "\n" });
         using var client = new NodeClient(options, output, output);
         return (await client.RunAsync(options.Command), output.ToString().TrimEnd());
     }

@@ -50,7 +50,7 @@ internal sealed class TestNode : IAsyncDisposable
     public async Task<(int ExitCode, string Output)> RunAsync(
         string command, double? timeout = null, CancellationToken interrupt = default)
     {
-        var (output, errors) = (new StringWriter(), new StringWriter());
+        var (output, errors) = (new StringWriter { NewLine = "\n" }, new StringWriter { NewLine = "\n" });
         var patience = timeout is { } seconds ? TimeSpan.FromSeconds(seconds) : (TimeSpan?)null;
         using var client = new NodeClient(new PbmOptions(Url, patience, []), output, errors);
         var exitCode = await client.RunAsync(CommandWords.Split(command)!, interrupt);

@@ -41,8 +41,8 @@ public abstract class SecureCommandTest : IDisposable
     {
         var streams = new InvocationConfiguration
         {
-            Output = new StringWriter(),
-            Error = new StringWriter(),
+            Output = new StringWriter { NewLine = "\n" },
+            Error = new StringWriter { NewLine = "\n" },
             ProcessTerminationTimeout = null,
         };
         var option = words.StartsWith("init", StringComparison.Ordinal) ? "--out" : "--dir";

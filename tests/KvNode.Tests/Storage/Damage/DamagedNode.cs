@@ -37,7 +37,8 @@ internal static class DamagedNode
     /// It names a file and a way out. Journal and state have to fit each other, so either may be named.
     /// </summary>
     private static bool IsClear(string refusal, string file) =>
-        (refusal.Contains(file) || refusal.Contains("journal.db") || refusal.Contains("/state"))
+        (refusal.Contains(file) || refusal.Contains("journal.db")
+            || refusal.Contains($"{Path.DirectorySeparatorChar}state"))
         && (refusal.Contains("a backup") || refusal.Contains("replicas")
             || refusal.Contains("this release supports only") || refusal.Contains("Move it aside"));
 
