@@ -38,7 +38,7 @@ public sealed class NodeErrorsTests
         Assert.Matches("had 1 errors.*\n.*failed\n.*a bug$", errors.TakeUnexpected());
     }
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Unix)]
     public async Task A_process_that_crashes_without_a_word_is_reported()
     {
         var errors = NodeErrors.Begin();

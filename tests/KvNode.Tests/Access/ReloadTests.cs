@@ -101,7 +101,7 @@ public sealed class ReloadTests : IDisposable
         Assert.Equal(next.Certificate, InUse);
     }
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Unix)]
     public void A_mounted_Secret_is_followed_when_its_link_is_swapped()
     {
         var (mount, next) = (_folder.FileOf("mount"), Issue());

@@ -29,16 +29,12 @@ public sealed class RenewalTests : IDisposable
     [InlineData(true)]
     public void A_certificate_that_clients_refuse_never_replaces_a_good_one(bool isHttps)
     {
-        Write(Good, isHttps);
-        var access = Start();
-        var before = (access.Credentials, access.Https);
         (Draft, string)[] cases =
         [
             (Good with { Usage = X509KeyUsageFlags.KeyAgreement }, "lacks digitalSignature"),
             (Good with { Key = RSA.Create(2048), Usage = X509KeyUsageFlags.KeyEncipherment }, "digitalSignature"),
             (Good.OnlyFor(CertificateChecks.ClientAuth), "serverAuth"),
             (Good with { Issuer = Issuer.OnlyFor(CertificateChecks.ClientAuth) }, "serverAuth"),
-            (Good with { Key = Draft.NewKey("secp256k1") }, "its key is unusual"),
             (Good with { Key = Draft.NewKey("nistP521") }, "its key is unusual"),
             (Good with { Key = RSA.Create(1024) }, "at least 2048 bits"),
             (Good with { Issuer = Issuer with { Key = RSA.Create(1024) } }, "an issuer's key is weak"),
@@ -52,15 +48,15 @@ public sealed class RenewalTests : IDisposable
             (Good with { Issuer = Issuer with { Issuer = null } }, "append it"),
         ];
 
-        Assert.All(cases, bad =>
-        {
-            var (draft, reason) = bad;
-            Write(draft, isHttps);
-            Assert.Contains(reason, Poll(access));
-            Assert.Equal(before, (access.Credentials, access.Https));
-            Assert.Equal((true, null), (access.IsStale, access.WhyNotReady(Draft.Today)));
-        });
+        AssertNoneReplaces(cases, isHttps);
     }
+
+    /// <summary>Which curves exist, and which of them TLS can use, depends on the system's library.</summary>
+    [Theory, OnlyOn(Systems.Linux)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_key_on_a_rare_curve_never_replaces_a_good_one(bool isHttps) =>
+        AssertNoneReplaces([(Good with { Key = Draft.NewKey("secp256k1") }, "its key is unusual")], isHttps);
 
     [Fact]
     public void A_flawed_certificate_starts_with_a_warning_and_is_renewed_unless_it_gets_worse()
@@ -94,7 +90,7 @@ public sealed class RenewalTests : IDisposable
         Assert.Equal(Issuer.Subject, access.Https.Chain!.Leaf.Issuer);
     }
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Linux)]
     public void A_node_that_can_complete_no_handshake_starts_but_is_not_ready()
     {
         Write(Good with { Key = Draft.NewKey("secp256k1") });
@@ -204,6 +200,22 @@ public sealed class RenewalTests : IDisposable
         for (var i = 0; i < times; i++)
             access.Reload(log);
         return log.Text;
+    }
+
+    private void AssertNoneReplaces((Draft, string)[] cases, bool isHttps)
+    {
+        Write(Good, isHttps);
+        var access = Start();
+        var before = (access.Credentials, access.Https);
+
+        Assert.All(cases, bad =>
+        {
+            var (draft, reason) = bad;
+            Write(draft, isHttps);
+            Assert.Contains(reason, Poll(access));
+            Assert.Equal(before, (access.Credentials, access.Https));
+            Assert.Equal((true, null), (access.IsStale, access.WhyNotReady(Draft.Today)));
+        });
     }
 
     private NodeAccess Start()

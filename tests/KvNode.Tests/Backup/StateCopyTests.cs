@@ -77,7 +77,7 @@ public sealed class StateCopyTests : BackupTest
         Assert.Equal(before, Listing());
     }
 
-    [Fact, UnsupportedOSPlatform("windows")]
+    [Fact, OnlyOn(Systems.Unix), UnsupportedOSPlatform("windows")]
     public void A_backup_inside_the_node_is_private_and_leaves_the_rights_of_its_files_alone()
     {
         const UnixFileMode Shared = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead;

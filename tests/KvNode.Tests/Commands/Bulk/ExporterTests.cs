@@ -66,7 +66,7 @@ public sealed class ExporterTests : IDisposable
         Assert.Contains("cut off", Inputs.Read(new MemoryStream(pipe.ToArray())).Last().Problem);
     }
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Unix)]
     public async Task The_unfinished_copy_of_a_read_only_file_stays_writable_until_it_is_complete()
     {
         await File.WriteAllTextAsync(Target, "old");

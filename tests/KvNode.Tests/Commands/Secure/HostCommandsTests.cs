@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using KvNode.Commands;
 using KvNode.Commands.Secure;
 
@@ -5,19 +6,43 @@ namespace KvNode.Tests.Commands.Secure;
 
 public sealed class HostCommandsTests : SecureCommandTest
 {
+    private const string HostFiles = "access.conf ca.pem node.key node.pem";
+
     [Fact]
     public async Task Init_makes_folders_that_nodes_accept_and_prints_an_admin_key_that_it_stores_nowhere()
     {
-        var (key, notes) = await Run("init --hosts 192.0.2.1,Kv2.example,[2001:db8::3]");
+        var (key, notes) = await Run("init --hosts 192.0.2.1,Kv2.example");
 
         Assert.Matches("^[0-9a-f]{64}$", key);
         Assert.DoesNotContain(key, notes + string.Concat(Snapshot()));
-        foreach (var host in (string[])["192.0.2.1", "Kv2.example", "2001:db8::3"])
+        foreach (var host in (string[])["192.0.2.1", "Kv2.example"])
         {
             Assert.True(Load(host).Keys.Find(key)!.Admin);
-            Assert.Equal("access.conf\nca.pem\nnode.key\nnode.pem", await Tool("ls", $"-A {host}"));
-            Assert.Equal("600\n600\n600\n700", await Tool("stat", $"-c %a ca.key {host}/node.key access.conf {host}"));
+            Assert.Equal(HostFiles, NamesIn(host));
         }
+    }
+
+    [Fact, OnlyOn(Systems.Unix)]
+    public async Task The_folder_of_an_IPv6_host_is_named_by_its_address_without_brackets()
+    {
+        var (key, _) = await Run("init --hosts 192.0.2.1,[2001:db8::3]");
+
+        Assert.True(Load("2001:db8::3").Keys.Find(key)!.Admin);
+        Assert.Equal(HostFiles, NamesIn("2001:db8::3"));
+    }
+
+    [Theory, OnlyOn(Systems.Unix), UnsupportedOSPlatform("windows")]
+    [InlineData("--hosts a,b", "ca.key access.conf a/node.key b/node.key", "b")]
+    [InlineData("--chart kv.shop.svc.x", "snapshots.key kv-nodes.shop.svc.x/monitor.key", "kv-nodes.shop.svc.x")]
+    public async Task Only_the_owner_can_read_the_secrets(string options, string files, string folder)
+    {
+        const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
+
+        await Run($"init {options}");
+
+        foreach (var file in files.Split(' '))
+            Assert.Equal((file, Private), (file, File.GetUnixFileMode(At(file))));
+        Assert.Equal(Private | UnixFileMode.UserExecute, File.GetUnixFileMode(At(folder)));
     }
 
     [Theory, Needs(Need.OpenSsl)]
@@ -67,7 +92,6 @@ public sealed class HostCommandsTests : SecureCommandTest
         string[] keys = [admin, File.ReadAllText(At($"{nodes}/monitor.key")), File.ReadAllText(At("snapshots.key"))];
         Assert.Equal(["admin", "monitor", "snapshots"], keys.Select(key => access.Keys.Find(key)!.Name));
         Assert.EndsWith("monitor    monitor\nsnapshots  monitor, read everything", (await Run("key list")).Output);
-        Assert.Equal("600\n600", await Tool("stat", $"-c %a snapshots.key {nodes}/monitor.key"));
     }
 
     [Theory]
@@ -157,6 +181,9 @@ public sealed class HostCommandsTests : SecureCommandTest
             await Tool("openssl", "verify -x509_strict -trusted b/ca.pem ../node.pem");
         }
     }
+
+    private string NamesIn(string folder) =>
+        string.Join(' ', new DirectoryInfo(At(folder)).GetFileSystemInfos().Select(entry => entry.Name).Order());
 
     private Task<string> InitYearsAgo(int years) =>
         new HostCommands(new(Root), DateTimeOffset.UtcNow.AddYears(-years), TextWriter.Null).InitAsync(["a"]);

@@ -80,7 +80,7 @@ public sealed class KeyCommandsTests : SecureCommandTest
         Assert.All(runs, run => Assert.NotNull(Load("a").Keys.Find(run.Output)));
     }
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Unix)]
     public async Task A_changed_file_keeps_its_mode_its_owner_and_its_link()
     {
         var (key, _) = await Run("init --hosts a");
@@ -89,11 +89,19 @@ public sealed class KeyCommandsTests : SecureCommandTest
         await Tool("chmod", "640 ../live.conf");
         if (Environment.IsPrivilegedProcess)
             await Tool("chown", "1654:1655 ../live.conf");
-        var before = await Tool("stat", "-c %a,%u,%g,%N ../live.conf a/access.conf");
+        var before = await Rights();
 
         await Run("key remove admin");
 
-        Assert.Equal(before, await Tool("stat", "-c %a,%u,%g,%N ../live.conf a/access.conf"));
+        Assert.Equal(before, await Rights());
+        Assert.Equal("../../live.conf", new FileInfo(At("a/access.conf")).LinkTarget);
         Assert.Null(Load("a").Keys.Find(key));
+
+        // Unlike stat, ls has the same options and columns in GNU and BSD.
+        async Task<(string Mode, string Owner, string Group)> Rights()
+        {
+            var columns = (await Tool("ls", "-ln ../live.conf")).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            return (columns[0][..10], columns[2], columns[3]);
+        }
     }
 }

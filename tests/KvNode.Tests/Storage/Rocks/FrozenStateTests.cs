@@ -3,6 +3,7 @@ using KvNode.Backup;
 using KvNode.Files;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Storage.Rocks;
 
@@ -20,7 +21,7 @@ public sealed class FrozenStateTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Linux)]
     public async Task It_reads_on_while_the_node_replaces_every_file()
     {
         using var table = _folder.Open();
@@ -33,7 +34,7 @@ public sealed class FrozenStateTests : IDisposable
         Assert.False(links.WasOvertaken);
     }
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Unix)]
     public async Task It_fails_and_knows_why_when_the_node_replaces_a_file_that_it_does_not_hold()
     {
         using var table = _folder.Open();
@@ -46,7 +47,7 @@ public sealed class FrozenStateTests : IDisposable
         Assert.True(links.WasOvertaken);
     }
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Linux)]
     public void It_reads_more_files_than_it_has_descriptors()
     {
         const int Handles = 4;
@@ -56,7 +57,7 @@ public sealed class FrozenStateTests : IDisposable
 
         Assert.Equal(Filled(), RocksFolder.ReadAll(backup).Rows);
 
-        var open = new DirectoryInfo("/proc/self/fd").GetFiles().Select(descriptor => descriptor.LinkTarget);
+        var open = LinuxProcess.Current.OpenFiles;
         Assert.InRange(open.Count(path => Path.GetDirectoryName(path) == _folder.State), Handles, Allowed);
         Assert.True(Files.Length > Allowed);
     }
