@@ -77,8 +77,8 @@ public sealed class FuzzTests
             client.FinishSending();
             return true;
         }
-        catch (SocketException error) when (error.SocketErrorCode
-            is SocketError.ConnectionReset or SocketError.Shutdown or SocketError.NotConnected)
+        catch (SocketException error) when (error.SocketErrorCode is SocketError.ConnectionReset
+            or SocketError.ConnectionAborted or SocketError.Shutdown or SocketError.NotConnected)
         {
             return false;
         }

@@ -170,7 +170,7 @@ internal sealed class RawClient : IDisposable
             return count > 0;
         }
         catch (IOException error) when ((error.InnerException as SocketException)?.SocketErrorCode
-            is SocketError.ConnectionReset or SocketError.Shutdown)
+            is SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown)
         {
             return false;
         }

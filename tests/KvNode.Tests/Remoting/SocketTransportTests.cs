@@ -7,6 +7,7 @@ using Google.Protobuf;
 using KvNode.Remoting;
 using KvNode.Remoting.Sockets;
 using KvNode.Settings;
+using KvTesting.Processes;
 
 namespace KvNode.Tests.Remoting;
 
@@ -205,9 +206,8 @@ public sealed class SocketTransportTests : ActorTest
     public async Task A_port_where_nobody_listens_is_refused_with_its_address()
     {
         await _near.Listen();
-        using var taken = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        taken.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        var nobody = AddressOf((IPEndPoint)taken.LocalEndPoint!);
+        // Binding the port would keep others off it, but then macOS drops a call instead of refusing it.
+        var nobody = AddressOf(new IPEndPoint(IPAddress.Loopback, FreePorts.Next()));
 
         var refusal = await Assert.ThrowsAsync<InvalidAssociationException>(() => _near.Associate(nobody));
 
