@@ -16,6 +16,7 @@ using KvNode.Remoting;
 using KvNode.Remoting.Sockets;
 using KvNode.Remoting.Tls;
 using KvNode.Settings;
+using KvTesting.Platform;
 using KvTesting.Secure;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Testing;
@@ -236,7 +237,8 @@ public sealed class SecureRingSpecs : IAsyncLifetime
             TargetHost = "localhost",
             CertificateChainPolicy = TestSecureFolder.Trusting(_folders[0].CaFile),
             ClientCertificateContext = folder is null ? null : SslStreamCertificateContext.Create(
-                X509Certificate2.CreateFromPemFile(folder.FileOf("node.pem"), folder.FileOf("node.key")), [], true),
+                X509Certificate2.CreateFromPemFile(folder.FileOf("node.pem"), folder.FileOf("node.key")).ForTls(),
+                [], offline: true),
         };
         try
         {

@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using KvHttp.Settings;
 using KvMessages;
 using KvMessages.Access;
+using KvTesting.Platform;
 
 namespace KvHttp.Tests.Access;
 
@@ -37,7 +38,7 @@ internal sealed class FakeAccess : IServerAccess
         new(name) { Read = [.. prefixes.Select(KeyPrefix.Of)] };
 
     public static SslStreamCertificateContext NewCertificate() =>
-        SslStreamCertificateContext.Create(Issue("localhost", Intermediate), [Intermediate], offline: true);
+        SslStreamCertificateContext.Create(Issue("localhost", Intermediate).ForTls(), [Intermediate], offline: true);
 
     public static SslClientAuthenticationOptions ClientOptions() => new()
     {

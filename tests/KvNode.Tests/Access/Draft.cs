@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Access;
 
@@ -43,7 +44,7 @@ internal sealed record Draft(string Subject, Draft? Issuer, X509KeyUsageFlags Us
     public Draft OnlyFor(string purpose) =>
         this with { Extensions = [.. Extensions, new X509EnhancedKeyUsageExtension([new Oid(purpose)], false)] };
 
-    public X509Certificate2 WithKey() => X509Certificate2.CreateFromPem(Pem(), KeyPem);
+    public X509Certificate2 WithKey() => X509Certificate2.CreateFromPem(Pem(), KeyPem).ForTls();
 
     public string Pem()
     {

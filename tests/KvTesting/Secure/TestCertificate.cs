@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using KvTesting.Platform;
 
 namespace KvTesting.Secure;
 
@@ -53,6 +54,6 @@ public static class TestCertificate
                 issuer?.SubjectName ?? request.SubjectName,
                 X509SignatureGenerator.CreateForECDsa(issuer?.GetECDsaPrivateKey() ?? key),
                 now.AddDays(-2), now.AddDays(days), RandomNumberGenerator.GetBytes(8))
-            .CopyWithPrivateKey(key);
+            .CopyWithPrivateKey(key).ForTls();
     }
 }
