@@ -3,6 +3,7 @@ using KvNode.Clock;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
 using KvNode.Tests.Storage;
+using KvTesting.Platform;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.Tests.Backup;
@@ -20,7 +21,7 @@ public abstract class BackupTest : IDisposable
 
     protected string Restored => FolderOf("restored");
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_root);
 
     protected string FolderOf(string name) => Path.Combine(_root, name);
 

@@ -1,4 +1,5 @@
 using KvNode.Clock;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Clock;
 
@@ -6,7 +7,7 @@ public sealed class CeilingFileTests : IDisposable
 {
     private readonly string _path = Path.Combine(Directory.CreateTempSubdirectory("kv-clock-").FullName, "clock");
 
-    public void Dispose() => Directory.Delete(Path.GetDirectoryName(_path)!, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(Path.GetDirectoryName(_path)!);
 
     [Fact]
     public void A_new_file_has_no_ceiling()

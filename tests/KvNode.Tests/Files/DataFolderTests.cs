@@ -1,4 +1,5 @@
 using KvNode.Files;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Files;
 
@@ -6,7 +7,7 @@ public sealed class DataFolderTests : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("kv-folder-").FullName;
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_root);
 
     [Fact]
     public void A_folder_that_does_not_exist_is_made()

@@ -6,6 +6,7 @@ using KvNode.Hints;
 using KvNode.Peers;
 using KvNode.Settings;
 using KvNode.Tests.Requests;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Hints;
 
@@ -162,7 +163,7 @@ public sealed class HandoffManagerTests : ActorTest
     {
         // The kit would stop the store only afterwards, and a sync makes files.
         Shutdown(Patience);
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
     }
 
     private IActorRef Start(bool isOn = true, TimeSpan? patience = null)

@@ -1,4 +1,5 @@
 using KvNode.Hints;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Hints;
 
@@ -179,7 +180,7 @@ public sealed class HintLogTests : IDisposable
     public void Dispose()
     {
         _log.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
     }
 
     private static HintLogLimits Limits { get; } = new(MaxSize: 10_000, SegmentSize: 700);

@@ -1,5 +1,6 @@
 using KvMessages;
 using KvNode.Hints;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Hints;
 
@@ -110,7 +111,7 @@ public sealed class HintQueueTests : IDisposable
     public void Dispose()
     {
         _queue.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
     }
 
     private (int Count, long? OldestAt) Backlog() =>

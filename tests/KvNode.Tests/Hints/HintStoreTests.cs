@@ -1,6 +1,7 @@
 using Akka.TestKit;
 using KvNode.Hints;
 using KvNode.Ring;
+using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Hints;
@@ -36,7 +37,7 @@ public sealed class HintStoreTests()
     protected override void AfterAll()
     {
         base.AfterAll();
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
     }
 
     private void Pass(int intervals)

@@ -1,4 +1,5 @@
 using KvNode.Tests.Storage.Damage;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.History;
 
@@ -13,7 +14,7 @@ public sealed class JournalOwnerTests : IDisposable
 
     private string Other => Path.Combine(_root, "other");
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_root);
 
     [Theory]
     [InlineData("state", "state is missing", "kv.storage.durability=fsync")]

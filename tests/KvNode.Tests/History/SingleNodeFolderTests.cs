@@ -1,5 +1,6 @@
 using System.Net;
 using KvNode.Tests.Storage.Damage;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.History;
 
@@ -12,7 +13,7 @@ public sealed class SingleNodeFolderTests : IDisposable
 
     private string Copy => Path.Combine(_root, "copy");
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_root);
 
     [Theory]
     [InlineData("fsync")]

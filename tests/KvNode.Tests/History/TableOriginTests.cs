@@ -1,6 +1,7 @@
 using KvNode.History;
 using KvNode.Storage;
 using KvNode.Tests.Storage;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.History;
 
@@ -8,7 +9,7 @@ public sealed class TableOriginTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-origin-").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     [Fact]
     public void A_folder_goes_with_its_database_only()

@@ -6,6 +6,7 @@ using KvNode.Membership;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage.Postgres;
+using KvTesting.Platform;
 using KvTesting.Postgres;
 using KvTesting.Processes;
 using ReleasedStorage;
@@ -21,7 +22,7 @@ public sealed class LevelTests : IDisposable
     private readonly Dictionary<string, int> _ports = [];
     private readonly string _root = Directory.CreateTempSubdirectory("kv-level-").FullName;
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_root);
 
     [Fact]
     public async Task A_lone_node_names_its_ring_as_soon_as_it_is_ready()

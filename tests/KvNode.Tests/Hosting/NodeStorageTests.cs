@@ -3,6 +3,7 @@ using KvMessages;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
 using KvNode.Tests.Storage.Damage;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Hosting;
 
@@ -14,7 +15,7 @@ public sealed class NodeStorageTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-node-").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     [Fact]
     public async Task Data_larger_than_memory_is_read_before_and_after_a_restart()

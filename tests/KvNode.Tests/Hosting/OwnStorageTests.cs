@@ -1,6 +1,7 @@
 using System.Net;
 using KvNode.Migration;
 using KvNode.Settings;
+using KvTesting.Platform;
 using KvTesting.Releases;
 using ReleasedStorage;
 
@@ -13,7 +14,7 @@ public sealed class OwnStorageTests : IDisposable
 
     private readonly string _data = Directory.CreateTempSubdirectory("kv-own-").FullName;
 
-    public void Dispose() => Directory.Delete(_data, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_data);
 
     [Theory]
     [InlineData("kv.storage.durability=fsync", Keys)]

@@ -1,6 +1,7 @@
 using KvNode.Settings;
 using KvNode.Storage.Sqlite;
 using KvTesting.Network;
+using KvTesting.Platform;
 using KvTesting.Processes;
 using KvTesting.Releases;
 
@@ -15,7 +16,7 @@ public sealed class MigrationTests : IDisposable
 
     private string Format => File.ReadAllText(Path.Combine(_data, "format"));
 
-    public void Dispose() => Directory.Delete(_data, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_data);
 
     [Theory]
     [InlineData("fsync")]

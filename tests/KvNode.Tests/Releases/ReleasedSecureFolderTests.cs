@@ -3,6 +3,7 @@ using System.IO.Compression;
 using KvMessages;
 using KvNode.Access;
 using KvNode.Commands.Secure;
+using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Releases;
@@ -20,7 +21,7 @@ public sealed class ReleasedSecureFolderTests : IDisposable
         TarFile.ExtractToDirectory(tar, _folder, overwriteFiles: false);
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     [Theory]
     [InlineData("kv1")]

@@ -5,6 +5,7 @@ using Akka.Event;
 using KvNode.Remoting;
 using KvNode.Remoting.Tls;
 using KvNode.Settings;
+using KvTesting.Platform;
 using static KvTesting.Secure.TestCertificate;
 
 namespace KvNode.Tests.Remoting;
@@ -132,7 +133,7 @@ public sealed class MachineTrustTests : TlsTransportTest
 
     protected override void AfterAll()
     {
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
         base.AfterAll();
     }
 

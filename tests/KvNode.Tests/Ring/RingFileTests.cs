@@ -1,4 +1,5 @@
 using KvNode.Ring;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Ring;
 
@@ -6,7 +7,7 @@ public sealed class RingFileTests : IDisposable
 {
     private readonly string _path = Path.Combine(Directory.CreateTempSubdirectory("kv-ring-").FullName, "ring");
 
-    public void Dispose() => Directory.Delete(Path.GetDirectoryName(_path)!, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(Path.GetDirectoryName(_path)!);
 
     [Fact]
     public void The_last_state_saved_is_loaded_and_none_before_the_first()

@@ -1,6 +1,7 @@
 using System.Text;
 using KvNode.Hosting;
 using KvNode.Settings;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Settings;
 
@@ -201,7 +202,7 @@ public sealed class LayersTests : IDisposable
         Assert.StartsWith($"{file} is not UTF-8 text", unmarked);
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     private static string Refusal(params string[] files) =>
         Assert.Throws<SettingsException>(() => NodeSettings.Read(ConfigLayers.Load(files, []))).Message;

@@ -1,6 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
+using KvTesting.Platform;
 using KvTesting.Postgres;
 
 namespace KvNode.Tests.Storage;
@@ -33,7 +34,7 @@ public sealed class RocksTableHome : TableHome
     {
         foreach (var table in _open.Values)
             table.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
     }
 }
 

@@ -3,6 +3,7 @@ using KvNode.Commands.Bulk;
 using KvNode.Commands.Bulk.Export;
 using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
+using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Commands.Bulk;
@@ -21,7 +22,7 @@ public sealed class ExporterTests : IDisposable
 
     private string Target => Path.Combine(_folder.FullName, "out");
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder.FullName);
 
     [Theory]
     [InlineData(false)]

@@ -3,6 +3,7 @@ using Akka.Kv.Client;
 using KvNode.Commands.Bulk;
 using KvNode.Commands.Bulk.Import;
 using KvNode.Commands.Data;
+using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Commands.Bulk;
@@ -13,7 +14,7 @@ public sealed class ImporterTests : IDisposable
     private readonly StringWriter _said = new();
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("kv-import-");
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder.FullName);
 
     [Fact]
     public async Task The_last_line_for_a_key_wins_within_and_across_batches()

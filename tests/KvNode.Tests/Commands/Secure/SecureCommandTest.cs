@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using KvNode.Access;
 using KvNode.Commands;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Commands.Secure;
 
@@ -12,7 +13,7 @@ public abstract class SecureCommandTest : IDisposable
 
     protected string Root => Path.Combine(_parent, "secure");
 
-    public void Dispose() => Directory.Delete(_parent, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_parent);
 
     protected string At(string path) => Path.Combine(Root, path);
 

@@ -3,6 +3,7 @@ using KvNode.Commands.Bulk.Import;
 using KvNode.Commands.Snapshots;
 using KvNode.Commands.Snapshots.Places;
 using KvNode.Tests.Commands.Bulk;
+using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Commands.Snapshots;
@@ -32,7 +33,7 @@ public abstract class SnapshotTest : IDisposable
 
     internal IEnumerable<string> Ids => Catalog.List().Select(snapshot => snapshot.Id);
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder.FullName);
 
     /// <param name="calls">Their beginning, as in "delete ID".</param>
     internal WatchedPlace Refusing(string calls) => new(Place, Time)

@@ -1,3 +1,4 @@
+using KvTesting.Platform;
 using Microsoft.Data.Sqlite;
 
 namespace KvNode.Tests.Storage.Damage;
@@ -16,7 +17,7 @@ public sealed class JournalColumnTests(PreparedFolders prepared) : IClassFixture
         """;
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-damaged-").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     [Theory]
     [InlineData("deleted = 1")]

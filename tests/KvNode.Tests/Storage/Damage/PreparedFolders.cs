@@ -1,5 +1,6 @@
 using System.Net;
 using KvNode.Settings;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Storage.Damage;
 
@@ -46,7 +47,7 @@ public sealed class PreparedFolders : IAsyncLifetime
 
     public Task DisposeAsync()
     {
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
         return Task.CompletedTask;
     }
 

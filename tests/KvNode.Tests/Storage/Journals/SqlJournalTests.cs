@@ -6,6 +6,7 @@ using Akka.TestKit;
 using KvNode.Settings;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
+using KvTesting.Platform;
 using Microsoft.Data.Sqlite;
 
 namespace KvNode.Tests.Storage.Journals;
@@ -110,7 +111,7 @@ public sealed class SqlJournalTests : ActorTest
             SqliteConnection.ClearPool(pooled);
         }
 
-        Directory.Delete(_folder, recursive: true);
+        TestFiles.DeleteFolder(_folder);
         base.AfterAll();
     }
 

@@ -2,6 +2,7 @@ using System.Text;
 using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Storage.Rocks;
 
@@ -117,5 +118,5 @@ internal sealed class RocksFolder : IDisposable
         }
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using KvNode.Tests.Storage.Damage;
 using KvNode.Tests.Storage.Rocks;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Storage.Scrub;
 
@@ -9,7 +10,7 @@ public sealed class ScrubNodeTests : IDisposable
 {
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-node-").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     [Fact]
     public async Task Damage_is_found_while_the_node_serves_and_its_keys_are_errors_rather_than_absent()

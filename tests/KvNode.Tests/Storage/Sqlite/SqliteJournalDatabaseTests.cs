@@ -1,6 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
+using KvTesting.Platform;
 using LinqToDB;
 using LinqToDB.Data;
 
@@ -15,7 +16,7 @@ public sealed class SqliteJournalDatabaseTests : IDisposable
 
     private string Journal => Path.Combine(_folder, "journal.db");
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     [Theory]
     [InlineData(true, Extra)]

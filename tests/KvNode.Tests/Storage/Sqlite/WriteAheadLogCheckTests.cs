@@ -1,5 +1,6 @@
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Storage.Sqlite;
 
@@ -10,7 +11,7 @@ public sealed class WriteAheadLogCheckTests : IDisposable
 
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-log-").FullName;
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(_folder);
 
     [Fact]
     public void A_log_as_a_crash_leaves_it_is_fine() => Assert.Null(FindDamage(Log()));
