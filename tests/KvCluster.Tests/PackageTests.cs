@@ -1,4 +1,5 @@
 using System.Globalization;
+using KvTesting.Platform;
 using KvTesting.Releases;
 
 namespace KvCluster.Tests;

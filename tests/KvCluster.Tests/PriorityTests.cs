@@ -1,3 +1,5 @@
+using KvTesting.Platform;
+
 namespace KvCluster.Tests;
 
 /// <summary>A process has one compaction thread, so only a new one shows which priority that gets.</summary>
@@ -16,23 +18,5 @@ public sealed class PriorityTests
     }
 
     private static List<int> NiceOf(Node node, string thread) =>
-    [
-        .. Directory.GetDirectories($"/proc/{node.Process.Id}/task").Select(StatOf)
-            .Where(stat => stat.Contains($"({thread})"))
-            // The 19th field, as proc_pid_stat(5) counts.
-            .Select(stat => int.Parse(stat.Split(' ')[18], null)),
-    ];
-
-    private static string StatOf(string task)
-    {
-        try
-        {
-            return File.ReadAllText(Path.Combine(task, "stat"));
-        }
-        catch (IOException)
-        {
-            // The thread has ended.
-            return "";
-        }
-    }
+        [.. LinuxProcess.Of(node.Process.Id).ThreadsNamed(thread).Select(one => one.Nice)];
 }

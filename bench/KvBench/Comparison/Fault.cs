@@ -1,6 +1,7 @@
 using KvBench.Clients;
 using KvBench.Loads;
 using KvBench.Rings;
+using KvTesting.Platform;
 
 namespace KvBench.Comparison;
 

@@ -1,6 +1,7 @@
 using CliWrap;
 using KvBench.Loads;
 using KvBench.Rings;
+using KvTesting.Platform;
 
 namespace KvBench.Overload;
 
@@ -43,7 +44,7 @@ internal static class StepBenchmark
     /// <summary>Lowers a node's priority, so the load generator runs as if it had a machine of its own.</summary>
     private static Task GiveWay(ChildProcess node)
     {
-        var threads = new DirectoryInfo($"/proc/{node.Id}/task").GetDirectories().Select(thread => thread.Name);
+        var threads = LinuxProcess.Of(node.Id).Threads.Select(thread => $"{thread.Id}");
         // It fails for threads that have ended, or have a lower priority already.
         return Cli.Wrap("renice").WithArguments(["-n", "15", "-p", .. threads])
             .WithValidation(CommandResultValidation.None).ExecuteAsync().Task;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using KvBench.Clients;
 using KvBench.Loads;
+using KvTesting.Platform;
 
 namespace KvBench.Rings;
 
@@ -59,7 +60,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
 
     public Task Kill(int server)
     {
-        ProcessOf(server).Send(Signal.Kill);
+        ProcessOf(server).Kill();
         return ProcessOf(server).WaitForExit(Eventually.Patience);
     }
 

@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using Akka.Kv.Testing;
+using KvTesting.Platform;
 
 namespace Akka.Kv.Client.Tests.Live;
 
@@ -6,7 +8,7 @@ public sealed class TestNodeTests
 {
     private readonly KvTestNodeOptions _options = new() { NodeAssembly = KvNodeBinary.Path };
 
-    [Fact, Needs(Need.Linux)]
+    [Fact]
     public async Task Nodes_start_side_by_side_share_nothing_and_leave_nothing()
     {
         var starting = KvTestNode.StartAsync(_options);
@@ -20,13 +22,21 @@ public sealed class TestNodeTests
         }
 
         Assert.NotEmpty(Directory.GetFileSystemEntries(one.Folder));
-        Assert.Contains("--end-with-stdin", await File.ReadAllTextAsync($"/proc/{one.ProcessId}/cmdline"));
+        using var process = Process.GetProcessById(one.ProcessId);
         await one.DisposeAsync();
 
         Assert.False(Directory.Exists(one.Folder));
-        Assert.False(Directory.Exists($"/proc/{one.ProcessId}"));
+        Assert.True(process.HasExited);
         Assert.Contains(one.ConnectionString, one.Log);
         Assert.DoesNotContain(" error ", one.Log + two.Log);
+    }
+
+    [Fact, Needs(Need.Linux)]
+    public async Task A_node_is_told_to_end_with_its_parent()
+    {
+        await using var node = await KvTestNode.StartAsync(_options);
+
+        Assert.Contains("--end-with-stdin", LinuxProcess.Of(node.ProcessId).CommandLine);
     }
 
     [Fact]

@@ -1,5 +1,4 @@
-using System.Runtime.InteropServices;
-using Microsoft.Win32.SafeHandles;
+using KvTesting.Platform;
 using static KvCluster.Tests.Faults.SmallDisk;
 
 namespace KvCluster.Tests.Crash;
@@ -7,12 +6,6 @@ namespace KvCluster.Tests.Crash;
 /// <summary>An ext4 file system in an image file, which can lose all that was not synced.</summary>
 internal sealed class LoopDisk : IDisposable
 {
-    /// <summary><c>EXT4_IOC_SHUTDOWN</c>.</summary>
-    private const nuint Shutdown = 0x8004587D;
-
-    /// <summary><c>EXT4_GOING_FLAGS_NOLOGFLUSH</c>: writes neither data nor the file system's log.</summary>
-    private const uint NoLogFlush = 2;
-
     private readonly TestFolder _folder = new();
 
     public LoopDisk()
@@ -31,11 +24,9 @@ internal sealed class LoopDisk : IDisposable
     /// <summary>From now on nothing reaches the image.</summary>
     public void CutPower()
     {
-        // The call takes any file of the file system, and must never get one of the machine's own.
+        // The call must never get a folder of the machine's own file system.
         Run("mountpoint", "-q", Path);
-        using var file = File.OpenHandle(System.IO.Path.Combine(Path, "handle"), FileMode.OpenOrCreate);
-        if (Control(file, Shutdown, NoLogFlush) != 0)
-            throw new IOException($"cannot shut {Path} down: {Marshal.GetLastPInvokeErrorMessage()}");
+        Ext4.ShutDown(Path);
     }
 
     /// <summary>Call it when no process has a file open.</summary>
@@ -52,7 +43,4 @@ internal sealed class LoopDisk : IDisposable
     }
 
     private void Mount() => Run("mount", "-o", "loop", Image, Path);
-
-    [DllImport("libc", EntryPoint = "ioctl", SetLastError = true)]
-    private static extern int Control(SafeFileHandle file, nuint request, in uint flags);
 }

@@ -1,3 +1,5 @@
+using KvTesting.Platform;
+
 namespace KvCluster.Tests.Crash;
 
 /// <summary>Unlike kill -9, a power cut also loses what the node has written but not synced.</summary>
@@ -26,8 +28,7 @@ public sealed class PowerCutTests
             await load.WaitForProgress(500, Eventually.Patience);
             // A node that still ran would see its disk fail, which no machine without power does.
             node.Pause();
-            await Eventually.Holds(
-                () => File.ReadAllText($"/proc/{node.Process.Id}/stat").Contains(") T "), "the node is paused");
+            await Eventually.Holds(() => LinuxProcess.Of(node.Process.Id).IsPaused, "the node is paused");
             disk.CutPower();
             await node.Kill();
             await load.Stop();

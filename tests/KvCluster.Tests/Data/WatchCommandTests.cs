@@ -1,4 +1,5 @@
 using KvCluster.Tests.Conditions;
+using KvTesting.Platform;
 
 namespace KvCluster.Tests.Data;
 

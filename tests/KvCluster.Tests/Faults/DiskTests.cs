@@ -1,5 +1,6 @@
 using System.Net;
 using KvCluster.Tests.Crash;
+using KvTesting.Platform;
 
 namespace KvCluster.Tests.Faults;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvTesting.Platform;
 
 namespace KvCluster.Tests.Faults;
 

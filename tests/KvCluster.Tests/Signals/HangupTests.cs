@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using KvTesting.Platform;
 using KvTesting.Secure;
 
 namespace KvCluster.Tests.Signals;

@@ -1,4 +1,4 @@
-using System.Globalization;
+using KvTesting.Platform;
 
 namespace KvCluster.Tests.Signals;
 
@@ -17,12 +17,7 @@ internal sealed class Terminal : IDisposable
     public string Screen => _script.Output;
 
     /// <summary>The running processes that were given <c>$DATA</c>.</summary>
-    public int[] Programs =>
-    [
-        .. new DirectoryInfo("/proc").GetDirectories().Select(entry => entry.Name)
-            .Where(id => id.All(char.IsAsciiDigit) && HasData(id))
-            .Select(id => int.Parse(id, CultureInfo.InvariantCulture)),
-    ];
+    public int[] Programs => LinuxProcess.WithArgument(Data);
 
     private string Data => FileOf("data");
 
@@ -47,17 +42,4 @@ internal sealed class Terminal : IDisposable
     }
 
     private string FileOf(string name) => Path.Combine(_folder.Path, name);
-
-    private bool HasData(string id)
-    {
-        try
-        {
-            return File.ReadAllText($"/proc/{id}/cmdline").Contains(Data, StringComparison.Ordinal);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            // It has just ended, or is another user's.
-            return false;
-        }
-    }
 }

@@ -1,6 +1,7 @@
 using KvCluster.Tests.Bulk;
 using KvCluster.Tests.Conditions;
 using KvCluster.Tests.Data;
+using KvTesting.Platform;
 using KvTesting.Secure;
 
 namespace KvCluster.Tests.Snapshots;
@@ -15,7 +16,7 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
     [Fact, Needs(Need.Linux)]
     public void A_node_does_not_load_the_AWS_SDK()
     {
-        var mapped = File.ReadAllText($"/proc/{ring.Cluster[0].Process.Id}/maps");
+        var mapped = LinuxProcess.Of(ring.Cluster[0].Process.Id).Maps;
 
         Assert.Contains("Akka.dll", mapped);
         Assert.DoesNotContain("AWSSDK", mapped);

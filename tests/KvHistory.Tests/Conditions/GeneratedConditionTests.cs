@@ -1,5 +1,5 @@
-using System.Globalization;
 using KvHistory.Conditions;
+using KvTesting.Platform;
 
 namespace KvHistory.Tests.Conditions;
 
@@ -36,18 +36,11 @@ public sealed class GeneratedConditionTests
     public void A_hot_key_with_many_unknown_outcomes_is_judged_in_seconds()
     {
         var history = new ConditionalRegister(new Random(1)) { Overlap = 16, Unknown = 5 }.Draw(20_000);
-        var before = ThreadTime();
+        // At the lowest priority, a wall clock would mostly count waits.
+        var before = ThreadClock.Used();
 
         Assert.Empty(ConditionChecker.Objections(history));
-        Assert.InRange(ThreadTime() - before, TimeSpan.Zero, TimeSpan.FromSeconds(20));
-    }
-
-    /// <summary>This thread's processor time. At the lowest priority, a clock would mostly count waits.</summary>
-    private static TimeSpan ThreadTime()
-    {
-        // After the name come fields 3 and up of proc(5); 14 is the user time, in hundredths of a second.
-        var fields = File.ReadAllText("/proc/thread-self/stat").Split(") ")[^1].Split(' ');
-        return TimeSpan.FromMilliseconds(10 * long.Parse(fields[14 - 3], CultureInfo.InvariantCulture));
+        Assert.InRange(ThreadClock.Used() - before, TimeSpan.Zero, TimeSpan.FromSeconds(20));
     }
 
     private static bool IsUnknown(Operation operation) => operation.Outcome == Outcome.Unknown;

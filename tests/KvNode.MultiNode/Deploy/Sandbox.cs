@@ -1,5 +1,5 @@
-using System.Globalization;
 using KvNode.MultiNode.Namespaces;
+using KvTesting.Platform;
 
 namespace KvNode.MultiNode.Deploy;
 
@@ -56,8 +56,7 @@ internal sealed class Sandbox : IDisposable
     public async Task Stop()
     {
         // bwrap passes no signal on.
-        var child = await File.ReadAllTextAsync($"/proc/{Process.Id}/task/{Process.Id}/children");
-        Signal.Send(int.Parse(child, CultureInfo.InvariantCulture), Signal.Terminate);
+        Signal.Send(Assert.Single(LinuxProcess.Of(Process.Id).Children), Signal.Terminate);
         await Process.WaitForExit(Limit);
         Assert.Equal(0, Process.ExitCode);
     }

@@ -1,16 +1,13 @@
-using System.ComponentModel;
 using System.Net.Sockets;
-using System.Runtime.InteropServices;
 using CliWrap;
 using CliWrap.Buffered;
+using KvTesting.Platform;
 
 namespace KvNode.MultiNode.Namespaces;
 
 /// <summary>A Linux network namespace: interfaces, ports and firewall rules that the machine does not see.</summary>
 internal sealed class NetworkNamespace : IAsyncDisposable
 {
-    private const int CloneNewNet = 0x40000000;
-
     private NetworkNamespace()
     {
     }
@@ -65,23 +62,14 @@ internal sealed class NetworkNamespace : IAsyncDisposable
     private static async Task Run(string[] arguments, string input = "") =>
         await ($"{input}\n" | Cli.Wrap("ip").WithArguments(arguments)).ExecuteBufferedAsync();
 
-    [DllImport("libc", EntryPoint = "setns", SetLastError = true)]
-    private static extern int Enter(SafeHandle file, int kind);
-
     private Socket EnterAndOpen()
     {
-        using var own = File.OpenHandle("/proc/thread-self/ns/net");
+        using var own = ThreadNetwork.OpenCurrent();
         using var other = File.OpenHandle($"/run/netns/{Name}");
-        MoveThreadTo(other);
+        ThreadNetwork.MoveTo(other);
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         // Completing the task may start a pool thread, which would inherit the namespace.
-        MoveThreadTo(own);
+        ThreadNetwork.MoveTo(own);
         return socket;
-    }
-
-    private static void MoveThreadTo(SafeHandle space)
-    {
-        if (Enter(space, CloneNewNet) != 0)
-            throw new Win32Exception(Marshal.GetLastPInvokeError());
     }
 }

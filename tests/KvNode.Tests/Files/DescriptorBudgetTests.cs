@@ -1,4 +1,5 @@
 using KvNode.Files;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Files;
 
@@ -14,5 +15,5 @@ public sealed class DescriptorBudgetTests
 
     [Fact, Needs(Need.Linux)]
     public void The_limit_is_that_of_the_process() => Assert.Matches(
-        $"Max open files +{DescriptorBudget.OfProcess.Limit} ", File.ReadAllText("/proc/self/limits"));
+        $"Max open files +{DescriptorBudget.OfProcess.Limit} ", LinuxProcess.Current.Limits);
 }

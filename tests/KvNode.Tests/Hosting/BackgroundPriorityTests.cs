@@ -1,7 +1,7 @@
-using System.Globalization;
 using Akka.Actor;
 using Akka.Configuration;
 using KvNode.Storage;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Hosting;
 
@@ -23,9 +23,7 @@ public sealed class BackgroundPriorityTests() : ActorTest(Nice.WithFallback(Test
         ExpectMsg<int>();
     }
 
-    /// <summary>The 19th field of the file, as proc_pid_stat(5) counts; the second may hold spaces.</summary>
-    private static int OwnNice() => int.Parse(
-        File.ReadAllText("/proc/thread-self/stat").Split(')')[^1].Split(' ')[17], CultureInfo.InvariantCulture);
+    private static int OwnNice() => LinuxProcess.CurrentThread.Nice;
 
     /// <summary>A child starts its dispatcher on this thread. A pool thread may have another nice value.</summary>
     private IActorRef Start() => ChildActorOf(Props.Create<Reporter>().WithDispatcher(StorageDispatchers.Background));

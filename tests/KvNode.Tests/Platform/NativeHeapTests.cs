@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using KvNode.Platform;
+using KvTesting.Platform;
 
 namespace KvNode.Tests.Platform;
 
@@ -24,7 +25,8 @@ public sealed class NativeHeapTests
         time.FireTimers();
 
         // The runtime's threads may have taken some of them meanwhile.
-        Assert.InRange(freed.Count(block => IsResident(block + Size / 2)), 0, freed.Count / 2);
+        var resident = freed.Count(block => LinuxProcess.Current.IsResident(block + Size / 2));
+        Assert.InRange(resident, 0, freed.Count / 2);
         groups.ForEach(group => Marshal.FreeHGlobal(group[^1]));
     }
 
@@ -33,14 +35,5 @@ public sealed class NativeHeapTests
         var block = Marshal.AllocHGlobal(Size);
         Marshal.Copy(new byte[Size], 0, block, Size);
         return block;
-    }
-
-    /// <summary>See proc_pid_pagemap(5): 64 bits for each page, of which the highest says that it is present.</summary>
-    private static bool IsResident(nint address)
-    {
-        using var pages = File.OpenHandle("/proc/self/pagemap");
-        var bits = new byte[sizeof(long)];
-        RandomAccess.Read(pages, bits, address / Environment.SystemPageSize * sizeof(long));
-        return BitConverter.ToInt64(bits) < 0;
     }
 }

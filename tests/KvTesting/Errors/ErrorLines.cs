@@ -1,14 +1,12 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using KvTesting.Platform;
 
 namespace KvTesting;
 
 /// <summary>Finds the <see cref="NodeErrors"/> in a process's output, also where <c>local</c> relays it.</summary>
 public sealed partial class ErrorLines
 {
-    /// <summary>How a shell, or .NET, reports an end by SIGILL, SIGABRT, SIGBUS or SIGSEGV on Linux.</summary>
-    private static readonly int[] Crashes = [132, 134, 135, 139];
-
     private readonly NodeErrors? _errors = NodeErrors.Current;
     private bool _isInError;
 
@@ -34,7 +32,7 @@ public sealed partial class ErrorLines
     /// <summary>A crash in native code prints nothing.</summary>
     internal void Ended(string command, int exitCode)
     {
-        if (Crashes.Contains(exitCode))
+        if (ProcessControl.IsCrash(exitCode))
             _errors?.Add(0, $"{command} crashed with exit code {exitCode}");
     }
 

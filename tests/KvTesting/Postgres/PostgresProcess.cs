@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using KvTesting.Platform;
 
 namespace KvTesting.Postgres;
 
@@ -121,9 +122,7 @@ public sealed class PostgresProcess : IDisposable
         kill.WaitForExit();
     }
 
-    private static int[] ChildrenOf(int parent) =>
-        [.. File.ReadAllText($"/proc/{parent}/task/{parent}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries)
-            .Select(int.Parse)];
+    private static int[] ChildrenOf(int parent) => LinuxProcess.Of(parent).Children;
 
     private static void WaitForEnd(int id)
     {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text;
+using KvTesting.Platform;
 
 namespace KvTesting.Processes;
 
@@ -10,22 +11,29 @@ namespace KvTesting.Processes;
 public sealed class ChildProcess : IDisposable
 {
     private readonly Process _process;
+    private readonly string _command;
     private readonly StringBuilder _output = new();
     private readonly StringBuilder _standardOutput = new();
     private readonly ErrorLines _errors = new();
     private bool _isDisposed;
 
     /// <param name="isShortLived">Tunes the runtime for a test. A process that is measured says false.</param>
+    /// <param name="folder">Its working folder; null = that of this process.</param>
+    /// <param name="hasInput">Whether it reads from <see cref="Input"/>, and not what this process reads.</param>
     public ChildProcess(
         IReadOnlyList<string> arguments,
         IReadOnlyDictionary<string, string>? environment = null,
         string program = "dotnet",
-        bool isShortLived = true)
+        bool isShortLived = true,
+        string? folder = null,
+        bool hasInput = false)
     {
-        // What a shell runs in the background ignores interrupts, and all that it starts inherits that.
-        var start = new ProcessStartInfo("env") { RedirectStandardOutput = true, RedirectStandardError = true };
-        foreach (var argument in (string[])["--default-signal=INT", program, .. arguments])
-            start.ArgumentList.Add(argument);
+        _command = string.Join(' ', arguments.Prepend(program));
+        var start = ProcessControl.Command(program, arguments);
+        start.WorkingDirectory = folder;
+        start.RedirectStandardInput = hasInput;
+        start.RedirectStandardOutput = start.RedirectStandardError = true;
+        start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
         // A node would spend most of its short life recompiling. Now only very hot code is; the number is in hex.
         if (isShortLived)
             start.Environment["DOTNET_TC_CallCountThreshold"] = "4000";
@@ -53,7 +61,10 @@ public sealed class ChildProcess : IDisposable
     /// <summary>Processor time used so far.</summary>
     public TimeSpan Processor => Refreshed().TotalProcessorTime;
 
-    /// <summary>Both streams, in the order in which the lines came.</summary>
+    /// <summary>Only with <c>hasInput</c>. Closing it ends the input.</summary>
+    public Stream Input => _process.StandardInput.BaseStream;
+
+    /// <summary>Both streams, in the order in which the lines came. On every system, a line ends with LF.</summary>
     public string Output
     {
         get
@@ -72,7 +83,15 @@ public sealed class ChildProcess : IDisposable
         }
     }
 
+    /// <summary>Not on Windows.</summary>
     public void Send(int signal) => Signal.Send(_process.Id, signal);
+
+    /// <summary>Like kill -9: it gets no chance to clean up, and its children live on.</summary>
+    public void Kill() => _process.Kill();
+
+    public void Pause() => ProcessControl.Pause(_process);
+
+    public void Resume() => ProcessControl.Resume(_process);
 
     /// <summary>Waits for the end, and for the last lines of its output.</summary>
     /// <exception cref="TimeoutException">It still runs.</exception>
@@ -99,7 +118,7 @@ public sealed class ChildProcess : IDisposable
             _process.WaitForExit();
         }
 
-        _errors.Ended(string.Join(' ', _process.StartInfo.ArgumentList.Skip(1)), _process.ExitCode);
+        _errors.Ended(_command, _process.ExitCode);
         _process.Dispose();
     }
 
@@ -115,8 +134,8 @@ public sealed class ChildProcess : IDisposable
             return;
         lock (_output)
         {
-            _output.AppendLine(line);
-            also?.AppendLine(line);
+            _output.Append(line).Append('\n');
+            also?.Append(line).Append('\n');
             _errors.Read(line);
         }
     }

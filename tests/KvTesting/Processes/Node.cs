@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Net;
+using KvTesting.Platform;
 
 namespace KvTesting.Processes;
 
@@ -54,14 +55,15 @@ public sealed class Node(string name, string dataFolder) : IDisposable
             throw new InvalidOperationException($"{Name} runs already");
         _process?.Dispose();
         string[] zone = Zone is null ? [] : ["--zone", Zone];
+        string[] ending = ProcessControl.HasSignals ? [] : ["--end-with-stdin"];
         _process = new ChildProcess(
         [
-            Binary, "run",
+            Binary, "run", .. ending,
             "--http-port", HttpPort.ToString(CultureInfo.InvariantCulture),
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
             "--data", DataFolder, "--peers", peers, .. zone, .. UsesDefaults ? [] : BusyMachine.Arguments, .. more,
-        ], Variables, isShortLived: !UsesDefaults);
+        ], Variables, isShortLived: !UsesDefaults, hasInput: !ProcessControl.HasSignals);
     }
 
     /// <summary>Waits until the node says that it is ready; returns how long that took.</summary>
@@ -89,24 +91,26 @@ public sealed class Node(string name, string dataFolder) : IDisposable
         if (Process.HasExited)
             throw new InvalidOperationException(
                 $"{Name} ended with {Process.ExitCode} before it was killed:\n{Process.Output}");
-        Process.Send(Signal.Kill);
+        Process.Kill();
         await Process.WaitForExit(Eventually.Patience);
     }
 
-    /// <summary>SIGTERM, and a clean end.</summary>
+    /// <summary>SIGTERM, or on Windows the end of its input, and a clean end.</summary>
     public async Task Stop()
     {
-        Process.Send(Signal.Terminate);
+        if (ProcessControl.HasSignals)
+            Process.Send(Signal.Terminate);
+        else
+            Process.Input.Close();
         await Process.WaitForExit(Eventually.Patience);
         if (Process.ExitCode != 0)
-            throw new InvalidOperationException($"{Name} ended with {Process.ExitCode} at SIGTERM:\n{Process.Output}");
+            throw new InvalidOperationException($"{Name} ended with {Process.ExitCode} at a stop:\n{Process.Output}");
     }
 
-    /// <summary>SIGSTOP: the process keeps its connections and answers nothing.</summary>
-    public void Pause() => Process.Send(Signal.Stop);
+    /// <summary>The process keeps its connections and answers nothing.</summary>
+    public void Pause() => Process.Pause();
 
-    /// <summary>SIGCONT.</summary>
-    public void Resume() => Process.Send(Signal.Continue);
+    public void Resume() => Process.Resume();
 
     public void Dispose()
     {

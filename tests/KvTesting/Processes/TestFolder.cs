@@ -1,9 +1,11 @@
+using KvTesting.Platform;
+
 namespace KvTesting.Processes;
 
 /// <summary>A folder of its own for one test, deleted afterwards.</summary>
 public sealed class TestFolder : IDisposable
 {
-    public string Path { get; } = Directory.CreateTempSubdirectory("kv-cluster-").FullName;
+    public string Path { get; } = TestFiles.CreateFolder("kv-cluster-");
 
-    public void Dispose() => Directory.Delete(Path, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(Path);
 }

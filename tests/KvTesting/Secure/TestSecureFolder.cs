@@ -2,6 +2,7 @@ using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using KvTesting.Platform;
 
 namespace KvTesting.Secure;
 
@@ -18,7 +19,7 @@ public sealed class TestSecureFolder : IDisposable
         AdminKey = AddKey("admin", "admin = true");
     }
 
-    public string Path { get; } = Directory.CreateTempSubdirectory("kv-secure-").FullName;
+    public string Path { get; } = TestFiles.CreateFolder("kv-secure-");
 
     public TestAuthority Authority { get; }
 
@@ -61,7 +62,7 @@ public sealed class TestSecureFolder : IDisposable
     public void Write(string name, string text)
     {
         File.WriteAllText(FileOf(name + ".new"), text);
-        File.Move(FileOf(name + ".new"), FileOf(name), overwrite: true);
+        TestFiles.Replace(FileOf(name), FileOf(name + ".new"));
     }
 
     /// <summary>Trusts only the authorities that <paramref name="caFile"/> holds now.</summary>
@@ -87,5 +88,5 @@ public sealed class TestSecureFolder : IDisposable
         return client;
     }
 
-    public void Dispose() => Directory.Delete(Path, recursive: true);
+    public void Dispose() => TestFiles.DeleteFolder(Path);
 }

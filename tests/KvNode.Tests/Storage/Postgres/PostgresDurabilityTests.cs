@@ -1,7 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
+using KvTesting.Platform;
 using KvTesting.Postgres;
-using KvTesting.Processes;
 
 namespace KvNode.Tests.Storage.Postgres;
 

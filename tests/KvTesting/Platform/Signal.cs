@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
 
-namespace KvTesting.Processes;
+namespace KvTesting.Platform;
 
-/// <summary>POSIX signals, for processes that the tests started.</summary>
+/// <summary>POSIX signals, for processes that the tests started. Windows has none.</summary>
 public static class Signal
 {
     public const int Hangup = 1;
