@@ -1,6 +1,6 @@
 namespace KvTesting.Needs;
 
-/// <summary>What a test may need besides the .NET SDK, bash and GNU coreutils.</summary>
+/// <summary>What a test may need besides the .NET SDK. Each implies Linux, bash and GNU coreutils.</summary>
 public enum Need
 {
     Bubblewrap,

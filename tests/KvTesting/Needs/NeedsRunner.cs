@@ -6,7 +6,8 @@ using Xunit.Sdk;
 namespace KvTesting.Needs;
 
 /// <summary>
-/// Reports the tests that cannot run here, and hands only the others to xUnit, with an <see cref="ErrorBus"/>.
+/// Leaves out the tests for other systems, reports those that lack something, and hands only the rest to xUnit, with an
+/// <see cref="ErrorBus"/>.
 /// </summary>
 internal sealed class NeedsRunner(
     ITestAssembly assembly, IEnumerable<IXunitTestCase> tests, IMessageSink diagnostics, IMessageSink results,
@@ -20,7 +21,7 @@ internal sealed class NeedsRunner(
     {
         var summary = new RunSummary();
         var runnable = new List<IXunitTestCase>();
-        foreach (var test in testCases)
+        foreach (var test in testCases.Where(IsForThisSystem))
         {
             if (Shortfall.Of(NeedsOf(test.TestMethod).Select(Requirements.Of), AreToolsRequired) is { } shortfall)
                 summary.Aggregate(await Report(test, shortfall, messageBus, cancellationTokenSource));
@@ -38,10 +39,16 @@ internal sealed class NeedsRunner(
         return summary;
     }
 
+    private static bool IsForThisSystem(IXunitTestCase test) =>
+        AttributesOf<OnlyOnAttribute>(test.TestMethod).All(only => only.Allows(OnlyOnAttribute.Current));
+
     private static IEnumerable<Need> NeedsOf(ITestMethod test) =>
-        test.TestClass.Class.ToRuntimeType().GetCustomAttributes<NeedsAttribute>()
-            .Concat(test.Method.ToRuntimeMethod().GetCustomAttributes<NeedsAttribute>())
-            .SelectMany(attribute => attribute.Needs);
+        AttributesOf<NeedsAttribute>(test).SelectMany(attribute => attribute.Needs);
+
+    private static IEnumerable<T> AttributesOf<T>(ITestMethod test)
+        where T : Attribute =>
+        test.TestClass.Class.ToRuntimeType().GetCustomAttributes<T>()
+            .Concat(test.Method.ToRuntimeMethod().GetCustomAttributes<T>());
 
     /// <summary>Given a reason to skip or an earlier error, xUnit reports a test without creating its class.</summary>
     private static Task<RunSummary> Report(

@@ -11,4 +11,9 @@ namespace KvTesting.Needs;
 public sealed class OnlyOnAttribute(Systems systems) : Attribute, ITraitAttribute
 {
     public Systems Systems { get; } = systems;
+
+    internal static Systems Current =>
+        OperatingSystem.IsWindows() ? Systems.Windows : OperatingSystem.IsMacOS() ? Systems.MacOS : Systems.Linux;
+
+    internal bool Allows(Systems system) => Systems.HasFlag(system);
 }

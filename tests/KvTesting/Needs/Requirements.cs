@@ -97,7 +97,8 @@ internal static class Requirements
         [Need.Time] = new("time", () => true),
     };
 
-    public static Requirement Of(Need need) => All[need];
+    /// <summary>The probes, and the tests that have needs, use bash and GNU's tools.</summary>
+    public static Requirement Of(Need need) => OperatingSystem.IsLinux() ? All[need] : Linux;
 
     private static Requirement Apt(string program, string package) =>
         new($"{program} (apt install {package})", Has(program));
