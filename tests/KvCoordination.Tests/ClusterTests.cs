@@ -8,7 +8,7 @@ namespace KvCoordination.Tests;
 [Collection(nameof(SharedRing))]
 public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
 {
-    private readonly Systems _systems = new();
+    private readonly ActorSystems _systems = new();
     private readonly Relay _relay = new(ring.Urls);
     private readonly Runs _runs = new();
 
@@ -25,9 +25,9 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
     public async Task A_singleton_never_runs_twice_though_a_node_is_killed_and_its_holder_is_cut_off()
     {
         await ring.Cluster.StartStopped();
-        StartSingleton("east", _systems.StartCluster(_relay.Urls, Systems.Brief));
+        StartSingleton("east", _systems.StartCluster(_relay.Urls, ActorSystems.Brief));
         await _runs.UntilRunningOn("east");
-        var west = _systems.StartCluster(ring.Urls, Systems.Brief);
+        var west = _systems.StartCluster(ring.Urls, ActorSystems.Brief);
         StartSingleton("west", west);
         var key = (await ring.Client.ListKeysAsync(_systems.Prefix).SingleAsync()).Key;
 
@@ -100,10 +100,10 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
         await second.Terminate();
 
         await Eventually.Holds(() => cluster.State.Members.Count == 1, "the second member is removed");
-        Assert.True(Systems.LeaseOf(first, cluster.SelfAddress.HostPort(), "shop-akka-sbr").CheckLease());
+        Assert.True(ActorSystems.LeaseOf(first, cluster.SelfAddress.HostPort(), "shop-akka-sbr").CheckLease());
     }
 
-    private static ulong? TokenOf(IActorContext context, string lease) => Systems.LeaseOf(
+    private static ulong? TokenOf(IActorContext context, string lease) => ActorSystems.LeaseOf(
         context.System, Akka.Cluster.Cluster.Get(context.System).SelfAddress.HostPort(), lease).FencingToken;
 
     private void StartSingleton(string side, ActorSystem system)
@@ -116,7 +116,7 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
 
     private Task<IActorRef> StartRegion(string side, IEnumerable<Uri> nodes)
     {
-        var system = _systems.StartCluster(nodes, Systems.Brief, "akka.cluster.singleton.use-lease = \"\"");
+        var system = _systems.StartCluster(nodes, ActorSystems.Brief, "akka.cluster.singleton.use-lease = \"\"");
         return ClusterSharding.Get(system).StartAsync(
             "cart", _runs.Of(side, context => TokenOf(context, "shop-shard-cart-0")),
             ClusterShardingSettings.Create(system), HashCodeMessageExtractor.Create(1, _ => "cart-1"));

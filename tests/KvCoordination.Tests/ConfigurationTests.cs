@@ -2,7 +2,7 @@ using System.Reflection;
 using Akka.Configuration;
 using Akka.Coordination;
 using KvTesting.Secure;
-using static KvCoordination.Tests.Support.Systems;
+using static KvCoordination.Tests.Support.ActorSystems;
 
 namespace KvCoordination.Tests;
 
@@ -12,7 +12,7 @@ public sealed class ConfigurationTests(SharedRing ring) : IAsyncLifetime
     private static readonly Config Quiet = ConfigurationFactory.ParseString("akka.loglevel = OFF")
         .WithFallback(AkkaKvLease.DefaultConfig);
 
-    private readonly Systems _systems = new();
+    private readonly ActorSystems _systems = new();
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -61,9 +61,11 @@ public sealed class ConfigurationTests(SharedRing ring) : IAsyncLifetime
         using var cluster = Cluster.Of(1);
         var port = FreePorts.Next();
         cluster.Launch(cluster[0], "--secure", secure.Path, "--https-port", $"{port}");
+        // In HOCON a backslash begins an escape.
+        var authority = secure.CaFile.Replace(Path.DirectorySeparatorChar, '/');
         AkkaKvLease With(string key) => LeaseOf(_systems.Start(
             [new($"https://localhost:{port}")],
-            $"api-key = \"{key}\"\ncertificate-authority-file = \"{secure.CaFile}\""));
+            $"api-key = \"{key}\"\ncertificate-authority-file = \"{authority}\""));
         await Eventually.Holds(() => cluster[0].Process.Output.Contains("Listening on"), "the node listens");
 
         Assert.True(await With(writer).Acquire());

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using Akka.Actor;
 using Akka.Coordination;
-using static KvCoordination.Tests.Support.Systems;
+using static KvCoordination.Tests.Support.ActorSystems;
 
 namespace KvCoordination.Tests;
 
@@ -10,7 +10,7 @@ namespace KvCoordination.Tests;
 [Collection(nameof(SharedRing))]
 public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
 {
-    private readonly Systems _systems = new();
+    private readonly ActorSystems _systems = new();
     private readonly ConcurrentQueue<Exception> _losses = new();
 
     public Task InitializeAsync() => Task.CompletedTask;

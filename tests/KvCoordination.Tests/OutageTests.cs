@@ -1,5 +1,5 @@
 using Akka.Coordination;
-using static KvCoordination.Tests.Support.Systems;
+using static KvCoordination.Tests.Support.ActorSystems;
 
 namespace KvCoordination.Tests;
 
@@ -7,7 +7,7 @@ namespace KvCoordination.Tests;
 [Collection(nameof(SharedRing))]
 public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
 {
-    private readonly Systems _systems = new();
+    private readonly ActorSystems _systems = new();
     private readonly Relay _relay = new(ring.Urls);
 
     public Task InitializeAsync() => Task.CompletedTask;

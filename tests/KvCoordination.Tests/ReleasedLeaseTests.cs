@@ -9,14 +9,14 @@ public sealed class ReleasedLeaseTests(SharedRing ring)
     [Fact]
     public async Task A_lease_of_the_released_package_excludes_today_s_until_it_is_gone()
     {
-        await using var systems = new Systems();
+        await using var systems = new ActorSystems();
         await ReleasedEntries.Store(ring.Client, "akka/leases/");
         var config = ConfigurationFactory.ParseString(
             $$"""
             akka { loglevel = OFF, stdout-loglevel = OFF }
             akka.coordination.lease.kv { nodes = "{{ring.Urls[1]}}", lease-operation-timeout = 30s }
             """);
-        var lease = Systems.LeaseOf(systems.Start(config.WithFallback(AkkaKvLease.DefaultConfig)), owner: "shop");
+        var lease = ActorSystems.LeaseOf(systems.Start(config.WithFallback(AkkaKvLease.DefaultConfig)), owner: "shop");
 
         Assert.False(await lease.Acquire());
 
