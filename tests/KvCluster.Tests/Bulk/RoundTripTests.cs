@@ -12,20 +12,16 @@ public sealed class RoundTripTests(SharedRing ring) : IDisposable
     private static readonly string[] Texts =
         ["=1+1", "a,b;c", "\"q\"", "1\r\n2\n", " 50%41 ", "é😀", "\0\u001B", "\uFEFF\uFFFF", "{\"a\":1}", "007"];
 
-    private readonly Shell _shell = new(ring.Cluster[0].Url);
     private readonly Entries _entries = new(ring.Cluster[0].Url);
 
-    public void Dispose()
-    {
-        _shell.Dispose();
-        _entries.Dispose();
-    }
+    public void Dispose() => _entries.Dispose();
 
     [Theory, Needs(Need.ShellTools)]
     [InlineData("jsonl", "{\"key\":")]
     [InlineData("csv", "key,val")]
     public async Task Every_byte_and_expiry_comes_back_through_a_file_and_a_pipe(string format, string start)
     {
+        using var shell = new Shell(ring.Cluster[0].Url);
         var prefix = $"=trip-{format}";
         await Task.WhenAll(
         [
@@ -36,7 +32,7 @@ public sealed class RoundTripTests(SharedRing ring) : IDisposable
         ]);
         var clock = Stopwatch.StartNew();
 
-        var said = await _shell.Run(
+        var said = await shell.Run(
             $"""
             set -eo pipefail
             akka-kv export out.{format} --prefix {prefix}-old/ --timeout 1m
@@ -65,10 +61,12 @@ public sealed class RoundTripTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task An_export_brings_a_deleted_entry_back()
     {
+        using var kv = new Commands(ring.Cluster[0].Url);
         await _entries.Put("exported/k", [0xFF, 0]);
 
-        var said = await _shell.Run(
-            "akka-kv export out --prefix exported/ && akka-kv delete exported/k && akka-kv import out");
+        await kv.Succeed("export out --prefix exported/");
+        await kv.Succeed("delete exported/k");
+        var said = await kv.Succeed("import out");
 
         Assert.EndsWith("Imported 1 entry.", said);
         Assert.Equal([new("k", "/wA=")], await _entries.Under("exported/"));

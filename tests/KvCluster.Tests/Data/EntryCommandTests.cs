@@ -1,10 +1,10 @@
-using System.Text.Json.Nodes;
 using KvCluster.Tests.Conditions;
 
 namespace KvCluster.Tests.Data;
 
 /// <summary>get, put, delete, increment and list, as a script uses them.</summary>
 [Collection(nameof(SharedRing))]
+[OnlyOn(Systems.Unix)]
 public sealed class EntryCommandTests(SharedRing ring) : IDisposable
 {
     private readonly Shell _shell = new(ring.Cluster[0].Url);
@@ -32,34 +32,6 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
         printf ab | akka-kv put exact/ab --file -; { akka-kv get exact/ab; akka-kv get exact/ab; } > twice; cat twice
         """));
 
-    [Fact]
-    public async Task A_counter_takes_negative_amounts_and_a_weak_tag_names_its_version() => Assert.Equal(
-        """
-        -12
-        {"key":"@n","value":"-11"}
-        not-a-counter
-        """,
-        await _shell.Run(
-            """
-            akka-kv increment @n -12 --ttl 1h; akka-kv increment @n --json
-            akka-kv put @n text --if-version W/\"$(akka-kv get @n --json | grep expiresAt | cut -d '"' -f 12)\"
-            akka-kv increment @n +1 2>&1 | grep -o not-a-counter
-            """));
-
-    [Fact]
-    public async Task Json_has_the_version_and_the_expiry_and_binary_values_in_Base64()
-    {
-        var lines = (await _shell.Run(
-            @"printf '\xff' | akka-kv put json/k --ttl 1.5h --json; akka-kv get json/k --json")).Split('\n');
-
-        var put = JsonNode.Parse(lines[0])!;
-        var got = JsonNode.Parse(lines[1])!;
-        Assert.Matches("^[0-9a-f]{16}$", (string?)put["version"]);
-        Assert.Equal((string?)put["version"], (string?)got["version"]);
-        Assert.Equal("/w==", (string?)got["valueBase64"]);
-        Assert.InRange(((DateTimeOffset)got["expiresAt"]! - DateTimeOffset.UtcNow).TotalMinutes, 85, 91);
-    }
-
     [Fact, Needs(Need.ShellTools)]
     public async Task A_write_applies_only_if_its_condition_holds() => Assert.Equal("0 6 6 two 6 0 5", await _shell.Run(
         """
@@ -74,16 +46,6 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
         akka-kv delete if/k --if-version $two; echo -n "$? "
         akka-kv get if/k; echo $?
         """));
-
-    [Fact]
-    public async Task Keys_and_values_may_look_like_options_or_response_files() => Assert.Equal(
-        "@value --help -5",
-        await _shell.Run(
-            """
-            echo wrong > value
-            akka-kv put @key @value; akka-kv put -- --json --help; akka-kv put /h -5
-            echo $(akka-kv get @key) $(akka-kv get -- --json) $(akka-kv get /h)
-            """));
 
     [Fact]
     public async Task A_listing_cannot_be_forged_by_a_key_or_a_value() => Assert.Equal(
@@ -140,11 +102,7 @@ public sealed class EntryCommandTests(SharedRing ring) : IDisposable
         "akka-kv: Standard input is closed.\n1",
         await _shell.Run("akka-kv put closed/k <&-; echo $?"));
 
-    [Fact]
-    public async Task A_dead_node_among_the_urls_is_passed_over() => Assert.Equal("v", await _shell.Run(
-        $"KV_URL=http://127.0.0.1:{FreePorts.Next()},$KV_URL; akka-kv put urls/k v && akka-kv get urls/k"));
-
-    [Fact]
+    [Fact, OnlyOn(Systems.Linux)]
     public async Task A_full_disk_fails_a_read_but_does_not_deny_a_write() => Assert.Matches(
         @"^akka-kv: The write was applied.*\n0\nakka-kv: Cannot write the output.*\n1$",
         await _shell.Run("akka-kv put full/k v --json >/dev/full; echo $?; akka-kv get full/k >/dev/full; echo $?"));

@@ -5,9 +5,9 @@ namespace KvCluster.Tests.Data;
 /// <summary>How the commands end when they get no entry. Nothing listens at their <c>KV_URL</c>.</summary>
 public sealed class ExitCodeTests : IDisposable
 {
-    private readonly Shell _shell = new(new($"http://127.0.0.1:{FreePorts.Next()}"));
+    private readonly Commands _kv = Commands.WithoutRing();
 
-    public void Dispose() => _shell.Dispose();
+    public void Dispose() => _kv.Dispose();
 
     [Theory]
     [InlineData("put --help", 0, "7  outcome unknown")]
@@ -17,24 +17,29 @@ public sealed class ExitCodeTests : IDisposable
     [InlineData("put k v --ttl 60", 2, "needs a number and a unit")]
     [InlineData("put k v --ttl 0s", 2, "must be between 1ms and")]
     [InlineData("put k v --if-absent --if-version 0000000000000001", 2, "not both")]
-    [InlineData(@"put $'\xff' v", 2, "not UTF-8")]
     [InlineData("delete k --if-version ''", 2, "16 hexadecimal digits")]
     [InlineData("increment k ''", 2, "must be a whole number")]
     [InlineData("increment k -9223372036854775809", 2, "must be a whole number")]
     [InlineData("get ''", 2, "The key is empty")]
-    [InlineData("get $(printf %01025d 0)", 2, "1025 bytes")]
-    [InlineData(@"get k $'\e[2J'", 2, @"'\x1b[2J'")]
+    [InlineData("get k \e[2J", 2, @"'\x1b[2J'")]
     [InlineData("get k --url host:1", 2, "not an HTTP URL")]
     [InlineData("list --limit 0", 2, "at least 1")]
     [InlineData("watch k --prefix p", 2, "either a key or --prefix")]
     [InlineData("put k v --timeout 200ms", 3, "--url or KV_URL")]
     [InlineData("watch k --timeout 200ms", 3, "--url or KV_URL")]
-    public async Task A_command_says_why_it_ends(string arguments, int code, string message)
-    {
-        var said = await _shell.Run($"akka-kv {arguments}; echo $?");
+    public async Task A_command_says_why_it_ends(string arguments, int code, string message) =>
+        Assert.Contains(message, (await _kv.Run(arguments)).With(code));
 
-        Assert.Contains(message, said);
-        Assert.EndsWith($"\n{code}", said);
+    [Fact]
+    public async Task A_key_that_is_too_long_is_refused() =>
+        Assert.Contains("1025 bytes", (await _kv.Run("get", new string('0', 1025))).With(2));
+
+    [Fact, OnlyOn(Systems.Linux)]
+    public async Task An_argument_that_is_not_UTF8_is_refused()
+    {
+        using var shell = new Shell(new Uri(_kv.Variables["KV_URL"]));
+
+        Assert.Matches("(?s)not UTF-8.*\n2$", await shell.Run(@"akka-kv put $'\xff' v; echo $?"));
     }
 
     [Fact]
@@ -42,9 +47,8 @@ public sealed class ExitCodeTests : IDisposable
     {
         await using var server = new ScriptedServer("");
 
-        Assert.Matches("may or may not be applied.*\n7$", await _shell.Run(
-            $"akka-kv put k v --url {server.Url}; echo $?"));
-        Assert.EndsWith("could count twice.\n7", await _shell.Run($"akka-kv increment k --url {server.Url}; echo $?"));
+        Assert.Matches("may or may not be applied.*$", (await _kv.Run($"put k v --url {server.Url}")).With(7));
+        Assert.EndsWith("could count twice.", (await _kv.Run($"increment k --url {server.Url}")).With(7));
     }
 
     [Fact]
@@ -53,7 +57,7 @@ public sealed class ExitCodeTests : IDisposable
         await using var server = new ScriptedServer(ScriptedServer.Answer(
             400, "application/problem+json", """{"type":"urn:akka-kv:problem:x","detail":"a\u001b[2J\nb\u202e"}"""));
 
-        Assert.EndsWith(@"a\x1b[2J\nb\u202e." + "\n1", await _shell.Run($"akka-kv get k --url {server.Url}; echo $?"));
+        Assert.EndsWith(@"a\x1b[2J\nb\u202e.", (await _kv.Run($"get k --url {server.Url}")).With(1));
     }
 
     [Fact, Needs(Need.Time)]
@@ -62,9 +66,9 @@ public sealed class ExitCodeTests : IDisposable
         using var secure = new TestSecureFolder();
         var (writer, port) = (secure.AddKey("app", """read = ["a/"], write = ["a/"]"""), FreePorts.Next());
         using var ring = await Cluster.Start(1, "--secure", secure.Path, "--https-port", $"{port}");
-        _shell.Variables["KV_URL"] = $"https://localhost:{port}";
+        using var shell = new Shell(new Uri($"https://localhost:{port}"));
 
-        Assert.Equal("3 4 0 4 v", await _shell.Run(
+        Assert.Equal("3 4 0 4 v", await shell.Run(
             $"""
             exec 2>/dev/null
             akka-kv get a/k --timeout 1s; echo -n "$? "

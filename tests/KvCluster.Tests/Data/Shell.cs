@@ -1,6 +1,6 @@
 namespace KvCluster.Tests.Data;
 
-/// <summary>Runs scripts in an empty folder, with <c>akka-kv</c> on the path and <c>KV_URL</c> set.</summary>
+/// <summary>Runs bash on Unix in an empty folder, with <c>akka-kv</c> on the path and <c>KV_URL</c> set.</summary>
 internal sealed class Shell : IDisposable
 {
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
@@ -17,7 +17,8 @@ internal sealed class Shell : IDisposable
             ["KV_URL"] = url.ToString(),
             ["KV_API_KEY"] = "",
             ["KV_CA"] = "",
-            ["LC_ALL"] = "C.UTF-8",
+            // Not every macOS has the locale C.UTF-8, and bash would complain.
+            ["LC_ALL"] = OperatingSystem.IsMacOS() ? "en_US.UTF-8" : "C.UTF-8",
             ["SHELL"] = "/bin/bash",
             // Else the runtime sends a terminal its own escape sequence, for the keypad.
             ["TERM"] = "dumb",

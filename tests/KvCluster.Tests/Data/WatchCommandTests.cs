@@ -4,6 +4,7 @@ using KvTesting.Platform;
 namespace KvCluster.Tests.Data;
 
 [Collection(nameof(SharedRing))]
+[OnlyOn(Systems.Unix)]
 public sealed class WatchCommandTests(SharedRing ring) : IDisposable
 {
     private readonly Shell _shell = new(ring.Cluster[0].Url);

@@ -3,7 +3,7 @@ namespace KvCluster.Tests.Faults;
 public sealed class ThreadFailureTests
 {
     /// <summary>A folder as standard input makes the loop that reads it throw.</summary>
-    [Fact]
+    [Fact, OnlyOn(Systems.Unix)]
     public async Task An_exception_outside_the_actors_ends_the_process_with_a_line_in_the_log()
     {
         NodeErrors.Expect(2008);

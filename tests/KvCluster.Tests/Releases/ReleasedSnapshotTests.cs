@@ -16,10 +16,10 @@ public sealed class ReleasedSnapshotTests
         await using (var file = File.OpenRead(Repository.PathOf("tests/Released/378cccb/snapshot.tar.gz")))
             await TarFile.ExtractToDirectoryAsync(new GZipStream(file, CompressionMode.Decompress), folder.Path, false);
         using var cluster = await Cluster.Start(1);
-        using var shell = new Shell(cluster[0].Url);
+        using var kv = new Commands(cluster[0].Url);
         using var entries = new Entries(cluster[0].Url);
 
-        var said = await shell.Run($"akka-kv snapshot restore '{folder.Path}/snapshot' --timeout 1m");
+        var said = await kv.Succeed("snapshot restore --timeout 1m", Path.Combine(folder.Path, "snapshot"));
 
         Assert.EndsWith("Restored 300 entries.", said);
         var restored = await entries.Under("");

@@ -13,7 +13,7 @@ public sealed class HangupTests
 
     private string Ports => $"--http-port {_port} --remote-port {_port + 3} --pbm-port {_port + 6}";
 
-    [Fact]
+    [Fact, OnlyOn(Systems.Unix)]
     public async Task A_node_reloads_even_under_nohup_and_survives_hangups_while_it_starts_and_stops()
     {
         NodeErrors.Expect(3003);

@@ -7,9 +7,20 @@ public sealed class PlaceTests : IDisposable
 {
     private const string Id = "20300131T000000.000Z-000000";
 
-    private readonly Shell _shell = new(new($"http://127.0.0.1:{FreePorts.Next()}"));
+    private readonly Commands _kv = Commands.WithoutRing();
 
-    public void Dispose() => _shell.Dispose();
+    /// <summary>Hides the credentials and profiles of whoever runs the tests.</summary>
+    public PlaceTests()
+    {
+        var names = Environment.GetEnvironmentVariables().Keys.Cast<string>();
+        foreach (var name in names.Where(one => one.StartsWith("AWS_", StringComparison.OrdinalIgnoreCase)))
+            _kv.Variables[name] = "";
+        _kv.Variables["HOME"] = _kv.Variables["USERPROFILE"] = _kv.Folder;
+        _kv.Variables["AWS_EC2_METADATA_DISABLED"] = "true";
+        _kv.Variables["AWS_SECRET_ACCESS_KEY"] = "key";
+    }
+
+    public void Dispose() => _kv.Dispose();
 
     [Theory]
     [InlineData("save place --keep 0", 2, "at least 1")]
@@ -18,7 +29,7 @@ public sealed class PlaceTests : IDisposable
     [InlineData("list s3://bucket/../b --s3-endpoint $KV_URL", 2, "must not contain")]
     [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-addressing host", 2, "path or virtual")]
     [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-addressing virtual", 2, "needs a host name")]
-    [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-ca /dev/null", 2, "holds no PEM certificate")]
+    [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-ca empty", 2, "holds no PEM certificate")]
     [InlineData("list s3://bucket --s3-endpoint $KV_URL --s3-ca missing", 2, "Check --s3-ca")]
     [InlineData("prune .", 2, "which snapshots to keep")]
     [InlineData($"delete . --id {Id}", 1, "holds no snapshot")]
@@ -28,11 +39,10 @@ public sealed class PlaceTests : IDisposable
     [InlineData("save place --timeout 200ms", 3, "--url or KV_URL")]
     public async Task A_command_that_cannot_begin_says_why_and_leaves_no_file(string arguments, int code, string why)
     {
-        var said = await _shell.Run(
-            $"{Seaweed.Credentials}; unset AWS_ACCESS_KEY_ID; akka-kv snapshot {arguments}; echo $? *");
+        _kv.Write("empty", "");
 
-        Assert.Contains(why, said);
-        Assert.EndsWith($"\n{code} akka-kv", said);
+        Assert.Contains(why, (await _kv.Run($"snapshot {arguments}")).With(code));
+        Assert.Equal("empty", _kv.Files);
     }
 
     [Fact]
@@ -49,9 +59,9 @@ public sealed class PlaceTests : IDisposable
             Page($"<Contents><Key>{Id}/snapshot.json</Key></Contents>"),
             "HTTP/1.1 200 OK\r\nContent-Length: 100\r\nConnection: close\r\n\r\n{",
             ScriptedServer.Answer(200, "application/json", Manifest));
+        _kv.Variables["AWS_ACCESS_KEY_ID"] = "id";
 
-        var said = await _shell.Run(
-            $"{Seaweed.Credentials}; akka-kv snapshot verify s3://bucket --s3-endpoint {store.Url} --s3-region here");
+        var said = await _kv.Succeed($"snapshot verify s3://bucket --s3-endpoint {store.Url} --s3-region here");
 
         Assert.EndsWith($"Trying again for up to 120 s.\nThe snapshot {Id} is intact: 0 entries of the ring r.", said);
 

@@ -2,7 +2,6 @@ using KvCluster.Tests.Bulk;
 using KvCluster.Tests.Conditions;
 using KvCluster.Tests.Data;
 using KvTesting.Platform;
-using KvTesting.Secure;
 
 namespace KvCluster.Tests.Snapshots;
 
@@ -117,26 +116,5 @@ left: 1
 Deleted .*
 left: 0$",
             said);
-    }
-
-    [Fact]
-    public async Task Keys_that_are_limited_to_the_prefix_save_and_restore_a_secured_ring()
-    {
-        using var secure = new TestSecureFolder();
-        var (writer, port) = (secure.AddKey("app", """write = ["a/"]"""), FreePorts.Next());
-        var saver = secure.AddKey("saver", """read = ["a/"], monitor = on""");
-        using var secured = await Cluster.Start(1, "--secure", secure.Path, "--https-port", $"{port}");
-
-        var said = await _shell.Run(
-            $"""
-            export KV_URL=https://localhost:{port} KV_CA={secure.CaFile} KV_API_KEY={writer}
-            akka-kv put a/k saved
-            akka-kv snapshot save place --prefix a/; echo $?
-            KV_API_KEY={saver} akka-kv snapshot save place --prefix a/
-            akka-kv delete a/k
-            akka-kv snapshot restore place && akka-kv get a/k
-            """);
-
-        Assert.Matches(@"(?s)lacks the role monitor.*\n4\nSaved 1 entry.*Restored 1 entry\.\nsaved$", said);
     }
 }

@@ -1,0 +1,86 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using KvCluster.Tests.Conditions;
+
+namespace KvCluster.Tests.Data;
+
+/// <summary>What get, put and increment make of their arguments and pipes, on every system.</summary>
+[Collection(nameof(SharedRing))]
+public sealed class EntryValueTests(SharedRing ring) : IDisposable
+{
+    private readonly Commands _kv = new(ring.Cluster[0].Url);
+
+    public void Dispose() => _kv.Dispose();
+
+    [Fact]
+    public async Task Pipes_change_no_byte_order_mark_line_break_or_other_byte()
+    {
+        byte[] value = [0xEF, 0xBB, 0xBF, 0x0D, 0x0A, 0x0A, .. Enumerable.Range(0, 256).Select(i => (byte)i)];
+
+        (await _kv.Pipe(value, "put piped/é😀")).With(0);
+
+        Assert.Equal(value, await BytesOf("piped/é😀"));
+    }
+
+    [Fact]
+    public async Task A_counter_takes_negative_amounts_and_a_weak_tag_names_its_version()
+    {
+        Assert.Equal("-12", await _kv.Succeed("increment @n -12 --ttl 1h"));
+        Assert.Equal("""{"key":"@n","value":"-11"}""", await _kv.Succeed("increment @n --json"));
+        var got = JsonNode.Parse(await _kv.Succeed("get @n --json"))!;
+        Assert.NotNull(got["expiresAt"]);
+
+        Assert.Equal("", await _kv.Succeed("put @n text --if-version", $"W/\"{(string?)got["version"]}\""));
+
+        Assert.Contains("not-a-counter", (await _kv.Run("increment @n +1")).Said);
+    }
+
+    [Fact]
+    public async Task Json_has_the_version_and_the_expiry_and_binary_values_in_Base64()
+    {
+        var put = JsonNode.Parse((await _kv.Pipe([0xFF], "put json/k --ttl 1.5h --json")).With(0))!;
+        var got = JsonNode.Parse(await _kv.Succeed("get json/k --json"))!;
+
+        Assert.Matches("^[0-9a-f]{16}$", (string?)put["version"]);
+        Assert.Equal((string?)put["version"], (string?)got["version"]);
+        Assert.Equal("/w==", (string?)got["valueBase64"]);
+        Assert.InRange(((DateTimeOffset)got["expiresAt"]! - DateTimeOffset.UtcNow).TotalMinutes, 85, 91);
+    }
+
+    [Theory]
+    [InlineData("@key", "@value")]
+    [InlineData("-- --json", "--help")]
+    [InlineData("/h", "-5")]
+    public async Task Keys_and_values_may_look_like_options_or_response_files(string key, string value)
+    {
+        _kv.Write("value", "wrong");
+
+        Assert.Equal("", await _kv.Succeed($"put {key} {value}"));
+
+        Assert.Equal(value, await _kv.Succeed($"get {key}"));
+    }
+
+    [Fact]
+    public async Task A_dead_node_among_the_urls_is_passed_over()
+    {
+        _kv.Variables["KV_URL"] = $"http://127.0.0.1:{FreePorts.Next()},{ring.Cluster[0].Url}";
+
+        Assert.Equal("", await _kv.Succeed("put urls/k v"));
+
+        Assert.Equal("v", await _kv.Succeed("get urls/k"));
+    }
+
+    /// <summary>A <see cref="ChildProcess"/> keeps only lines of text.</summary>
+    private async Task<byte[]> BytesOf(string key)
+    {
+        var start = new ProcessStartInfo("dotnet", [KvNodeBinary.Path, "get", key]) { RedirectStandardOutput = true };
+        foreach (var (name, value) in _kv.Variables)
+            start.Environment[name] = value;
+        using var get = Process.Start(start)!;
+        using var printed = new MemoryStream();
+        await get.StandardOutput.BaseStream.CopyToAsync(printed).WaitAsync(Shell.Limit);
+        await get.WaitForExitAsync().WaitAsync(Shell.Limit);
+        Assert.Equal(0, get.ExitCode);
+        return printed.ToArray();
+    }
+}
