@@ -97,8 +97,8 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             Restrict(copy);
         }
 
-        Directory.Move(copy, _target.State);
-        scratch.Delete(recursive: true);
+        BusyFiles.MoveFolder(copy, _target.State);
+        BusyFiles.DeleteFolder(scratch.FullName);
         DiskSync.SyncFolder(target);
     }
 
@@ -123,7 +123,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         }
 
         foreach (var file in NotCopied.SelectMany(pattern => Directory.GetFiles(_target.State, pattern)))
-            File.Delete(file);
+            BusyFiles.Delete(file);
         return entries;
     }
 
@@ -131,7 +131,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         .Select(file => $"{FolderFiles.StateName}/{Path.GetFileName(file)}").Order(StringComparer.Ordinal)
         .Append(FolderFiles.ClockName).Append(FolderFiles.FormatName);
 
-    private string NodeAddress() => File.Exists(_source.Address) ? File.ReadAllText(_source.Address) : "unknown";
+    private string NodeAddress() => File.Exists(_source.Address) ? BusyFiles.ReadText(_source.Address) : "unknown";
 
     /// <returns>True if this call created the folder.</returns>
     private bool MakeTarget()

@@ -1,3 +1,5 @@
+using KvNode.Platform;
+
 namespace KvNode.Backup;
 
 /// <summary>Cleans up after a failed backup or restore.</summary>
@@ -10,9 +12,9 @@ internal static class FolderContent
         foreach (var path in paths.Where(path => !except.Contains(Path.GetFileName(path))))
         {
             if (Directory.Exists(path))
-                Directory.Delete(path, recursive: true);
+                BusyFiles.DeleteFolder(path);
             else
-                File.Delete(path);
+                BusyFiles.Delete(path);
         }
     }
 }

@@ -25,7 +25,7 @@ public sealed class CeilingFile : ICeilingStore, IDisposable
         _path = path;
         if (!File.Exists(path))
             Make(path);
-        _file = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
+        _file = BusyFiles.Retry(() => File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read));
     }
 
     /// <summary>The ceiling in a file that another process may be writing.</summary>

@@ -16,7 +16,7 @@ internal abstract class CheckedFile(string path, string whenDamaged)
         if (!File.Exists(path))
             return null;
         // Copying the file as text may have changed its line endings.
-        var content = File.ReadAllText(path).Replace("\r\n", "\n", StringComparison.Ordinal);
+        var content = BusyFiles.ReadText(path).Replace("\r\n", "\n", StringComparison.Ordinal);
         var end = content.LastIndexOf(Checksum, StringComparison.Ordinal);
         return end >= 0 && content[end..] == LineFor(content[..end])
             ? content[..end]

@@ -53,7 +53,7 @@ public sealed class DataFolder : IDisposable
     internal bool AllowsBlobs { get; private set; }
 
     /// <summary>The address of the node that last ran here; null if none has.</summary>
-    internal string? Owner => File.Exists(Files.Address) ? File.ReadAllText(Files.Address).Trim() : null;
+    internal string? Owner => File.Exists(Files.Address) ? BusyFiles.ReadText(Files.Address).Trim() : null;
 
     /// <summary>Locks the folder, creating it if necessary.</summary>
     /// <exception cref="IOException">The folder cannot be created, another node uses it, its format is unknown, or it
@@ -158,7 +158,7 @@ public sealed class DataFolder : IDisposable
                 + "interrupted there, restore again into an empty folder");
         }
 
-        var found = File.ReadAllText(file).Trim();
+        var found = BusyFiles.ReadText(file).Trim();
         return found is FormerFormat or Format or TaggedFormat or BlobFormat
             ? found
             : throw new IOException(

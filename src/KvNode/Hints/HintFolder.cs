@@ -1,3 +1,5 @@
+using KvNode.Platform;
+
 namespace KvNode.Hints;
 
 /// <summary>A folder of hint files, created along with its first file.</summary>
@@ -10,13 +12,13 @@ internal sealed class HintFolder(string path) : IHintFolder
     public IHintFile Open(string name) => Guarded(() =>
     {
         Directory.CreateDirectory(path);
-        return new HintFile(Path.Combine(path, name));
+        return BusyFiles.Retry(() => new HintFile(Path.Combine(path, name)));
     });
 
     public void Delete(string name) => Guarded(() =>
     {
         if (Directory.Exists(path))
-            File.Delete(Path.Combine(path, name));
+            BusyFiles.Delete(Path.Combine(path, name));
         return true;
     });
 

@@ -21,11 +21,11 @@ internal static class FormerFiles
         if (!File.Exists(files.Entries))
             return;
         foreach (var part in PartsOf(files.Journal))
-            File.Delete(part);
-        File.Delete(files.Migration);
+            BusyFiles.Delete(part);
+        BusyFiles.Delete(files.Migration);
         DiskSync.SyncFolder(files.Folder);
         foreach (var part in PartsOf(files.Entries).Reverse())
-            File.Delete(part);
+            BusyFiles.Delete(part);
         DiskSync.SyncFolder(files.Folder);
     }
 

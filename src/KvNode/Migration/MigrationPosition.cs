@@ -24,9 +24,9 @@ internal sealed class MigrationPosition(FolderFiles files, string source)
         }
 
         // Write nothing here, because the disk may be full.
-        File.Delete(files.Migration);
+        BusyFiles.Delete(files.Migration);
         if (Directory.Exists(files.State))
-            Directory.Delete(files.State, recursive: true);
+            BusyFiles.DeleteFolder(files.State);
         DiskSync.SyncFolder(files.Folder);
         return position;
     }

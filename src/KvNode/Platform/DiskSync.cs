@@ -62,13 +62,13 @@ internal static class DiskSync
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {
         var made = path + ".new";
-        using (var file = File.Create(made))
+        using (var file = BusyFiles.Retry(() => File.Create(made)))
         {
             file.Write(content);
             Sync(file);
         }
 
-        File.Move(made, path, overwrite: true);
+        BusyFiles.Move(made, path);
         SyncFolder(Path.GetDirectoryName(path)!);
     }
 
@@ -76,9 +76,12 @@ internal static class DiskSync
     /// <exception cref="IOException">The sync failed; the changes may not be durable.</exception>
     public static void SyncFolder(string path)
     {
-        // Windows has no such call and does not need one.
         if (OperatingSystem.IsWindows())
+        {
+            WindowsFolder.Sync(path);
             return;
+        }
+
         var descriptor = Open(path, ReadOnly);
         if (descriptor < 0)
         {
@@ -111,6 +114,7 @@ internal static class DiskSync
         return 0;
     }
 
+    // fcntl and open are variadic. Apple's Arm processors pass further arguments on the stack, so add none here.
     [DllImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     private static extern int Control(SafeFileHandle file, int command);
 

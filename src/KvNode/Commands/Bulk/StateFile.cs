@@ -51,6 +51,6 @@ internal sealed class StateFile<T>(string path, TimeProvider time)
     public void Delete()
     {
         if (Exists)
-            File.Delete(Path);
+            BusyFiles.Delete(Path);
     }
 }

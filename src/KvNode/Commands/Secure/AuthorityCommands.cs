@@ -1,5 +1,6 @@
 using System.Security.Cryptography.X509Certificates;
 using KvNode.Access;
+using KvNode.Platform;
 using KvNode.Settings;
 
 namespace KvNode.Commands.Secure;
@@ -45,7 +46,7 @@ internal sealed class AuthorityCommands(AuthorityFolder folder, DateTimeOffset n
 
         Trust(change, current);
         change.Commit();
-        File.Delete(folder.OldSigningKey);
+        BusyFiles.Delete(folder.OldSigningKey);
         notes.WriteLine($"{folder.Authorities} now holds only the newest authority. "
             + "Once all nodes have their new certificates, copy it to every node and client.");
     }

@@ -66,7 +66,7 @@ internal sealed class FolderChange : IDisposable
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         if (!isPublic && !OperatingSystem.IsWindows())
             options.UnixCreateMode = OwnerOnly;
-        File.Delete(Staged(path));
+        BusyFiles.Delete(Staged(path));
         using var file = new FileStream(Staged(path), options);
         _files.Add(path);
         if (exists && !OperatingSystem.IsWindows())
@@ -84,7 +84,7 @@ internal sealed class FolderChange : IDisposable
     {
         _newFolders.Clear();
         foreach (var path in _files.Distinct())
-            File.Move(Staged(path), path, overwrite: true);
+            BusyFiles.Move(Staged(path), path);
         foreach (var folder in _files.Append(_lock.Name).Select(Path.GetDirectoryName).Distinct())
             DiskSync.SyncFolder(folder!);
     }
@@ -94,7 +94,7 @@ internal sealed class FolderChange : IDisposable
     {
         using (_lock)
         {
-            _files.ForEach(path => File.Delete(Staged(path)));
+            _files.ForEach(path => BusyFiles.Delete(Staged(path)));
             _newFolders.ForEach(Directory.Delete);
         }
     }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using KvNode.Platform;
 
 namespace KvNode.Storage.Rocks;
 
@@ -30,8 +31,8 @@ internal static class ManifestCheck
     {
         try
         {
-            var name = File.ReadAllText(Path.Combine(folder, "CURRENT")).Trim();
-            using var file = File.Open(Path.Combine(folder, name), FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+            var name = BusyFiles.ReadText(Path.Combine(folder, "CURRENT")).Trim();
+            using var file = BusyFiles.OpenRead(Path.Combine(folder, name));
             var block = new byte[BlockSize];
             while (file.ReadAtLeast(block, BlockSize, throwOnEndOfStream: false) is > 0 and var length)
             {

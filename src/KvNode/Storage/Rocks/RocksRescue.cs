@@ -31,7 +31,7 @@ internal static class RocksRescue
     {
         var made = settings.Folder + ".new";
         if (!Directory.Exists(settings.Folder) && Directory.Exists(made))
-            Directory.Move(made, settings.Folder);
+            BusyFiles.MoveFolder(made, settings.Folder);
         else if (File.Exists(Path.Combine(settings.Folder, NoteName)))
             Run(settings);
     }
@@ -57,14 +57,14 @@ internal static class RocksRescue
         var number = 1;
         while (Directory.Exists($"{settings.Folder}.damaged-{number}"))
             number++;
-        Directory.Move(settings.Folder, $"{settings.Folder}.damaged-{number}");
-        Directory.Move(made, settings.Folder);
+        BusyFiles.MoveFolder(settings.Folder, $"{settings.Folder}.damaged-{number}");
+        BusyFiles.MoveFolder(made, settings.Folder);
         DiskSync.SyncFolder(Path.GetDirectoryName(settings.Folder)!);
     }
 
     private static void Remove(string folder)
     {
         if (Directory.Exists(folder))
-            Directory.Delete(folder, recursive: true);
+            BusyFiles.DeleteFolder(folder);
     }
 }

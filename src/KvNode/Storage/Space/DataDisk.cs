@@ -1,4 +1,5 @@
 using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Storage.Space;
 
@@ -20,5 +21,5 @@ internal sealed class DataDisk(FolderFiles files)
         RandomAccess.SetLength(file, size);
     }
 
-    public void ReleaseBallast() => File.Delete(files.Ballast);
+    public void ReleaseBallast() => BusyFiles.Delete(files.Ballast);
 }

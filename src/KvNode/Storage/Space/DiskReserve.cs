@@ -1,3 +1,5 @@
+using KvNode.Platform;
+
 namespace KvNode.Storage.Space;
 
 /// <summary>
@@ -25,5 +27,5 @@ internal static class DiskReserve
     }
 
     /// <exception cref="IOException">The folder cannot be written.</exception>
-    public static void Release(string file) => File.Delete(file);
+    public static void Release(string file) => BusyFiles.Delete(file);
 }

@@ -76,10 +76,7 @@ internal sealed class FileTarget : IExportTarget
         CopyPermissions(added: UnixFileMode.None);
         DiskSync.Sync(_partial);
         _state.Delete();
-        // Windows cannot rename an open file. Elsewhere the lock is kept until the name is gone.
-        if (OperatingSystem.IsWindows())
-            _partial.Dispose();
-        File.Move(_partial.Name, _path, overwrite: true);
+        BusyFiles.Move(_partial, _path);
         DiskSync.SyncFolder(Path.GetDirectoryName(_path)!);
     }
 
@@ -88,7 +85,7 @@ internal sealed class FileTarget : IExportTarget
         var isEmpty = _partial.CanWrite && _partial.Length == 0;
         _partial.Dispose();
         if (isEmpty)
-            File.Delete(_partial.Name);
+            BusyFiles.Delete(_partial.Name);
     }
 
     private void Begin(bool resume, Action<string> note)

@@ -51,7 +51,7 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
     {
         try
         {
-            using var stream = File.OpenRead(PathOf(id, file));
+            using var stream = BusyFiles.OpenRead(PathOf(id, file));
             var size = stream.Length;
             var bytes = new byte[size <= limit ? size : 0];
             stream.ReadExactly(bytes);
@@ -71,9 +71,9 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
         {
             DiskSync.CreateFolder(folder, OwnerOnly | UnixFileMode.UserExecute);
             // An earlier attempt may have left it.
-            File.Delete(partial);
+            BusyFiles.Delete(partial);
             WriteFile(partial, content);
-            File.Move(partial, path, overwrite: true);
+            BusyFiles.Move(partial, path);
             DiskSync.SyncFolder(folder);
         }
         catch (IOException e) when (IsFull(e))
@@ -88,7 +88,7 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
         var folder = Path.Combine(Name, id);
         try
         {
-            File.Delete(PathOf(id, file));
+            BusyFiles.Delete(PathOf(id, file));
             DiskSync.SyncFolder(folder);
             if (!Directory.EnumerateFileSystemEntries(folder).Any())
                 Directory.Delete(folder);
