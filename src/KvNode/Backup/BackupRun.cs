@@ -81,14 +81,15 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         }
 
         // RocksDB creates files that everyone may read, and the target may be a volume that stays open to others.
-        var scratch = Directory.CreateDirectory(_target.At(ScratchName));
+        var scratch = new DirectoryInfo(_target.At(ScratchName));
+        OwnerOnly.CreateFolder(scratch.FullName);
         var copy = new FolderFiles(scratch.FullName).State;
         if (!OwnerOnly.TryRestrict(scratch.FullName))
             BackupLog.NotPrivate(progress.Log, target);
         if (Running is { } state)
         {
             state.Save(copy);
-            // Not its files, which may be hard links to the node's own.
+            // Not its files, which may be hard links to the node's own. On Windows they inherit it, and need to.
             _ = OwnerOnly.TryRestrict(copy);
         }
         else

@@ -42,16 +42,18 @@ internal static class DiskSync
     }
 
     /// <summary>Creates a folder and any missing parents, so that a loss of power cannot take them again.</summary>
-    /// <param name="mode">Of each new folder, except on Windows; null = the default.</param>
+    /// <param name="isPrivate">Whether each new folder is closed to other users.</param>
     /// <exception cref="IOException">A folder cannot be created, or may not be durable.</exception>
-    public static void CreateFolder(string path, UnixFileMode? mode = null)
+    public static void CreateFolder(string path, bool isPrivate = false)
     {
         var folder = new DirectoryInfo(path);
-        if (folder.Exists || folder.Parent is not { } parent)
+        if (folder.Exists)
             return;
-        CreateFolder(parent.FullName, mode);
-        if (mode is { } rights && !OperatingSystem.IsWindows())
-            Directory.CreateDirectory(path, rights);
+        // On Windows, a root can be missing too: a drive or a share.
+        var parent = folder.Parent ?? throw new DirectoryNotFoundException($"{folder.FullName} cannot be reached");
+        CreateFolder(parent.FullName, isPrivate);
+        if (isPrivate)
+            OwnerOnly.CreateFolder(path);
         else
             folder.Create();
         SyncFolder(parent.FullName);

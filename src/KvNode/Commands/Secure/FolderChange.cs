@@ -9,8 +9,6 @@ namespace KvNode.Commands.Secure;
 /// </summary>
 internal sealed class FolderChange : IDisposable
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-
     /// <summary>A lock is taken: <c>EWOULDBLOCK</c> on Linux and macOS, a sharing violation on Windows.</summary>
     private static readonly int[] Busy = [11, 35, unchecked((int)0x80070020)];
 
@@ -26,7 +24,7 @@ internal sealed class FolderChange : IDisposable
     /// <summary>Creates the folder if necessary, and waits for any other command that is changing it.</summary>
     public static async Task<FolderChange> BeginAsync(string folder)
     {
-        CreatePrivateFolder(folder);
+        OwnerOnly.CreateFolder(folder);
         var path = Path.Combine(folder, ".lock");
         using var timer = new PeriodicTimer(LockRetry);
         for (var waited = TimeSpan.Zero; ; waited += LockRetry)
@@ -46,12 +44,12 @@ internal sealed class FolderChange : IDisposable
     {
         if (Directory.Exists(path))
             return;
-        CreatePrivateFolder(path);
+        OwnerOnly.CreateFolder(path);
         _newFolders.Add(path);
     }
 
     /// <summary>
-    /// An existing file keeps its mode and owner. Otherwise a node could no longer read what root has changed, and
+    /// An existing file keeps its rights and owner. Otherwise a node could no longer read what root has changed, and
     /// would go on accepting a revoked key.
     /// </summary>
     public void Write(string path, string text, bool isPublic = false)
@@ -63,16 +61,15 @@ internal sealed class FolderChange : IDisposable
         if (Directory.Exists(path))
             throw new IOException($"cannot write {path}: it is a folder");
 
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!isPublic && !OperatingSystem.IsWindows())
-            options.UnixCreateMode = OwnerOnly;
         BusyFiles.Delete(Staged(path));
-        using var file = new FileStream(Staged(path), options);
+        using var file = isPublic
+            ? new FileStream(Staged(path), FileMode.CreateNew, FileAccess.Write)
+            : OwnerOnly.CreateFile(Staged(path));
         _files.Add(path);
-        if (exists && !OperatingSystem.IsWindows())
+        if (exists)
         {
             FileOwner.Copy(path, file.Name);
-            File.SetUnixFileMode(file.SafeFileHandle, File.GetUnixFileMode(path));
+            FileRights.Copy(path, file);
         }
 
         file.Write(Encoding.UTF8.GetBytes(text));
@@ -101,8 +98,4 @@ internal sealed class FolderChange : IDisposable
 
     private static string Staged(string path) =>
         Path.Combine(Path.GetDirectoryName(path)!, $".{Path.GetFileName(path)}.new");
-
-    private static void CreatePrivateFolder(string path) => _ = OperatingSystem.IsWindows()
-        ? Directory.CreateDirectory(path)
-        : Directory.CreateDirectory(path, OwnerOnly | UnixFileMode.UserExecute);
 }

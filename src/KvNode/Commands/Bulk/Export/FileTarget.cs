@@ -73,7 +73,7 @@ internal sealed class FileTarget : IExportTarget
 
     public void Complete()
     {
-        CopyPermissions(added: UnixFileMode.None);
+        CopyRights(staysWritable: false);
         DiskSync.Sync(_partial);
         _state.Delete();
         BusyFiles.Move(_partial, _path);
@@ -102,15 +102,15 @@ internal sealed class FileTarget : IExportTarget
         }
 
         // A resumed export must be able to open it, also if the old file is read-only.
-        CopyPermissions(added: UnixFileMode.UserWrite);
+        CopyRights(staysWritable: true);
         _partial.SetLength(Start.Length);
         _partial.Position = Start.Length;
     }
 
-    private void CopyPermissions(UnixFileMode added)
+    private void CopyRights(bool staysWritable)
     {
-        if (!OperatingSystem.IsWindows() && File.Exists(_path))
-            File.SetUnixFileMode(_partial.SafeFileHandle, File.GetUnixFileMode(_path) | added);
+        if (File.Exists(_path))
+            FileRights.Copy(_path, _partial, staysWritable);
     }
 
     private void Check(ExportState saved)

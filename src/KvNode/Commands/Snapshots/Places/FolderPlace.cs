@@ -7,8 +7,6 @@ namespace KvNode.Commands.Snapshots.Places;
 /// <summary>Snapshots in a folder. Only their owner can read them.</summary>
 internal sealed class FolderPlace(string root) : ISnapshotPlace
 {
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-
     /// <summary>The system's codes for a full disk and an exceeded quota.</summary>
     private static readonly int[] NoRoom =
         OperatingSystem.IsWindows() ? [39, 112] : [28, OperatingSystem.IsLinux() ? 122 : 69];
@@ -69,7 +67,7 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
         var partial = path + SnapshotNames.PartialSuffix;
         try
         {
-            DiskSync.CreateFolder(folder, OwnerOnly | UnixFileMode.UserExecute);
+            DiskSync.CreateFolder(folder, isPrivate: true);
             // An earlier attempt may have left it.
             BusyFiles.Delete(partial);
             WriteFile(partial, content);
@@ -111,10 +109,7 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
 
     private static void WriteFile(string path, ReadOnlySpan<byte> content)
     {
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write, BufferSize = 0 };
-        if (!OperatingSystem.IsWindows())
-            options.UnixCreateMode = OwnerOnly;
-        using var stream = new FileStream(path, options);
+        using var stream = OwnerOnly.CreateFile(path);
         try
         {
             stream.Write(content);
