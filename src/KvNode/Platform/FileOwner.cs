@@ -2,36 +2,36 @@ using System.Runtime.InteropServices;
 
 namespace KvNode.Platform;
 
-/// <summary>Copies a file's owner and group on Linux, for which .NET has no call.</summary>
+/// <summary>
+/// Copies a file's owner and group, for which .NET has no call. Windows needs none: an access list names its users.
+/// </summary>
 internal static class FileOwner
 {
-    private const int WorkingDirectory = -100;
-
-    /// <summary><c>STATX_UID | STATX_GID</c>.</summary>
-    private const uint UserAndGroup = 0x18;
-
     /// <exception cref="IOException">This user may not give the file away.</exception>
     public static void Copy(string from, string to)
     {
-        if (OperatingSystem.IsLinux() && Of(from) is var owner && owner != Of(to)
+        if (!OperatingSystem.IsWindows() && Of(from) is var owner && owner != Of(to)
             && ChangeOwner(to, owner.User, owner.Group) != 0)
         {
             throw new IOException($"cannot keep the owner of {from}: {Marshal.GetLastPInvokeErrorMessage()}");
         }
     }
 
-    private static (uint User, uint Group) Of(string path)
+    /// <summary>
+    /// Asks the runtime's own wrapper of <c>stat</c>. The C library's structure differs by system and processor, glibc
+    /// exports the function only from 2.33, and <c>statx</c> is missing from macOS and from musl before 1.2.5.
+    /// </summary>
+    internal static (uint User, uint Group) Of(string path)
     {
-        // Unlike struct stat, struct statx is the same on every processor: 256 bytes, with the ids at 20 and 24.
+        // FileStatus in the runtime's pal_io.h begins with flags, mode, user and group. The rest fits easily.
         var status = new uint[64];
-        return Status(WorkingDirectory, path, 0, UserAndGroup, status) == 0
-            ? (status[5], status[6])
+        return Status(path, status) == 0
+            ? (status[2], status[3])
             : throw new IOException($"cannot read the owner of {path}: {Marshal.GetLastPInvokeErrorMessage()}");
     }
 
-    [DllImport("libc", EntryPoint = "statx", SetLastError = true)]
-    private static extern int Status(
-        int folder, [MarshalAs(UnmanagedType.LPUTF8Str)] string path, int flags, uint mask, [Out] uint[] status);
+    [DllImport("libSystem.Native", EntryPoint = "SystemNative_Stat", SetLastError = true)]
+    private static extern int Status([MarshalAs(UnmanagedType.LPUTF8Str)] string path, [Out] uint[] status);
 
     [DllImport("libc", EntryPoint = "lchown", SetLastError = true)]
     private static extern int ChangeOwner([MarshalAs(UnmanagedType.LPUTF8Str)] string path, uint user, uint group);
