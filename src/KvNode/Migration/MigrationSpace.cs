@@ -1,5 +1,6 @@
 using System.Globalization;
 using KvNode.Files;
+using KvNode.Platform;
 
 namespace KvNode.Migration;
 
@@ -13,7 +14,7 @@ internal sealed class MigrationSpace(FolderFiles files)
             ? new DirectoryInfo(files.State).EnumerateFiles().Sum(file => file.Length)
             : 0;
         var needed = FormerFiles.SizeOf(files) - made;
-        var free = new DriveInfo(files.Folder).AvailableFreeSpace;
+        var free = DiskSpace.Of(files.Folder).Free;
         if (free >= needed)
             return;
         throw new IOException(string.Create(

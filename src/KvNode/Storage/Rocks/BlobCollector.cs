@@ -121,7 +121,7 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
                 meta.SetCollectedBlobs(Math.Max(0, usage.Live - _unmerged));
             for (var left = usage.Files; left > 0 && !isDone(usage); usage = Usage)
             {
-                var step = usage.Step(new DriveInfo(Path.GetFullPath(database.Place)).AvailableFreeSpace);
+                var step = usage.Step(DiskSpace.Of(database.Place).Free);
                 if (!_compactions.MoveOldestBlobs(step, usage.Files, stop))
                     return;
                 left -= step;

@@ -6,11 +6,9 @@ namespace KvNode.Storage.Space;
 /// <summary>The disk of a data folder. Sizes are in bytes; every member may throw <see cref="IOException"/>.</summary>
 internal sealed class DataDisk(FolderFiles files)
 {
-    private readonly DriveInfo _drive = new(Path.GetFullPath(files.Folder));
+    public long Size => DiskSpace.Of(files.Folder).Size;
 
-    public long Size => _drive.TotalSize;
-
-    public long Free => _drive.AvailableFreeSpace;
+    public long Free => DiskSpace.Of(files.Folder).Free;
 
     /// <summary>The space that is held back for deletes, in case another program fills the disk.</summary>
     public long Ballast => new FileInfo(files.Ballast) is { Exists: true } file ? file.Length : 0;

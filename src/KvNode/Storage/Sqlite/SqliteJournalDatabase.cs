@@ -84,7 +84,7 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
     }
 
     private static int CheckpointPagesOf(string path) =>
-        File.Exists(path) && new DriveInfo(path).TotalSize < SmallDisk ? CheckpointPages / 2 : CheckpointPages;
+        File.Exists(path) && DiskSpace.Of(path).Size < SmallDisk ? CheckpointPages / 2 : CheckpointPages;
 
     private static bool TrySyncLog(string path)
     {

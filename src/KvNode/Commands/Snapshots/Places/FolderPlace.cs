@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using KvNode.Commands.Snapshots.Layout;
 using KvNode.Platform;
 
@@ -7,10 +6,6 @@ namespace KvNode.Commands.Snapshots.Places;
 /// <summary>Snapshots in a folder. Only their owner can read them.</summary>
 internal sealed class FolderPlace(string root) : ISnapshotPlace
 {
-    /// <summary>The system's codes for a full disk and an exceeded quota.</summary>
-    private static readonly int[] NoRoom =
-        OperatingSystem.IsWindows() ? [39, 112] : [28, OperatingSystem.IsLinux() ? 122 : 69];
-
     public string Name { get; } = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
 
     public string PathOf(string id, string file) => Path.Combine(Name, id, file);
@@ -74,7 +69,7 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
             BusyFiles.Move(partial, path);
             DiskSync.SyncFolder(folder);
         }
-        catch (IOException e) when (IsFull(e))
+        catch (IOException e) when (DiskSpace.WasLacking(e))
         {
             throw new PlaceFailure(
                 PlaceTrouble.Full, $"{e.Message.TrimEnd('.')}. Make room in {Name}, or keep fewer snapshots.", e);
@@ -102,10 +97,6 @@ internal sealed class FolderPlace(string root) : ISnapshotPlace
     public void Dispose()
     {
     }
-
-    /// <summary>By its text: a network share may tell only the sync, whose failure has no code.</summary>
-    private static bool IsFull(IOException failure) => NoRoom.Any(
-        code => failure.Message.Contains(Marshal.GetPInvokeErrorMessage(code).TrimEnd('.'), StringComparison.Ordinal));
 
     private static void WriteFile(string path, ReadOnlySpan<byte> content)
     {
