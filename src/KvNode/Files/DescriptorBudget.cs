@@ -1,4 +1,4 @@
-using System.Runtime.InteropServices;
+using KvNode.Platform;
 
 namespace KvNode.Files;
 
@@ -22,8 +22,7 @@ internal sealed record DescriptorBudget(int Limit)
 
     private const int MinShare = 16;
 
-    /// <summary>By the soft limit, which the runtime has raised to the hard one.</summary>
-    public static DescriptorBudget OfProcess { get; } = new(ReadLimit());
+    public static DescriptorBudget OfProcess { get; } = new(DescriptorLimit.Read());
 
     /// <summary>How many files RocksDB may keep open; null = all.</summary>
     public int? StateFiles => Limit < Unbounded ? State : null;
@@ -41,17 +40,4 @@ internal sealed record DescriptorBudget(int Limit)
 
     /// <summary>Connections to other nodes and to PostgreSQL, and files of hints.</summary>
     private int Peers => Limit / 12;
-
-    private static int ReadLimit()
-    {
-        // RLIMIT_NOFILE
-        var resource = OperatingSystem.IsLinux() ? 7 : 8;
-        var softAndHard = new nuint[2];
-        return OperatingSystem.IsWindows() || GetLimit(resource, softAndHard) != 0
-            ? int.MaxValue
-            : int.CreateSaturating(softAndHard[0]);
-    }
-
-    [DllImport("libc", EntryPoint = "getrlimit")]
-    private static extern int GetLimit(int resource, [Out] nuint[] limits);
 }
