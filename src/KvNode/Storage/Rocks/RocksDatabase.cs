@@ -167,9 +167,11 @@ internal sealed class RocksDatabase : IDisposable
             handles =>
             {
                 using var checkpoint = handles.Db.Checkpoint();
-                checkpoint.Save(folder, logSizeForFlush: 0);
+                // RocksDB reads paths as UTF-8, but on Windows Checkpoint.Save passes them in the system's code page.
+                using var path = new RocksSafePath(folder);
+                Native.Instance.rocksdb_checkpoint_create(checkpoint.Handle, path.Handle, 0UL);
             },
-            e => RocksFailure.Of(Place, e));
+            e => RocksFailure.Of(Place, e, target: folder));
     }
 
     /// <summary>Reads a numeric RocksDB property; 0 if the database is closed.</summary>

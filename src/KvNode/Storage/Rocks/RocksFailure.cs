@@ -10,10 +10,14 @@ internal static class RocksFailure
     public const string Cure = Remedies.Restore;
 
     /// <summary>Translates a failure to open or read.</summary>
-    public static EntryTableException Of(string place, RocksDbException failure) =>
-        IsDamage(failure) || Is(failure, "No such file")
-            ? new TableDamagedException($"{place} is damaged: {failure.Message}. {Cure}", failure)
-            : new EntryTableException(Describe(place, failure), failure);
+    /// <param name="target">Another folder that the failure may name.</param>
+    public static EntryTableException Of(string place, RocksDbException failure, string? target = null)
+    {
+        var text = RocksText.Mend(RocksText.Mend(failure.Message, target ?? ""), place);
+        return IsDamage(failure) || Is(failure, "No such file")
+            ? new TableDamagedException($"{place} is damaged: {text}. {Cure}", failure)
+            : new EntryTableException(Describe(place, text), failure);
+    }
 
     /// <summary>
     /// Translates a failure to write. RocksDB resumes by itself once a full disk has space again. After any other I/O
@@ -22,16 +26,17 @@ internal static class RocksFailure
     /// </summary>
     public static EntryTableException OfWrite(string place, RocksDbException failure)
     {
+        var text = RocksText.Mend(failure.Message, place);
         if (IsDamage(failure))
         {
             return new TableStoppedException(
-                $"{place} is damaged and accepts no more writes: {failure.Message}. The next start sets the damaged "
+                $"{place} is damaged and accepts no more writes: {text}. The next start sets the damaged "
                 + "files aside and salvages all readable rows, which takes as long as a full scan", failure);
         }
 
-        return Is(failure, "IO error") && !IsFull(failure.Message)
-            ? new SyncFailedException($"cannot write {place}: {failure.Message}")
-            : new EntryTableException(Describe(place, failure), failure);
+        return Is(failure, "IO error") && !IsFull(text)
+            ? new SyncFailedException($"cannot write {place}: {text}")
+            : new EntryTableException(Describe(place, text), failure);
     }
 
     public static bool IsDamage(RocksDbException failure) =>
@@ -39,9 +44,9 @@ internal static class RocksFailure
 
     public static bool IsFull(string message) => message.Contains("No space left", StringComparison.Ordinal);
 
-    private static string Describe(string place, RocksDbException failure) => IsFull(failure.Message)
-        ? $"cannot write {place}, the disk is full: {failure.Message}. A running node resumes when space is available"
-        : $"{place}: {failure.Message}";
+    private static string Describe(string place, string text) => IsFull(text)
+        ? $"cannot write {place}, the disk is full: {text}. A running node resumes when space is available"
+        : $"{place}: {text}";
 
     private static bool Is(RocksDbException failure, string kind) =>
         failure.Message.Contains(kind, StringComparison.Ordinal);
