@@ -56,7 +56,8 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
         {
             throw new IOException(
                 $"the node replaced a file of {source.State} before it was copied. Repeat the backup with "
-                + $"'pbm kv backup' or, on Linux, with 'ulimit -n' well above the state's {links.Count} files", e);
+                + $"'pbm kv backup' or, on Linux, with 'ulimit -n' well above the state's {links.Count} files. On "
+                + "other systems, back up to the data folder's disk", e);
         }
     }
 

@@ -1,10 +1,10 @@
-using Microsoft.Win32.SafeHandles;
+using KvNode.Platform;
 
 namespace KvNode.Storage.Rocks;
 
 /// <summary>
-/// A database that has no writer, made from one that may have: a copy of its manifest, and links to its files. On
-/// Linux the links lead to open handles, so they outlast a compaction that deletes the files.
+/// A database that has no writer, made from one that may have: a copy of its manifest, and links to its files. Where
+/// the system allows it, the links hold the files, so they outlast a compaction that deletes them.
 /// </summary>
 /// <remarks>
 /// RocksDB's secondary instance cannot do this job. If a file is missing, or a blob file other than the oldest was
@@ -15,22 +15,23 @@ internal sealed class FrozenState(string source, string folder, int maxHandles) 
 {
     private const string Current = "CURRENT";
 
-    private readonly Dictionary<string, SafeFileHandle> _held = [];
+    private readonly FileLinks _links = new();
+    private readonly HashSet<string> _held = [];
     private readonly HashSet<string> _notHeld = [];
+
+    /// <summary>Whether a file got no link of either kind, so that the source itself must be read.</summary>
+    private bool _lacksLinks;
 
     /// <summary>The number of linked files.</summary>
     public int Count => _held.Count + _notHeld.Count;
 
-    /// <summary>Whether the writer has deleted a file that no handle holds.</summary>
+    /// <summary>Whether the writer has deleted a file that no link holds.</summary>
     public bool WasOvertaken => _notHeld.Any(name => !File.Exists(Path.Combine(source, name)));
 
     /// <returns>The folder to open read-only. Dispose this only after closing that database.</returns>
     /// <exception cref="EntryTableException">A file is unreadable, or the writer has a new manifest.</exception>
     public string Make()
     {
-        // Windows lets few users make links.
-        if (OperatingSystem.IsWindows())
-            return source;
         try
         {
             Directory.CreateDirectory(folder);
@@ -39,7 +40,7 @@ internal sealed class FrozenState(string source, string folder, int maxHandles) 
             Copy(Current);
             Copy(File.ReadAllText(Path.Combine(folder, Current)).Trim());
             LinkFiles();
-            return folder;
+            return _lacksLinks ? source : folder;
         }
         catch (IOException e)
         {
@@ -47,27 +48,29 @@ internal sealed class FrozenState(string source, string folder, int maxHandles) 
         }
     }
 
-    public void Dispose()
-    {
-        foreach (var file in _held.Values)
-            file.Dispose();
-    }
+    public void Dispose() => _links.Dispose();
 
-    private void Copy(string name) => File.Copy(Path.Combine(source, name), Path.Combine(folder, name));
+    private void Copy(string name)
+    {
+        // The writer has its manifest open.
+        using var file = BusyFiles.OpenRead(Path.Combine(source, name));
+        using var copy = new FileStream(Path.Combine(folder, name), FileMode.CreateNew, FileAccess.Write);
+        file.CopyTo(copy);
+    }
 
     /// <summary>Handles go to the files that are replaced soonest: the tables, then the oldest blob files.</summary>
     private void LinkFiles()
     {
         var files = new DirectoryInfo(source).GetFiles()
             .Where(file => file.Extension is ".sst" or ".blob")
-            .Where(file => !_held.ContainsKey(file.Name) && !_notHeld.Contains(file.Name))
+            .Where(file => !_held.Contains(file.Name) && !_notHeld.Contains(file.Name))
             .OrderBy(file => (file.Extension == ".blob", file.Name.Length))
             .ThenBy(file => file.Name, StringComparer.Ordinal);
         foreach (var file in files)
         {
             try
             {
-                File.CreateSymbolicLink(Path.Combine(folder, file.Name), TargetOf(file));
+                Link(file);
             }
             catch (FileNotFoundException)
             {
@@ -76,15 +79,16 @@ internal sealed class FrozenState(string source, string folder, int maxHandles) 
         }
     }
 
-    private string TargetOf(FileInfo file)
+    private void Link(FileInfo file)
     {
-        if (OperatingSystem.IsLinux() && _held.Count < maxHandles)
+        var link = Path.Combine(folder, file.Name);
+        if (_held.Count < maxHandles && _links.TryHold(file.FullName, link))
         {
-            var handle = _held[file.Name] = File.OpenHandle(file.FullName, share: FileShare.ReadWrite);
-            return $"/proc/self/fd/{handle.DangerousGetHandle()}";
+            _held.Add(file.Name);
+            return;
         }
 
         _notHeld.Add(file.Name);
-        return file.FullName;
+        _lacksLinks |= !FileLinks.TryPoint(file.FullName, link);
     }
 }
