@@ -29,7 +29,8 @@ internal sealed record BackupManifest(
 
     private const string StatePrefix = $"{FolderFiles.StateName}/";
 
-    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { WriteIndented = true };
+    private static readonly JsonSerializerOptions Json =
+        new(JsonSerializerDefaults.Web) { WriteIndented = true, NewLine = "\n" };
 
     /// <summary>The identity of the node's ring, in hexadecimal; null if the ring had none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -150,8 +151,7 @@ internal sealed record BackupManifest(
     /// <summary>Keeps a tampered manifest from placing files outside the state folder.</summary>
     private static bool IsOfState(string? name) =>
         name is not null && name.StartsWith(StatePrefix, StringComparison.Ordinal)
-        && name[StatePrefix.Length..] is { Length: > 0 } file && file == Path.GetFileName(file)
-        && file is not "." and not "..";
+        && FileNames.IsPortable(name[StatePrefix.Length..]);
 }
 
 /// <param name="Name">The path relative to the backup folder.</param>

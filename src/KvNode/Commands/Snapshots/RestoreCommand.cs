@@ -3,6 +3,7 @@ using KvNode.Commands.Bulk;
 using KvNode.Commands.Bulk.Import;
 using KvNode.Commands.Data;
 using KvNode.Commands.Snapshots.Places;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Snapshots;
 
@@ -71,7 +72,7 @@ internal static class RestoreCommand
         if (chosen == "" || Directory.Exists(chosen))
             throw CommandFailure.Usage("--state needs the name of a file.");
         var state = new StateFile<ImportState>(chosen ?? $"{id}.restore-state", TimeProvider.System);
-        var isInPlace = state.Path.StartsWith(place.Name + Path.DirectorySeparatorChar, StringComparison.Ordinal);
+        var isInPlace = state.Path.StartsWith(place.Name + Path.DirectorySeparatorChar, FileNames.Comparison);
         return chosen is null && isInPlace ? null : state;
     }
 }

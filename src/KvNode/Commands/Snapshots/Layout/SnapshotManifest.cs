@@ -16,6 +16,7 @@ internal sealed record SnapshotManifest
             RespectNullableAnnotations = true,
             RespectRequiredConstructorParameters = true,
             WriteIndented = true,
+            NewLine = "\n",
         };
 
     public int Format { get; init; } = CurrentFormat;
