@@ -29,8 +29,8 @@ internal sealed record AuthorityFolder(string Root)
 
     /// <summary>The host's existing folder, however its name is spelled, or the path for a new one.</summary>
     public string FolderOf(string host) =>
-        Subfolders().FirstOrDefault(path => HostName.Canonical(Path.GetFileName(path)) == HostName.Canonical(host))
-        ?? Path.Combine(Root, host);
+        Subfolders().FirstOrDefault(path => HostName.Canonical(HostName.OfFolder(path)) == HostName.Canonical(host))
+        ?? Path.Combine(Root, HostName.ToFolder(host));
 
     public void Require(params string[] files)
     {

@@ -61,7 +61,7 @@ internal sealed class HostCommands(AuthorityFolder folder, DateTimeOffset now, T
     {
         folder.Require(folder.SigningKey, folder.Authorities, folder.Keys);
         using var change = await FolderChange.BeginAsync(folder.Root);
-        var paths = FoldersOf(hosts ?? folder.HostFolders().Select(path => Path.GetFileName(path)));
+        var paths = FoldersOf(hosts ?? folder.HostFolders().Select(HostName.OfFolder));
         // A broken edit must not spread to the hosts.
         AccessFile.Read(folder.Keys);
         CommitHosts(
@@ -147,7 +147,7 @@ internal sealed class HostCommands(AuthorityFolder folder, DateTimeOffset now, T
     {
         var file = Path.Combine(path, SecureFolder.Certificate);
         var kept = File.Exists(file) ? NamesIn(AuthorityFolder.ReadCertificates(file)[0]) : [];
-        string[] names = [Path.GetFileName(path), .. kept, .. Names];
+        string[] names = [HostName.OfFolder(path), .. kept, .. Names];
         try
         {
             return authority.Issue([.. names.Select(HostName.Canonical)], now, TimeSpan.FromDays(Days));

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
+using KvNode.Platform;
 using KvNode.Settings;
 
 namespace KvNode.Commands.Secure;
@@ -23,6 +24,12 @@ internal static partial class HostName
     /// <summary>The same text for all spellings of one name or address.</summary>
     public static string Canonical(string name) =>
         IPAddress.TryParse(name, out var address) ? address.ToString() : name.ToLowerInvariant();
+
+    /// <summary>The name of a host's folder. Windows forbids the colons of an IPv6 address; no host has a +.</summary>
+    public static string ToFolder(string name) => FileNames.AllowColons ? name : name.Replace(':', '+');
+
+    /// <summary>The host that a folder belongs to, on whichever system it was made.</summary>
+    public static string OfFolder(string path) => Path.GetFileName(path).Replace('+', ':');
 
     private static string? Fault(string name, bool allowWildcard)
     {
