@@ -10,21 +10,31 @@ string HostPlatform() => DotNet(["msbuild", "src/Pbm", "-getProperty:NETCoreSdkP
 void Pack()
 {
     const string Packages = "artifacts/packages";
-    const string Standalone = "artifacts/standalone";
-    CleanDirectories(new[] { Packages, Standalone });
+    CleanDirectory(Packages);
     var platform = HostPlatform();
     Make("pack", "KvNode", Packages, [$"--property:CompiledFor={platform}"]);
     Make("pack", "Pbm", Packages, []);
     Publish("Pbm", "artifacts/Pbm");
     foreach (var library in new[] { "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination", "Akka.Kv.Testing" })
-        Make("pack", library, Packages, [$"--property:CompiledNode={MakeAbsolute(Directory(PublishedNode))}/"]);
-
-    // One folder for both, with one runtime. The programs are called there as the tools are.
-    Make("publish", "Pbm", Standalone, ["--self-contained"]);
-    Make("publish", "KvNode", Standalone, ["--self-contained"]);
-    MoveFile($"{Standalone}/Pbm", $"{Standalone}/pbm");
-    MoveFile($"{Standalone}/KvNode", $"{Standalone}/akka-kv");
+        Make("pack", library, Packages, [$"--property:CompiledNode={PublishedNode}"]);
+    PublishStandalone(platform, "artifacts/standalone");
 }
+
+// One folder for both programs, with one runtime. They are called there as the tools are.
+void PublishStandalone(string platform, string folder)
+{
+    CleanDirectory(folder);
+    var extension = IsForWindows(platform) ? ".exe" : "";
+    foreach (var (program, command) in new[] { ("Pbm", "pbm"), ("KvNode", "akka-kv") })
+    {
+        Make("publish", program, folder, ["--self-contained", $"--property:StandaloneFor={platform}"]);
+        // In two steps, since Pbm and pbm are the same name on Windows and macOS.
+        MoveFile($"{folder}/{program}{extension}", $"{folder}/{command}.new");
+        MoveFile($"{folder}/{command}.new", $"{folder}/{command}{extension}");
+    }
+}
+
+bool IsForWindows(string platform) => platform.StartsWith("win-");
 
 void Publish(string program, string folder) => Make("publish", program, folder, ["--no-self-contained"]);
 

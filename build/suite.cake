@@ -10,6 +10,7 @@ const string ResultsFolder = "artifacts/test-results";
 const string NeedsMore = "Needs=More";
 const string NeedsOnlySdk = "Needs!=More";
 const string DefaultLimits = ".Defaults.";
+var onThisSystem = $"NotOn!={(OperatingSystem.IsWindows() ? "Windows" : OperatingSystem.IsMacOS() ? "MacOS" : "Linux")}";
 
 // None of these can run without a browser.
 const string BrowserTests = "KvWeb.Tests";
@@ -118,8 +119,9 @@ DirectoryPath FolderOf(string project) =>
     TestProjectFiles().Single(file => file.GetFilenameWithoutExtension().ToString() == project).GetDirectory();
 
 // A run without any test counts as a failure, so none is started.
-bool HasNeeds(string project) =>
-    GetFiles($"{FolderOf(project)}/**/*.cs").Any(file => System.IO.File.ReadAllText(file.FullPath).Contains("Needs(Need."));
+bool HasNeeds(string project) => System.IO.Directory
+    .EnumerateFiles(FolderOf(project).FullPath, "*.cs", SearchOption.AllDirectories)
+    .Any(file => System.IO.File.ReadAllText(file).Contains("Needs(Need."));
 
 void Test(string project, string name, string filter, bool inBackground = false)
 {
@@ -131,7 +133,7 @@ void Test(string project, string name, string filter, bool inBackground = false)
     var watch = System.Diagnostics.Stopwatch.StartNew();
     var (exit, output) = DotNet(
         [
-            "test", assembly.FullPath, .. filter == "" ? [] : new[] { "--filter", filter },
+            "test", assembly.FullPath, "--filter", filter == "" ? onThisSystem : $"({filter})&{onThisSystem}",
             // On a slow machine, a background test hardly runs until the others have ended.
             $"--blame:CollectHangDump;HangDumpType=None;TestTimeout={(inBackground ? "60m" : "5m")}",
             "--logger", $"trx;LogFileName={name}.trx",

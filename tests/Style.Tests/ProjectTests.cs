@@ -30,8 +30,8 @@ public sealed class ProjectTests
     [Fact]
     public void Documents_name_targets_that_the_build_script_has()
     {
-        var targets = Regex.Matches(SourceTree.File("build.sh").Text, @"(?m)^  ([a-z][a-z |]*)\)$")
-            .SelectMany(label => label.Groups[1].Value.Split('|', StringSplitOptions.TrimEntries))
+        var targets = Regex.Matches(File.ReadAllText(Repository.PathOf("build.cake")), @"(?m)^Task\(""([a-z]+)""\)")
+            .Select(task => task.Groups[1].Value)
             .ToList();
 
         Assert.Equal(["bench", "build", "pack", "run", "test"], targets.Order());
@@ -39,8 +39,8 @@ public sealed class ProjectTests
             from document in SourceTree.All
             where document.Path.EndsWith(".md", StringComparison.Ordinal)
             from line in document.Lines.Index()
-            from command in Regex.Matches(line.Item, @"\./build\.sh +([a-z][\w-]*)")
+            from command in Regex.Matches(line.Item, @"(?:\./build\.sh|build\.cmd) +([a-z][\w-]*)")
             where !targets.Contains(command.Groups[1].Value)
-            select document.At(line.Index, $"{command}: build.sh has only {string.Join(", ", targets)}"));
+            select document.At(line.Index, $"{command}: build.cake has only {string.Join(", ", targets)}"));
     }
 }

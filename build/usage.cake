@@ -1,0 +1,24 @@
+// What the build says to a command that it cannot follow.
+
+const string Usage = """
+    ./build.sh [build | run | test | bench | pack] [arguments]      needs the .NET 10 SDK; on Windows, use build.cmd
+
+      build   builds everything (Release)
+      run     builds the node and starts a cluster of three on this machine; arguments as for `akka-kv local`
+      test    builds and runs the tests that need only the SDK; the last line is `N passed, N failed, N skipped`.
+              On Linux, --all adds those that need root, tools, older releases or much time, and installs the tools
+              (tests/install.sh); --rest runs only what --all adds. --quick leaves out those that start rings of nodes;
+              --only=NAME takes the projects with NAME in their name
+      bench   builds and runs the benchmarks, on the node as it is packed; arguments as for bench/KvBench
+      pack    makes the node and pbm as .NET tools in artifacts/packages, as one folder with a runtime of its own in
+              artifacts/standalone, and as one without in artifacts/KvNode and artifacts/Pbm.
+              --runtime=RID makes only artifacts/standalone-RID, and an archive of it in artifacts/archives. RID is
+              linux-x64, linux-arm64, linux-musl-x64, win-x64, osx-arm64, several of them with commas, or all
+    """;
+
+// Not an exception: Cake would add lines of its own, and end with 1.
+void Refuse(string advice)
+{
+    Console.Error.WriteLine(advice);
+    Environment.Exit(2);
+}
