@@ -1,14 +1,17 @@
 # From the repository's root: docker build -f deploy/Dockerfile -t akka-kv:local .
+# For another processor than this machine's, add --platform linux/arm64 or --platform linux/amd64.
 
-FROM mcr.microsoft.com/dotnet/sdk:10.0-noble AS build
+# The SDK runs natively and compiles for the target. Only BuildKit sets these two variables.
+FROM --platform=${BUILDPLATFORM:-linux} mcr.microsoft.com/dotnet/sdk:10.0-noble AS build
+ARG TARGETARCH
 # What --version prints. The build has no git history to take it from.
 ARG RELEASE=
 WORKDIR /source
 COPY . .
 RUN dotnet publish src/KvNode -c Release -o /out/node --no-self-contained --disable-build-servers \
-        -p:RunAnalyzers=false -p:MinVerVersionOverride="$RELEASE" \
+        ${TARGETARCH:+--arch "$TARGETARCH"} -p:RunAnalyzers=false -p:MinVerVersionOverride="$RELEASE" \
     && dotnet publish src/Pbm -c Release -o /out/pbm --no-self-contained --disable-build-servers \
-        -p:RunAnalyzers=false -p:MinVerVersionOverride="$RELEASE"
+        ${TARGETARCH:+--arch "$TARGETARCH"} -p:RunAnalyzers=false -p:MinVerVersionOverride="$RELEASE"
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0-noble
 # The base image has no HTTP client for the health check.
