@@ -41,3 +41,60 @@ jobs:
         with:
           name: test-results
           path: artifacts/test-results
+
+  # The tests that need only the SDK.
+  test-elsewhere:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { runner: ubuntu-24.04-arm, build: ./build.sh }
+          - { runner: windows-2025, build: ./build.cmd }
+          - { runner: macos-15, build: ./build.sh }
+    name: test (${{ matrix.runner }})
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+
+      - run: ${{ matrix.build }} test
+
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results-${{ matrix.runner }}
+          path: artifacts/test-results
+
+  archive:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { runtime: linux-x64, runner: ubuntu-24.04, build: ./build.sh }
+          - { runtime: linux-arm64, runner: ubuntu-24.04-arm, build: ./build.sh }
+          - { runtime: win-x64, runner: windows-2025, build: ./build.cmd }
+          - { runtime: osx-arm64, runner: macos-15, build: ./build.sh }
+    name: archive (${{ matrix.runtime }})
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+
+      - run: ${{ matrix.build }} pack --runtime ${{ matrix.runtime }}
+
+      - name: Smoke test
+        run: dotnet run -c Release --project tests/KvSmoke -- artifacts/standalone-${{ matrix.runtime }}
