@@ -1,5 +1,6 @@
 using KvNode.Commands;
 using KvNode.Commands.Data;
+using KvNode.Platform;
 
 namespace KvNode;
 
@@ -8,6 +9,7 @@ internal static class Program
 {
     private static async Task<int> Main(string[] args)
     {
+        ConsoleText.Prepare();
         var command = CommandLine.Parse(args);
         if (command.Errors.Count > 0)
         {

@@ -1,3 +1,5 @@
+using KvNode.Platform;
+
 namespace Pbm;
 
 /// <summary>
@@ -12,6 +14,7 @@ internal static class Program
 
     private static async Task<int> Main(string[] args)
     {
+        ConsoleText.Prepare();
         var options =
             PbmOptions.Read(args, Environment.GetEnvironmentVariable, Console.Out, Console.Error, out var exitCode);
         if (options is null)

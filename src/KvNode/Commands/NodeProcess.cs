@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text;
 using KvNode.Admin;
 
 namespace KvNode.Commands;
@@ -24,9 +25,10 @@ internal sealed class NodeProcess : IDisposable
     }
 
     /// <summary>The words that start this program. The host <c>dotnet</c> wants the assembly first.</summary>
-    public static string[] Program => Path.GetFileNameWithoutExtension(Environment.ProcessPath) == "dotnet"
-        ? [Environment.ProcessPath!, typeof(NodeProcess).Assembly.Location]
-        : [Environment.ProcessPath!];
+    public static string[] Program =>
+        "dotnet".Equals(Path.GetFileNameWithoutExtension(Environment.ProcessPath), StringComparison.OrdinalIgnoreCase)
+            ? [Environment.ProcessPath!, typeof(NodeProcess).Assembly.Location]
+            : [Environment.ProcessPath!];
 
     public string Name => _node.Name;
 
@@ -39,6 +41,7 @@ internal sealed class NodeProcess : IDisposable
         {
             RedirectStandardInput = true,
             RedirectStandardError = true,
+            StandardErrorEncoding = Encoding.UTF8,
         };
         // These nodes share the cores, so each needs far fewer arenas than malloc's default of eight per core.
         start.Environment.TryAdd("MALLOC_ARENA_MAX", "2");

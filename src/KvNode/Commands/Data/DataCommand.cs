@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using Akka.Kv.Client;
+using KvNode.Platform;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Commands.Data;
@@ -40,7 +41,7 @@ internal static class DataCommand
     /// <summary>Writes one line to standard error.</summary>
     public static void Report(string message)
     {
-        using var errors = Console.OpenStandardError();
+        using var errors = ConsoleText.OpenError();
         errors.Write(Encoding.UTF8.GetBytes($"{CommandLine.Name}: {Escaping.Message(message)}\n"));
     }
 }

@@ -2,15 +2,13 @@ using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using System.Text;
-using System.Text.Unicode;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Data;
 
 /// <summary>Checks that the keys and values on a command line are what the user meant.</summary>
 internal static class Operands
 {
-    private const string RawCommandLine = "/proc/self/cmdline";
-
     public static Argument<string> Key() =>
         new("key") { Description = "the key; if it begins with '-', put -- before it, after all options" };
 
@@ -42,8 +40,7 @@ internal static class Operands
         }
 
         // The runtime has replaced what is not UTF-8, which would make two keys one, or damage a value.
-        if (parsed.Tokens.Any(token => token.Value.Contains('\uFFFD'))
-            && File.Exists(RawCommandLine) && !Utf8.IsValid(File.ReadAllBytes(RawCommandLine)))
+        if (RawArguments.AreDamaged(parsed.Tokens.Select(token => token.Value)))
         {
             throw CommandFailure.Usage(
                 "An argument is not UTF-8. Keys must be UTF-8; pass a binary value with --file or through a pipe.");

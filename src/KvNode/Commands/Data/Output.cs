@@ -1,4 +1,5 @@
 using System.Text;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Data;
 
@@ -7,7 +8,7 @@ internal sealed class Output : IDisposable
 {
     private const int FlushSize = 64 * 1024;
 
-    private readonly Stream _stream = Console.OpenStandardOutput();
+    private readonly Stream _stream = ConsoleText.OpenOutput();
     private readonly MemoryStream _pending = new();
 
     public bool IsTerminal { get; } = !Console.IsOutputRedirected;

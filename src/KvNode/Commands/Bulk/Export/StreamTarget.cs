@@ -21,16 +21,19 @@ internal sealed class StreamTarget(Stream stream, ExportState start, Task? close
     public string? Aftermath => _held.Length > 0 ? "The output is incomplete." : null;
 
     public static StreamTarget StandardOutput(ExportState start) =>
-        new(Console.OpenStandardOutput(), start, ClosedPipe.WaitAsync()) { IsTerminal = !Console.IsOutputRedirected };
+        new(ConsoleText.OpenOutput(), start, ClosedPipe.WaitAsync()) { IsTerminal = !Console.IsOutputRedirected };
 
     /// <returns>Null if the path is a regular file or none, which a rename may replace.</returns>
     public static StreamTarget? OfDevice(string path, ExportState start)
     {
-        if (Path.GetFullPath(path) is "/dev/stdout" or "/dev/fd/1")
+        if (DevicePath.IsStandardOutput(Path.GetFullPath(path)))
             return StandardOutput(start);
+        // Even asking whether a named pipe exists would use up its connection.
+        if (DevicePath.IsOfWindows(Path.GetFullPath(path)))
+            return new(Open(path), start);
         if (!File.Exists(path) || (!File.Exists(FileTarget.Resolve(path)) && !IsSystemPath(path)))
             return null;
-        var file = new FileStream(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        var file = Open(path);
         if (!file.CanSeek || IsSystemPath(FileTarget.Resolve(path)))
             return new(file, start);
         file.Dispose();
@@ -57,10 +60,10 @@ internal sealed class StreamTarget(Stream stream, ExportState start, Task? close
 
     public void Dispose() => stream.Dispose();
 
-    /// <summary>.NET does not tell the type of a file, and a device such as /dev/null can seek.</summary>
-    private static bool IsSystemPath(string path) => Path.GetFullPath(path) is var full
-        && (full.StartsWith("/dev/", StringComparison.Ordinal) || full.StartsWith("/proc/", StringComparison.Ordinal))
-        && !full.StartsWith("/dev/shm/", StringComparison.Ordinal);
+    private static bool IsSystemPath(string path) => DevicePath.IsOfUnix(Path.GetFullPath(path));
+
+    private static FileStream Open(string path) =>
+        new(path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
 
     /// <summary>JSON may hold the characters that change the direction of text; escaped, it means the same.</summary>
     private void Send(byte[] bytes) => stream.Write(IsTerminal ? Encoding.UTF8.GetBytes(Escaping.Page(bytes)) : bytes);

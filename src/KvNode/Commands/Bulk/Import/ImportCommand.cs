@@ -96,7 +96,7 @@ internal static class ImportCommand
         if (path is null)
         {
             return Console.IsInputRedirected || parsed.GetValue(Source) == "-"
-                ? StandardInput.Open()
+                ? ValueInput.OpenStandardInput()
                 : throw CommandFailure.Usage("Name a file, or pipe the entries in.");
         }
 
