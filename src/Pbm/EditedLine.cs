@@ -13,10 +13,14 @@ internal sealed record EditedLine(string Text, int Cursor)
     /// <summary>With the cursor at its end.</summary>
     public static EditedLine Of(string text) => new(text, text.Length);
 
+    /// <summary>Windows reports AltGr as Ctrl and Alt, along with the character that the key types.</summary>
+    public static bool HasControl(ConsoleKeyInfo key) => key.Modifiers.HasFlag(ConsoleModifiers.Control)
+        && !(key.Modifiers.HasFlag(ConsoleModifiers.Alt) && !char.IsControl(key.KeyChar));
+
     public EditedLine Insert(string text) => new(Before + text + After, Cursor + text.Length);
 
     /// <summary>Applies a key press, with the usual shell bindings. Unbound control keys do nothing.</summary>
-    public EditedLine Press(ConsoleKeyInfo key) => (key.Key, key.Modifiers.HasFlag(ConsoleModifiers.Control)) switch
+    public EditedLine Press(ConsoleKeyInfo key) => (key.Key, HasControl(key)) switch
     {
         (ConsoleKey.Backspace, _) or (ConsoleKey.H, true) => Keep(Math.Max(Cursor - 1, 0), After),
         (ConsoleKey.Delete, _) => this with { Text = Before + (After.Length > 0 ? After[1..] : "") },

@@ -1,3 +1,5 @@
+using Pbm.Platform;
+
 namespace Pbm;
 
 /// <summary>Reads lines from a terminal, with editing, history and completion.</summary>
@@ -36,7 +38,7 @@ internal sealed class Terminal(string prompt, Func<string, Task<string[]>> compl
         {
             Draw(line);
             var key = Console.ReadKey(intercept: true);
-            switch (key.Key, key.Modifiers.HasFlag(ConsoleModifiers.Control))
+            switch (key.Key, EditedLine.HasControl(key))
             {
                 case (ConsoleKey.Enter, _):
                     return line.Text;
@@ -91,7 +93,6 @@ internal sealed class Terminal(string prompt, Func<string, Task<string[]>> compl
         var room = Math.Max(width - prompt.Length - 1, 10);
         var first = Math.Max(line.Cursor - room, 0);
         var seen = line.Text.Substring(first, Math.Min(room, line.Text.Length - first));
-        // Erases what was there, and puts the cursor where it belongs: ECMA-48, EL and CHA.
-        Console.Write($"\r{prompt}{seen}\u001b[K\u001b[{prompt.Length + line.Cursor - first + 1}G");
+        ScreenLine.Show(prompt + seen, prompt.Length + line.Cursor - first, width);
     }
 }

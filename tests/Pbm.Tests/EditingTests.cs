@@ -26,6 +26,16 @@ public sealed class EditingTests
         Assert.Equal(after, line.Text.Insert(line.Cursor, "|"));
     }
 
+    [Theory]
+    [InlineData('€', "ab€|c")]
+    [InlineData('\u0005', "abc|")]
+    public void Ctrl_with_Alt_types_the_character_of_AltGr_if_the_key_has_one(char typed, string after)
+    {
+        var line = new EditedLine("abc", 2)
+            .Press(new ConsoleKeyInfo(typed, ConsoleKey.E, shift: false, alt: true, control: true));
+        Assert.Equal(after, line.Text.Insert(line.Cursor, "|"));
+    }
+
     [Fact]
     public void History_goes_back_and_forth_and_outlives_the_run()
     {
