@@ -8,33 +8,54 @@ namespace KvNode.Platform;
 /// </summary>
 internal static class ClosedPipe
 {
-    // POLLERR, POLLHUP and EINTR.
+    // POLLOUT, POLLERR, POLLHUP and EINTR, on Linux and macOS.
+    private const short Writable = 0x4;
     private const short Error = 0x8;
     private const short HungUp = 0x10;
     private const int Interrupted = 4;
 
-    /// <summary>Completes when the reader has gone; for a file, or on Windows, never.</summary>
+    /// <summary>Windows and macOS are asked at this interval.</summary>
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>Completes when the reader has gone; for a file, never.</summary>
     public static Task WaitAsync()
     {
         var closed = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        if (!OperatingSystem.IsWindows())
-            new Thread(() => Await(closed)) { IsBackground = true, Name = "closed pipe" }.Start();
+        if (OperatingSystem.IsWindows())
+            return WindowsPipe.OfOutput() is { } pipe ? AskAsync(pipe.HasNoReader) : closed.Task;
+        // There poll(2) reports a hang-up only along with a requested event, and this one is nearly always due.
+        if (OperatingSystem.IsMacOS())
+            return AskAsync(() => HasHungUp(Writable, timeout: 0));
+        new Thread(() => Await(closed)) { IsBackground = true, Name = "closed pipe" }.Start();
         return closed.Task;
+    }
+
+    private static async Task AskAsync(Func<bool> isClosed)
+    {
+        using var timer = new PeriodicTimer(Interval);
+        while (!isClosed())
+            await timer.WaitForNextTickAsync();
     }
 
     private static void Await(TaskCompletionSource closed)
     {
         // Without any requested event, poll(2) reports only errors and hang-ups.
-        var output = new PollRequest { Descriptor = 1, Requested = 0, Returned = 0 };
-        int ready;
-        do
-            ready = Poll(ref output, 1, timeout: -1);
-        while (ready < 0 && Marshal.GetLastPInvokeError() == Interrupted);
-
-        if (ready > 0 && (output.Returned & (Error | HungUp)) != 0)
+        if (HasHungUp(requested: 0, timeout: -1))
             closed.SetResult();
     }
 
+    private static bool HasHungUp(short requested, int timeout)
+    {
+        var output = new PollRequest { Descriptor = 1, Requested = requested, Returned = 0 };
+        int ready;
+        do
+            ready = Poll(ref output, 1, timeout);
+        while (ready < 0 && Marshal.GetLastPInvokeError() == Interrupted);
+
+        return ready > 0 && (output.Returned & (Error | HungUp)) != 0;
+    }
+
+    /// <param name="count">It has 32 bits on macOS, which reads the lower half of the same register.</param>
     [DllImport("libc", EntryPoint = "poll", SetLastError = true)]
     private static extern int Poll(ref PollRequest request, nuint count, int timeout);
 
