@@ -15,7 +15,7 @@ internal sealed class ReloadSignal : IDisposable
 
     public ReloadSignal()
     {
-        // There it stands for a closed console, which no process survives.
+        // There it stands for a closed console, which is a cause to stop. Changed files are still noticed.
         if (OperatingSystem.IsWindows())
             return;
         // .NET leaves an ignored signal ignored, so a node under nohup would never reload. Restoring the default would

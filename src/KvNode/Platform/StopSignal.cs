@@ -1,19 +1,12 @@
-using System.Runtime.InteropServices;
-
 namespace KvNode.Platform;
 
-/// <summary>Completes a task on SIGINT or SIGTERM, instead of letting the signal end the process.</summary>
+/// <summary>Completes a task on a <see cref="StopCause"/>, instead of letting that end the process.</summary>
 internal sealed class StopSignal : IDisposable
 {
     private readonly TaskCompletionSource<string> _given = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly PosixSignalRegistration _interrupt;
-    private readonly PosixSignalRegistration _terminate;
+    private readonly StopNotice _notice;
 
-    public StopSignal()
-    {
-        _interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, Take);
-        _terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, Take);
-    }
+    public StopSignal() => _notice = new(cause => _given.TrySetResult(cause.Name), keepsRunning: true);
 
     /// <summary>Completes with the cause of the stop.</summary>
     public Task<string> Given => _given.Task;
@@ -27,15 +20,5 @@ internal sealed class StopSignal : IDisposable
         _given.TrySetResult("end of standard input");
     }
 
-    public void Dispose()
-    {
-        _interrupt.Dispose();
-        _terminate.Dispose();
-    }
-
-    private void Take(PosixSignalContext context)
-    {
-        context.Cancel = true;
-        _given.TrySetResult(context.Signal.ToString());
-    }
+    public void Dispose() => _notice.Dispose();
 }

@@ -1,8 +1,8 @@
 using System.CommandLine;
-using System.Runtime.InteropServices;
 using Akka.Kv.Client;
 using KvNode.Commands.Bulk.Formats;
 using KvNode.Commands.Data;
+using KvNode.Platform;
 
 namespace KvNode.Commands.Bulk;
 
@@ -101,8 +101,8 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
     {
         using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
         // The signal still ends the process: what is on disk is ready for that at any moment.
-        using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, _ => End("Interrupted."));
-        using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, _ => End("Terminated."));
+        using var notice = new StopNotice(
+            stop => End(stop.IsKey ? "Interrupted." : "Terminated."), keepsRunning: false);
         return await Runner.RunAsync(parsed, End, () => run(progress));
 
         void End(string cause)
