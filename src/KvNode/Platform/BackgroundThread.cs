@@ -5,7 +5,8 @@ namespace KvNode.Platform;
 /// <summary>
 /// Starts threads that give way to requests when the cores are busy. <see cref="Thread.Priority"/> has no effect on
 /// Linux, but each thread has a nice value there, which the threads that it starts inherit. Elsewhere that value
-/// belongs to the process, and is left alone.
+/// belongs to the process, and is left alone. So is the priority on Windows, where a lower one means no turn for
+/// seconds while the cores are busy, even for a thread that holds a lock.
 /// </summary>
 internal static class BackgroundThread
 {

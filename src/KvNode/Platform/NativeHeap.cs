@@ -13,7 +13,7 @@ internal static class NativeHeap
     /// <returns>Null with another C library.</returns>
     public static IDisposable? KeepTrimmed(TimeProvider time)
     {
-        if (!NativeLibrary.TryLoad("libc.so.6", out var libc)
+        if (!OperatingSystem.IsLinux() || !NativeLibrary.TryLoad("libc.so.6", out var libc)
             || !NativeLibrary.TryGetExport(libc, "malloc_trim", out var address))
             return null;
         var trim = Marshal.GetDelegateForFunctionPointer<MallocTrim>(address);

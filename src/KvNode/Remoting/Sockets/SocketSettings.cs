@@ -3,15 +3,13 @@ using System.Net;
 using System.Net.Sockets;
 using Akka.Actor;
 using Akka.Configuration;
+using KvNode.Platform;
 
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>The keys of <c>akka.remote.dot-netty.tcp</c> that <see cref="SocketTransport"/> uses.</summary>
 internal sealed class SocketSettings(Config config)
 {
-    /// <summary>Linux's <c>TCP_USER_TIMEOUT</c>, in milliseconds.</summary>
-    private const int UserTimeout = 18;
-
     private readonly string _host = config.GetString("hostname", "");
     private readonly int _port = config.GetInt("port", 0);
 
@@ -68,18 +66,5 @@ internal sealed class SocketSettings(Config config)
     /// TCP doubles its pause with each retransmission, so a connection can stay silent after a cut for as long as the
     /// cut lasted. This ends it when data stays unacknowledged: a dial notices the healing sooner.
     /// </summary>
-    public void LimitRetransmission(Socket socket)
-    {
-        if (!OperatingSystem.IsLinux())
-            return;
-        try
-        {
-            var limit = (int)AcknowledgeTimeout.TotalMilliseconds;
-            socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeout, BitConverter.GetBytes(limit));
-        }
-        catch (SocketException e) when (e.SocketErrorCode == SocketError.ProtocolOption)
-        {
-            // An emulated kernel may lack the option. The peer monitor then redials, a little later.
-        }
-    }
+    public void LimitRetransmission(Socket socket) => TcpOptions.LimitUnacknowledged(socket, AcknowledgeTimeout);
 }
