@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using KvNode.Platform;
 using KvNode.Settings;
 
 namespace KvNode.Access;
@@ -37,18 +38,25 @@ internal static class Pem
         RequireWhole(key, text);
         if (!Has("PRIVATE KEY-----"))
             throw key.Fault("no private key found; expected PEM in PKCS#8, PKCS#1 or SEC1");
+        X509Certificate2 pair;
         try
         {
-            var pair = X509Certificate2.CreateFromPem(TextOf(certificate), text);
-            // TLS on Windows cannot use a key that exists only in memory.
-            return OperatingSystem.IsWindows()
-                ? X509CertificateLoader.LoadPkcs12(pair.Export(X509ContentType.Pkcs12), password: null)
-                : pair;
+            pair = X509Certificate2.CreateFromPem(TextOf(certificate), text);
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException)
         {
             throw key.Fault($"the key does not match the first certificate in {certificate.Path}; "
                 + "copy both files of the same pair, with the node's certificate before any intermediates");
+        }
+
+        try
+        {
+            return TlsKeyStore.Admit(pair);
+        }
+        catch (CryptographicException e)
+        {
+            throw key.Fault($"the system's key store does not take the key ({e.Message}); "
+                + "run the node under an account whose user profile is loaded");
         }
 
         bool Has(string mark) => text.Contains(mark, StringComparison.Ordinal);

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Configuration;
 using KvNode.Access;
+using KvNode.Platform;
 
 namespace KvNode.Remoting.Tls;
 
@@ -50,7 +51,10 @@ internal sealed class PfxFiles
     {
         try
         {
-            return X509CertificateLoader.LoadPkcs12CollectionFromFile(path, password);
+            var all = X509CertificateLoader.LoadPkcs12CollectionFromFile(path, password);
+            foreach (var certificate in all)
+                TlsKeyStore.RemoveAtExit(certificate);
+            return all;
         }
         catch (CryptographicException) when (File.ReadAllText(path).Contains("-----BEGIN ", StringComparison.Ordinal))
         {
