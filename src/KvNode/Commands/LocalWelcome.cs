@@ -1,19 +1,26 @@
+using KvNode.Platform;
+
 namespace KvNode.Commands;
 
 /// <summary>The text that tells how to use a local cluster. Its indented lines can be pasted into a shell.</summary>
 internal static class LocalWelcome
 {
+    private const string KeyVariable = "KV_API_KEY";
+
     public static string Of(LocalCluster cluster, DateTimeOffset now)
     {
         var (nodes, access) = cluster;
-        var authorities = access is null ? null : Quote(access.Authorities);
-        var key = access?.AdminKey ?? "$KV_API_KEY";
-        var curl = access is null ? "curl -i" : $"curl -i --cacert {authorities} -H \"Authorization: Bearer {key}\"";
-        var pbm = access is null ? Pbm : $"{Pbm} --ca {authorities}";
+        var shell = ShellWords.Here;
+        var key = access?.AdminKey ?? shell.Variable(KeyVariable);
+        var curl = access is null
+            ? $"{shell.Curl} -i"
+            : $"{shell.Curl} -i {shell.CurlTrusting(access.Authorities)} -H \"Authorization: Bearer {key}\"";
+        var pbm = access is null ? Pbm(shell) : $"{Pbm(shell)} --ca {shell.Quote(access.Authorities)}";
+        var place = shell.IsPowerShell ? "in PowerShell" : "here";
         return $"""
             {string.Join('\n', nodes.Select(node => node.Url))}
-            {(access is null ? "" : $"\n{KeyAdvice(access, now)}\n")}
-            Open one of {(access is null ? "them" : "the addresses")} in a browser, or try it here:
+            {(access is null ? "" : $"\n{KeyAdvice(access, now, shell)}\n")}
+            Open one of {(access is null ? "them" : "the addresses")} in a browser, or try it {place}:
 
               {curl} -X PUT --data hello '{nodes[0].Url}/v0/entity?id=greeting'
               {curl} '{nodes[^1].Url}/v0/entity?id=greeting'
@@ -25,23 +32,20 @@ internal static class LocalWelcome
     }
 
     /// <summary>Looks in the working directory (a clone), then beside this program; else relies on PATH.</summary>
-    private static string Pbm
+    private static string Pbm(ShellWords shell)
     {
-        get
-        {
-            var beside = Path.Combine(Path.GetDirectoryName(Environment.ProcessPath)!, "pbm");
-            return File.Exists("pbm") ? "./pbm" : File.Exists(beside) ? Quote(beside) : "pbm";
-        }
+        var script = shell.ScriptFile("pbm");
+        var beside = Path.Combine(Path.GetDirectoryName(Environment.ProcessPath)!, shell.ProgramFile("pbm"));
+        return File.Exists(script) ? $"./{script}" : File.Exists(beside) ? shell.Call([beside]) : "pbm";
     }
 
-    private static string KeyAdvice(LocalAccess access, DateTimeOffset now)
+    private static string KeyAdvice(LocalAccess access, DateTimeOffset now, ShellWords shell)
     {
         if (access.AdminKey is { } key)
-            return $"The admin API key is shown only this once:\n\n  export KV_API_KEY={key}";
-        var add = $"{string.Join(' ', NodeProcess.Program.Select(Quote))} secure key add admin-{now:yyyyMMdd-HHmmss}";
-        return "Set KV_API_KEY to an existing API key, or make a new one, which works within two seconds:\n\n"
-            + $"  export KV_API_KEY=$({add} --admin --dir {Quote(access.KeysFolder)})";
+            return $"The admin API key is shown only this once:\n\n  {shell.Set(KeyVariable, key)}";
+        var add = $"{shell.Call(NodeProcess.Program)} secure key add admin-{now:yyyyMMdd-HHmmss} "
+            + $"--admin --dir {shell.Quote(access.KeysFolder)}";
+        return $"Set {KeyVariable} to an existing API key, or make a new one, which works within two seconds:\n\n"
+            + $"  {shell.SetToOutput(KeyVariable, add)}";
     }
-
-    private static string Quote(string word) => $"'{word.Replace("'", @"'\''")}'";
 }
