@@ -30,7 +30,9 @@ internal static class ListenSockets
             {
                 sockets.ForEach(socket => socket.Dispose());
                 // A port that is free on one address may be taken on another: the next attempt gets another one.
-                if (port != 0 || attempt == Attempts || error.SocketErrorCode != SocketError.AddressAlreadyInUse)
+                // Windows denies access to a port that is reserved, or bound exclusively.
+                var isTaken = error.SocketErrorCode is SocketError.AddressAlreadyInUse or SocketError.AccessDenied;
+                if (port != 0 || attempt == Attempts || !isTaken)
                     throw;
             }
         }

@@ -26,6 +26,12 @@ internal static class BackupCommand
             return ExitCode.BadUsage;
         }
 
+        if (NodeStorage.WhyUnsupported(settings) is { } unsupported)
+        {
+            await Console.Error.WriteLineAsync(unsupported);
+            return ExitCode.Failure;
+        }
+
         using var loggers = ConsoleLoggers.Create(settings.Log);
         var log = loggers.CreateLogger(typeof(BackupCommand));
         try

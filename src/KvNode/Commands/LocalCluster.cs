@@ -1,4 +1,5 @@
 using KvNode.Access;
+using KvNode.Hosting;
 using KvNode.Settings;
 
 namespace KvNode.Commands;
@@ -9,7 +10,7 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes, Loca
 {
     /// <param name="secure">Makes a secure folder in the data folder, unless the configuration names one.</param>
     /// <exception cref="SettingsException">The configuration, node count or ports are invalid.</exception>
-    /// <exception cref="IOException">The secure folder cannot be written.</exception>
+    /// <exception cref="IOException">No node can run here, or the secure folder cannot be written.</exception>
     public static async Task<LocalCluster> MakeAsync(
         int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments, bool secure, DateTimeOffset now)
     {
@@ -17,6 +18,8 @@ internal sealed record LocalCluster(IReadOnlyList<LocalCluster.Node> Nodes, Loca
             throw new SettingsException($"--nodes {nodes}: must be at least 1");
         var first = NodeSettings.Read(ConfigLayers.Load(files, assignments));
         CheckPorts(nodes, first, secure || first.Access.IsOn);
+        if (NodeStorage.WhyUnsupported(first) is { } unsupported)
+            throw new IOException(unsupported);
 
         LocalAccess? access = null;
         if (first.Access.Folder is { } given)

@@ -38,6 +38,12 @@ internal static class RunCommand
             return ExitCode.BadUsage;
         }
 
+        if (NodeStorage.WhyUnsupported(settings) is { } unsupported)
+        {
+            await Console.Error.WriteLineAsync(unsupported);
+            return ExitCode.Failure;
+        }
+
         RocksLibrary.Register();
         EnsureTwoPoolThreads();
         using var trimming = NativeHeap.KeepTrimmed(TimeProvider.System);
@@ -114,7 +120,7 @@ internal static class RunCommand
         }
         catch (Exception e)
         {
-            NodeLog.Failed(log, StartFault.IsExpected(e) ? null : e, StartFault.CauseOf(e).Message);
+            NodeLog.Failed(log, StartFault.IsExpected(e) ? null : e, ReservedPorts.Explain(StartFault.CauseOf(e)));
             return ExitCode.Failure;
         }
     }

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.ExceptionServices;
+using KvNode.Platform;
 using KvNode.Settings;
 using KvNode.Storage;
 
@@ -11,6 +12,10 @@ internal static class NodeStorage
     /// <exception cref="IOException">It cannot be opened, or another node uses it.</exception>
     public static INodeStorage Open(NodeSettings settings) =>
         settings.Database.Class is { } type ? Make(type, settings) : new FolderStorage(settings);
+
+    /// <returns>Null unless the storage needs RocksDB, and that cannot run here.</returns>
+    public static string? WhyUnsupported(NodeSettings settings) =>
+        settings.Database is { Class: null, IsPostgres: false } ? RocksLibrary.WhyUnusable() : null;
 
     private static INodeStorage Make(Type type, NodeSettings settings)
     {
