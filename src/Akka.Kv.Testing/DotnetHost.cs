@@ -11,6 +11,7 @@ internal static class DotnetHost
     {
         string?[] folders =
         [
+            .. EmulatedFolders(),
             Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "..", "..", ".."),
             Path.GetDirectoryName(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH")),
             Environment.GetEnvironmentVariable("DOTNET_ROOT"),
@@ -19,7 +20,7 @@ internal static class DotnetHost
         var name = OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet";
         var hosts = folders
             .Where(folder => !string.IsNullOrEmpty(folder))
-            .Select(folder => new FileInfo(Path.Combine(folder!, name)))
+            .Select(folder => new FileInfo(Path.Combine(folder!.Trim('"'), name)))
             .Where(host => host.Exists)
             .Select(host => (host.ResolveLinkTarget(returnFinalTarget: true) ?? host).FullName)
             .Distinct();
@@ -27,6 +28,21 @@ internal static class DotnetHost
             $"The test node needs the ASP.NET Core runtime {NodeRuntime} or newer, and no dotnet here has it "
             + $"(found: {string.Join(", ", hosts.DefaultIfEmpty("none"))}). "
             + $"Install the .NET {NodeRuntime} SDK, or add its folder to PATH.");
+    }
+
+    /// <summary>RocksDB has no build for Windows on Arm or x86, so .NET for x64 comes first there.</summary>
+    private static string?[] EmulatedFolders()
+    {
+        if (!OperatingSystem.IsWindows() || RuntimeInformation.ProcessArchitecture == Architecture.X64)
+            return [];
+        // Unlike ProgramFiles, this names the 64-bit folder in a 32-bit process too.
+        var programs = Environment.GetEnvironmentVariable("ProgramW6432");
+        var below = RuntimeInformation.OSArchitecture == Architecture.Arm64 ? @"dotnet\x64" : "dotnet";
+        return
+        [
+            Environment.GetEnvironmentVariable("DOTNET_ROOT_X64"),
+            programs is null ? null : Path.Combine(programs, below),
+        ];
     }
 
     private static bool RunsNode(string host)

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace Akka.Kv.Testing;
@@ -10,6 +11,7 @@ internal sealed class NodeProcess : IDisposable
 {
     private const int LogLines = 1000;
     private static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan DeleteTimeout = TimeSpan.FromSeconds(5);
 
     private readonly TaskCompletionSource<string?> _url = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentQueue<string> _log = new();
@@ -21,6 +23,7 @@ internal sealed class NodeProcess : IDisposable
     {
         command.WorkingDirectory = Folder;
         command.RedirectStandardInput = command.RedirectStandardOutput = command.RedirectStandardError = true;
+        command.StandardOutputEncoding = command.StandardErrorEncoding = Encoding.UTF8;
         command.CreateNoWindow = true;
         try
         {
@@ -84,8 +87,28 @@ internal sealed class NodeProcess : IDisposable
             }
 
             process.StandardInput.Dispose();
-            if (Directory.Exists(Folder))
-                Directory.Delete(Folder, recursive: true);
+            // On Windows, a virus scanner or the indexer may hold a file for a moment. The last try reports a failure.
+            if (!OperatingSystem.IsWindows() || !SpinWait.SpinUntil(TryDeleteFolder, DeleteTimeout))
+                DeleteFolder();
+        }
+    }
+
+    private void DeleteFolder()
+    {
+        if (Directory.Exists(Folder))
+            Directory.Delete(Folder, recursive: true);
+    }
+
+    private bool TryDeleteFolder()
+    {
+        try
+        {
+            DeleteFolder();
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
         }
     }
 
