@@ -6,7 +6,7 @@ public sealed class DevicePathTests
 {
     [Theory]
     [InlineData("/dev/null", true)]
-    [InlineData("/proc/self/fd/3", true)]
+    [InlineData("/dev/fd/3", true)]
     [InlineData("/dev/shm/export.jsonl", false)]
     [InlineData("/devices/export.jsonl", false)]
     public void A_device_of_Unix_is_known_by_its_folder(string path, bool isDevice) =>
