@@ -41,12 +41,48 @@ internal static class Repairs
         Eventually.Holds(() => nodes.All(node => node.Host.Status.IsReady), "the nodes are ready", Patience);
 
     /// <summary>Returns when these nodes are the members, and no move is under way.</summary>
-    public static Task AreTheRing(params TestNode[] nodes) => Eventually.Holds(
-        () => Task.FromResult(nodes.Select(node => node.Host.Replication.Ring)),
-        rings => rings.All(ring => !ring.IsMoving && ring.Members.Length == nodes.Length
-            && nodes.All(node => ring.Find(node.Address) is not null)),
-        "the move has ended",
-        Patience);
+    /// <exception cref="TimeoutException">Describes each node's ring.</exception>
+    public static async Task AreTheRing(params TestNode[] nodes)
+    {
+        try
+        {
+            await Eventually.Holds(
+                () => Task.FromResult(nodes.Select(node => node.Host.Replication.Ring)),
+                rings => rings.All(ring => !ring.IsMoving && ring.Members.Length == nodes.Length
+                    && nodes.All(node => ring.Find(node.Address) is not null)),
+                "the move has ended",
+                Patience);
+        }
+        catch (TimeoutException e)
+        {
+            var views = string.Join("\n", await Task.WhenAll(nodes.Select(Describe)));
+            throw new TimeoutException($"the move has not ended within {Patience.TotalSeconds} s\n{views}", e);
+        }
+    }
+
+    private static async Task<string> Describe(TestNode node)
+    {
+        var (host, ring) = (node.Host, node.Host.Replication.Ring);
+        var stage = ring.Former is not null ? "catching up" : ring.Next is not null ? "copying" : "at rest";
+        var peers = host.Replication.Peers.Others.Select(peer => $"{peer.Member.Address} {peer.Condition}");
+        return $"{node.Address}: version {ring.Version:x16}, {stage}, {await Progress(node, ring.Version)}\n"
+            + $"status: {host.Status.Condition}, wants a restart: {host.WantsRestart}\n"
+            + $"peers: {string.Join("; ", peers)}\n{ring.State}";
+    }
+
+    private static async Task<string> Progress(TestNode node, ulong version)
+    {
+        try
+        {
+            var reply = await node.Host.System.ActorSelection($"/user/{TreeServer.Name}")
+                .Ask<ReplicaReply>(new ReadRoots([]) { Ring = version }, Eventually.Soon);
+            return reply is Roots { HasMoved: true } ? "has finished its part" : "has not finished its part";
+        }
+        catch (Exception e) when (e is AkkaException or OperationCanceledException or InvalidOperationException)
+        {
+            return $"does not answer ({e.Message})";
+        }
+    }
 
     /// <summary>Far below 0 while the node builds its trees.</summary>
     private static async Task<long> Rows(TestNode node)
