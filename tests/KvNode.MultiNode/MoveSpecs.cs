@@ -43,6 +43,28 @@ public sealed class MoveSpecs : IAsyncLifetime
         Assert.Contains("has left", (await Assert.ThrowsAsync<IOException>(() => First.Join(third))).Message);
     }
 
+    [Fact]
+    public async Task Two_nodes_that_draw_the_same_ordinal_both_join()
+    {
+        var rivals = _cluster.AddRivals();
+        await Task.WhenAll(rivals.Select(node => node.Join(First, Two)));
+
+        // If one has heard of the other before it drew, neither restarts.
+        await Eventually.Holds(
+            () => rivals.Any(node => node.Host.WantsRestart) || First.Host.Replication.Ring.Members.Length == 3,
+            "one takes another ordinal",
+            Repairs.Patience);
+        if (Array.Find(rivals, node => node.Host.WantsRestart) is { } loser)
+        {
+            await loser.Stop();
+            await loser.Join(First, Two);
+        }
+
+        await Repairs.AreTheRing([.. _cluster.Nodes]);
+        await _cluster.Nodes.Hold(2 * Keys);
+        await First.AssertFilled(Keys);
+    }
+
     [Fact, Needs(Need.Time)]
     public async Task A_node_whose_rows_are_rolled_back_to_before_a_move_sheds_them_again()
     {

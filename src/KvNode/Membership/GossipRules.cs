@@ -39,7 +39,7 @@ internal sealed class GossipRules(string address, RingState initial, RingGate ga
             return NewsVerdict.SenderOutdated;
         if (RingLineage.IsDead(Known, news.Node, other))
             return NewsVerdict.SenderDead;
-        Known = WithOwnIncarnation(Known.Merge(other));
+        Known = WithOwnIncarnation(WithOwnJoin(Known.Merge(other)));
         return NewsVerdict.Merged;
     }
 
@@ -93,6 +93,21 @@ internal sealed class GossipRules(string address, RingState initial, RingGate ga
     public void OnSaveFailed() => _isBackingOff = true;
 
     public void OnBackoffOver() => _isBackingOff = false;
+
+    /// <summary>
+    /// Gives this node another ordinal if the merge has given its own to a node that joined at the same time. No other
+    /// node remembers the join then. <see cref="OwnPlace"/> restarts the node once the new ordinal is saved.
+    /// </summary>
+    private RingState WithOwnJoin(RingState merged)
+    {
+        if (Known.Find(address) is not { IsJoiner: true } own || merged.Find(address) is not null)
+            return merged;
+        var isDisplaced = merged.Nodes.Any(node => node.Ordinal == own.Ordinal && node.Address != own.Address);
+        if (!isDisplaced || merged.Nodes.Length >= HashRing.MaxMembers)
+            return merged;
+        var free = new TakeIn(address).ApplyTo(merged).Find(address)!.Ordinal;
+        return merged.With(own with { Ordinal = free });
+    }
 
     /// <summary>Keeps this node's incarnation above that of any lost data folder that the peers remember.</summary>
     private RingState WithOwnIncarnation(RingState ring)

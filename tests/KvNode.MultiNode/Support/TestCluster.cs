@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Membership;
 using KvNode.Ring;
 
 namespace KvNode.MultiNode.Support;
@@ -54,10 +55,26 @@ internal sealed class TestCluster : IAsyncDisposable
     public static TestCluster Empty() => new();
 
     /// <summary>Makes one more node, and does not start it.</summary>
-    public TestNode Add()
+    /// <remarks>
+    /// It draws an ordinal of its own. Of two joiners with the same one, one has to restart, which a
+    /// <see cref="TestNode"/> does not do by itself.
+    /// </remarks>
+    public TestNode Add() => AddWhere(node => Nodes.All(other => OrdinalOf(other) != OrdinalOf(node)));
+
+    /// <summary>Makes two more nodes that draw the same ordinal if they join at once.</summary>
+    public TestNode[] AddRivals()
     {
-        Nodes = [.. Nodes, NodeOf(Nodes.Count, TimeSpan.Zero, relay: null)];
-        return Nodes[^1];
+        var firsts = new Dictionary<int, TestNode>();
+        while (true)
+        {
+            // Each candidate has a folder of its own, since any two may be the pair.
+            var node = NodeOf(Nodes.Count + 1000 + firsts.Count, TimeSpan.Zero, relay: null);
+            if (firsts.TryAdd(OrdinalOf(node), node))
+                continue;
+            TestNode[] rivals = [firsts[OrdinalOf(node)], node];
+            Nodes = [.. Nodes, .. rivals];
+            return rivals;
+        }
     }
 
     /// <summary>Each node is given the ring in another order: itself first.</summary>
@@ -85,6 +102,18 @@ internal sealed class TestCluster : IAsyncDisposable
         await Task.WhenAll(Nodes.Select(node => node.DisposeAsync().AsTask()));
         _relays.ForEach(relay => relay.Dispose());
         _folder.Dispose();
+    }
+
+    private static int OrdinalOf(TestNode joiner) =>
+        new TakeIn(joiner.Address).ApplyTo(RingState.Of("founder:1")).Find(joiner.Address)!.Ordinal;
+
+    private TestNode AddWhere(Func<TestNode, bool> fits)
+    {
+        var node = NodeOf(Nodes.Count, TimeSpan.Zero, relay: null);
+        if (!fits(node))
+            return AddWhere(fits);
+        Nodes = [.. Nodes, node];
+        return node;
     }
 
     private TestNode NodeOf(int index, TimeSpan clockOffset, Relay? relay) =>

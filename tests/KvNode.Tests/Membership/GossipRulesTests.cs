@@ -89,6 +89,38 @@ public sealed class GossipRulesTests
         Assert.Equal(incarnation, rules.Known.Find(Self)!.Incarnation);
     }
 
+    [Theory]
+    [InlineData(RingStatus.Joining)]
+    [InlineData(RingStatus.Up)]
+    public void A_joiner_that_loses_its_ordinal_takes_another(RingStatus rival)
+    {
+        var joiner = new RingNode(7, "d:1", RingStatus.Joining, 10, 11);
+        var rules = new GossipRules(joiner.Address, Pair.With(joiner), new RingGate(joiner.Address));
+        var other = Pair.With(new RingNode(7, "c:1", rival, 20, 20));
+
+        rules.Hear(NewsOf(other), other);
+
+        var own = rules.Known.Find(joiner.Address)!;
+        Assert.NotEqual(joiner.Ordinal, own.Ordinal);
+        Assert.Equal(joiner with { Ordinal = own.Ordinal }, own);
+        Assert.True(rules.Known.Includes(other));
+        Assert.True(rules.Known.Includes(Pair.With(joiner)));
+    }
+
+    [Theory]
+    [InlineData(1, "c:1", false)]
+    [InlineData(0, "d:1", true)]
+    public void A_cancelled_or_dead_joiner_takes_no_other_ordinal(int turns, string holder, bool isDead)
+    {
+        var joiner = new RingNode(7, "d:1", RingStatus.Joining, 10, 10) { Turns = turns };
+        var rules = new GossipRules(joiner.Address, Pair.With(joiner), new RingGate(joiner.Address));
+        var other = Pair.With(new RingNode(7, holder, RingStatus.Joining, 10, 10) { IsDead = isDead });
+
+        rules.Hear(NewsOf(other), other);
+
+        Assert.Equal(other.Version, rules.Known.Version);
+    }
+
     [Fact]
     public void A_dead_node_changes_nothing() =>
         Assert.Throws<InvalidOperationException>(() => RulesOf(WithDead(Self)).Propose(new TakeIn("c:1"), now: 50));
