@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Security.Cryptography;
 using KvNode.Settings;
 
 namespace KvNode.Commands.Secure;
@@ -125,6 +126,12 @@ internal static class SecureCommand
             {
                 await Notes(parsed).WriteLineAsync(e.Message);
                 return e is SettingsException ? ExitCode.BadUsage : ExitCode.Failure;
+            }
+            catch (CryptographicException e)
+            {
+                await Notes(parsed).WriteLineAsync(
+                    $"This system's cryptography has failed ({e.Message}). Run the command on another machine.");
+                return ExitCode.Failure;
             }
         });
         return command;
