@@ -1,3 +1,5 @@
+using Akka.Kv.Client.Transport.Calls;
+
 namespace Akka.Kv.Client;
 
 /// <summary>A <see cref="KvClient"/>, or a test's substitute for one.</summary>
@@ -8,6 +10,16 @@ public interface IKvClient
     /// <returns>Null if it has no value.</returns>
     /// <exception cref="KvException">The read was refused, or no node served it in time.</exception>
     Task<KvEntry?> GetAsync(string key, CancellationToken cancellationToken = default);
+
+    /// <summary>Reads a key, but waits neither for a ring that is down nor behind a burst of other calls.</summary>
+    /// <remarks>
+    /// By default it calls <see cref="GetAsync"/>, and a <see cref="KvClient"/> to which that forwards fails fast. So a
+    /// decorator need not implement it. A mocking library replaces the default: set this member up too.
+    /// </remarks>
+    /// <returns>Null if the key has no value.</returns>
+    /// <exception cref="KvException">The read was refused, or no node served it in time.</exception>
+    Task<KvEntry?> GetOrFailFastAsync(string key, CancellationToken cancellationToken = default) =>
+        FailFastScope.RunAsync(() => GetAsync(key, cancellationToken));
 
     /// <summary>Stores a value. It expires after <paramref name="ttl"/>, or never if that is null.</summary>
     /// <returns>The version of the write.</returns>

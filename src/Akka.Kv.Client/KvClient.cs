@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Akka.Kv.Client.Batches;
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.SendOnce;
 using Akka.Kv.Client.Watches;
 
@@ -60,7 +61,20 @@ public sealed class KvClient : IKvClient, IDisposable
 
     /// <inheritdoc/>
     public Task<KvEntry?> GetAsync(string key, CancellationToken cancellationToken = default) =>
-        _requests.GetAsync(key, Ring.NewDeadline(), cancellationToken);
+        FailFastScope.IsActive
+            ? GetOrFailFastAsync(key, cancellationToken)
+            : _requests.GetAsync(key, Ring.NewDeadline(), cancellationToken);
+
+    /// <summary>Reads a key, but waits neither for a ring that is down nor behind a burst of other calls.</summary>
+    /// <remarks>
+    /// A node has half of <see cref="KvClientOptions.AttemptTimeout"/> to answer, and the read has time for two that
+    /// hang. Once all nodes have been failing for a fifth of that timeout, it fails within a twentieth of it. It also
+    /// fails when several nodes find no quorum for the key.
+    /// </remarks>
+    /// <returns>Null if the key has no value.</returns>
+    /// <exception cref="KvException">The read was refused, or no node served it in time.</exception>
+    public Task<KvEntry?> GetOrFailFastAsync(string key, CancellationToken cancellationToken = default) =>
+        _requests.GetAsync(key, Ring.NewFastDeadline(), cancellationToken);
 
     /// <inheritdoc/>
     public Task<KvVersion> PutAsync(

@@ -72,6 +72,13 @@ internal sealed class Ring : IDisposable
     /// <summary>The limits of a call that starts now.</summary>
     public Deadline NewDeadline() => new(Clock.Now + Timeouts.Call, Timeouts.Attempt);
 
+    /// <summary>The limits of a read that starts now, and has time for two nodes that hang.</summary>
+    public Deadline NewFastDeadline()
+    {
+        var limit = TimeSpan.FromTicks(Math.Min(Timeouts.Call.Ticks, (Timeouts.Attempt * 1.2).Ticks));
+        return new(Clock.Now + limit, Timeouts.Attempt / 2) { FailsFast = true };
+    }
+
     /// <summary>Sends a read, or a write for a single key.</summary>
     /// <exception cref="KvException">No answer came that <paramref name="read"/> could have.</exception>
     public async Task<T> SendAsync<T>(
@@ -147,6 +154,6 @@ internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
     /// <summary>The call does not queue behind ordinary ones, and no wait extends its time.</summary>
     public bool IsUrgent { get; init; }
 
-    /// <summary>The call does not wait for a ring that is down.</summary>
+    /// <summary>The call waits neither for a ring that is down nor behind ordinary calls.</summary>
     public bool FailsFast { get; init; }
 }
