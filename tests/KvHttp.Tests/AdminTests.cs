@@ -30,7 +30,9 @@ public sealed class AdminTests : IAsyncLifetime
         var get = await _listener.SendAsync("GET", "/v0/cluster");
         var head = await _listener.SendAsync("HEAD", "/v0/cluster");
 
-        Assert.Equal((200, "application/json", "no-store"), (get.Status, get["Content-Type"], get["Cache-Control"]));
+        Assert.Equal(
+            (200, "application/json; charset=utf-8", "no-store"),
+            (get.Status, get["Content-Type"], get["Cache-Control"]));
         Assert.Equal(JsonSerializer.Serialize(Cluster, AdminJson.Default.ClusterReport), get.Text);
         Assert.Equal((200, get["Content-Length"]), (head.Status, head["Content-Length"]));
     }

@@ -108,7 +108,7 @@ public sealed class ContractTests : IAsyncLifetime
 
         var head = await client.ReadAsync(toHead: true);
 
-        Assert.Equal((status, "application/problem+json"), (head.Status, head["Content-Type"]));
+        Assert.Equal((status, "application/problem+json; charset=utf-8"), (head.Status, head["Content-Type"]));
         Assert.Equal(get["Content-Length"], head["Content-Length"]);
         Assert.Equal(200, (await client.ReadAsync()).Status);
     }

@@ -48,7 +48,7 @@ public sealed class EntityAnswerTests : IAsyncLifetime
         Assert.Equal((200, "6", ""), (head.Status, head["Content-Length"], head.Text));
         Assert.Equal((get["ETag"], get["Last-Modified"], get["Kv-Acks"]),
             (head["ETag"], head["Last-Modified"], head["Kv-Acks"]));
-        Assert.Equal((404, "application/problem+json"), (missing.Status, missing["Content-Type"]));
+        Assert.Equal((404, "application/problem+json; charset=utf-8"), (missing.Status, missing["Content-Type"]));
         Assert.Equal("value1", get.Text);
     }
 

@@ -16,7 +16,7 @@ public sealed class HealthTests : IAsyncLifetime
         var get = await _listener.SendAsync("GET", path);
         var head = await _listener.SendAsync("HEAD", path);
 
-        Assert.Equal((200, "application/json", body), (get.Status, get["Content-Type"], get.Text));
+        Assert.Equal((200, "application/json; charset=utf-8", body), (get.Status, get["Content-Type"], get.Text));
         Assert.Equal((200, get["Content-Length"]), (head.Status, head["Content-Length"]));
     }
 

@@ -26,7 +26,7 @@ public sealed class KeysTests : IAsyncLifetime
 
         var answer = await Get("values=1");
 
-        Assert.Equal(("application/json", "2/3"), (answer["Content-Type"], answer["Kv-Acks"]));
+        Assert.Equal(("application/json; charset=utf-8", "2/3"), (answer["Content-Type"], answer["Kv-Acks"]));
         Assert.Equal(
             """{"entries":[{"key":"a","version":"1a1fc30134807e32","value":"aGk="},"""
                 + """{"key":"b\r\n\"é","version":"0000000000000001","expiresAt":5,"value":""}],"next":"c"}""",

@@ -109,7 +109,7 @@ public sealed class MalformedRequestTests : IAsyncLifetime
         await client.SendAsync("HEAD /v0/entity?id=k HTTP/1.1\r\n\r\n");
 
         var answer = await client.ReadAsync(toHead: true);
-        Assert.Equal((400, "application/problem+json"), (answer.Status, answer["Content-Type"]));
+        Assert.Equal((400, "application/problem+json; charset=utf-8"), (answer.Status, answer["Content-Type"]));
         Assert.True(await client.IsClosedAsync(), "a body followed, or the connection was kept");
     }
 

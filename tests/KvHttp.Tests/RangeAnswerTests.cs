@@ -101,7 +101,8 @@ public sealed class RangeAnswerTests
         await client.SendAsync(Listener.Request("GET", All, null, $"Accept: {accept}"));
 
         var head = await client.ReadAsync();
-        Assert.Equal(lines ? "application/x-ndjson" : "application/octet-stream", head["Content-Type"]);
+        Assert.Equal(
+            lines ? "application/x-ndjson; charset=utf-8" : "application/octet-stream", head["Content-Type"]);
         var chunk = Encoding.UTF8.GetString(Assert.Single(await client.ReadChunksAsync()));
         Assert.Equal(lines ? "{\"key\":\"a\",\"value\":\"MQ==\",\"version\":\"1a1fc30134807e32\"}\n" : "a\n1", chunk);
     }

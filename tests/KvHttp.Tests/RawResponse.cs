@@ -13,7 +13,7 @@ internal sealed record RawResponse(int Status, string Reason, IReadOnlyDictionar
     /// <summary>The body as a problem document, after the checks that hold for each of them.</summary>
     public JsonElement Problem()
     {
-        Assert.Equal("application/problem+json", this["Content-Type"]);
+        Assert.Equal("application/problem+json; charset=utf-8", this["Content-Type"]);
         var problem = JsonDocument.Parse(Body).RootElement;
         Assert.Equal(Status, problem.GetProperty("status").GetInt32());
         Assert.StartsWith("urn:akka-kv:problem:", problem.GetProperty("type").GetString());

@@ -36,6 +36,13 @@ public sealed partial class WebTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Every_file_names_its_charset()
+    {
+        foreach (var (path, _) in WebFiles.Load())
+            Assert.EndsWith("; charset=utf-8", (await _listener.SendAsync("GET", path))["Content-Type"]);
+    }
+
+    [Fact]
     public async Task A_browser_may_load_nothing_from_elsewhere_and_nobody_may_frame_the_page()
     {
         var page = await _listener.SendAsync("GET", "/");

@@ -41,6 +41,7 @@ public sealed class GuardTests
 
         using var answer = await http.SendAsync(request);
         Assert.Equal(status, answer.StatusCode);
+        Assert.Equal("utf-8", answer.Content.Headers.ContentType?.CharSet);
         Assert.Equal(
             status == HttpStatusCode.OK,
             (await answer.Content.ReadAsStringAsync()).Contains("hello", StringComparison.Ordinal));

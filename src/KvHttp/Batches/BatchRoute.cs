@@ -136,7 +136,7 @@ internal sealed class BatchRoute
     {
         using var transfer = new SlowTransfer(_admission.Memory, _settings, size);
         await using var cutOff = transfer.CutOff.Register(context.Abort);
-        context.Response.ContentType = "application/json";
+        context.Response.ContentType = ContentTypes.Json;
         BatchExpiry.TellTime(context.Response, _settings.TimeProvider);
         await context.Response.StartAsync();
         using var json = new Utf8JsonWriter(context.Response.BodyWriter, EntryJson.Options);

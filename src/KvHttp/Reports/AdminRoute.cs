@@ -46,7 +46,7 @@ internal sealed class AdminRoute(
         try
         {
             var report = await reporter.Ask<T>(request, patience);
-            await context.SendAsync(200, "application/json", JsonSerializer.SerializeToUtf8Bytes(report, type));
+            await context.SendAsync(200, ContentTypes.Json, JsonSerializer.SerializeToUtf8Bytes(report, type));
         }
         catch (AskTimeoutException)
         {

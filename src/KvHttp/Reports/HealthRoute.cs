@@ -11,12 +11,12 @@ internal sealed class HealthRoute(HttpSettings settings, INodeHealth health)
     private static readonly byte[] Ready = """{"status":"ready"}"""u8.ToArray();
 
     public ValueTask LiveAsync(HttpContext context) => health.Live
-        ? context.SendAsync(200, "application/json", Live)
+        ? context.SendAsync(200, ContentTypes.Json, Live)
         : context.RefuseAsync(Problems.NotLive(health.Reason));
 
     public ValueTask ReadyAsync(HttpContext context) => WhyNotReady() is { } reason
         ? context.RefuseAsync(Problems.NotReady(reason, settings.RetryAfter))
-        : context.SendAsync(200, "application/json", Ready);
+        : context.SendAsync(200, ContentTypes.Json, Ready);
 
     /// <summary>Looks twice: the reason has no meaning if the node has become ready meanwhile.</summary>
     private string? WhyNotReady()

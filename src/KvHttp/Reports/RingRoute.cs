@@ -8,7 +8,7 @@ namespace KvHttp.Reports;
 internal sealed class RingRoute(Func<RingShare> share)
 {
     public ValueTask HandleAsync(HttpContext context) => context.SendAsync(
-        200, "application/json", JsonSerializer.SerializeToUtf8Bytes(share(), RingJson.Default.RingShare));
+        200, ContentTypes.Json, JsonSerializer.SerializeToUtf8Bytes(share(), RingJson.Default.RingShare));
 }
 
 /// <param name="Zone">Null if the node has none.</param>

@@ -1,4 +1,5 @@
 using System.Reflection;
+using KvHttp.Responses;
 
 namespace KvHttp.Reports;
 
@@ -15,11 +16,11 @@ internal static class WebFiles
 
     private static string ContentType(string name) => Path.GetExtension(name) switch
     {
-        ".html" => "text/html; charset=utf-8",
-        ".css" => "text/css; charset=utf-8",
-        ".js" => "text/javascript; charset=utf-8",
-        ".json" => "application/json",
-        ".svg" => "image/svg+xml",
+        ".html" => "text/html" + ContentTypes.InUtf8,
+        ".css" => "text/css" + ContentTypes.InUtf8,
+        ".js" => "text/javascript" + ContentTypes.InUtf8,
+        ".json" => ContentTypes.Json,
+        ".svg" => "image/svg+xml" + ContentTypes.InUtf8,
         _ => throw new InvalidOperationException($"the embedded file {name} has no known media type"),
     };
 

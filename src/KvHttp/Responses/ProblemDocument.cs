@@ -13,7 +13,7 @@ namespace KvHttp.Responses;
 /// <param name="Detail">This occurrence, for a person.</param>
 internal sealed record ProblemDocument(string Type, string Title, int Status, string Detail)
 {
-    public const string ContentType = "application/problem+json";
+    public const string ContentType = "application/problem+json" + ContentTypes.InUtf8;
 
     private byte[]? _json;
 

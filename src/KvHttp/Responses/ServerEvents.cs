@@ -13,7 +13,7 @@ internal static class ServerEvents
 {
     public const string Route = "/v0/watch";
 
-    private const string ContentType = "text/event-stream";
+    private const string MediaType = "text/event-stream";
 
     /// <summary>
     /// True if a refusal must be sent as an <c>end</c> event: <c>EventSource</c> reconnects after a stream has ended,
@@ -24,7 +24,7 @@ internal static class ServerEvents
         && request is { Method: "GET", Path.Value: Route } && request.Query.ContainsKey("prefix")
         && MediaTypeHeaderValue.TryParseList(request.Headers.Accept, out var types)
         && types.Any(type =>
-            type.MediaType.Equals(ContentType, StringComparison.OrdinalIgnoreCase) && type.Quality is not 0);
+            type.MediaType.Equals(MediaType, StringComparison.OrdinalIgnoreCase) && type.Quality is not 0);
 
     public static async ValueTask RefuseAsync(HttpContext context, ProblemDocument problem)
     {
@@ -39,7 +39,7 @@ internal static class ServerEvents
     /// <param name="retry">How long the client should wait before it reconnects; null = as before.</param>
     public static async Task StartAsync(HttpContext context, TimeSpan? retry)
     {
-        context.Response.Headers.ContentType = ContentType;
+        context.Response.Headers.ContentType = MediaType + ContentTypes.InUtf8;
         // Without this, nginx holds events back until its buffer is full.
         context.Response.Headers["X-Accel-Buffering"] = "no";
         context.CloseAfterwards();

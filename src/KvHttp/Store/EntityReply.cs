@@ -38,7 +38,7 @@ internal static class EntityReply
                 if (added.Tag is { } stored)
                     AddValidators(context, stored, time.GetUtcNow());
                 AddExpiry(context, added.ExpiresAt);
-                return context.SendAsync(status, "text/plain", TextOf(added));
+                return context.SendAsync(status, ContentTypes.Text, TextOf(added));
             case ConditionFailed { Tag: { } current }:
                 context.Response.Headers.ETag = EntityTag.Of(current);
                 return RefuseCondition(context, ProblemOf(request, reply));

@@ -66,7 +66,7 @@ internal sealed class KeysRoute(
         lease.Resize((long)body.Capacity + body.WrittenCount);
         using var transfer = new SlowTransfer(admission.Memory, settings, body.WrittenCount);
         await using var cutOff = transfer.CutOff.Register(context.Abort);
-        await context.SendAsync(200, "application/json", body.WrittenMemory);
+        await context.SendAsync(200, ContentTypes.Json, body.WrittenMemory);
     }
 
     /// <returns>Null when the body holds the page; otherwise why there is none.</returns>

@@ -1,3 +1,4 @@
+using KvHttp.Responses;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
 
@@ -11,7 +12,7 @@ internal readonly record struct RangeForm(bool IsJson, bool IsChunked, bool HasS
 {
     public const string JsonLines = "application/x-ndjson";
 
-    public string ContentType => IsJson ? JsonLines : "application/octet-stream";
+    public string ContentType => IsJson ? JsonLines + ContentTypes.InUtf8 : "application/octet-stream";
 
     /// <summary>Chooses JSON lines when <c>Accept</c> names that type with a quality other than 0.</summary>
     public static RangeForm Of(HttpRequest request, bool hasSummary) => new(

@@ -83,7 +83,7 @@ function show(request, response, body, took) {
 function content(response, body) {
     if (body.byteLength === 0)
         return response.status === 200 && h('p', null, 'The value is empty.');
-    if (response.headers.get('Content-Type') === 'application/problem+json')
+    if (response.headers.get('Content-Type')?.split(';')[0] === 'application/problem+json')
         return problem(JSON.parse(new TextDecoder().decode(body)));
     const { isText, content: text, isWhole } = readable(body);
     return [

@@ -38,6 +38,16 @@ public sealed class OpenApiTests
             Assert.Empty(NamesIn(described, "content"));
     }
 
+    [Theory]
+    [MemberData(nameof(Answers))]
+    public async Task Every_answer_but_a_value_names_its_charset(
+        string method, string path, string status, string problem)
+    {
+        var type = (await Provocation.ProvokeAsync(method, path, status, problem))["Content-Type"];
+
+        Assert.Matches("^(|application/octet-stream|(?!application/octet-stream).+; charset=utf-8)$", type ?? "");
+    }
+
     public static IEnumerable<object[]> OtherProblems => ApiDescription.Answers
         .Where(answer => answer.Status == "default")
         .Select(answer => answer.Problem)

@@ -89,7 +89,7 @@ public sealed class EventStreamTests
 
         await client.SendAsync(Listener.Request("HEAD", Target));
 
-        Assert.Equal("text/event-stream", (await client.ReadAsync(toHead: true))["Content-Type"]);
+        Assert.Equal("text/event-stream; charset=utf-8", (await client.ReadAsync(toHead: true))["Content-Type"]);
         Assert.True(await client.IsClosedAsync());
     }
 
@@ -104,7 +104,7 @@ public sealed class EventStreamTests
         using var client = await listener.ConnectAsync();
         await client.SendAsync(Listener.Request("GET", target, null, headers));
         var head = await client.ReadAsync();
-        Assert.Equal((200, "text/event-stream"), (head.Status, head["Content-Type"]));
+        Assert.Equal((200, "text/event-stream; charset=utf-8"), (head.Status, head["Content-Type"]));
         using var body = new MemoryStream([.. (await client.ReadChunksAsync()).SelectMany(chunk => chunk)]);
         return [.. SseParser.Create(body, (_, data) => JsonNode.Parse(data)!).Enumerate()];
     }

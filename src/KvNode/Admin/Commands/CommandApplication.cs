@@ -42,6 +42,7 @@ internal sealed class CommandApplication(
         {
             var words = await JsonSerializer.DeserializeAsync(
                 context.Request.Body, WireTypes.Default.StringArray, context.RequestAborted) ?? [];
+            context.Response.ContentType = "application/x-ndjson; charset=utf-8";
             if (context.Request.Path == WireTypes.CommandPath)
                 await CarryOutAsync(words, context);
             else if (context.Request.Path == WireTypes.CompletionPath)
@@ -131,7 +132,7 @@ internal sealed class CommandApplication(
     {
         CommandLog.Refused(log, $"{context.Connection.RemoteIpAddress}", reason);
         context.Response.StatusCode = status;
-        context.Response.ContentType = WireTypes.RefusalType;
+        context.Response.ContentType = WireTypes.RefusalType + "; charset=utf-8";
         context.Response.Headers.Connection = "close";
         await context.Response.WriteAsync(reason);
     }
