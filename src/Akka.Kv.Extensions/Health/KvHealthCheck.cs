@@ -5,7 +5,8 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace Akka.Kv.Extensions.Health;
 
 /// <summary>Reads a key with the default quorum, and asks each configured node whether it is ready.</summary>
-internal sealed class KvHealthCheck(KvClient client, string probeKey) : IHealthCheck
+/// <remarks>The read fails fast, so that it does not wait behind a burst of other calls.</remarks>
+internal sealed class KvHealthCheck(IKvClient client, string probeKey) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
@@ -36,7 +37,7 @@ internal sealed class KvHealthCheck(KvClient client, string probeKey) : IHealthC
     {
         try
         {
-            await client.GetAsync(probeKey, cancellationToken).ConfigureAwait(false);
+            await client.GetOrFailFastAsync(probeKey, cancellationToken).ConfigureAwait(false);
             return null;
         }
         catch (KvException e)

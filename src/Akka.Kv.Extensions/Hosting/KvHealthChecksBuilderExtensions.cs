@@ -4,7 +4,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Microsoft.Extensions.DependencyInjection;
 
-/// <summary>Checks the ring through the client of <c>AddKvClient</c>.</summary>
+/// <summary>Checks the ring through the registered <c>IKvClient</c>, such as that of <c>AddKvClient</c>.</summary>
 public static class KvHealthChecksBuilderExtensions
 {
     /// <summary>Adds a check that fails if a quorum read does, and is degraded while a node is not ready.</summary>
