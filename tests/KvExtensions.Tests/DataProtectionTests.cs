@@ -93,6 +93,37 @@ public sealed class DataProtectionTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task Elements_that_the_ring_has_lost_stay_in_use_while_it_is_restored()
+    {
+        Repository.StoreElement(new("key"), "key");
+        Assert.Equal(["key"], Names);
+        Repository.StoreElement(new("revocation"), "revocation");
+        var saved = await _ring.Client.ListAsync(_prefix).ToListAsync();
+        foreach (var entry in saved)
+            await _ring.Client.DeleteAsync(entry.Key);
+
+        Repository.StoreElement(new("new"), "new");
+        Assert.Equal(["key", "new", "revocation"], Names);
+        Assert.Contains(_app.Log, line => line.Contains("Elements missing: 2."));
+        foreach (var entry in saved)
+        {
+            await _ring.Client.PutAsync(entry.Key, entry.Value);
+            Assert.Equal(["key", "new", "revocation"], Names);
+        }
+
+        await _ring.Client.DeleteAsync(saved[0].Key);
+        Assert.Equal(["new", "revocation"], Names);
+    }
+
+    [Fact]
+    public void The_last_element_can_be_deleted()
+    {
+        Repository.StoreElement(new("key"), "key");
+        Assert.True(Repository.DeleteElements(all => all.Single().DeletionOrder = 1));
+        Assert.Empty(Names);
+    }
+
     private static IDataProtector ProtectorOf(Application app) =>
         app.Get<IDataProtectionProvider>().CreateProtector("test");
 

@@ -14,6 +14,6 @@ public sealed class KvConfigurationOptions
     /// <remarks>The default writes to standard error, since configuration is built before logging.</remarks>
     public Action<KvConfigurationException> OnError { get; set; } = error => Console.Error.WriteLine(error.Message);
 
-    /// <summary>The clock for <see cref="RetryInterval"/>.</summary>
+    /// <summary>The clock for <see cref="RetryInterval"/>, and for the expiry of keys that the ring has lost.</summary>
     public TimeProvider TimeProvider { get; set; } = TimeProvider.System;
 }

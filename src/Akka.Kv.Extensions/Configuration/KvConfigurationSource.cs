@@ -7,7 +7,7 @@ namespace Akka.Kv.Extensions.Configuration;
 /// <param name="OwnsClient">Whether a watch disposes of the client that it got.</param>
 /// <param name="Path">A key or a prefix, as the user gave it.</param>
 internal sealed record KvConfigurationSource(
-    Func<KvClient> Client, bool OwnsClient, string Path, KvConfigurationOptions Options) : IConfigurationSource
+    Func<IKvClient> Client, bool OwnsClient, string Path, KvConfigurationOptions Options) : IConfigurationSource
 {
     /// <summary>The key that may hold a document; null if the path is only a prefix.</summary>
     public string? Key => Path is [] or [.., '/' or ':'] ? null : Path;

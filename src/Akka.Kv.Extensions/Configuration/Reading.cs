@@ -6,16 +6,18 @@ using Microsoft.Extensions.Configuration;
 namespace Akka.Kv.Extensions.Configuration;
 
 /// <summary>The settings that a source's entries stand for. Of two keys that give a setting, the deeper wins.</summary>
-/// <remarks>Unless a document is broken they depend only on the entries, so all instances agree.</remarks>
+/// <remarks>Unless a document is broken or a key is lost, all instances agree on them.</remarks>
 internal sealed class Reading
 {
     /// <summary>The last good content of each key that holds a document.</summary>
     private readonly Dictionary<string, IDictionary<string, string?>> _documents = new(StringComparer.Ordinal);
 
-    /// <param name="entries">In ordinal order.</param>
+    /// <param name="held">In ordinal order.</param>
     /// <param name="last">The reading that this one replaces.</param>
-    public Reading(string prefix, IEnumerable<KvEntry> entries, Reading? last)
+    public Reading(string prefix, HeldEntry[] held, Reading? last)
     {
+        Held = held;
+        var entries = held.Select(one => one.Entry);
         var named = new Dictionary<string, KvEntry>(StringComparer.OrdinalIgnoreCase);
         // Consul marks a folder with an empty key.
         foreach (var entry in entries.Where(entry => entry.Value.Length > 0 || !entry.Key.EndsWith('/')))
@@ -34,6 +36,10 @@ internal sealed class Reading
         foreach (var (name, entry) in named.OrderBy(pair => pair.Key.Length))
             AddNamed(name, entry, last);
     }
+
+    public HeldEntry[] Held { get; }
+
+    public IEnumerable<string> LostKeys => Held.Where(one => one.IsLost).Select(one => one.Entry.Key);
 
     public Dictionary<string, string?> Settings { get; } = new(StringComparer.OrdinalIgnoreCase);
 

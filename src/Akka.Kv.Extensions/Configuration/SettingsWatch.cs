@@ -8,7 +8,7 @@ namespace Akka.Kv.Extensions.Configuration;
 internal sealed class SettingsWatch(
     KvConfigurationSource source, Reading? last, Action<SettingsWatch, Reading> publish) : IDisposable
 {
-    private readonly KvClient _client = source.Client();
+    private readonly IKvClient _client = source.Client();
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource<KvConfigurationException?> _first = new();
     private Reading? _last = last;
@@ -30,8 +30,8 @@ internal sealed class SettingsWatch(
     public void Dispose()
     {
         _stop.Cancel();
-        if (source.OwnsClient)
-            _client.Dispose();
+        if (source.OwnsClient && _client is IDisposable owned)
+            owned.Dispose();
     }
 
     private async Task RunAsync()
@@ -61,9 +61,14 @@ internal sealed class SettingsWatch(
     /// <summary>Returns if the first state does not come, or access is refused. The client outlasts the rest.</summary>
     private async Task FollowAsync()
     {
+        // A load that succeeds takes the ring as it is. Whatever comes later must not blank the settings.
+        var known = HasStarted && _last is not null ? _last.Held : [];
         try
         {
-            await new SourceCopy(_client, source, Publish).FollowAsync(_stop.Token).ConfigureAwait(false);
+            await new SourceCopy(_client, source, known, Publish).FollowAsync(_stop.Token).ConfigureAwait(false);
+            // Only a substitute's watch ends by itself.
+            if (!HasStarted)
+                Fail(new($"The settings under '{source.Path}' could not be loaded. A watch ended before its state."));
         }
         catch (KvException e)
         {
@@ -73,7 +78,7 @@ internal sealed class SettingsWatch(
         }
     }
 
-    private void Publish(KvEntry[] entries, string? notice)
+    private void Publish(HeldEntry[] entries, string? notice)
     {
         var reading = new Reading(source.Prefix, entries, _last);
         if (_last is null && !source.Options.Optional && reading.Broken is { } broken)
@@ -86,9 +91,19 @@ internal sealed class SettingsWatch(
             reading.Faults.Add(notice);
         foreach (var fault in reading.Faults.Except(_reportedFaults, StringComparer.Ordinal))
             source.Report(new(fault));
+        ReportLoss(reading);
         (_last, _reportedFaults, _reportedFailure) = (reading, reading.Faults, null);
         publish(this, reading);
         _first.TrySetResult(null);
+    }
+
+    private void ReportLoss(Reading reading)
+    {
+        if (reading.LostKeys.Except(_last?.LostKeys ?? [], StringComparer.Ordinal).ToList() is not [var first, ..] lost)
+            return;
+        source.Report(new(
+            $"The ring seems to have lost the settings under '{source.Path}'. Keys missing: {lost.Count}, such as "
+            + $"'{first}'. Their last values stay in use. Restore them, or reload the configuration to drop them."));
     }
 
     private void Fail(KvConfigurationException error)

@@ -5,19 +5,21 @@ namespace Akka.Kv.Extensions.Configuration;
 
 /// <summary>Copies a source's own key and the keys under it, and hands over each complete state.</summary>
 /// <remarks>They have a watch each: a common prefix would bring <c>shopping/</c> along with <c>shop</c>.</remarks>
+/// <param name="known">The entries in use, which stay if the ring has lost them.</param>
 /// <param name="publish">Gets the entries in ordinal order, and a message if the source's own key is missed.</param>
-internal sealed class SourceCopy(KvClient client, KvConfigurationSource source, Action<KvEntry[], string?> publish)
+internal sealed class SourceCopy(
+    IKvClient client, KvConfigurationSource source, HeldEntry[] known, Action<HeldEntry[], string?> publish)
 {
     private readonly Lock _gate = new();
-    private KvEntry[]? _own = source.Key is null ? [] : null;
-    private KvEntry[]? _under;
+    private HeldEntry[]? _own = source.Key is null ? [] : null;
+    private HeldEntry[]? _under;
     private string? _refusal;
 
     /// <summary>Ends only with the failure of a watch.</summary>
     public async Task FollowAsync(CancellationToken cancellationToken)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        Task[] watches = [FollowKeyAsync(ended.Token), FollowPrefixAsync(ended.Token)];
+        Task[] watches = [FollowKeyAsync(ended.Token), FollowUnderAsync(ended.Token)];
         try
         {
             await Task.WhenAny(watches).Unwrap().ConfigureAwait(false);
@@ -35,37 +37,58 @@ internal sealed class SourceCopy(KvClient client, KvConfigurationSource source, 
     {
         if (source.Key is not { } key)
             return;
+        HeldEntry[] own = [.. known.Where(held => held.Entry.Key == key)];
         try
         {
-            await foreach (var entry in client.WatchAsync(key, cancellationToken).ConfigureAwait(false))
-                Set(ref _own, entry is null ? [] : [entry]);
+            // Only the watch of a prefix tells a deletion from a loss. Its price is paid only if there is a document.
+            if (own.Length > 0 || await WaitForKeyAsync(key, cancellationToken).ConfigureAwait(false))
+            {
+                await FollowPrefixAsync(key, other => other == key, held => Set(ref _own, held), cancellationToken)
+                    .ConfigureAwait(false);
+            }
         }
         // An API key for "shop/" does not grant "shop".
         catch (KvRefusedException e) when (e.StatusCode == HttpStatusCode.Forbidden && _own is null)
         {
             _refusal = $"The API key may not read '{key}', so no JSON document is loaded from it. "
                 + $"Grant that, or pass '{source.Prefix}' to AddKv.";
+            Set(ref _own, own);
+        }
+    }
+
+    /// <returns>False if the watch ends before the key has a value.</returns>
+    private async Task<bool> WaitForKeyAsync(string key, CancellationToken cancellationToken)
+    {
+        await foreach (var entry in client.WatchAsync(key, cancellationToken).ConfigureAwait(false))
+        {
+            if (entry is not null)
+                return true;
             Set(ref _own, []);
         }
+
+        return false;
     }
 
-    private async Task FollowPrefixAsync(CancellationToken cancellationToken)
+    private Task FollowUnderAsync(CancellationToken cancellationToken) =>
+        FollowPrefixAsync(source.Prefix, key => key != source.Key, held => Set(ref _under, held), cancellationToken);
+
+    private async Task FollowPrefixAsync(
+        string prefix, Func<string, bool> isWanted, Action<HeldEntry[]> synced, CancellationToken cancellationToken)
     {
-        var entries = new SortedDictionary<string, KvEntry>(StringComparer.Ordinal);
-        await foreach (var change in client.WatchPrefixAsync(source.Prefix, cancellationToken).ConfigureAwait(false))
+        var copy = new PrefixCopy(known.Where(held => isWanted(held.Entry.Key)));
+        await foreach (var change in client.WatchPrefixAsync(prefix, cancellationToken).ConfigureAwait(false))
         {
-            if (change is KvChange.Reset)
-                entries.Clear();
-            else if (change is KvChange.Put { Entry: var entry })
-                entries[entry.Key] = entry;
-            else if (change is KvChange.Delete { Key: var key })
-                entries.Remove(key);
-            else if (change is KvChange.Synced)
-                Set(ref _under, [.. entries.Values]);
+            if (change is KvChange.Put put && !isWanted(put.Entry.Key))
+                continue;
+            copy.Apply(change);
+            if (change is not KvChange.Synced)
+                continue;
+            copy.DropExpired(source.Options.TimeProvider.GetUtcNow());
+            synced(copy.Entries);
         }
     }
 
-    private void Set(ref KvEntry[]? part, KvEntry[] entries)
+    private void Set(ref HeldEntry[]? part, HeldEntry[] entries)
     {
         lock (_gate)
         {

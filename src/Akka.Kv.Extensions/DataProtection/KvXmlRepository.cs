@@ -9,9 +9,13 @@ using Microsoft.Extensions.Logging;
 namespace Akka.Kv.Extensions.DataProtection;
 
 /// <summary>Keeps each element under a key of its own, which ends with the hash of its bytes.</summary>
-/// <remarks>So a key can only ever have one value: no write replaces another, and any write can be repeated.</remarks>
+/// <remarks>
+/// So a key can only ever have one value: no write replaces another, and any write can be repeated. Elements that the
+/// ring has lost stay in use, or all cookies would become invalid and revoked keys valid. They are not written back:
+/// the ring may be another's, or an operator may have deleted them all.
+/// </remarks>
 /// <param name="prefix">Ends with a slash.</param>
-internal sealed partial class KvXmlRepository(KvClient client, string prefix, ILogger log) : IDeletableXmlRepository
+internal sealed partial class KvXmlRepository(IKvClient client, string prefix, ILogger log) : IDeletableXmlRepository
 {
     private const int MaxAttempts = 4;
     private const int MaxNameLength = 100;
@@ -23,8 +27,10 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
         NewLineHandling = NewLineHandling.Entitize,
     };
 
-    public IReadOnlyCollection<XElement> GetAllElements() =>
-        [.. Blocking.Wait(ListAsync).Select(stored => stored.Element)];
+    private readonly Lock _gate = new();
+    private readonly PrefixCopy _copy = new([]);
+
+    public IReadOnlyCollection<XElement> GetAllElements() => [.. Load().Select(stored => stored.Element)];
 
     public void StoreElement(XElement element, string friendlyName)
     {
@@ -36,18 +42,21 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
         var name = string.Concat((friendlyName ?? "").Where(IsPlain).Take(MaxNameLength));
         var key = $"{prefix}{name}.{Convert.ToHexString(SHA256.HashData(bytes)).ToLowerInvariant()}";
         Repeat(() => client.PutAsync(key, bytes));
+        // Without its version: a write to an emptied ring must not count as proof that the data has survived.
+        Remember(new KvChange.Put(new KvEntry(key, bytes, version: default)));
     }
 
     public bool DeleteElements(Action<IReadOnlyCollection<IDeletableElement>> chooseElements)
     {
         ArgumentNullException.ThrowIfNull(chooseElements);
-        var all = Blocking.Wait(ListAsync);
+        var all = Load();
         chooseElements(all);
         foreach (var stored in all.Where(stored => stored.DeletionOrder is not null).OrderBy(s => s.DeletionOrder))
         {
             try
             {
                 Repeat(() => client.DeleteAsync(stored.Key));
+                Remember(new KvChange.Delete(stored.Key));
             }
             catch (KvException e)
             {
@@ -61,6 +70,11 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
 
     [LoggerMessage(4103, LogLevel.Warning, "Deleting {Key} failed, so the elements after it were kept. {Failure}")]
     private static partial void LogNotDeleted(ILogger log, string key, string failure);
+
+    [LoggerMessage(4110, LogLevel.Warning,
+        "The ring seems to have lost Data Protection's keys under {Prefix}. Elements missing: {Count}. "
+        + "This instance uses them until it stops. Restore them before that.")]
+    private static partial void LogLost(ILogger log, string prefix, int count);
 
     private static bool IsPlain(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_';
 
@@ -96,14 +110,38 @@ internal sealed partial class KvXmlRepository(KvClient client, string prefix, IL
         }
     }
 
-    private async Task<List<StoredElement>> ListAsync()
+    private void Remember(KvChange change)
     {
-        var all = new List<StoredElement>();
+        lock (_gate)
+            _copy.Apply(change);
+    }
+
+    private List<StoredElement> Load()
+    {
+        var listed = Blocking.Wait(ListAsync);
+        // First, so that a damaged value is never remembered.
+        var all = listed.ConvertAll(entry => new StoredElement(entry.Key, Parse(entry)));
+        List<KvEntry> lost;
+        lock (_gate)
+        {
+            _copy.Replace(listed);
+            lost = [.. _copy.Entries.Where(held => held.IsLost).Select(held => held.Entry)];
+        }
+
+        if (lost.Count > 0)
+            LogLost(log, prefix, lost.Count);
+        all.AddRange(lost.Select(entry => new StoredElement(entry.Key, Parse(entry))));
+        return all;
+    }
+
+    private async Task<List<KvEntry>> ListAsync()
+    {
+        var all = new List<KvEntry>();
         await foreach (var entry in client.ListAsync(prefix).ConfigureAwait(false))
         {
             // A folder further down is the key ring of another application.
             if (!entry.Key.AsSpan(prefix.Length).Contains('/'))
-                all.Add(new(entry.Key, Parse(entry)));
+                all.Add(entry);
         }
 
         return all;

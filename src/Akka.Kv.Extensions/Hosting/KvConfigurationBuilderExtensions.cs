@@ -20,7 +20,18 @@ public static class KvConfigurationBuilderExtensions
 
     /// <summary>Adds settings that are read through the caller's client, which must outlive them.</summary>
     public static IConfigurationBuilder AddKv(
-        this IConfigurationBuilder builder, KvClient client, string prefix, Action<KvConfigurationOptions> configure)
+        this IConfigurationBuilder builder, KvClient client, string prefix,
+        Action<KvConfigurationOptions> configure) =>
+        builder.AddKv((IKvClient)client, prefix, configure);
+
+    /// <summary>Adds settings that are read through a substitute or decorator, which must outlive them.</summary>
+    public static IConfigurationBuilder AddKv(
+        this IConfigurationBuilder builder, IKvClient client, string prefix = "config/", bool optional = false) =>
+        builder.AddKv(client, prefix, options => options.Optional = optional);
+
+    /// <summary>Adds settings that are read through a substitute or decorator, which must outlive them.</summary>
+    public static IConfigurationBuilder AddKv(
+        this IConfigurationBuilder builder, IKvClient client, string prefix, Action<KvConfigurationOptions> configure)
     {
         ArgumentNullException.ThrowIfNull(client);
         return Add(builder, () => client, ownsClient: false, prefix, configure);
@@ -37,11 +48,11 @@ public static class KvConfigurationBuilderExtensions
         Action<KvConfigurationOptions> configure)
     {
         ArgumentNullException.ThrowIfNull(client);
-        return Add(builder, () => new(client), ownsClient: true, prefix, configure);
+        return Add(builder, () => new KvClient(client), ownsClient: true, prefix, configure);
     }
 
     private static IConfigurationBuilder Add(
-        IConfigurationBuilder builder, Func<KvClient> client, bool ownsClient, string prefix,
+        IConfigurationBuilder builder, Func<IKvClient> client, bool ownsClient, string prefix,
         Action<KvConfigurationOptions> configure)
     {
         ArgumentNullException.ThrowIfNull(builder);

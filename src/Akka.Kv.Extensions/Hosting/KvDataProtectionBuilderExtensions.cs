@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Microsoft.AspNetCore.DataProtection;
 
-/// <summary>Keeps the keys of Data Protection in the store, through the client of <c>AddKvClient</c>.</summary>
+/// <summary>Keeps the keys of Data Protection in the store, through the registered <c>IKvClient</c>.</summary>
 public static class KvDataProtectionBuilderExtensions
 {
     /// <summary>Stores the key ring under a prefix, which gets a final <c>/</c> if it has none.</summary>
