@@ -8,36 +8,33 @@ namespace Akka.Kv.Client;
 /// <remarks>An acquisition that is cancelled or fails frees the key, and waits up to a second for that.</remarks>
 public static class KvLeaseExtensions
 {
-    /// <summary>Acquires the lease unless somebody holds it.</summary>
-    /// <returns>Null if somebody does.</returns>
+    /// <summary>Acquires the lease unless somebody holds it, or is next in line.</summary>
+    /// <remarks>A client that keeps trying gets in line too. Its tries for one key count as one contender.</remarks>
+    /// <returns>Null if it is another's turn.</returns>
     /// <exception cref="KvException">The lease is not held. What was written is taken back.</exception>
     public static Task<KvLease?> TryAcquireLeaseAsync(
         this KvClient client, string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(client);
-        return TryOnceAsync(new(client.Ring, key, options), cancellationToken);
+        return TryOnceAsync(new(client.Ring, key, options, waits: false), cancellationToken);
     }
 
-    /// <summary>Waits until the lease is free, and acquires it. Contenders are served in no fixed order.</summary>
+    /// <summary>Waits until the lease is free, and acquires it. Each waiter gets its turn, in no fixed order.</summary>
     /// <remarks>Once the ring has answered, the wait outlasts its outages.</remarks>
     /// <exception cref="KvException">The ring was unreachable from the start, or refuses the key.</exception>
     public static async Task<KvLease> AcquireLeaseAsync(
         this KvClient client, string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(client);
-        var contender = new Contender(client.Ring, key, options);
+        var contender = new Contender(client.Ring, key, options, waits: true);
         await using var withdrawal = contender.ConfigureAwait(false);
         var lease = await contender.TryAsync(cancellationToken).ConfigureAwait(false);
         for (var failures = 1; lease is null;)
         {
             try
             {
-                await foreach (var entry in client.WatchAsync(key, cancellationToken).ConfigureAwait(false))
-                {
-                    if (contender.CanClaim(entry))
-                        break;
-                }
-
+                var watch = client.WatchAsync(key, cancellationToken);
+                await contender.WaitAsync(watch, cancellationToken).ConfigureAwait(false);
                 lease = await contender.TryAsync(cancellationToken).ConfigureAwait(false);
             }
             catch (KvUnavailableException e)

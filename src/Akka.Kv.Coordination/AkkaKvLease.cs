@@ -58,7 +58,7 @@ public sealed class AkkaKvLease : Lease
     public override bool CheckLease() => _held is { IsHeld: true };
 
     /// <summary>Acquires the lease unless another holds it. If it is held already, its callback stays.</summary>
-    /// <returns>False if another holds it, or if <see cref="Release"/> was called meanwhile.</returns>
+    /// <returns>False if it is another's turn, or if <see cref="Release"/> was called meanwhile.</returns>
     /// <exception cref="LeaseException">The store refused, or did not answer in time. It is not held.</exception>
     public override Task<bool> Acquire() => Acquire(null);
 

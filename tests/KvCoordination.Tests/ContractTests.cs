@@ -71,6 +71,25 @@ public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_holder_that_releases_and_asks_again_gives_way_to_one_that_retries()
+    {
+        var (eager, patient) = (NewLease("eager"), NewLease("patient"));
+        Assert.True(await eager.Acquire());
+
+        // The other asks only while the lease is held, so it can never win by luck.
+        await Eventually.Holds(
+            async () =>
+            {
+                Assert.False(await patient.Acquire());
+                Assert.True(await eager.Release());
+                return !await eager.Acquire();
+            },
+            "the holder gives way");
+
+        Assert.True(await patient.Acquire());
+    }
+
+    [Fact]
     public async Task Releasing_what_is_not_held_succeeds_and_leaves_the_holder_alone()
     {
         var (holder, other) = (NewLease(), NewLease());

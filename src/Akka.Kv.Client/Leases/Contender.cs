@@ -1,4 +1,5 @@
 using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client.Leases;
 
@@ -12,32 +13,84 @@ internal sealed class Contender : IAsyncDisposable
     private readonly KvLeaseOptions _options;
     private readonly LeaseRecord _record;
     private readonly LeaseCleanup _cleanup;
+    private readonly Lookout _lookout;
+    private readonly Place _place;
+    private readonly bool _waits;
     private Task _claim = Task.CompletedTask;
+    private bool _hasGivenWay;
     private KvLease? _lease;
 
-    public Contender(Ring ring, string key, KvLeaseOptions? options)
+    /// <param name="waits">False for a single try, whose place in line passes to the client's next one.</param>
+    public Contender(Ring ring, string key, KvLeaseOptions? options, bool waits)
     {
-        (_ring, _options) = (ring, (options ?? new()).Checked());
+        (_ring, _options, _waits) = (ring, (options ?? new()).Checked(), waits);
         _record = new(_ring, Utf8.CheckKey(key), _options);
-        _cleanup = new(_ring, _record);
+        _lookout = new(_ring, key);
+        _cleanup = new(_ring, _record, _lookout);
+        var place = new Place(_ring, key, _options.OwnerName);
+        _place = waits ? place : KeptPlaces.Resume(_ring, key, place);
     }
-
-    /// <summary>Whether the key is free, or has a write of this contender that arrived late.</summary>
-    public bool CanClaim(KvEntry? entry) => entry is null || _record.IsMine(entry);
 
     public async Task<KvLease?> TryAsync(CancellationToken cancellationToken)
     {
-        var claim = _record.ClaimAsync(isRenewal: false, _ring.NewDeadline().At, cancellationToken);
-        _claim = claim;
-        if (await claim.WaitAsync(cancellationToken).ConfigureAwait(false) is { } grant)
-            _lease = new(_ring, _record, _cleanup, _options, grant);
-        return _lease;
+        _hasGivenWay = await MustGiveWayAsync(cancellationToken).ConfigureAwait(false);
+        if (!_hasGivenWay)
+        {
+            var claim = _record.ClaimAsync(isRenewal: false, _ring.NewDeadline().At, cancellationToken);
+            _claim = claim;
+            if (await claim.WaitAsync(cancellationToken).ConfigureAwait(false) is { } grant)
+                return _lease = new(_ring, _record, _cleanup, _options, grant);
+            if (_record.Rival is { } rival)
+                _place.Saw(rival);
+        }
+
+        _place.Keep();
+        return null;
+    }
+
+    /// <summary>Waits until another try is worthwhile, and keeps the contender's place meanwhile.</summary>
+    /// <param name="watch">A watch of the lease's key, which ends with the token.</param>
+    public async Task WaitAsync(IAsyncEnumerable<KvEntry?> watch, CancellationToken cancellationToken)
+    {
+        // The key stays free until the next in line takes it, and for good if that one is dead.
+        if (_hasGivenWay)
+            await _ring.PauseAsync(Backoff.AfterFailures(1), cancellationToken).ConfigureAwait(false);
+        var claimable = UntilClaimableAsync(watch);
+        while (!await claimable.EndsWithinAsync(Standing.Beat).ConfigureAwait(false))
+            _place.Keep();
+        await claimable.ConfigureAwait(false);
+        _lookout.MayComeBack();
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_lease is null)
-            await WithdrawAsync().EndsWithinAsync(WithdrawalPatience).ConfigureAwait(false);
+        var withdrawal = _lease is null ? WithdrawAsync() : Task.CompletedTask;
+        if (!_waits && _lease is not null)
+            KeptPlaces.Forget(_ring, _record.Key);
+        var leaving = _waits || _lease is not null ? _place.LeaveAsync() : Task.CompletedTask;
+        await Task.WhenAll(withdrawal, leaving).EndsWithinAsync(WithdrawalPatience).ConfigureAwait(false);
+    }
+
+    private async Task<bool> MustGiveWayAsync(CancellationToken cancellationToken)
+    {
+        // A late write of this contender may have the key, which is then of no use to the next in line.
+        if (_record.MayExist || !_lookout.IsDue())
+            return false;
+        var next = await _place.LookAsync(cancellationToken).ConfigureAwait(false);
+        if (next == NextInLine.Nobody)
+            _lookout.SawNobody();
+        return next == NextInLine.Another;
+    }
+
+    /// <summary>Until the key is free, or has a write of this contender that arrived late.</summary>
+    private async Task UntilClaimableAsync(IAsyncEnumerable<KvEntry?> watch)
+    {
+        await foreach (var entry in watch.ConfigureAwait(false))
+        {
+            if (entry is null || _record.IsMine(entry))
+                return;
+            _place.Saw(entry);
+        }
     }
 
     private async Task WithdrawAsync()

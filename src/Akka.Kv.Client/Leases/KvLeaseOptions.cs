@@ -19,6 +19,8 @@ public sealed class KvLeaseOptions
     /// <remarks>It grants nothing: two contenders with one name still exclude each other.</remarks>
     public string? Owner { get; init; }
 
+    internal string OwnerName => Owner ?? $"{Environment.MachineName}:{Environment.ProcessId}";
+
     internal TimeSpan Interval => RenewInterval ?? Duration / 4;
 
     /// <summary>How long after the start of a successful write the holder may act.</summary>

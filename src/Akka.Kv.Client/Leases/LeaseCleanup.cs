@@ -5,7 +5,7 @@ using Akka.Kv.Client.Transport.Calls;
 namespace Akka.Kv.Client.Leases;
 
 /// <summary>Frees the key of a contender that has gone, also after an outage, or if its write arrives late.</summary>
-internal sealed class LeaseCleanup(Ring ring, LeaseRecord record)
+internal sealed class LeaseCleanup(Ring ring, LeaseRecord record, Lookout lookout)
 {
     private readonly Func<Ring> _openStandIn = ring.ReserveStandIn();
 
@@ -24,6 +24,7 @@ internal sealed class LeaseCleanup(Ring ring, LeaseRecord record)
         }
         finally
         {
+            lookout.MayComeBack();
             _ = SweepAsync();
         }
     }

@@ -14,8 +14,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     private static readonly TimeSpan LongestDelay = TimeSpan.FromMinutes(2);
 
     private readonly byte[] _value = Utf8.Strict.GetBytes(
-        $"{options.Owner ?? $"{Environment.MachineName}:{Environment.ProcessId}"} "
-        + RandomNumberGenerator.GetHexString(32, lowercase: true));
+        $"{options.OwnerName} {RandomNumberGenerator.GetHexString(32, lowercase: true)}");
 
     private KvVersion? _version;
 
@@ -24,6 +23,9 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     private TimeSpan _straysUntil;
 
     public string Key => key;
+
+    /// <summary>The other contender's entry that the last read found, if any.</summary>
+    public KvEntry? Rival { get; private set; }
 
     /// <summary>Whether the key may have the entry, or may yet get it.</summary>
     public bool MayExist => _version is not null || _strays > 0;
@@ -96,6 +98,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         if (IsMine(entry) && _version is null && _strays > 0)
             _strays--;
         _version = IsMine(entry) ? entry!.Version : null;
+        Rival = _version is null ? entry : null;
         return entry;
     }
 
