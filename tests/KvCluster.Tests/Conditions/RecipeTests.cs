@@ -77,6 +77,17 @@ public sealed class RecipeTests(SharedRing ring)
             kv GET $key.read; kv GET $key -H "${body:?}"; [[ $status = 200 ]] && echo untouched
             """));
 
+    [Fact]
+    public async Task A_holder_that_asks_again_at_once_lets_a_waiter_in() =>
+        Assert.Equal("served\n", await RunWithFunctions(
+            """
+            unset -f sleep
+            take eager 600000
+            (acquire eager 600000 && kv PUT eager.served -d yes && release eager) &
+            until kv GET eager.served; [[ $status = 200 ]]; do release eager; acquire eager 600000; done
+            wait; echo served
+            """));
+
     private Task<string> RunWithFunctions(string script)
     {
         var functions = Blocks.Index()
