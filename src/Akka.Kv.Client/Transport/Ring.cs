@@ -89,8 +89,7 @@ internal sealed class Ring : IDisposable
             IsLongPoll = request.Wait > TimeSpan.Zero,
         };
         Failure? last = null, open = null;
-        while (await call.AttemptAsync(_ => request, answer => (answer.Status, read(answer))).ConfigureAwait(false)
-            is var (node, ((status, value), failure)))
+        while (await AttemptAsync().ConfigureAwait(false) is var (node, ((status, value), failure)))
         {
             // After an attempt without outcome, a failed condition may be that attempt's own doing.
             var isRejected = status == HttpStatusCode.PreconditionFailed || failure?.Kind is FailureKind.Refused;
@@ -113,6 +112,20 @@ internal sealed class Ring : IDisposable
         }
 
         throw open?.AsUnknownOutcome() ?? Unavailable(last, call.Count);
+
+        async Task<(Node Node, Attempt<(HttpStatusCode, T)> Attempt)?> AttemptAsync()
+        {
+            try
+            {
+                return await call.AttemptAsync<(HttpStatusCode, T)>(
+                    _ => request, answer => (answer.Status, read(answer))).ConfigureAwait(false);
+            }
+            catch (ObjectDisposedException) when (open is not null)
+            {
+                // It would pass for a write that was never sent.
+                return null;
+            }
+        }
     }
 
     public void ThrowIfClosed()

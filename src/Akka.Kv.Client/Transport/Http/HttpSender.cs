@@ -36,15 +36,16 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
             var body = streams ? [] : await response.Content.ReadAsByteArrayAsync(timer.Token).ConfigureAwait(false);
             var answer = new Answer(node, response, body) { MayBeOfRepeat = write?.MayAnswerRepeat(response) == true };
             if (AnswerCheck.FailureOf(request, answer, pin, clock.Now) is { } failure)
-                return new(default!, failure);
+                return new(default!, Settle(failure, write, response));
             var value = read(answer);
             isHandedOver = streams;
             return new(value, null);
         }
-        catch (Exception e) when (e is InvalidDataException or JsonException)
+        catch (Exception e) when (response is not null && e is (InvalidDataException or JsonException))
         {
             var text = $"{node} answered, but not as an Akka.Kv node does: {e.Message.TrimEnd('.')}.";
-            return new(default!, new(FailureKind.Unknown, text) { Status = response?.StatusCode, Cause = e });
+            var failure = new Failure(FailureKind.Unknown, text) { Status = response.StatusCode, Cause = e };
+            return new(default!, Settle(failure, write, response));
         }
         // Any type: the handlers of an IHttpClientFactory throw their own.
         catch (Exception e)
@@ -64,6 +65,12 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
             }
         }
     }
+
+    /// <summary>An answer that is not a node's leaves the outcome open only if the write has left.</summary>
+    private static Failure Settle(Failure failure, WriteTicket? write, HttpResponseMessage response) =>
+        failure is { Kind: FailureKind.Unknown, ProblemType: null } && write?.TryWithdrawDespite(response) == true
+            ? failure with { Kind = FailureKind.NotApplied, Text = $"{failure.Text} The write was not sent." }
+            : failure;
 
     private static Failure FailureOf(Node node, Exception cause, bool wroteNothing, TimeSpan? timeout)
     {

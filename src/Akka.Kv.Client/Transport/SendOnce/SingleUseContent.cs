@@ -14,14 +14,17 @@ internal sealed class SingleUseContent(ReadOnlyMemory<byte> bytes, WriteTicket t
     /// <summary>A handler has read it into memory, as for a log.</summary>
     public bool IsCopied { get; private set; }
 
+    /// <summary>An unknown kind counts as the connection, which fails the write instead of repeating it.</summary>
+    public static bool IsBuffer(Stream stream) =>
+        stream is MemoryStream || stream.GetType().DeclaringType == typeof(HttpContent);
+
     protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>
         SerializeToStreamAsync(stream, context, CancellationToken.None);
 
     protected override Task SerializeToStreamAsync(
         Stream stream, TransportContext? context, CancellationToken cancellationToken)
     {
-        // An unknown kind of buffer counts as the connection, which fails the write instead of repeating it.
-        if (stream is MemoryStream || stream.GetType().DeclaringType == typeof(HttpContent))
+        if (IsBuffer(stream))
             Retire();
         else
             ticket.Use();
@@ -30,6 +33,7 @@ internal sealed class SingleUseContent(ReadOnlyMemory<byte> bytes, WriteTicket t
 
     protected override bool TryComputeLength(out long length)
     {
+        ticket.NoteMeasuring();
         length = bytes.Length;
         return true;
     }
@@ -39,7 +43,6 @@ internal sealed class SingleUseContent(ReadOnlyMemory<byte> bytes, WriteTicket t
     {
         IsCopied = true;
         ticket.NoteCopy();
-        SendObserver.Start();
         if (request.Content != this)
             return;
         request.Content = new SingleUseContent(bytes, ticket, request);

@@ -6,9 +6,26 @@ namespace Akka.Kv.Client.Transport.SendOnce;
 internal sealed class WriteGuard : DelegatingHandler
 {
     protected override Task<HttpResponseMessage> SendAsync(
-        HttpRequestMessage request, CancellationToken cancellationToken)
+        HttpRequestMessage request, CancellationToken cancellationToken) =>
+        Exchange.Current?.TicketOf(request) is { } ticket
+            ? SendOnceAsync(request, ticket, cancellationToken)
+            : base.SendAsync(request, cancellationToken);
+
+    private static bool EndsInSockets(HttpMessageHandler? handler) => handler is DelegatingHandler outer
+        ? EndsInSockets(outer.InnerHandler)
+        : handler is SocketsHttpHandler or HttpClientHandler;
+
+    private async Task<HttpResponseMessage> SendOnceAsync(
+        HttpRequestMessage request, WriteTicket ticket, CancellationToken cancellationToken)
     {
-        Exchange.Current?.TicketOf(request)?.Pass(Checkpoint.Guard, request);
-        return base.SendAsync(request, cancellationToken);
+        ticket.EnterGuard(request, isSenderKnown: EndsInSockets(InnerHandler));
+        try
+        {
+            return await base.SendAsync(request, cancellationToken).ConfigureAwait(false);
+        }
+        finally
+        {
+            ticket.LeaveGuard();
+        }
     }
 }

@@ -7,33 +7,71 @@ namespace Akka.Kv.Client.Transport.SendOnce;
 /// <param name="isEmpty">The body has no bytes, so the headers alone make the write.</param>
 internal sealed class WriteTicket(bool isEmpty)
 {
-    private int _isUsed;
+    private const int OriginalTaken = 1;
+    private const int CopyTaken = 2;
+    private const int Withdrawn = 4;
+
+    private int _uses;
     private int _passed;
     private volatile bool _isCopied;
-    private volatile bool _hasOriginalPassed;
+    private volatile bool _isMeasured;
+    private volatile bool _isBelowGuard;
+    private volatile bool _mayBeSentUnseenBelowGuard;
     private volatile bool _hasMetClosedConnection;
     private volatile bool _hasMetOpenConnection;
 
     /// <summary>A handler could send the write without its <see cref="SingleUseContent"/>.</summary>
     public bool NeedsCheckpoint => _isCopied || isEmpty;
 
+    /// <summary>A copy that has passed no checkpoint may have left by any way, or may yet do so.</summary>
+    private bool MayBeSentUnseen => (Checkpoint)Volatile.Read(ref _passed) switch
+    {
+        Checkpoint.None => _isCopied,
+        Checkpoint.Guard => _mayBeSentUnseenBelowGuard,
+        _ => false,
+    };
+
     /// <exception cref="InvalidOperationException">The body has been sent or withdrawn.</exception>
-    public void Use() => Once(ref _isUsed, 1);
+    public void Use() => Mark(ref _uses, OriginalTaken, unless: OriginalTaken | Withdrawn);
+
+    /// <summary>Apart from <see cref="Use"/>, since a handler's body may read the original as it is sent.</summary>
+    /// <exception cref="InvalidOperationException">The write has been withdrawn.</exception>
+    public void UseCopy() => Mark(ref _uses, CopyTaken, unless: Withdrawn);
 
     /// <exception cref="InvalidOperationException">The write has been sent, or has passed there.</exception>
     public void Pass(Checkpoint checkpoint, HttpRequestMessage request)
     {
         // The original may have left before any copy made the observer listen.
-        if (Volatile.Read(ref _isUsed) != 0)
+        if (Volatile.Read(ref _uses) != 0)
             throw Repeat();
-        Once(ref _passed, (int)checkpoint);
-        if (isEmpty)
-            TieHeadersToBody(request);
-        _hasOriginalPassed = IsOriginal(request.Content);
+        Mark(ref _passed, (int)checkpoint, unless: (int)checkpoint);
+        if (NeedsCheckpoint)
+            Watch(request);
     }
 
+    /// <param name="isSenderKnown">It is .NET's own. Another may send a request without taking its empty body.</param>
+    /// <exception cref="InvalidOperationException">The write has been sent, or has passed the guard.</exception>
+    public void EnterGuard(HttpRequestMessage request, bool isSenderKnown)
+    {
+        if (isEmpty && !isSenderKnown)
+            _mayBeSentUnseenBelowGuard = true;
+        Pass(Checkpoint.Guard, request);
+        _isBelowGuard = true;
+    }
+
+    public void LeaveGuard() => _isBelowGuard = false;
+
     /// <summary>A handler has read the body, and could send it without this ticket.</summary>
-    public void NoteCopy() => _isCopied = true;
+    public void NoteCopy()
+    {
+        _isCopied = true;
+        if (_isBelowGuard)
+            _mayBeSentUnseenBelowGuard = true;
+        SendObserver.Start();
+    }
+
+    /// <summary>The body's length was asked for, as it is before any request is sent.</summary>
+    public void NoteMeasuring() => _isMeasured = true;
 
     /// <summary>Bytes were about to be written to a connection.</summary>
     public void NoteConnection(bool isOpen)
@@ -45,8 +83,18 @@ internal sealed class WriteTicket(bool isEmpty)
     /// <returns>True if the write was not sent. Then it never will be.</returns>
     public bool TryWithdraw()
     {
-        var isUnsent = Interlocked.Exchange(ref _isUsed, 1) == 0 || (_hasMetClosedConnection && !_hasMetOpenConnection);
-        return isUnsent && (!_isCopied || _hasOriginalPassed);
+        var isUntaken = (Interlocked.Or(ref _uses, Withdrawn) & (OriginalTaken | CopyTaken)) == 0;
+        return (isUntaken || (_hasMetClosedConnection && !_hasMetOpenConnection)) && !MayBeSentUnseen;
+    }
+
+    /// <summary>For an answer that a handler may have made up, or a proxy given in place of 100 Continue.</summary>
+    /// <returns>True if the write was not sent. Then it never will be.</returns>
+    public bool TryWithdrawDespite(HttpResponseMessage response)
+    {
+        // Without a body to withhold, only a request that no sender has looked at is certain to have stayed here.
+        var isUntouched = !_isMeasured && Volatile.Read(ref _passed) == 0
+            && (response.RequestMessage is not { } answered || IsOriginal(answered.Content));
+        return (!isEmpty || isUntouched) && TryWithdraw();
     }
 
     /// <summary>Whether this may answer a repeat, so that a rejection says nothing of the write.</summary>
@@ -54,22 +102,24 @@ internal sealed class WriteTicket(bool isEmpty)
         && response.RequestMessage?.Content is { } sent && !IsOriginal(sent);
 
     /// <summary>
-    /// A handler may drop or replace an empty body without reading it, and <c>Expect: 100-continue</c> sends the
-    /// headers ahead. Either way the write would seem unsent, to this ticket and to <see cref="SocketsHttpHandler"/>.
+    /// Sees to it that the write cannot leave unnoticed. A handler may drop or replace an empty body without reading
+    /// it, and <c>Expect: 100-continue</c> sends the headers ahead. Either way the write would seem unsent, to this
+    /// ticket and to <see cref="SocketsHttpHandler"/>.
     /// </summary>
-    private void TieHeadersToBody(HttpRequestMessage request)
+    private void Watch(HttpRequestMessage request)
     {
-        request.Headers.ExpectContinue = false;
-        request.Content ??= new SingleUseContent(ReadOnlyMemory<byte>.Empty, this, request);
-        if (!IsOriginal(request.Content))
-            NoteCopy();
+        if (isEmpty || request.Content is null)
+            request.Headers.ExpectContinue = false;
+        var content = request.Content ?? new SingleUseContent(ReadOnlyMemory<byte>.Empty, this, request);
+        var isWatched = IsOriginal(content) || content is WatchedContent { IsCopied: false };
+        request.Content = isWatched ? content : new WatchedContent(content, this);
     }
 
     private static bool IsOriginal(HttpContent? content) => content is SingleUseContent { IsCopied: false };
 
-    private static void Once(ref int flags, int flag)
+    private static void Mark(ref int flags, int flag, int unless)
     {
-        if ((Interlocked.Or(ref flags, flag) & flag) != 0)
+        if ((Interlocked.Or(ref flags, flag) & unless) != 0)
             throw Repeat();
     }
 
@@ -81,6 +131,8 @@ internal sealed class WriteTicket(bool isEmpty)
 [Flags]
 internal enum Checkpoint
 {
+    None = 0,
+
     /// <summary><see cref="WriteGuard"/>.</summary>
     Guard = 1,
 
