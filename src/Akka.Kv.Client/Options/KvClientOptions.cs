@@ -30,7 +30,8 @@ public sealed class KvClientOptions
     /// <summary>The calls in flight at one node; more wait in a queue. The default is 64.</summary>
     /// <remarks>
     /// Raise it for a distant ring, or for one URL that stands for many nodes. Time in the queue counts towards
-    /// <see cref="Timeout"/> only while the node serves nothing. Watches and lease renewals do not wait in it.
+    /// <see cref="Timeout"/> only while the node serves nothing. Watches do not wait in it. Lease renewals, and reads
+    /// that fail fast, each have as many places again.
     /// </remarks>
     public int MaxRequestsPerNode { get; set; } = 64;
 

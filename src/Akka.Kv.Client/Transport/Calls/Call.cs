@@ -47,8 +47,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
 
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
-            var places = IsLongPoll ? null : deadline.IsUrgent ? node.UrgentPlaces : node.Places;
-            if (places is not null && !await TryEnterAsync(node, places).ConfigureAwait(false))
+            var lane = IsLongPoll ? null : LaneAt(node);
+            if (lane is not null && !await TryEnterAsync(node, lane).ConfigureAwait(false))
                 return null;
             try
             {
@@ -60,12 +60,15 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             }
             finally
             {
-                places?.Release();
+                lane?.Leave();
             }
         }
 
         return null;
     }
+
+    private Lane LaneAt(Node node) =>
+        deadline.IsUrgent ? node.UrgentLane : deadline.FailsFast ? node.FastLane : node.MainLane;
 
     private async ValueTask<Node?> NextNodeAsync()
     {
@@ -101,12 +104,14 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     }
 
     /// <summary>Time in a queue that moves is not counted: a burst is slow, but no call fails for it.</summary>
-    private async ValueTask<bool> TryEnterAsync(Node node, SemaphoreSlim places)
+    private async ValueTask<bool> TryEnterAsync(Node node, Lane lane)
     {
-        if (places.Wait(0, CancellationToken.None))
+        if (lane.TryEnter())
             return true;
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var (entering, left) = (places.WaitAsync(leaving.Token), Left);
+        // Only the key tells a health check's read from a cache's. Other calls keep their order.
+        var group = deadline.FailsFast ? key?.Text : null;
+        var (entering, left) = (lane.EnterAsync(group ?? "", leaving.Token), Left);
         do
         {
             await WaitAsync(entering, CancellationToken.None);

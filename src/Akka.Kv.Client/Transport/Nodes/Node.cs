@@ -15,11 +15,14 @@ internal sealed class Node(Uri url, int maxRequests)
 
     public Uri Url { get; } = url;
 
-    /// <summary>One for each request that may be in flight.</summary>
-    public SemaphoreSlim Places { get; } = new(maxRequests);
+    /// <summary>For ordinary calls. A burst in one lane delays no call in another.</summary>
+    public Lane MainLane { get; } = new(maxRequests);
 
     /// <summary>See <see cref="Deadline.IsUrgent"/>.</summary>
-    public SemaphoreSlim UrgentPlaces { get; } = new(maxRequests);
+    public Lane UrgentLane { get; } = new(maxRequests);
+
+    /// <summary>See <see cref="Deadline.FailsFast"/>.</summary>
+    public Lane FastLane { get; } = new(maxRequests);
 
     /// <summary>When it last served a call. Probes do not count, since a ready node may lack a quorum.</summary>
     public TimeSpan ServedAt => new(Volatile.Read(ref _servedAt));
