@@ -76,6 +76,8 @@ if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   has mkfs.ext4 || missing+=(e2fsprogs)
   has nft || missing+=(nftables)
   has openssl || missing+=(openssl)
+  # The package redis-server adds only a link to a program of this one, and a service on the default port.
+  has redis-server || has redis-check-rdb || missing+=(redis-tools)
   has strace || missing+=(strace)
   has systemd-analyze || missing+=(systemd)
   [ ${#missing[@]} -eq 0 ] || install from_apt "${missing[@]}"
@@ -96,4 +98,9 @@ fi
 # Last, since micromamba begins by emptying artifacts/tools.
 if runs_on debian || runs_on ubuntu; then
   has promtool || install from_prometheus_package promtool
+  # It is the server when it is called by that name.
+  if ! has redis-server && has redis-check-rdb; then
+    mkdir -p "$tools/bin"
+    ln -sf "$(command -v redis-check-rdb)" "$tools/bin/redis-server"
+  fi
 fi

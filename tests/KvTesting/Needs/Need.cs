@@ -11,6 +11,7 @@ public enum Need
     OpenSsl,
     Postgres,
     Promtool,
+    Redis,
     SeaweedFs,
     SystemdAnalyze,
 

@@ -12,6 +12,12 @@ public static class Programs
     public static string? PostgresFolder => SearchPath.Concat(DebianPostgresFolders()).FirstOrDefault(
         folder => File.Exists(Path.Combine(folder, "initdb")) && File.Exists(Path.Combine(folder, "postgres")));
 
+    /// <summary>The benchmarks use it too, and do not have the downloads in their path.</summary>
+    public static string? Redis => SearchPath.Append(Downloads)
+        .Select(folder => Path.Combine(folder, "redis-server")).FirstOrDefault(File.Exists);
+
+    private static string Downloads => Path.Combine(Repository.Root, "artifacts/tools/bin");
+
     private static string[] SearchPath => (Environment.GetEnvironmentVariable("PATH") ?? "")
         .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries);
 
@@ -20,7 +26,7 @@ public static class Programs
 
     /// <summary>Lets this process and its children start what tests/install.sh has downloaded.</summary>
     internal static void AddDownloadsToPath() => Environment.SetEnvironmentVariable(
-        "PATH", string.Join(Path.PathSeparator, [.. SearchPath, Path.Combine(Repository.Root, "artifacts/tools/bin")]));
+        "PATH", string.Join(Path.PathSeparator, [.. SearchPath, Downloads]));
 
     private static IEnumerable<string> DebianPostgresFolders() =>
         (Directory.Exists(DebianPostgres) ? Directory.GetDirectories(DebianPostgres) : [])

@@ -73,6 +73,7 @@ internal static class Requirements
         [Need.OpenSsl] = Apt("openssl", "openssl"),
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
         [Need.Promtool] = new("promtool (tests/install.sh, or a release of Prometheus)", Has("promtool")),
+        [Need.Redis] = new("Redis (apt install redis-server)", () => Programs.Redis is not null),
         [Need.SeaweedFs] = CondaForge("weed", "seaweedfs"),
         [Need.SystemdAnalyze] = Apt("systemd-analyze", "systemd"),
         [Need.ShellTools] = new(
