@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KvBench.Caching;
 using KvBench.Conditions;
 using KvBench.Listing;
 using KvBench.Loads;
@@ -20,6 +21,7 @@ internal static class Subcommands
     [
         Shapes(Named("shapes", "other numbers of connections and nodes, and larger values")),
         Conditions(Named("conditions", "updates and increments of one busy key, beside plain writes")),
+        Cache(Named("cache", "the distributed cache, beside bare requests and beside Redis")),
         Listing(Named("listing", "the cost of a page of /v0/keys, by the store's size")),
         Watches(Named("watches", "the time from a write to its watcher, and the cost of idle watches")),
         Routing(Named("routing", "nine nodes in three zones, with and without the client's PreferReplicas")),
@@ -48,6 +50,17 @@ internal static class Subcommands
     {
         var (turn, rounds) = (options.Seconds(2), options.Rounds(5));
         return options.Runs(() => ConditionBenchmark.Run(turn(), rounds()));
+    }
+
+    private static Command Cache(CommandOptions options)
+    {
+        var (turn, rounds) = (options.Seconds(2), options.Rounds(4));
+        var warmUp = options.Seconds(36, "--warm-up", "unmeasured seconds, for all loads together");
+        var callers = options.Number("--callers", "calls in flight", 64);
+        var keys = options.Number("--keys", "how many keys are used", 5_000);
+        var size = options.Number("--value-size", "bytes of each value; 0 = 6 to 9", 1_000, least: 0);
+        return options.Runs(() =>
+            new CacheBenchmark(new DataSet(keys(), size()), callers(), turn(), warmUp(), rounds()).Run());
     }
 
     private static Command Listing(CommandOptions options)
