@@ -21,6 +21,8 @@ cat > "$work/Peer/Peer.csproj" << 'PROJECT'
   </PropertyGroup>
   <ItemGroup>
     <ProjectReference Include="../src/Akka.Kv.Extensions/Akka.Kv.Extensions.csproj" />
+    <Using Include="Akka.Kv.Client" />
+    <Using Include="Microsoft.Extensions.DependencyInjection" />
   </ItemGroup>
 </Project>
 PROJECT

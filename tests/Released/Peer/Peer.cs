@@ -1,6 +1,4 @@
-using Akka.Kv.Client;
 using Microsoft.Extensions.Caching.Distributed;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Released.Peers;
 
