@@ -61,8 +61,11 @@ internal sealed class KeyModel(bool isRedis)
 
     private Expectation Set(CacheCall call, string answer, Burst burst)
     {
+        // Both refuse a date in the past, but only Redis goes on serving the old value.
         if (answer == CacheCall.Done)
             Store(call, burst);
+        else if (!isRedis)
+            _entry = null;
         if (call.Expiry is not { IsDate: true, Limit: { } limit })
             return new(CacheCall.Done);
         if (limit <= 0)
