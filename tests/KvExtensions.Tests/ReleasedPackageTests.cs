@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using Released.Peers;
 using Side = System.Func<string, System.Threading.Tasks.Task<string>>;
 
@@ -10,6 +9,9 @@ namespace KvExtensions.Tests;
 public sealed class ReleasedPackageTests(SharedRing ring)
 {
     private const int Handovers = 8;
+    private const int WinsInARow = 3;
+
+    private static readonly TimeSpan ContestLimit = TimeSpan.FromMinutes(3);
 
     private readonly string _prefix = SharedRing.NewPrefix();
 
@@ -87,31 +89,29 @@ public sealed class ReleasedPackageTests(SharedRing ring)
         async Task<KvEntry> Stored() => Assert.IsType<KvEntry>(await ring.Client.GetAsync(_prefix + "session"));
     }
 
-    /// <summary>Each side asks again as soon as it has released the lease.</summary>
+    /// <summary>
+    /// A side asks again as soon as it has released the lease, and so races with the waiter. Released packages neither
+    /// get in line nor give way, so after a few wins in a row it stands back until the waiter has had its turn.
+    /// </summary>
     private async Task Contend(Side released, Side today)
     {
         var turns = new ConcurrentQueue<(string Holder, ulong Token)>();
-        var clock = Stopwatch.StartNew();
         var holders = 0;
 
-        await Task.WhenAll(TakeTurns("released", released), TakeTurns("today", today));
+        await Task.WhenAll(TakeTurns("released", released), TakeTurns("today", today)).WaitAsync(ContestLimit);
 
         var tokens = turns.Select(turn => turn.Token).ToList();
         Assert.Equal(tokens.Distinct().Order().ToList(), tokens);
-        Assert.True(
-            CountHandovers() >= Handovers,
-            $"the lease changed sides only {CountHandovers()} times; turns: "
-            + string.Join(", ", turns.CountBy(turn => turn.Holder)));
 
-        int CountHandovers()
+        bool IsOver()
         {
             var names = turns.Select(turn => turn.Holder).ToList();
-            return names.Zip(names.Skip(1)).Count(pair => pair.First != pair.Second);
+            return names.Zip(names.Skip(1)).Count(pair => pair.First != pair.Second) >= Handovers;
         }
 
         async Task TakeTurns(string name, Side side)
         {
-            while (CountHandovers() < Handovers && clock.Elapsed < Eventually.Patience)
+            while (!IsOver())
             {
                 var token = ulong.Parse(await side($"acquire {_prefix}lease"));
                 Assert.Equal(1, Interlocked.Increment(ref holders));
@@ -121,6 +121,9 @@ public sealed class ReleasedPackageTests(SharedRing ring)
                 Assert.Equal($"{token}", await side("get guarded"));
                 Interlocked.Decrement(ref holders);
                 Assert.Equal("released", await side("release"));
+                await Eventually.Holds(
+                    () => IsOver() || turns.TakeLast(WinsInARow).Count(turn => turn.Holder == name) < WinsInARow,
+                    $"the waiter gets the lease that the side '{name}' has released");
             }
         }
     }
