@@ -2,13 +2,9 @@ using System.Diagnostics;
 
 namespace Akka.Kv.Testing;
 
-/// <summary>The command line and the environment of a test node.</summary>
+/// <summary>The command line of a test node.</summary>
 internal static class NodeCommand
 {
-    /// <summary>Variables that are meant for the application, its profiler or another ring.</summary>
-    private static readonly string[] ForeignVariables =
-        ["KV_", "OTEL_", "ASPNETCORE_", "DOTNET_", "COMPlus_", "CORECLR_"];
-
     private static readonly Dictionary<string, string> Defaults = new()
     {
         ["kv.cluster.enabled"] = "off",
@@ -32,22 +28,8 @@ internal static class NodeCommand
     public static ProcessStartInfo For(KvTestNodeOptions options)
     {
         Check(options);
-        var settings = Defaults.Concat(options.Settings).Concat(Fixed)
-            .SelectMany(setting => new[] { "--set", $"{setting.Key}={setting.Value}" });
-        var command = new ProcessStartInfo(
-            DotnetHost.Find(), [Path.GetFullPath(options.NodeAssembly), "run", "--end-with-stdin", .. settings]);
-        foreach (var name in command.Environment.Keys.Where(IsForeign).ToList())
-            command.Environment.Remove(name);
-        command.Environment["DOTNET_ROLL_FORWARD"] = "Major";
-        // A killed runtime would leave its diagnostic pipes in the temporary folder.
-        command.Environment["DOTNET_EnableDiagnostics"] = "0";
-        // A test ends before the profiling of hot code pays off.
-        command.Environment["DOTNET_TieredPGO"] = "0";
-        return command;
+        return NodeLaunch.Command(options.NodeAssembly, Defaults.Concat(options.Settings).Concat(Fixed));
     }
-
-    private static bool IsForeign(string name) =>
-        ForeignVariables.Any(prefix => name.StartsWith(prefix, StringComparison.OrdinalIgnoreCase));
 
     private static void Check(KvTestNodeOptions options)
     {

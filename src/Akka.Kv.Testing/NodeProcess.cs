@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Text;
 using System.Text.RegularExpressions;
 
 namespace Akka.Kv.Testing;
@@ -11,7 +10,6 @@ internal sealed class NodeProcess : IDisposable
 {
     private const int LogLines = 1000;
     private static readonly TimeSpan KillTimeout = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan DeleteTimeout = TimeSpan.FromSeconds(5);
 
     private readonly TaskCompletionSource<string?> _url = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentQueue<string> _log = new();
@@ -22,9 +20,6 @@ internal sealed class NodeProcess : IDisposable
     public NodeProcess(ProcessStartInfo command)
     {
         command.WorkingDirectory = Folder;
-        command.RedirectStandardInput = command.RedirectStandardOutput = command.RedirectStandardError = true;
-        command.StandardOutputEncoding = command.StandardErrorEncoding = Encoding.UTF8;
-        command.CreateNoWindow = true;
         try
         {
             _process = Process.Start(command)!;
@@ -87,28 +82,7 @@ internal sealed class NodeProcess : IDisposable
             }
 
             process.StandardInput.Dispose();
-            // On Windows, a virus scanner or the indexer may hold a file for a moment. The last try reports a failure.
-            if (!OperatingSystem.IsWindows() || !SpinWait.SpinUntil(TryDeleteFolder, DeleteTimeout))
-                DeleteFolder();
-        }
-    }
-
-    private void DeleteFolder()
-    {
-        if (Directory.Exists(Folder))
-            Directory.Delete(Folder, recursive: true);
-    }
-
-    private bool TryDeleteFolder()
-    {
-        try
-        {
-            DeleteFolder();
-            return true;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return false;
+            NodeFolder.Delete(Folder);
         }
     }
 

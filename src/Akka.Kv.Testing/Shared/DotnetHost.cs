@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Akka.Kv.Testing;
 
-/// <summary>Finds a <c>dotnet</c> that can run the node. The tests may run on an older one.</summary>
+/// <summary>Finds a <c>dotnet</c> that can run the node. Its parent may run on an older one.</summary>
 internal static class DotnetHost
 {
     private const int NodeRuntime = 10;
@@ -25,7 +25,7 @@ internal static class DotnetHost
             .Select(host => (host.ResolveLinkTarget(returnFinalTarget: true) ?? host).FullName)
             .Distinct();
         return hosts.FirstOrDefault(RunsNode) ?? throw new InvalidOperationException(
-            $"The test node needs the ASP.NET Core runtime {NodeRuntime} or newer, and no dotnet here has it "
+            $"The node needs the ASP.NET Core runtime {NodeRuntime} or newer, and no dotnet here has it "
             + $"(found: {string.Join(", ", hosts.DefaultIfEmpty("none"))}). "
             + $"Install the .NET {NodeRuntime} SDK, or add its folder to PATH.");
     }
