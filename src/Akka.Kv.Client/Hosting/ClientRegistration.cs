@@ -7,7 +7,7 @@ namespace Akka.Kv.Client.Hosting;
 
 /// <summary>One call of <c>AddKvClient</c> or <c>AddKeyedKvClient</c>.</summary>
 /// <param name="key">Null for the client without one.</param>
-internal sealed class ClientRegistration(string? key, Action<KvClientOptions> configure)
+internal sealed class ClientRegistration(string? key, Action<KvClientOptions, IServiceProvider> configure)
 {
     private string OptionsName => key ?? Options.DefaultName;
 
@@ -15,10 +15,9 @@ internal sealed class ClientRegistration(string? key, Action<KvClientOptions> co
 
     public IHttpClientBuilder AddTo(IServiceCollection services)
     {
-        ArgumentNullException.ThrowIfNull(configure);
         services.AddSingleton(this).AddOptions<KvClientOptions>(OptionsName)
             .Configure<ILoggerFactory>((options, loggers) => options.LoggerFactory ??= loggers)
-            .Configure<IEnumerable<ClientRegistration>>(Configure)
+            .Configure<IServiceProvider>(Configure)
             .ValidateOnStart();
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IValidateOptions<KvClientOptions>, Validator>());
         // The key null stands for an ordinary service.
@@ -29,17 +28,17 @@ internal sealed class ClientRegistration(string? key, Action<KvClientOptions> co
     }
 
     /// <summary>A later call that names nodes replaces this one wholly: its ring must not get this API key.</summary>
-    private void Configure(KvClientOptions options, IEnumerable<ClientRegistration> all)
+    private void Configure(KvClientOptions options, IServiceProvider provider)
     {
-        var later = all.Reverse().TakeWhile(other => other != this);
-        if (!later.Any(other => other.OptionsName == OptionsName && other.NamesNodes()))
-            configure(options);
+        var later = provider.GetServices<ClientRegistration>().Reverse().TakeWhile(other => other != this);
+        if (!later.Any(other => other.OptionsName == OptionsName && other.NamesNodes(provider)))
+            configure(options, provider);
     }
 
-    private bool NamesNodes()
+    private bool NamesNodes(IServiceProvider provider)
     {
         var options = new KvClientOptions();
-        configure(options);
+        configure(options, provider);
         return options.Nodes.Count > 0;
     }
 
