@@ -15,7 +15,9 @@ void Pack()
     Make("pack", "KvNode", Packages, [$"--property:CompiledFor={platform}"]);
     Make("pack", "Pbm", Packages, []);
     Publish("Pbm", "artifacts/Pbm");
-    foreach (var library in new[] { "Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination", "Akka.Kv.Testing" })
+    string[] libraries =
+        ["Akka.Kv.Client", "Akka.Kv.Extensions", "Akka.Kv.Coordination", "Akka.Kv.Testing", "Akka.Kv.Aspire.Hosting"];
+    foreach (var library in libraries)
         Make("pack", library, Packages, [$"--property:CompiledNode={PublishedNode}"]);
     PublishStandalone(platform, "artifacts/standalone");
 }

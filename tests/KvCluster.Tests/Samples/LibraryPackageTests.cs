@@ -11,6 +11,7 @@ public sealed class LibraryPackageTests
     [InlineData("Akka.Kv.Extensions")]
     [InlineData("Akka.Kv.Coordination")]
     [InlineData("Akka.Kv.Testing")]
+    [InlineData("Akka.Kv.Aspire.Hosting")]
     public void A_library_comes_with_documentation_a_readme_and_symbols(string id)
     {
         using var package = LibraryPackage.Open(id);

@@ -12,6 +12,7 @@ public sealed class DirectionTests
     [InlineData("Akka.Kv.Client")]
     [InlineData("Akka.Kv.Extensions", "Akka.Kv.Client")]
     [InlineData("Akka.Kv.Coordination", "Akka.Kv.Client", "Akka", "Akka.Coordination", "Akka.Hosting")]
+    [InlineData("Akka.Kv.Aspire.Hosting")]
     [InlineData("KvMessages", "Akka")]
     [InlineData("KvHttp", "KvMessages", "Akka")]
     [InlineData(

@@ -41,7 +41,7 @@ internal static class Product
     private static Architecture Load()
     {
         string[] projects = ["KvMessages", "KvHttp", "KvNode", "Akka.Kv.Client", "Akka.Kv.Extensions"];
-        string[] others = ["Pbm", "Akka.Kv.Coordination"];
+        string[] others = ["Pbm", "Akka.Kv.Coordination", "Akka.Kv.Aspire.Hosting"];
         var built = new ArchLoader()
             .LoadAssemblies([.. projects.Concat(others).Select(System.Reflection.Assembly.Load)])
             .Build();

@@ -1,0 +1,100 @@
+using System.Collections.Concurrent;
+using Akka.Kv.Testing;
+using Aspire.Hosting.ApplicationModel;
+
+namespace Akka.Kv.Aspire.Hosting;
+
+/// <summary>The processes of a ring during one run of the AppHost. One start or stop happens at a time.</summary>
+internal sealed class RingRun(AkkaKvResource ring, IReadOnlyList<NodeResource> nodes) : IAsyncDisposable
+{
+    private readonly SemaphoreSlim _turn = new(1);
+    private readonly ConcurrentDictionary<NodeResource, (RunningNode Process, Task Reported)> _started = new();
+    private (RingPlan Plan, RingDisplay Display)? _begun;
+    private string? _temporary;
+    private bool _hasEnded;
+
+    public bool HasBegun => _begun is not null;
+
+    public bool IsRunning(NodeResource node) =>
+        _started.TryGetValue(node, out var started) && !started.Process.Ended.IsCompleted;
+
+    public async Task BeginAsync(InitializeResourceEvent begun, CancellationToken cancellationToken)
+    {
+        var display = new RingDisplay(ring, begun, () => nodes.Any(IsRunning));
+        try
+        {
+            await begun.Eventing
+                .PublishAsync(new ConnectionStringAvailableEvent(ring, begun.Services), cancellationToken)
+                .ConfigureAwait(false);
+            var telemetry = await Telemetry.FindAsync(begun.Services, cancellationToken).ConfigureAwait(false);
+            await InTurnAsync(async () =>
+            {
+                _temporary = Directory.CreateTempSubdirectory("akka-kv-aspire-").FullName;
+                _begun = (new RingPlan(ring, nodes.Count, _temporary, telemetry), display);
+                foreach (var node in nodes)
+                    await LaunchAsync(node).ConfigureAwait(false);
+                // Only now, so that the health check waits for all nodes.
+                await display.ShowRingAsync().ConfigureAwait(false);
+            }).ConfigureAwait(false);
+        }
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
+        {
+            // Aspire does not wait for this handler, so nobody else would see the exception.
+            await display.ShowFailureAsync(nodes.Where(node => !_started.ContainsKey(node)), e).ConfigureAwait(false);
+        }
+    }
+
+    public Task StartAsync(NodeResource node) => InTurnAsync(async () =>
+    {
+        var display = await LaunchAsync(node).ConfigureAwait(false);
+        await display.ShowRingAsync().ConfigureAwait(false);
+    });
+
+    public Task StopAsync(NodeResource node) => InTurnAsync(() => EndAsync(node));
+
+    public async ValueTask DisposeAsync() => await InTurnAsync(async () =>
+    {
+        _hasEnded = true;
+        await Task.WhenAll(nodes.Select(EndAsync)).ConfigureAwait(false);
+        if (_temporary is not null)
+            NodeFolder.Delete(_temporary);
+    }).ConfigureAwait(false);
+
+    private async Task InTurnAsync(Func<Task> act)
+    {
+        await _turn.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            if (!_hasEnded)
+                await act().ConfigureAwait(false);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async Task<RingDisplay> LaunchAsync(NodeResource node)
+    {
+        var (plan, display) = _begun
+            ?? throw new InvalidOperationException($"The ring {ring.Name} has not started. See its console log.");
+        if (IsRunning(node))
+            return display;
+        await EndAsync(node).ConfigureAwait(false);
+        var process = new RunningNode(plan.CommandFor(node), display.LogOf(node));
+        // Before the display, whose commands ask whether the node runs.
+        _started[node] = (process, Task.CompletedTask);
+        await display.ShowStartAsync(node, process.Id).ConfigureAwait(false);
+        _started[node] = (process, display.ShowEndAsync(node, process.Ended));
+        return display;
+    }
+
+    private async Task EndAsync(NodeResource node)
+    {
+        if (!_started.TryGetValue(node, out var started))
+            return;
+        await started.Process.DisposeAsync().ConfigureAwait(false);
+        _started.TryRemove(node, out _);
+        await started.Reported.ConfigureAwait(false);
+    }
+}
