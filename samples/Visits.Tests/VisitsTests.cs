@@ -13,7 +13,7 @@ public sealed class VisitsTests
         await using var node = await KvTestNode.StartAsync();
         await node.Client.PutAsync("visits/config/Greeting", "Welcome");
         await using var app = new WebApplicationFactory<Program>()
-            .WithWebHostBuilder(host => host.UseSetting("Kv:Nodes", node.ConnectionString));
+            .WithWebHostBuilder(host => host.UseSetting("ConnectionStrings:kv", node.ConnectionString));
         using var ann = app.CreateClient();
         using var bob = app.CreateClient();
 

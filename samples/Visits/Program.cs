@@ -2,13 +2,13 @@ using Akka.Kv.Client;
 using Microsoft.AspNetCore.DataProtection;
 
 var builder = WebApplication.CreateBuilder(args);
-var ring = builder.Configuration.GetSection("Kv");
+var ring = builder.Configuration.GetSection("ConnectionStrings:kv");
 
 // As in Aspire's template: retries, timeouts and a circuit breaker for every HttpClient.
 builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
 
 builder.Configuration.AddKv(new KvClientOptions().Read(ring), "visits/config/");
-builder.Services.AddKvClient(ring);
+builder.Services.AddKvClient("kv");
 builder.Services.AddKvDistributedCache("visits/cache/");
 builder.Services.AddDataProtection().SetApplicationName("visits").PersistKeysToKv("visits/keys/");
 builder.Services.AddHealthChecks().AddKv();

@@ -21,6 +21,7 @@ public sealed class BuiltSamples : IAsyncLifetime
         _readmeRing.Launch(ReadmeNode);
         CopySamples();
         WriteReadmeProgram();
+        await CacheAspire();
         RestoreWithoutNetwork();
         await File.WriteAllTextAsync(
             At("All.slnx"),
@@ -28,6 +29,8 @@ public sealed class BuiltSamples : IAsyncLifetime
             <Solution>
               <Project Path="Visits/Visits.csproj" />
               <Project Path="Visits.Tests/Visits.Tests.csproj" />
+              <Project Path="Visits.AppHost/Visits.AppHost.csproj" />
+              <Project Path="Visits.AppHost.Tests/Visits.AppHost.Tests.csproj" />
               <Project Path="Readme/Readme.csproj" />
             </Solution>
             """);
@@ -46,6 +49,25 @@ public sealed class BuiltSamples : IAsyncLifetime
         _readmeRing.Dispose();
         _folder.Dispose();
         return Task.CompletedTask;
+    }
+
+    /// <summary>
+    /// Fills the machine's cache with Aspire's dashboard and orchestrator. They are too large for the solution's
+    /// restore, which brings all the samples' other packages.
+    /// </summary>
+    private static async Task CacheAspire()
+    {
+        using var folder = new TestFolder();
+        var project = Path.Combine(folder.Path, "Cache.csproj");
+        var tests = XDocument.Load(Repository.PathOf("samples/Visits.AppHost.Tests/Visits.AppHost.Tests.csproj"));
+        var host = XDocument.Load(Repository.PathOf("samples/Visits.AppHost/Visits.AppHost.csproj"));
+        host.Descendants("ItemGroup").Single().ReplaceNodes(tests.Descendants("PackageReference"));
+        host.Save(project);
+
+        using var restore = new ChildProcess(["restore", project, "-p:NuGetAudit=false", "--disable-build-servers"]);
+        await restore.WaitForExit(TimeSpan.FromMinutes(3));
+        if (restore.ExitCode != 0)
+            throw new InvalidOperationException($"Aspire's packages were not restored:\n{restore.Output}");
     }
 
     private string At(params string[] path) => Path.Combine([_folder.Path, .. path]);

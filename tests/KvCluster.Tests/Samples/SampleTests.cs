@@ -60,6 +60,26 @@ public sealed class SampleTests(SharedRing ring, BuiltSamples built) : IClassFix
         Assert.False(File.Exists(Path.Combine(output, "Akka.dll")), "the node's dependencies have reached the tests");
     }
 
+    [Theory]
+    [InlineData("Visits_are_counted_while")]
+    [InlineData("A_data_folder_keeps")]
+    [InlineData("Traces_and_metrics_arrive")]
+    public async Task A_test_of_the_app_host_passes_and_leaves_no_folder(string name)
+    {
+        using var temporary = new TestFolder();
+        var assembly = Path.Combine(built.OutputOf("Visits.AppHost.Tests"), "Visits.AppHost.Tests.dll");
+        using var test = new ChildProcess(
+            [
+                "no_proxy=*", "KV_DEFAULT_FROM=nonsense", $"TMPDIR={temporary.Path}", "DOTNET_CLI_UI_LANGUAGE=en",
+                "dotnet", "test", assembly, "--filter", name,
+            ],
+            program: "env");
+        await test.WaitForExit(TimeSpan.FromMinutes(3));
+
+        Assert.True(test.ExitCode == 0 && test.Output.Contains("Passed!"), test.Output);
+        Assert.Empty(Directory.GetDirectories(temporary.Path, "akka-kv-*"));
+    }
+
     private static async Task<string> UrlOf(ChildProcess instance)
     {
         await Shell.Says(instance, "Application started");
@@ -67,7 +87,7 @@ public sealed class SampleTests(SharedRing ring, BuiltSamples built) : IClassFix
     }
 
     private ChildProcess StartVisits(Node node) =>
-        Start("Visits", "--urls=http://127.0.0.1:0", $"--Kv:Nodes={node.Url}");
+        Start("Visits", "--urls=http://127.0.0.1:0", $"--ConnectionStrings:kv={node.Url}");
 
     private ChildProcess Start(string project, params string[] arguments) => new(
         ["--chdir", built.OutputOf(project), "no_proxy=*", "dotnet", $"{project}.dll", .. arguments], program: "env");
