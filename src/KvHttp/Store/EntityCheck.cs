@@ -90,8 +90,13 @@ internal sealed class EntityCheck(HttpSettings settings)
         return ttl > long.MaxValue - now ? null : now + ttl;
     }
 
-    private ProblemDocument? CheckCondition(IHeaderDictionary headers, ref EntityOptions options) =>
-        WriteConditions.Parse(headers, out var condition) ?? AddCondition(condition, ref options);
+    private ProblemDocument? CheckCondition(IHeaderDictionary headers, ref EntityOptions options)
+    {
+        if (WindowTag.In(headers) is not { } window)
+            return WriteConditions.Parse(headers, out var condition) ?? AddCondition(condition, ref options);
+        options = options with { Window = window };
+        return null;
+    }
 
     /// <returns>Null, or why the write's quorum allows no condition.</returns>
     public ProblemDocument? AddCondition(Condition? condition, ref EntityOptions options)

@@ -17,6 +17,9 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="ClientRequest.Condition"/>
     public Condition? Condition { get; init; }
 
+    /// <inheritdoc cref="ClientRequest.Window"/>
+    public StampWindow? Window { get; init; }
+
     /// <summary>An increment's amount.</summary>
     public long By { get; init; }
 
@@ -33,10 +36,16 @@ internal readonly record struct EntityOptions(
             TimeToLive = TimeToLive,
             KeepsExpiry = KeepsExpiry,
             Condition = Condition,
+            Window = Window,
             Memory = memory,
         },
-        Operation.Delete =>
-            new DeleteEntity(Key, Quorum, Timeout) { Given = Given, Condition = Condition, Memory = memory },
+        Operation.Delete => new DeleteEntity(Key, Quorum, Timeout)
+        {
+            Given = Given,
+            Condition = Condition,
+            Window = Window,
+            Memory = memory,
+        },
         Operation.Add =>
             new AddEntity(Key, Quorum, Timeout, By) { Given = Given, TimeToLive = TimeToLive, Memory = memory },
         _ => new GetEntity(Key, Quorum, Timeout) { Given = Given, Memory = memory },

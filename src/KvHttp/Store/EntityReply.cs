@@ -29,7 +29,7 @@ internal static class EntityReply
             case Written written:
                 if (request is PutEntity)
                     AddValidators(context, written.Version, time.GetUtcNow());
-                else if (request.Condition is not null)
+                else if (request.Condition is not null || request.Window is not null)
                     context.Response.Headers.ETag = EntityTag.Of(written.Version);
                 AddExpiry(context, written.ExpiresAt);
                 context.Send(status, contentLength: 0);
@@ -39,6 +39,8 @@ internal static class EntityReply
                     AddValidators(context, stored, time.GetUtcNow());
                 AddExpiry(context, added.ExpiresAt);
                 return context.SendAsync(status, ContentTypes.Text, TextOf(added));
+            case ConditionFailed { Tag: { } missed } when request.Window is not null:
+                return context.RefuseAsync(WindowTag.Refuse(context.Response, missed));
             case ConditionFailed { Tag: { } current }:
                 context.Response.Headers.ETag = EntityTag.Of(current);
                 return RefuseCondition(context, ProblemOf(request, reply));

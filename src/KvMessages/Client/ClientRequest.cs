@@ -29,7 +29,15 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     /// <summary>Pays for the request's values until its coordinator has ended; null = they are not charged.</summary>
     public MemoryLease? Memory { get; init; }
 
+    /// <summary>
+    /// Limits the versions of a write without a <see cref="Condition"/>. One that begins outside it gets
+    /// <see cref="ConditionFailed"/>, with the version that it would have had.
+    /// </summary>
+    internal StampWindow? Window { get; init; }
+
     internal bool NeedsBallot => this is AddEntity || Condition is not null;
+
+    internal bool MayHave(Version version) => Window is not { } window || window.Contains(version);
 }
 
 /// <param name="ExpiresAt">When the value expires, in milliseconds since the Unix epoch; null = never.</param>

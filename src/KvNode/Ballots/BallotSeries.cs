@@ -44,6 +44,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
             return Failure(string.Join("; ", acceptors.Nodes.Select(plan.WhyDown).OfType<string>()));
         if (!clock.TryNext(out var version))
             return Refusal(clock.Hindrance);
+        if (!plan.Request.MayHave(version))
+            return Refusal("the write's window ended while another write of the key held it up");
 
         var isTraceable = _attempt.Ring is { } sentIn && plan.Replication.HasSameReplicas(ring, sentIn);
         var attempt = new Attempt(_attempt.Tag, isTraceable);

@@ -93,6 +93,20 @@ public sealed class ConditionalWriteTests
     }
 
     [Theory]
+    [InlineData(10, "prepare 10")]
+    [InlineData(9, "unknown")]
+    public void An_inherited_write_gets_no_ballot_beyond_its_window(long until, string expected)
+    {
+        var script = new BallotScript
+        {
+            Request = new BallotScript().Request with { Condition = null, Window = new(0, until) },
+            Inherited = new SentEntry(V(2), ExpiresAt: null, HashRing.Of(Conditional)),
+        };
+
+        Assert.Equal(expected, script.Play("turn"));
+    }
+
+    [Theory]
     [InlineData("unlikely turn arrival found", 3, 2)]
     [InlineData("turn arrival ab:value", 3, 2)]
     [InlineData("turn arrival ab:empty arrival ab:ok", 10, 3)]

@@ -45,6 +45,18 @@ public sealed class PlainWriteTests
         Assert.Equal(expected, new WriteScript().Play(events));
 
     [Theory]
+    [InlineData(0, 10, "a:ok b:ok", "write 10 abc, written 10")]
+    [InlineData(0, 9, "", "condition failed")]
+    [InlineData(0, 0, "", "condition failed")]
+    [InlineData(30, 40, "", "write 32 abc")]
+    [InlineData(500, 600, "", "condition failed")]
+    [InlineData(0, 21, "a:newer b:newer", "write 10 abc, write 21 abc")]
+    [InlineData(0, 20, "a:newer b:newer", "write 10 abc, unknown")]
+    [InlineData(0, 20, "a:ok b:newer c:down", "write 10 abc, unknown, hint 10 c")]
+    public void A_write_gets_no_version_outside_its_window(long after, long until, string events, string expected) =>
+        Assert.Equal(expected, new WriteScript { Window = new(after, until) }.Play(events));
+
+    [Theory]
     [InlineData("probe:15 a:newer b:newer", "probe, write 16 abc, written 16")]
     [InlineData("probe:15 a:ok b:shown", "probe, write 16 abc")]
     [InlineData("probe:none a:newer b:newer", "probe, write 10 abc, write 21 abc")]

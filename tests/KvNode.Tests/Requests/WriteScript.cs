@@ -29,7 +29,10 @@ internal sealed class WriteScript : IWritePlan, IWriteHost
 
     public CountingClock Clock { get; } = new();
 
-    public ClientRequest Request => new PutEntity(Stage.Key, Quorum, Stage.Deadline, new byte[1], null);
+    public ClientRequest Request =>
+        new PutEntity(Stage.Key, Quorum, Stage.Deadline, new byte[1], null) { Window = Window };
+
+    public StampWindow? Window { get; init; }
 
     public Quorum Quorum { get; init; } = new(2, 3);
 

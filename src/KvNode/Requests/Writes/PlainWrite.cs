@@ -119,9 +119,17 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         _isProvisional = clock.TryBeginProvisional(plan.Request.Key);
         if (above is { } newest)
             clock.Observe(newest);
+        if (plan.Request.Window is { } window)
+            clock.Observe(window.Lowest);
         if (!clock.TryNext(out var version))
         {
             Refuse(new Unavailable(clock.Hindrance, plan.RetryAfter));
+            return;
+        }
+
+        if (!plan.Request.MayHave(version))
+        {
+            Refuse(new ConditionFailed(version, 0, plan.Quorum.From));
             return;
         }
 
@@ -206,7 +214,8 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     /// <summary>Replicas hold a newer version. The clock is past it, unless it is too far ahead to follow.</summary>
     private void Restamp()
     {
-        if (_standing == Standing.Pinned || !clock.TryNext(out var version) || version <= _quorum.Newest)
+        if (_standing == Standing.Pinned || !clock.TryNext(out var version) || version <= _quorum.Newest
+            || !plan.Request.MayHave(version))
             Fail(_quorum.GiveUp("no answer yet"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)
             BeginRound(StampedAnew(version));
