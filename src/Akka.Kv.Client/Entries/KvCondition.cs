@@ -11,6 +11,17 @@ public sealed record KvCondition
     /// <summary>The key has any value.</summary>
     public static KvCondition Present { get; } = new(needsValue: true, null);
 
+    /// <summary>The write replaces whatever the key holds, but cannot apply late. It is a plain write.</summary>
+    /// <remarks>
+    /// It is for values that may be written twice, as a cache's: the client repeats it after an unknown outcome. Once
+    /// the call has succeeded, none of its attempts can replace a later write. It does not wait for a ring that is
+    /// down. The condition does not hold on older nodes, over a very slow link, in a batch, or for
+    /// <see cref="IsMetBy"/>: then read the key, and write with <see cref="Unchanged"/>.
+    /// </remarks>
+    public static KvCondition Timely { get; } = new(needsValue: true, new KvVersion(0)) { IsTimely = true };
+
+    internal bool IsTimely { get; private init; }
+
     internal bool NeedsValue { get; }
 
     /// <summary>A write that expects a version applies at most once, however often it is sent.</summary>
@@ -24,10 +35,11 @@ public sealed record KvCondition
 
     /// <summary>Whether it holds for this entry, or for no value if that is null. For a test's fake store.</summary>
     public bool IsMetBy(KvEntry? entry) =>
-        entry is null ? !NeedsValue : NeedsValue && (Expected is null || Expected == entry.Version);
+        !IsTimely && (entry is null ? !NeedsValue : NeedsValue && (Expected is null || Expected == entry.Version));
 
     /// <inheritdoc/>
-    public override string ToString() => Expected is { } version ? $"version {version}"
+    public override string ToString() => IsTimely ? "timely"
+        : Expected is { } version ? $"version {version}"
         : NeedsValue ? "present"
         : "absent";
 }

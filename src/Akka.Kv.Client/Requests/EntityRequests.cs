@@ -22,7 +22,7 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         CancellationToken cancellationToken)
     {
         var request = Write(HttpMethod.Put, key, TtlOf(Expiry.ToMilliseconds(ttl)), value, condition);
-        return Call("put", request, ResultIn, deadline, cancellationToken);
+        return WriteAsync("put", request, deadline, cancellationToken);
     }
 
     /// <summary>A conditional put that also tells the stored expiry, unless the node is too old for that.</summary>
@@ -39,7 +39,7 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         string key, KvCondition? condition, Deadline deadline, CancellationToken cancellationToken)
     {
         var request = Write(HttpMethod.Delete, key, "", ReadOnlyMemory<byte>.Empty, condition);
-        return Call("delete", request, ResultIn, deadline, cancellationToken);
+        return WriteAsync("delete", request, deadline, cancellationToken);
     }
 
     public Task<long> IncrementAsync(
@@ -91,10 +91,19 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         {
             Body = body,
             Condition = condition,
-            Key = new(key, NeedsBallot: condition is not null || method == HttpMethod.Patch),
+            Key = new(key, NeedsBallot: condition is { IsTimely: false } || method == HttpMethod.Patch),
         };
 
     private string TargetOf(string key) => $"/v0/entity?id={Uri.EscapeDataString(Utf8.CheckKey(key))}{quorum}";
+
+    private Task<KvWriteResult> WriteAsync(
+        string name, Request request, Deadline deadline, CancellationToken cancellationToken)
+    {
+        if (request.Condition is not { IsTimely: true })
+            return Call(name, request, ResultIn, deadline, cancellationToken);
+        var write = new TimelyWrite(ring, request with { Condition = null }, ResultIn);
+        return Tracing.TraceAsync(name, () => write.RunAsync(deadline, cancellationToken));
+    }
 
     private Task<T> Call<T>(
         string name, Request request, Func<Answer, T> read, Deadline deadline, CancellationToken cancellationToken) =>

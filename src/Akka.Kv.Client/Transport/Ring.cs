@@ -52,6 +52,8 @@ internal sealed class Ring : IDisposable
 
     public StampClock Stamps { get; } = new();
 
+    public StampWindows Windows { get; } = new();
+
     public ILogger Log { get; }
 
     public NodePool Pool { get; }
@@ -169,4 +171,9 @@ internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
 
     /// <summary>The call waits neither for a ring that is down nor behind ordinary calls.</summary>
     public bool FailsFast { get; init; }
+
+    /// <summary>The call queues as an ordinary one although it fails fast, so that it delays no read.</summary>
+    public bool IsWrite { get; init; }
+
+    public bool IsFastRead => FailsFast && !IsWrite;
 }

@@ -68,7 +68,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     }
 
     private Lane LaneAt(Node node) =>
-        deadline.IsUrgent ? node.UrgentLane : deadline.FailsFast ? node.FastLane : node.MainLane;
+        deadline.IsUrgent ? node.UrgentLane : deadline.IsFastRead ? node.FastLane : node.MainLane;
 
     private async ValueTask<Node?> NextNodeAsync()
     {
@@ -110,7 +110,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             return true;
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         // Only the key tells a health check's read from a cache's. Other calls keep their order.
-        var group = deadline.FailsFast ? key?.Text : null;
+        var group = deadline.IsFastRead ? key?.Text : null;
         var (entering, left) = (lane.EnterAsync(group ?? "", leaving.Token), Left);
         do
         {

@@ -110,6 +110,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
                 condition.Expected is { } version ? $"\"{version}\"" : "*");
         }
 
+        if (request.IfMatch is { } window)
+            message.Headers.TryAddWithoutValidation("If-Match", window);
         if (request.LastEventId is { Length: > 0 } id)
             message.Headers.TryAddWithoutValidation("Last-Event-ID", id);
         if (request.NotAfter is { } expiry)

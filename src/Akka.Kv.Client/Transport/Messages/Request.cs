@@ -19,6 +19,9 @@ internal sealed record Request(HttpMethod Method, string Target)
 
     public KvCondition? Condition { get; init; }
 
+    /// <summary>The window of a write without a <see cref="Condition"/>.</summary>
+    public string? IfMatch { get; init; }
+
     /// <summary>See <see cref="NodePool.Begin"/>.</summary>
     public RoutingKey? Key { get; init; }
 
