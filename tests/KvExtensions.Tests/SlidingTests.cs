@@ -9,7 +9,7 @@ namespace KvExtensions.Tests;
 [Collection(nameof(SharedRing))]
 public sealed class SlidingTests : IDisposable
 {
-    private const int WritesToCreate = 2;
+    private const int WritesToCreate = 1;
 
     private static readonly DistributedCacheEntryOptions Sliding = new() { SlidingExpiration = Minutes(100) };
 

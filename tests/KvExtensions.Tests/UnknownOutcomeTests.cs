@@ -3,7 +3,7 @@ using Microsoft.Extensions.Caching.Distributed;
 
 namespace KvExtensions.Tests;
 
-/// <summary>What Set and Remove do without an answer. A null value stands for no entry.</summary>
+/// <summary>What Set and Remove do without an answer, on older nodes. A null value stands for no entry.</summary>
 [Collection(nameof(SharedRing))]
 public sealed class UnknownOutcomeTests : IDisposable
 {
@@ -15,6 +15,7 @@ public sealed class UnknownOutcomeTests : IDisposable
         var prefix = SharedRing.NewPrefix();
         _app = new(ring.Configure, services => services.AddKvDistributedCache(prefix));
         _other = new(ring.Configure, services => services.AddKvDistributedCache(prefix));
+        _app.Wire.HasOlderNodes = true;
     }
 
     public static TheoryData<string?, string?> Changes { get; } =

@@ -1,4 +1,6 @@
 using System.Buffers;
+using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
 using Akka.Kv.Client;
 using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.Logging;
@@ -6,16 +8,35 @@ using Microsoft.Extensions.Logging;
 namespace Akka.Kv.Extensions.Caching;
 
 /// <summary>The store as a distributed cache. The synchronous methods block on the asynchronous ones.</summary>
-internal sealed partial class KvDistributedCache(KvClient client, string prefix, TimeProvider time, ILogger log)
-    : IBufferDistributedCache
+internal sealed class KvDistributedCache : IBufferDistributedCache
 {
     /// <summary>How long a Get waits for its renewal, which then goes on without it.</summary>
     private static readonly TimeSpan RenewalPatience = TimeSpan.FromSeconds(1);
 
-    private readonly CacheKeys _keys = new(prefix);
-    private readonly Renewals _renewals = new(client, log);
+    // Caches with one client share their entries. Another client may lead to another ring.
+    private static readonly ConditionalWeakTable<IKvClient, KeyOrder> Orders = new();
+    private static readonly ConditionalWeakTable<IKvClient, StaleKeys> Stale = new();
 
-    private long Now => time.GetUtcNow().ToUnixTimeMilliseconds();
+    private readonly CacheKeys _keys;
+    private readonly KeyOrder _order;
+    private readonly CacheReads _reads;
+    private readonly CacheWrites _writes;
+    private readonly Renewals _renewals;
+    private readonly TimeProvider _time;
+
+    /// <param name="readPatience">The time of a read that has to wait for a write.</param>
+    public KvDistributedCache(IKvClient client, string prefix, TimeSpan readPatience, TimeProvider time, ILogger log)
+    {
+        var stale = Stale.GetValue(client, _ => new());
+        _keys = new(prefix);
+        _order = Orders.GetValue(client, _ => new());
+        _reads = new(client, _order, stale, readPatience, time, log);
+        _writes = new(client, stale, time, log);
+        _renewals = new(client, log);
+        _time = time;
+    }
+
+    private long Now => _time.GetUtcNow().ToUnixTimeMilliseconds();
 
     public byte[]? Get(string key) => Blocking.Wait(() => GetAsync(key));
 
@@ -51,9 +72,19 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
 
     public ValueTask SetAsync(
         string key, ReadOnlySequence<byte> value, DistributedCacheEntryOptions options,
-        CancellationToken token = default) =>
-        new(new CacheWrite(client, _keys.For(key), CacheRecord.New(Lifetime.Of(options, Now), value), time)
-            .RunAsync(token));
+        CancellationToken token = default)
+    {
+        var stored = _keys.For(key);
+        try
+        {
+            // A copy, since the caller may reuse its buffer while the write waits.
+            return new(WriteAsync(stored, CacheRecord.New(Lifetime.Of(options, Now), value).ToBytes(), token));
+        }
+        catch (Exception e) when (e is ArgumentOutOfRangeException or OverflowException)
+        {
+            return new(WriteAsync(stored, null, token, invalid: e));
+        }
+    }
 
     public void Refresh(string key) => Blocking.Wait(() => RefreshAsync(key));
 
@@ -65,31 +96,34 @@ internal sealed partial class KvDistributedCache(KvClient client, string prefix,
 
     public void Remove(string key) => Blocking.Wait(() => RemoveAsync(key));
 
-    public Task RemoveAsync(string key, CancellationToken token = default) =>
-        new CacheWrite(client, _keys.For(key), record: null, time).RunAsync(token);
+    public Task RemoveAsync(string key, CancellationToken token = default) => WriteAsync(_keys.For(key), null, token);
 
-    [LoggerMessage(4102, LogLevel.Warning,
-        "The value of {Key} is not a cache entry, and counts as a miss. Give the cache a prefix of its own.")]
-    private static partial void LogForeignValue(ILogger log, string key);
+    /// <param name="stored">Null to remove the entry.</param>
+    /// <param name="invalid">Thrown once the entry is removed. A removal that fails is logged.</param>
+    private async Task WriteAsync(string key, byte[]? stored, CancellationToken token, Exception? invalid = null)
+    {
+        token.ThrowIfCancellationRequested();
+        var error = await _order.WriteAsync(key, _writes.Of(key, stored)).WaitAsync(token).ConfigureAwait(false);
+        if ((invalid ?? error) is { } failure)
+            ExceptionDispatchInfo.Throw(failure);
+    }
 
     private async Task<CacheRecord?> AccessAsync(string key, CancellationToken token)
     {
         var (record, renewal) = await ReadAsync(key, token).ConfigureAwait(false);
         // The value is good whatever becomes of its renewal, which logs its own failure.
-        await renewal.WaitAsync(RenewalPatience, time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await renewal.WaitAsync(RenewalPatience, _time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return record;
     }
 
     private async Task<(CacheRecord? Record, Task Renewal)> ReadAsync(string key, CancellationToken token)
     {
-        if (await client.GetOrFailFastAsync(_keys.For(key), token).ConfigureAwait(false) is not { } entry)
-            return (null, Task.CompletedTask);
-        var (record, now) = (CacheRecord.Parse(entry.Value), Now);
-        if (record is null)
-            LogForeignValue(log, entry.Key);
+        var stored = _keys.For(key);
+        var (record, entry) = await _reads.ReadAsync(stored, token).ConfigureAwait(false);
+        var now = Now;
         // A ttl starts when its write arrives, so the store may keep an entry a little beyond its limit.
-        return record is null || record.Lifetime.IsOver(now)
-            ? (null, Task.CompletedTask)
-            : (record, _renewals.RenewAsync(entry, record, now));
+        if (record is null || record.Lifetime.IsOver(now))
+            return (null, Task.CompletedTask);
+        return (record, entry is null ? Task.CompletedTask : _renewals.RenewAsync(stored, entry.Version, record, now));
     }
 }

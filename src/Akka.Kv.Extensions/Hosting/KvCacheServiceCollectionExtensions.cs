@@ -1,3 +1,4 @@
+using Akka.Kv.Client;
 using Akka.Kv.Extensions;
 using Akka.Kv.Extensions.Caching;
 using Akka.Kv.Extensions.Hosting;
@@ -9,7 +10,7 @@ using Microsoft.Extensions.Options;
 namespace Microsoft.Extensions.DependencyInjection;
 
 /// <summary>Registers the store as the <see cref="IDistributedCache"/>, in place of any earlier one.</summary>
-/// <remarks>The cache uses the client of <c>AddKvClient</c>, and is an <see cref="IBufferDistributedCache"/>.</remarks>
+/// <remarks>It uses the registered <see cref="IKvClient"/>, and is an <see cref="IBufferDistributedCache"/>.</remarks>
 public static class KvCacheServiceCollectionExtensions
 {
     /// <summary>Registers a cache whose entries lie under <paramref name="prefix"/>.</summary>
@@ -34,7 +35,25 @@ public static class KvCacheServiceCollectionExtensions
         var options = provider.GetRequiredService<IOptions<KvCacheOptions>>().Value;
         return new(
             RegisteredClient.In(provider, nameof(AddKvDistributedCache), options.ClientKey), options.Prefix,
+            ReadPatience(ClientOptionsIn(provider, options.ClientKey)),
             provider.GetService<TimeProvider>() ?? TimeProvider.System,
             provider.GetRequiredService<ILogger<KvDistributedCache>>());
+    }
+
+    /// <summary>As long as <see cref="IKvClient.GetOrFailFastAsync"/> takes at most.</summary>
+    private static TimeSpan ReadPatience(KvClientOptions client) =>
+        TimeSpan.FromTicks(Math.Min(client.Timeout.Ticks, (client.AttemptTimeout * 1.2).Ticks));
+
+    private static KvClientOptions ClientOptionsIn(IServiceProvider provider, string? key)
+    {
+        try
+        {
+            return provider.GetRequiredService<IOptionsMonitor<KvClientOptions>>().Get(key);
+        }
+        catch (OptionsValidationException)
+        {
+            // The client is a substitute, for which nobody has named nodes. A real one has refused such options.
+            return new();
+        }
     }
 }

@@ -15,9 +15,21 @@ internal sealed class Interceptor
     /// <summary>For every request that <see cref="OnNextWrite"/> does not take.</summary>
     public Rule? Always { get; set; }
 
+    /// <summary>The nodes take a window for a tag that no value has, as those of earlier releases do.</summary>
+    public bool HasOlderNodes { get; set; }
+
+    /// <summary>Without those that have missed their window, which depends on the machine's speed.</summary>
     public int Writes => Volatile.Read(ref _writes);
 
-    public static bool IsWrite(HttpRequestMessage request) => request.Method != HttpMethod.Get;
+    /// <summary>An empty window only asks for the time.</summary>
+    public static bool IsWrite(HttpRequestMessage request) =>
+        request.Method != HttpMethod.Get && WindowOf(request) != "\"between-0-0\"";
+
+    public static string? WindowOf(HttpRequestMessage request) =>
+        request.Headers.NonValidated.TryGetValues("If-Match", out var tags)
+        && tags.ToString().StartsWith("\"between-", StringComparison.Ordinal)
+            ? tags.ToString()
+            : null;
 
     public static Task<HttpResponseMessage> Refuse() => Task.FromResult(
         new HttpResponseMessage(HttpStatusCode.Forbidden)
@@ -68,7 +80,23 @@ internal sealed class Interceptor
 
     private sealed class Handler(Interceptor owner) : DelegatingHandler
     {
-        protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken token)
+        {
+            if (owner.HasOlderNodes && WindowOf(request) is not null)
+            {
+                request.Headers.Remove("If-Match");
+                request.Headers.Add("If-Match", "\"foreign\"");
+                return await base.SendAsync(request, token);
+            }
+
+            var answer = await InterceptAsync(request, token);
+            if (IsWrite(request) && answer.Headers.Contains("Kv-Version-Time"))
+                Interlocked.Decrement(ref owner._writes);
+            return answer;
+        }
+
+        private Task<HttpResponseMessage> InterceptAsync(HttpRequestMessage request, CancellationToken token)
         {
             var rule = owner.Always;
             if (IsWrite(request) && Interlocked.Increment(ref owner._writes) > owner._passUntil)

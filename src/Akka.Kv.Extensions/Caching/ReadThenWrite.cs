@@ -2,7 +2,7 @@ using Akka.Kv.Client;
 
 namespace Akka.Kv.Extensions.Caching;
 
-/// <summary>One Set or Remove, which finishes even if its node dies.</summary>
+/// <summary>One Set or Remove where <see cref="KvCondition.Timely"/> does not hold. It outlives its node.</summary>
 /// <remarks>
 /// A plain write without an answer cannot be repeated: a node that hung may apply it much later, over newer values. So
 /// this one is conditional on the version that it has read, and reads again if it was not confirmed. If it then finds
@@ -11,7 +11,7 @@ namespace Akka.Kv.Extensions.Caching;
 /// that the key is absent, and the value on the placeholder's version.
 /// </remarks>
 /// <param name="record">Null to remove the entry.</param>
-internal sealed class CacheWrite(KvClient client, string key, CacheRecord? record, TimeProvider time)
+internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? record, TimeProvider time)
 {
     private const int MaxAttempts = 20;
     private const int MaxUnknownOutcomes = 3;
@@ -22,11 +22,11 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
     private int _unknownOutcomes;
     private Doubt? _doubt;
 
-    public async Task RunAsync(CancellationToken cancellationToken)
+    public async Task RunAsync()
     {
         try
         {
-            await RepeatAsync(cancellationToken).ConfigureAwait(false);
+            await RepeatAsync().ConfigureAwait(false);
         }
         catch (KvException e) when (_doubt is not null && e is not KvOutcomeUnknownException)
         {
@@ -41,9 +41,9 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
             ? null
             : CacheRecord.Parse(entry.Value)?.WriteId ?? entry.Version.Value;
 
-    private async Task RepeatAsync(CancellationToken cancellationToken)
+    private async Task RepeatAsync()
     {
-        var current = await client.GetOrFailFastAsync(key, cancellationToken).ConfigureAwait(false);
+        var current = await client.GetOrFailFastAsync(key).ConfigureAwait(false);
         var replaced = WriterOf(current);
         for (var attempts = 0; !IsSettled(current, replaced); attempts++)
         {
@@ -53,10 +53,10 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
                     $"The cache entry was renewed or removed before each of {MaxAttempts} attempts to write it.");
             }
 
-            var basis = current?.Version ?? await TryPlaceAsync(cancellationToken).ConfigureAwait(false);
-            if (basis is { } version && await TryWriteAsync(version, cancellationToken).ConfigureAwait(false))
+            var basis = current?.Version ?? await TryPlaceAsync().ConfigureAwait(false);
+            if (basis is { } version && await TryWriteAsync(version).ConfigureAwait(false))
                 return;
-            current = await client.GetAsync(key, cancellationToken).ConfigureAwait(false);
+            current = await client.GetAsync(key).ConfigureAwait(false);
         }
     }
 
@@ -64,8 +64,9 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
     {
         if (WriterOf(current) is { } writer)
             return writer != replaced;
+        // A placeholder must go too: an unconfirmed Set may still be waiting to replace it.
         if (record is null)
-            return true;
+            return current is null;
         // To write again could undo a Remove; to return could lose the value, if the old entry merely expired.
         if (_doubt is not null && _doubt.Basis != current?.Version)
         {
@@ -77,12 +78,12 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
     }
 
     /// <returns>The placeholder's version, or null if the key must be read again.</returns>
-    private async Task<KvVersion?> TryPlaceAsync(CancellationToken cancellationToken)
+    private async Task<KvVersion?> TryPlaceAsync()
     {
         try
         {
             var result = await client
-                .TryPutAsync(key, CacheRecord.Placeholder, KvCondition.Absent, PlaceholderTtl, cancellationToken)
+                .TryPutAsync(key, CacheRecord.Placeholder, KvCondition.Absent, PlaceholderTtl)
                 .ConfigureAwait(false);
             return result.IsApplied ? result.Version : null;
         }
@@ -92,14 +93,14 @@ internal sealed class CacheWrite(KvClient client, string key, CacheRecord? recor
         }
     }
 
-    private async Task<bool> TryWriteAsync(KvVersion basis, CancellationToken cancellationToken)
+    private async Task<bool> TryWriteAsync(KvVersion basis)
     {
         try
         {
             var ttl = record?.Lifetime.TtlAt(time.GetUtcNow().ToUnixTimeMilliseconds());
             var write = _bytes is null
-                ? client.TryDeleteAsync(key, KvCondition.Version(basis), cancellationToken)
-                : client.TryPutAsync(key, _bytes, KvCondition.Version(basis), ttl, cancellationToken);
+                ? client.TryDeleteAsync(key, KvCondition.Version(basis))
+                : client.TryPutAsync(key, _bytes, KvCondition.Version(basis), ttl);
             return (await write.ConfigureAwait(false)).IsApplied;
         }
         catch (KvOutcomeUnknownException e) when (++_unknownOutcomes <= MaxUnknownOutcomes)

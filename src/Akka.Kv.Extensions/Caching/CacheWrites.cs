@@ -1,0 +1,63 @@
+using Akka.Kv.Client;
+using Microsoft.Extensions.Logging;
+
+namespace Akka.Kv.Extensions.Caching;
+
+/// <summary>Sends Sets and Removes, and sees to it that a failed one leaves no old value to be served.</summary>
+/// <remarks>None is cancelled: a write that is abandoned midway could overtake the next.</remarks>
+internal sealed partial class CacheWrites(IKvClient client, StaleKeys stale, TimeProvider time, ILogger log)
+{
+    /// <param name="stored">The bytes of a <see cref="CacheRecord"/>, now the cache's own; null to remove.</param>
+    public QueuedWrite Of(string key, byte[]? stored)
+    {
+        var record = stored is null ? null : CacheRecord.Parse(stored);
+        return new(record, () => SendAsync(key, stored, record));
+    }
+
+    // Without the key, which may be a session's.
+    [LoggerMessage(4104, LogLevel.Warning,
+        "An outdated cache entry could not be removed. It is a miss in this process, but others may serve it until it "
+        + "is written again or expires. {Failure}")]
+    private static partial void LogNotRemoved(ILogger log, string failure);
+
+    /// <summary>A removal would only double the wait.</summary>
+    private static bool ReachedNoNode(Exception error) =>
+        error is KvUnavailableException { StatusCode: null, InnerException: not null };
+
+    private async Task<WriteOutcome> SendAsync(string key, byte[]? stored, CacheRecord? record)
+    {
+        if (await TryWriteAsync(key, stored, record).ConfigureAwait(false) is not { } error)
+            return default;
+        var remaining = record is null || ReachedNoNode(error)
+            ? error
+            : await TryWriteAsync(key, null, null).ConfigureAwait(false);
+        if (remaining is not null)
+        {
+            stale.Add(key);
+            LogNotRemoved(log, remaining.Message);
+        }
+
+        return new(error, IsRemoved: remaining is null);
+    }
+
+    /// <returns>Null, or why it failed.</returns>
+    private async Task<Exception?> TryWriteAsync(string key, byte[]? stored, CacheRecord? record)
+    {
+        try
+        {
+            var ttl = record?.Lifetime.TtlAt(time.GetUtcNow().ToUnixTimeMilliseconds());
+            var timely = stored is null
+                ? client.TryDeleteAsync(key, KvCondition.Timely)
+                : client.TryPutAsync(key, stored, KvCondition.Timely, ttl);
+            if (!(await timely.ConfigureAwait(false)).IsApplied)
+                await new ReadThenWrite(client, key, record, time).RunAsync().ConfigureAwait(false);
+            stale.Remove(key);
+            return null;
+        }
+        // Any type: a decorator throws its own.
+        catch (Exception e)
+        {
+            return e;
+        }
+    }
+}
