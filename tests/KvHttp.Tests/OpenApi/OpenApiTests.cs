@@ -30,7 +30,10 @@ public sealed class OpenApiTests
         var described = ApiDescription.Answer(method, path, status);
         // Only a 415 that is about the content coding may have Accept-Encoding (RFC 9110, 12.5.3).
         var headers = NamesIn(described, "headers").Where(_ => problem != "media-type-unsupported");
-        Assert.Equal(headers.Except(["Kv-Ring"]).Order(), Headers.Where(name => answer[name] is not null).Order());
+        // Kv-Version-Time takes the place of ETag after a missed window, which WindowTests shows.
+        Assert.Equal(
+            headers.Except(["Kv-Ring", "Kv-Version-Time"]).Order(),
+            Headers.Where(name => answer[name] is not null).Order());
         Assert.Equal("none", answer["Kv-Ring"]);
         if (answer["Content-Type"] is { } type)
             Assert.Contains(type.Split(';')[0], NamesIn(described, "content"));
