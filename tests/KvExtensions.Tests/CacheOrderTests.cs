@@ -67,6 +67,18 @@ public sealed class CacheOrderTests : IDisposable
     }
 
     [Fact]
+    public async Task A_Remove_that_is_called_while_a_Set_still_copies_its_value_comes_after_it()
+    {
+        Task? removal = null;
+        using var value = new WatchedByte(() => removal ??= _app.Write(null));
+
+        await ((IBufferDistributedCache)_app.Cache).SetAsync("k", new ReadOnlySequence<byte>(value.Memory), new());
+        await removal!;
+
+        Assert.Null(await _app.Read());
+    }
+
+    [Fact]
     public async Task A_buffer_may_be_reused_while_its_write_waits()
     {
         var (release, buffer) = (Store.HoldNextWrite(), new byte[] { 1 });
@@ -138,5 +150,24 @@ public sealed class CacheOrderTests : IDisposable
         var found = await other.Services.GetRequiredService<HybridCache>()
             .GetOrCreateAsync("k", _ => new ValueTask<string>("miss"));
         Assert.Equal(value ?? "miss", found);
+    }
+
+    private sealed class WatchedByte(Action onRead) : MemoryManager<byte>
+    {
+        public override Memory<byte> Memory => CreateMemory(1);
+
+        public override Span<byte> GetSpan()
+        {
+            onRead();
+            return new byte[1];
+        }
+
+        public override MemoryHandle Pin(int elementIndex = 0) => throw new NotSupportedException();
+
+        public override void Unpin() => throw new NotSupportedException();
+
+        protected override void Dispose(bool disposing)
+        {
+        }
     }
 }

@@ -24,7 +24,7 @@ internal sealed partial class CacheReads(
         {
             var error = await earlier.WaitAsync(either.Token).ConfigureAwait(false);
             if (turn.Source is { } write)
-                return (error is null ? write.Record : null, null);
+                return (error is null ? write.Entry.Value.Record : null, null);
             return await FetchAsync(key, either.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (either.IsCancellationRequested)

@@ -7,11 +7,20 @@ namespace Akka.Kv.Extensions.Caching;
 /// <remarks>None is cancelled: a write that is abandoned midway could overtake the next.</remarks>
 internal sealed partial class CacheWrites(IKvClient client, StaleKeys stale, TimeProvider time, ILogger log)
 {
-    /// <param name="stored">The bytes of a <see cref="CacheRecord"/>, now the cache's own; null to remove.</param>
-    public QueuedWrite Of(string key, byte[]? stored)
+    public async Task<WriteOutcome> SendAsync(string key, NewEntry entry)
     {
-        var record = stored is null ? null : CacheRecord.Parse(stored);
-        return new(record, () => SendAsync(key, stored, record));
+        if (await TryWriteAsync(key, entry.Stored, entry.Record).ConfigureAwait(false) is not { } error)
+            return default;
+        var remaining = entry.Record is null || ReachedNoNode(error)
+            ? error
+            : await TryWriteAsync(key, null, null).ConfigureAwait(false);
+        if (remaining is not null)
+        {
+            stale.Add(key);
+            LogNotRemoved(log, remaining.Message);
+        }
+
+        return new(error, IsRemoved: remaining is null);
     }
 
     // Without the key, which may be a session's.
@@ -23,22 +32,6 @@ internal sealed partial class CacheWrites(IKvClient client, StaleKeys stale, Tim
     /// <summary>A removal would only double the wait.</summary>
     private static bool ReachedNoNode(Exception error) =>
         error is KvUnavailableException { StatusCode: null, InnerException: not null };
-
-    private async Task<WriteOutcome> SendAsync(string key, byte[]? stored, CacheRecord? record)
-    {
-        if (await TryWriteAsync(key, stored, record).ConfigureAwait(false) is not { } error)
-            return default;
-        var remaining = record is null || ReachedNoNode(error)
-            ? error
-            : await TryWriteAsync(key, null, null).ConfigureAwait(false);
-        if (remaining is not null)
-        {
-            stale.Add(key);
-            LogNotRemoved(log, remaining.Message);
-        }
-
-        return new(error, IsRemoved: remaining is null);
-    }
 
     /// <returns>Null, or why it failed.</returns>
     private async Task<Exception?> TryWriteAsync(string key, byte[]? stored, CacheRecord? record)

@@ -74,16 +74,8 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
         string key, ReadOnlySequence<byte> value, DistributedCacheEntryOptions options,
         CancellationToken token = default)
     {
-        var stored = _keys.For(key);
-        try
-        {
-            // A copy, since the caller may reuse its buffer while the write waits.
-            return new(WriteAsync(stored, CacheRecord.New(Lifetime.Of(options, Now), value).ToBytes(), token));
-        }
-        catch (Exception e) when (e is ArgumentOutOfRangeException or OverflowException)
-        {
-            return new(WriteAsync(stored, null, token, invalid: e));
-        }
+        ArgumentNullException.ThrowIfNull(options);
+        return new(WriteAsync(_keys.For(key), new(() => NewEntry.Of(value, options, Now)), token));
     }
 
     public void Refresh(string key) => Blocking.Wait(() => RefreshAsync(key));
@@ -96,14 +88,20 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
 
     public void Remove(string key) => Blocking.Wait(() => RemoveAsync(key));
 
-    public Task RemoveAsync(string key, CancellationToken token = default) => WriteAsync(_keys.For(key), null, token);
+    public Task RemoveAsync(string key, CancellationToken token = default) =>
+        WriteAsync(_keys.For(key), NewEntry.None, token);
 
-    /// <param name="stored">Null to remove the entry.</param>
-    /// <param name="invalid">Thrown once the entry is removed. A removal that fails is logged.</param>
-    private async Task WriteAsync(string key, byte[]? stored, CancellationToken token, Exception? invalid = null)
+    /// <remarks>
+    /// The write takes its place before its entry is made. HybridCache wakes its caller and then stores a fill, so a
+    /// Remove can follow on another thread within microseconds.
+    /// </remarks>
+    private async Task WriteAsync(string key, Lazy<NewEntry> entry, CancellationToken token)
     {
         token.ThrowIfCancellationRequested();
-        var error = await _order.WriteAsync(key, _writes.Of(key, stored)).WaitAsync(token).ConfigureAwait(false);
+        var writing = _order.WriteAsync(key, new(entry, () => _writes.SendAsync(key, entry.Value)));
+        // Made before the call returns, since the caller may then reuse its buffer.
+        var invalid = entry.Value.Fault;
+        var error = await writing.WaitAsync(token).ConfigureAwait(false);
         if ((invalid ?? error) is { } failure)
             ExceptionDispatchInfo.Throw(failure);
     }

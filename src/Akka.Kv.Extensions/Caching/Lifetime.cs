@@ -18,7 +18,6 @@ internal readonly record struct Lifetime(long Window, long Limit, long KeptUntil
     /// <exception cref="ArgumentOutOfRangeException">The absolute expiration has passed.</exception>
     public static Lifetime Of(DistributedCacheEntryOptions options, long now)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var limit = options.AbsoluteExpiration?.ToUnixTimeMilliseconds() ?? Never;
         if (limit <= now)
         {

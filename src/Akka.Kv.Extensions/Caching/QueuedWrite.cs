@@ -1,8 +1,7 @@
 namespace Akka.Kv.Extensions.Caching;
 
 /// <summary>A Set or Remove in the <see cref="KeyOrder"/>.</summary>
-/// <param name="Record">Null for a Remove.</param>
-internal sealed record QueuedWrite(CacheRecord? Record, Func<Task<WriteOutcome>> Send);
+internal sealed record QueuedWrite(Lazy<NewEntry> Entry, Func<Task<WriteOutcome>> Send);
 
 /// <param name="Error">Null if the write took effect.</param>
 /// <param name="IsRemoved">It failed, and the entry was removed instead.</param>
