@@ -35,6 +35,11 @@ public sealed class AppHostTests : IDisposable
         await LogOf(app, "kv-1").Where(line => line.Content.Contains("Ready at")).Skip(1).FirstAsync(_limit.Token);
         await CommandAsync(app, "kv-2", KnownResourceCommands.StopCommand);
         Assert.EndsWith("All visits: 3.\n", await VisitAsync(app));
+
+        await CommandAsync(app, "kv-1", KnownResourceCommands.StopCommand);
+        var ring = await app.ResourceNotifications
+            .WaitForResourceAsync("kv", change => change.Snapshot.State?.Text == "No quorum", _limit.Token);
+        Assert.Equal($"{urls[2]}/", Assert.Single(ring.Snapshot.Urls).Url);
     }
 
     [Fact]

@@ -5,7 +5,9 @@ using Microsoft.Extensions.Logging;
 namespace Akka.Kv.Aspire.Hosting;
 
 /// <summary>Tells Aspire the state of a ring and of its nodes.</summary>
-internal sealed class RingDisplay(AkkaKvResource ring, InitializeResourceEvent aspire, Func<bool> anyNodeRuns)
+internal sealed class RingDisplay(
+    AkkaKvResource ring, InitializeResourceEvent aspire, IReadOnlyList<NodeResource> nodes,
+    Func<NodeResource, bool> isRunning)
 {
     private const string ProcessId = "executable.pid";
 
@@ -18,9 +20,18 @@ internal sealed class RingDisplay(AkkaKvResource ring, InitializeResourceEvent a
         return (level, line) => log.Log(level, default, line, exception: null, (text, _) => text);
     }
 
-    public Task ShowRingAsync() => aspire.Notifications.PublishUpdateAsync(ring, shown => shown with
+    /// <summary>The state tells of a lost quorum at once; Aspire checks a healthy resource only every 30 s.</summary>
+    public Task ShowRingAsync() => aspire.Notifications.PublishUpdateAsync(ring, shown =>
     {
-        State = anyNodeRuns() ? KnownResourceStates.Running : KnownResourceStates.Exited,
+        if (nodes.Where(isRunning).ToList() is not [var first, ..] running)
+            return shown with { State = KnownResourceStates.Exited };
+        return shown with
+        {
+            State = running.Count > nodes.Count / 2
+                ? KnownResourceStates.Running
+                : new ResourceStateSnapshot("No quorum", KnownResourceStateStyles.Error),
+            Urls = [.. shown.Urls.Select(link => IsOfNode(link.Url) ? link with { Url = $"{first.Url}/" } : link)],
+        };
     });
 
     public Task ShowStartAsync(NodeResource node, int processId) =>
@@ -39,8 +50,9 @@ internal sealed class RingDisplay(AkkaKvResource ring, InitializeResourceEvent a
         await aspire.Notifications.PublishUpdateAsync(
             node, shown => shown with { State = KnownResourceStates.Exited, StopTimeStamp = Now, ExitCode = code })
             .ConfigureAwait(false);
-        if (!anyNodeRuns())
-            await ShowRingAsync().ConfigureAwait(false);
+        if (code != 0)
+            LogOf(ring)(LogLevel.Error, $"{node.Name} has ended with exit code {code}. Its console log says why.");
+        await ShowRingAsync().ConfigureAwait(false);
     }
 
     public async Task ShowFailureAsync(IEnumerable<IResource> unstarted, Exception failure)
@@ -54,4 +66,6 @@ internal sealed class RingDisplay(AkkaKvResource ring, InitializeResourceEvent a
                 .ConfigureAwait(false);
         }
     }
+
+    private bool IsOfNode(string url) => nodes.Any(node => url == $"{node.Url}/");
 }

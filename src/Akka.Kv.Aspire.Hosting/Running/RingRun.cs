@@ -20,7 +20,7 @@ internal sealed class RingRun(AkkaKvResource ring, IReadOnlyList<NodeResource> n
 
     public async Task BeginAsync(InitializeResourceEvent begun, CancellationToken cancellationToken)
     {
-        var display = new RingDisplay(ring, begun, () => nodes.Any(IsRunning));
+        var display = new RingDisplay(ring, begun, nodes, IsRunning);
         try
         {
             await begun.Eventing
