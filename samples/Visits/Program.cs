@@ -1,11 +1,20 @@
 using Akka.Kv.Client;
 using Microsoft.AspNetCore.DataProtection;
+using OpenTelemetry.Trace;
 
 var builder = WebApplication.CreateBuilder(args);
 var ring = builder.Configuration.GetSection("ConnectionStrings:kv");
 
 // As in Aspire's template: retries, timeouts and a circuit breaker for every HttpClient.
 builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
+
+// Aspire names its dashboard here. The nodes trace a request only if the application does.
+if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null)
+{
+    builder.Services.AddOpenTelemetry().WithTracing(tracing => tracing
+        .AddSource("Microsoft.AspNetCore", "System.Net.Http", "Akka.Kv.Client")
+        .AddOtlpExporter());
+}
 
 builder.Configuration.AddKv(new KvClientOptions().Read(ring), "visits/config/");
 builder.Services.AddKvClient("kv");

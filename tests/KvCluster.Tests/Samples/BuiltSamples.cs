@@ -21,7 +21,8 @@ public sealed class BuiltSamples : IAsyncLifetime
         _readmeRing.Launch(ReadmeNode);
         CopySamples();
         WriteReadmeProgram();
-        await CacheAspire();
+        await Cache("Visits", packagesOf: "Visits");
+        await Cache("Visits.AppHost", packagesOf: "Visits.AppHost.Tests");
         RestoreWithoutNetwork();
         await File.WriteAllTextAsync(
             At("All.slnx"),
@@ -52,22 +53,24 @@ public sealed class BuiltSamples : IAsyncLifetime
     }
 
     /// <summary>
-    /// Fills the machine's cache with Aspire's dashboard and orchestrator. They are too large for the solution's
-    /// restore, which brings all the samples' other packages.
+    /// Fills the machine's cache with what the solution's restore does not bring, such as Aspire's dashboard and
+    /// orchestrator, which are too large for it.
     /// </summary>
-    private static async Task CacheAspire()
+    /// <param name="packagesOf">The sample whose packages are restored as if they were those of the first.</param>
+    private static async Task Cache(string sample, string packagesOf)
     {
         using var folder = new TestFolder();
-        var project = Path.Combine(folder.Path, "Cache.csproj");
-        var tests = XDocument.Load(Repository.PathOf("samples/Visits.AppHost.Tests/Visits.AppHost.Tests.csproj"));
-        var host = XDocument.Load(Repository.PathOf("samples/Visits.AppHost/Visits.AppHost.csproj"));
-        host.Descendants("ItemGroup").Single().ReplaceNodes(tests.Descendants("PackageReference"));
-        host.Save(project);
+        var (file, project) = (Path.Combine(folder.Path, "Cache.csproj"), Load(sample));
+        project.Descendants("ItemGroup").Single().ReplaceNodes(Load(packagesOf).Descendants("PackageReference")
+            .Where(package => !package.Attribute("Include")!.Value.StartsWith("Akka.Kv", StringComparison.Ordinal)));
+        project.Save(file);
 
-        using var restore = new ChildProcess(["restore", project, "-p:NuGetAudit=false", "--disable-build-servers"]);
+        using var restore = new ChildProcess(["restore", file, "-p:NuGetAudit=false", "--disable-build-servers"]);
         await restore.WaitForExit(TimeSpan.FromMinutes(3));
         if (restore.ExitCode != 0)
-            throw new InvalidOperationException($"Aspire's packages were not restored:\n{restore.Output}");
+            throw new InvalidOperationException($"the packages of {packagesOf} were not restored:\n{restore.Output}");
+
+        static XDocument Load(string name) => XDocument.Load(Repository.PathOf($"samples/{name}/{name}.csproj"));
     }
 
     private string At(params string[] path) => Path.Combine([_folder.Path, .. path]);
