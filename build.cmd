@@ -12,6 +12,9 @@ if not defined _arguments set _arguments=build
 set _program=
 if "%~1"=="run" set _program=src\KvNode\bin\Release\net10.0\KvNode.dll local
 if "%~1"=="bench" set _program=bench\KvBench\bin\Release\net10.0\KvBench.dll
+rem The program gets all that follows the target.
+if "%~1"=="run" set _rest=%_arguments:*run=%
+if "%~1"=="bench" set _rest=%_arguments:*bench=%
 
 rem What is expanded late is not searched for operators. Turned on earlier, it would drop exclamation marks.
 setlocal EnableDelayedExpansion
@@ -24,6 +27,7 @@ dotnet cake --verbosity=quiet --target=!_forCake! <nul
 if %errorlevel% neq 0 exit /b %errorlevel%
 if not defined _program exit /b 0
 
-rem Cake has ended, so Ctrl+C is the program's to handle. It gets all that follows the target.
-dotnet %_program% !_arguments:*%1=!
+rem Cake has ended, so Ctrl+C is the program's to handle.
+if not defined _rest set "_rest= "
+dotnet %_program% !_rest!
 exit /b %errorlevel%
