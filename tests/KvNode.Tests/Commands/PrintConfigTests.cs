@@ -13,7 +13,7 @@ public sealed class PrintConfigTests
         var (exitCode, output, errors) = await PrintAsync("--data", folder, "--set", "kv.range.threads=7");
 
         Assert.Equal((0, ""), (exitCode, errors));
-        var lines = output.Split(Environment.NewLine);
+        var lines = output.ReplaceLineEndings("\n").Split('\n');
         Assert.Contains("kv.http.port = 8080", lines);
         Assert.Contains($"kv.node.data = {folder}", lines);
         Assert.Contains("akka.actor.range-dispatcher.dedicated-thread-pool.thread-count = 7", lines);
