@@ -36,7 +36,7 @@ internal static class LocalWelcome
     {
         var script = shell.ScriptFile("pbm");
         var beside = Path.Combine(Path.GetDirectoryName(Environment.ProcessPath)!, shell.ProgramFile("pbm"));
-        return File.Exists(script) ? $".{Path.DirectorySeparatorChar}{script}" : File.Exists(beside) ? shell.Call([beside]) : "pbm";
+        return File.Exists(script) ? Path.Combine(".", script) : File.Exists(beside) ? shell.Call([beside]) : "pbm";
     }
 
     private static string KeyAdvice(LocalAccess access, DateTimeOffset now, ShellWords shell)
