@@ -60,6 +60,17 @@ public sealed class ExpiryTests
     public void What_no_clock_explains_is_found(string what, Operation[] operations) =>
         Assert.True(Expiry.Objections(operations) is [_], what);
 
+    [Theory]
+    [InlineData(long.MaxValue, 0)]
+    [InlineData(0, 1)]
+    public void Only_a_write_made_alone_may_be_restamped_over_a_newer_value_and_expire_unread(long slack, int count)
+    {
+        var lasting = Put("a", 0, 1) with { Version = 5 };
+        var older = Put("b", 0, 3) with { Version = 4, ExpiresAt = 50, ExpirySlack = slack };
+
+        Assert.Equal(count, Expiry.Objections([lasting, older, Missed(60)]).Count);
+    }
+
     [Fact]
     public void An_objection_says_what_was_to_be_seen()
     {

@@ -46,7 +46,12 @@ internal sealed class SeenVersions(IReadOnlyList<Operation> writes, IReadOnlyLis
             .Min(version => (ulong?)version);
     }
 
-    /// <summary>A read knows best: a node that was alone restamps writes after it has acknowledged them.</summary>
+    /// <summary>
+    /// A read knows best: a node that was alone restamps writes after it has acknowledged them. Such a write has an
+    /// open expiry, and if it expires unread, nobody learns its last version.
+    /// </summary>
     private ulong? VersionOf(Operation write) =>
-        write.Value is { } value && _readVersions.TryGetValue(value, out var read) ? read : write.Version;
+        write.Value is { } value && _readVersions.TryGetValue(value, out var read) ? read
+        : write.ExpirySlack == long.MaxValue ? null
+        : write.Version;
 }
