@@ -1,6 +1,6 @@
+using KvCommands.Data;
 using KvNode.Commands;
-using KvNode.Commands.Data;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode;
 

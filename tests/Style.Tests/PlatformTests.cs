@@ -5,28 +5,27 @@ using static Style.Tests.Finding;
 
 namespace Style.Tests;
 
-/// <summary>What differs between operating systems lies in one folder of the node, and in one of the tests.</summary>
+/// <summary>What differs between operating systems lies in one project, and in one folder of the tests.</summary>
 public sealed class PlatformTests
 {
-    private const string OfNode = "src/KvNode/Platform";
+    private const string OfProduct = "src/KvPlatform";
     private const string OfTests = "tests/KvTesting/Platform";
     private const string Self = $"tests/Style.Tests/{nameof(PlatformTests)}.cs";
 
     [Fact]
     public void Only_the_platform_folders_call_native_code_or_read_the_process_file_system() => AssertNone(
         from file in SourceTree.CSharp("src", "tests", "bench")
-        where !file.IsUnder(OfNode) && !file.IsUnder(OfTests) && file.Path != Self
+        where !file.IsUnder(OfProduct) && !file.IsUnder(OfTests) && file.Path != Self
         from token in file.Syntax.DescendantTokens()
         where IsNative(token)
-        select file.At(token.GetLocation(), $"{token.Text} belongs in {OfNode} or {OfTests}"));
+        select file.At(token.GetLocation(), $"{token.Text} belongs in {OfProduct} or {OfTests}"));
 
     [Fact]
-    public void The_rest_of_the_node_does_not_depend_on_the_system() => AssertNone(
-        from file in SourceTree.CSharp("src/KvNode")
-        where !file.IsUnder(OfNode)
+    public void The_node_and_its_commands_do_not_depend_on_the_system() => AssertNone(
+        from file in SourceTree.CSharp("src/KvNode", "src/KvCommands")
         from token in file.Syntax.DescendantTokens()
         where DependsOnSystem(token)
-        select file.At(token.GetLocation(), $"{token.Text} belongs in {OfNode}"));
+        select file.At(token.GetLocation(), $"{token.Text} belongs in {OfProduct}"));
 
     [Theory]
     [InlineData("""[DllImport("libc")] static extern int getpid();""", true, false)]

@@ -19,6 +19,7 @@ internal static partial class Area
         ("RocksDb", "RocksDB"),
         ("Microsoft.AspNetCore", "Kestrel"),
         ("KvNode", "KvNode"),
+        ("KvPlatform", "KvNode"),
         ("KvMessages", "KvMessages"),
         ("KvHttp", "KvHttp"),
     ];

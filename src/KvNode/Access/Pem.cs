@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using KvNode.Platform;
 using KvNode.Settings;
+using KvPlatform;
 
 namespace KvNode.Access;
 

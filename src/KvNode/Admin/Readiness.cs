@@ -1,7 +1,7 @@
-using KvNode.Admin.Commands;
 using KvNode.Repair;
 using KvNode.Restore;
 using KvNode.Ring;
+using KvPlatform.Text;
 
 namespace KvNode.Admin;
 

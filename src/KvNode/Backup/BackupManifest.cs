@@ -4,9 +4,9 @@ using System.Text.Json.Serialization;
 using KvMessages;
 using KvNode.Files;
 using KvNode.History;
-using KvNode.Platform;
 using KvNode.Restore;
 using KvNode.Ring;
+using KvPlatform;
 
 namespace KvNode.Backup;
 

@@ -1,9 +1,9 @@
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
-using KvNode.Platform;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
+using KvPlatform;
 
 namespace KvNode.Backup;
 

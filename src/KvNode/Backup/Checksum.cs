@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Backup;
 

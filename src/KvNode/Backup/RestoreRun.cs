@@ -1,10 +1,10 @@
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
-using KvNode.Platform;
 using KvNode.Restore;
 using KvNode.Settings;
 using KvNode.Storage.Rocks;
+using KvPlatform;
 
 namespace KvNode.Backup;
 

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using KvMessages;
-using KvNode.Platform;
+using KvPlatform;
 using Microsoft.Win32.SafeHandles;
 
 namespace KvNode.Clock;

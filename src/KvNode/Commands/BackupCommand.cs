@@ -1,8 +1,8 @@
 using KvNode.Backup;
 using KvNode.Hosting;
 using KvNode.Logging;
-using KvNode.Platform;
 using KvNode.Settings;
+using KvPlatform;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Commands;
@@ -18,7 +18,7 @@ internal static class BackupCommand
         {
             settings = NodeSettings.Read(ConfigLayers.Load(files, assignments));
             BackupProvider.Check(settings);
-            RocksLibrary.Register();
+            RocksLibrary.Register(typeof(RocksDbSharp.Native).Assembly);
         }
         catch (SettingsException e)
         {

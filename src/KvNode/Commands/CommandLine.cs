@@ -1,20 +1,18 @@
 using System.CommandLine;
 using System.CommandLine.Help;
+using KvCommands;
+using KvCommands.Data;
 using KvNode.Access;
-using KvNode.Commands.Bulk.Export;
-using KvNode.Commands.Bulk.Import;
-using KvNode.Commands.Data;
 using KvNode.Commands.Secure;
-using KvNode.Commands.Snapshots;
 using KvNode.Settings;
+using KvPlatform.Text;
 
 namespace KvNode.Commands;
 
 /// <summary>The commands and their options.</summary>
 internal static class CommandLine
 {
-    /// <summary>The program's name in help texts, however it was started.</summary>
-    public const string Name = "akka-kv";
+    public const string Name = DataCommand.ProgramName;
 
     /// <summary>Lets a parent process stop the node by closing its standard input.</summary>
     public const string EndWithStdin = "--end-with-stdin";
@@ -120,28 +118,27 @@ internal static class CommandLine
         ProcessTerminationTimeout = null,
     };
 
-    public static Command Create() => new(Name, "A leaderless, replicated key-value store over HTTP")
+    public static Command Create()
     {
-        new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
-        GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), WriteCommands.Increment(),
-        ListCommand.Create(), WatchCommand.Create(),
-        ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
-    };
+        var root = OwnCommands();
+        ClientCommands.AddTo(root, chosen: null);
+        return root;
+    }
 
-    /// <summary>A key, prefix or value may begin with '@', which otherwise names a file of arguments.</summary>
     public static ParseResult Parse(string[] arguments)
     {
-        var root = Create();
-        if (arguments.FirstOrDefault() is not ("get" or "put" or "delete" or "increment" or "list" or "watch"
-            or "export" or "import" or SnapshotCommand.Name))
-        {
-            return root.Parse(
-                arguments, arguments is [SecureCommand.Name, ..] ? new() { ResponseFileTokenReplacer = null } : null);
-        }
-
-        DataHelp.Adapt(root.Options.OfType<HelpOption>().Single());
-        return root.Parse(arguments, new() { ResponseFileTokenReplacer = null, EnablePosixBundling = false });
+        var root = OwnCommands();
+        var configuration = ClientCommands.AddTo(root, arguments.FirstOrDefault());
+        // A prefix may begin with '@', which otherwise names a file of arguments.
+        if (arguments is [SecureCommand.Name, ..])
+            configuration = new() { ResponseFileTokenReplacer = null };
+        return root.Parse(arguments, configuration);
     }
+
+    private static Command OwnCommands() => new(Name, "A leaderless, replicated key-value store over HTTP")
+    {
+        new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
+    };
 
     private static Command Run()
     {

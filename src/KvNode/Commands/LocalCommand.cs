@@ -1,5 +1,5 @@
-using KvNode.Platform;
 using KvNode.Settings;
+using KvPlatform;
 
 namespace KvNode.Commands;
 

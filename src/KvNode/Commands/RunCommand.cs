@@ -3,8 +3,8 @@ using KvNode.Access;
 using KvNode.Hosting;
 using KvNode.Lifecycle;
 using KvNode.Logging;
-using KvNode.Platform;
 using KvNode.Settings;
+using KvPlatform;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -44,7 +44,7 @@ internal static class RunCommand
             return ExitCode.Failure;
         }
 
-        RocksLibrary.Register();
+        RocksLibrary.Register(typeof(RocksDbSharp.Native).Assembly);
         EnsureTwoPoolThreads();
         using var trimming = NativeHeap.KeepTrimmed(TimeProvider.System);
         using var signal = new StopSignal();

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using KvMessages;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Files;
 

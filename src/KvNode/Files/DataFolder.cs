@@ -1,5 +1,5 @@
 using System.Text;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Files;
 

@@ -1,4 +1,4 @@
-using KvNode.Platform;
+using KvPlatform;
 using Microsoft.Win32.SafeHandles;
 
 namespace KvNode.Hints;

@@ -1,4 +1,4 @@
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Hints;
 

@@ -1,6 +1,6 @@
 using System.Text;
-using KvNode.Platform;
 using KvNode.Storage;
+using KvPlatform;
 
 namespace KvNode.History;
 

@@ -1,6 +1,6 @@
 using Akka.Configuration;
 using Akka.Dispatch;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Hosting;
 

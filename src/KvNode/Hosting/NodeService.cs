@@ -1,6 +1,6 @@
 using KvNode.Lifecycle;
-using KvNode.Platform;
 using KvNode.Settings;
+using KvPlatform;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 

@@ -1,8 +1,8 @@
 using System.Reflection;
 using System.Runtime.ExceptionServices;
-using KvNode.Platform;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvPlatform;
 
 namespace KvNode.Hosting;
 
@@ -15,7 +15,9 @@ internal static class NodeStorage
 
     /// <returns>Null unless the storage needs RocksDB, and that cannot run here.</returns>
     public static string? WhyUnsupported(NodeSettings settings) =>
-        settings.Database is { Class: null, IsPostgres: false } ? RocksLibrary.WhyUnusable() : null;
+        settings.Database is { Class: null, IsPostgres: false }
+            ? RocksLibrary.WhyUnusable(typeof(RocksDbSharp.Native).Assembly)
+            : null;
 
     private static INodeStorage Make(Type type, NodeSettings settings)
     {

@@ -1,4 +1,4 @@
-using KvNode.Platform;
+using KvPlatform;
 using Microsoft.Extensions.Hosting;
 
 namespace KvNode.Hosting;

@@ -1,6 +1,6 @@
 using KvNode.Files;
-using KvNode.Platform;
 using KvNode.Storage.Sqlite;
+using KvPlatform;
 
 namespace KvNode.Migration;
 

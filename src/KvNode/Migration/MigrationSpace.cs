@@ -1,6 +1,6 @@
 using System.Globalization;
 using KvNode.Files;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Migration;
 

@@ -1,6 +1,7 @@
 using Akka.Configuration;
 using Akka.Configuration.Hocon;
 using KvNode.Settings.Hocon;
+using KvPlatform.Text;
 
 namespace KvNode.Settings;
 

@@ -1,4 +1,5 @@
 using KvNode.Settings.Hocon;
+using KvPlatform.Text;
 
 namespace KvNode.Settings;
 

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using KvNode.Platform;
+using KvPlatform;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.Platform;

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Tests.Platform;
 
@@ -10,7 +10,8 @@ public sealed class RocksLibraryTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
-    public void The_library_of_this_platform_loads() => Assert.Null(RocksLibrary.WhyUnusable());
+    public void The_library_of_this_platform_loads() =>
+        Assert.Null(RocksLibrary.WhyUnusable(typeof(RocksDbSharp.Native).Assembly));
 
     [Theory]
     [InlineData("win", Architecture.Arm64, "no build for win-arm64, so run the win-x64 build")]

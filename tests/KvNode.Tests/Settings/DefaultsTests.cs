@@ -1,8 +1,8 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using KvCommands.Data;
 using KvHttp.Settings;
 using KvNode.Commands;
-using KvNode.Commands.Data;
 using KvNode.Hosting;
 using KvNode.Settings;
 
@@ -64,6 +64,10 @@ public sealed class DefaultsTests
     [Fact]
     public void Commands_look_for_a_node_where_it_listens_by_default() =>
         Assert.Equal(RingOptions.DefaultUrl, $"http://{Reference.Http.Host}:{Reference.Http.Port}");
+
+    [Fact]
+    public void Commands_allow_keys_as_long_as_a_node_does() =>
+        Assert.Equal(KvMessages.Key.MaxBytes, Operands.MaxKeySize);
 
     private static IEnumerable<object> PublicRecordsIn(object record) => PropertiesOf(record)
         .Where(property => property.PropertyType is { IsPublic: true } type

@@ -8,7 +8,9 @@ namespace Style.Tests.Dependencies;
 public sealed class DirectionTests
 {
     [Theory]
-    [InlineData("Pbm")]
+    [InlineData("KvPlatform")]
+    [InlineData("Pbm", "KvPlatform")]
+    [InlineData("KvCommands", "KvPlatform", "Akka.Kv.Client")]
     [InlineData("Akka.Kv.Client")]
     [InlineData("Akka.Kv.Extensions", "Akka.Kv.Client")]
     [InlineData("Akka.Kv.Coordination", "Akka.Kv.Client", "Akka", "Akka.Coordination", "Akka.Hosting")]
@@ -16,7 +18,7 @@ public sealed class DirectionTests
     [InlineData("KvMessages", "Akka")]
     [InlineData("KvHttp", "KvMessages", "Akka")]
     [InlineData(
-        "KvNode", "KvMessages", "KvHttp", "Akka.Kv.Client",
+        "KvNode", "KvMessages", "KvHttp", "KvCommands", "KvPlatform",
         "Akka", "Akka.Cluster", "Akka.Cluster.Sharding", "Akka.Remote", "Akka.Persistence", "Akka.Persistence.Sql")]
     public void Of_our_projects_and_of_Akka_a_project_uses_only_these(string project, params string[] allowed)
     {
@@ -32,6 +34,7 @@ public sealed class DirectionTests
     [InlineData("KvMessages")]
     [InlineData("KvHttp")]
     [InlineData("KvNode")]
+    [InlineData("KvCommands")]
     [InlineData("Akka.Kv.Client")]
     [InlineData("Akka.Kv.Extensions")]
     public void Folders_form_no_circle(string project)

@@ -44,7 +44,6 @@ public sealed class FloorTests
         (Basement, "Lifecycle", ["Logging"]),
         (Basement, "Logging", ["Settings"]),
         (Basement, "Settings", []),
-        (Basement, "Platform", []),
     ];
 
     public static TheoryData<string> Folders => [.. Floors.Select(row => row.Folder)];
@@ -67,9 +66,9 @@ public sealed class FloorTests
     }
 
     [Fact]
-    public void Only_commands_know_the_client() =>
-        Types().That().Are(Product.TypesOf("KvNode")).And().AreNot(Product.TypesIn("KvNode", "Commands"))
-            .Should().NotDependOnAny(Product.TypesOf("Akka.Kv.Client"))
+    public void Only_the_command_line_knows_the_commands_of_clients() =>
+        Types().That().Are(Product.TypesOf("KvNode")).And().AreNot(Product.TypesIn("KvNode", "Commands", Product.Root))
+            .Should().NotDependOnAny(Product.TypesOf("KvCommands"))
             .Check(Product.Architecture);
 
     [Fact]

@@ -40,8 +40,8 @@ internal static class Product
 
     private static Architecture Load()
     {
-        string[] projects = ["KvMessages", "KvHttp", "KvNode", "Akka.Kv.Client", "Akka.Kv.Extensions"];
-        string[] others = ["Pbm", "Akka.Kv.Coordination", "Akka.Kv.Aspire.Hosting"];
+        string[] projects = ["KvMessages", "KvHttp", "KvNode", "KvCommands", "Akka.Kv.Client", "Akka.Kv.Extensions"];
+        string[] others = ["KvPlatform", "Pbm", "Akka.Kv.Coordination", "Akka.Kv.Aspire.Hosting"];
         var built = new ArchLoader()
             .LoadAssemblies([.. projects.Concat(others).Select(System.Reflection.Assembly.Load)])
             .Build();

@@ -1,6 +1,7 @@
 using System.Globalization;
 using KvMessages;
 using KvMessages.Admin;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Commands;
 

@@ -2,6 +2,7 @@ using KvMessages.Admin;
 using KvNode.Admin.Moves;
 using KvNode.Ring;
 using KvNode.Telemetry;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Commands;
 

@@ -1,6 +1,7 @@
 using KvMessages;
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Commands;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using KvNode.Access;
-using KvNode.Platform;
 using KvNode.Settings;
+using KvPlatform;
 
 namespace KvNode.Commands.Secure;
 

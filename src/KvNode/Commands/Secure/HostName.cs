@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
-using KvNode.Platform;
 using KvNode.Settings;
+using KvPlatform;
 
 namespace KvNode.Commands.Secure;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Security.Cryptography;
 using KvNode.Settings;
+using KvPlatform;
 
 namespace KvNode.Commands.Secure;
 

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Configuration;
 using KvNode.Access;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Remoting.Tls;
 

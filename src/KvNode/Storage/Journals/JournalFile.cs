@@ -1,5 +1,5 @@
-using KvNode.Platform;
 using KvNode.Storage.Sqlite;
+using KvPlatform;
 using Microsoft.Data.Sqlite;
 
 namespace KvNode.Storage.Journals;

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Akka.Event;
-using KvNode.Platform;
+using KvPlatform;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

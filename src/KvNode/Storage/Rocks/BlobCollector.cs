@@ -1,6 +1,6 @@
 using Akka.Event;
 using KvMessages;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Storage.Rocks;
 

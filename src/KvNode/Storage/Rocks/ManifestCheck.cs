@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Storage.Rocks;
 

@@ -1,4 +1,4 @@
-using KvNode.Platform;
+using KvPlatform;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

@@ -1,5 +1,5 @@
-using KvNode.Platform;
 using KvNode.Storage.State;
+using KvPlatform;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

@@ -1,5 +1,5 @@
 using KvNode.Files;
-using KvNode.Platform;
+using KvPlatform;
 
 namespace KvNode.Storage.Space;
 

@@ -1,8 +1,8 @@
 using Akka.Actor;
 using Akka.Event;
 using KvNode.Lifecycle;
-using KvNode.Platform;
 using KvNode.Storage.Rocks;
+using KvPlatform;
 
 namespace KvNode.Storage.Space;
 

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Runtime.CompilerServices;
-using KvNode.Platform;
 using KvNode.Storage.Journals;
+using KvPlatform;
 using LinqToDB;
 using Microsoft.Data.Sqlite;
 

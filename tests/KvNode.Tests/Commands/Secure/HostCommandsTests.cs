@@ -1,6 +1,6 @@
 using System.Runtime.Versioning;
-using KvNode.Commands;
 using KvNode.Commands.Secure;
+using KvPlatform;
 
 namespace KvNode.Tests.Commands.Secure;
 

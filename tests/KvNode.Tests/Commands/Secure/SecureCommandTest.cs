@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using KvNode.Access;
 using KvNode.Commands;
+using KvPlatform;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.Commands.Secure;

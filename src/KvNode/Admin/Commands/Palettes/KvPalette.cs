@@ -3,6 +3,7 @@ using System.Text.Json;
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Admin;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Commands.Palettes;
 

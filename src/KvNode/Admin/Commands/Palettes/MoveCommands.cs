@@ -3,6 +3,7 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Commands.Palettes;
 

@@ -7,6 +7,7 @@ using KvNode.Repair.Exchange;
 using KvNode.Repair.Rounds;
 using KvNode.Ring;
 using KvNode.Settings;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Commands.Palettes;
 

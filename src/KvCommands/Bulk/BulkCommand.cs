@@ -1,0 +1,115 @@
+using System.CommandLine;
+using Akka.Kv.Client;
+using KvCommands.Bulk.Formats;
+using KvCommands.Data;
+using KvPlatform;
+
+namespace KvCommands.Bulk;
+
+/// <summary>
+/// What import, export and the snapshot commands add to a <see cref="CommandRunner"/>: a progress bar, and a note on
+/// what an early end has left behind.
+/// </summary>
+internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe probe, Progress progress)
+{
+    public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
+
+    private static readonly CommandRunner Runner =
+        new(DefaultTimeout, "how long to try without an answer, such as 1m") { AllowsDash = true };
+
+    public ParseResult Parsed { get; } = parsed;
+
+    public TimeSpan Timeout => TimeoutIn(Parsed);
+
+    public KvClient Client { get; } = client;
+
+    public RingProbe Probe { get; } = probe;
+
+    public Progress Progress { get; } = progress;
+
+    /// <summary>Says what an early end has left behind, and how to go on; null if there is nothing to say.</summary>
+    public Func<string?> Aftermath { get; set; } = () => null;
+
+    public static Option<FileFormat?> FormatOption(string description, params FileFormat[] formats)
+    {
+        var names = formats.Select(format => format.ToString().ToLowerInvariant()).ToArray();
+        return new("--format")
+        {
+            Description = description,
+            HelpName = string.Join('|', names),
+            CustomParser = given =>
+            {
+                var index = Array.IndexOf(names, given.Tokens[^1].Value.ToLowerInvariant());
+                if (index >= 0)
+                    return formats[index];
+                given.AddError($"--format must be one of {string.Join(", ", names)}.");
+                return null;
+            },
+        };
+    }
+
+    /// <summary>Adds the ring's options, and the action.</summary>
+    public static Command Running(Command command, Func<BulkCommand, Task> run)
+    {
+        Runner.AddRingOptions(command);
+        command.SetAction(parsed => RunAsync(parsed, run));
+        return command;
+    }
+
+    /// <summary>Adds the action of a command that needs no ring.</summary>
+    public static Command RunningWithoutRing(Command command, Action<ParseResult, Progress> run)
+    {
+        command.Add(Runner.Timeout);
+        command.SetAction(parsed => WithProgressAsync(parsed, aftermath: () => null, progress =>
+        {
+            run(parsed, progress);
+            return Task.CompletedTask;
+        }));
+        return command;
+    }
+
+    /// <returns>Null for a standard stream.</returns>
+    public string? PathOf(Argument<string?> file) => Parsed.GetValue(file) switch
+    {
+        null or "-" => null,
+        "" => throw CommandFailure.Usage("The file name is empty."),
+        var path when Directory.Exists(path) => throw CommandFailure.Usage($"{path} is a folder. Name a file."),
+        var path => path,
+    };
+
+    public static TimeSpan TimeoutIn(ParseResult parsed) => Runner.TimeoutIn(parsed);
+
+    public static bool HasTimeout(ParseResult parsed) => parsed.GetValue(Runner.Timeout) is not null;
+
+    private static Task<int> RunAsync(ParseResult parsed, Func<BulkCommand, Task> run)
+    {
+        BulkCommand? command = null;
+        return WithProgressAsync(parsed, () => command?.Aftermath(), async progress =>
+        {
+            var options = Runner.ClientOptionsIn(parsed);
+            // A node that hangs must leave time for the others.
+            options.AttemptTimeout = options.Timeout / 3;
+            options.FollowNewRing = false;
+            using var client = CommandRunner.Connect(options);
+            using var probe = RingProbe.For(options);
+            await run(command = new(parsed, client, probe, progress));
+        });
+    }
+
+    private static async Task<int> WithProgressAsync(
+        ParseResult parsed, Func<string?> aftermath, Func<Progress, Task> run)
+    {
+        using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
+        // The signal still ends the process: what is on disk is ready for that at any moment.
+        using var notice = new StopNotice(
+            stop => End(stop.IsKey ? "Interrupted." : "Terminated."), keepsRunning: false);
+        return await Runner.RunAsync(parsed, End, () => run(progress));
+
+        void End(string cause)
+        {
+            progress.Note($"{DataCommand.ProgramName}: {cause}");
+            if (aftermath() is { } left)
+                progress.Note(left);
+        }
+    }
+}

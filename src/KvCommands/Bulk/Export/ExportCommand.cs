@@ -1,0 +1,56 @@
+using System.CommandLine;
+using KvCommands.Bulk.Formats;
+using KvCommands.Data;
+
+namespace KvCommands.Bulk.Export;
+
+/// <summary><c>akka-kv export</c>.</summary>
+internal static class ExportCommand
+{
+    private static readonly Argument<string?> Target = new("file")
+    {
+        Description = "replaced only once the export is complete; omit it or use - for standard output",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+
+    private static readonly Option<string> Prefix =
+        new("--prefix") { Description = "export only keys with this prefix", HelpName = "TEXT" };
+
+    private static readonly Option<FileFormat?> Format = BulkCommand.FormatOption(
+        "[default: csv for a file named *.csv, otherwise jsonl]", FileFormat.Jsonl, FileFormat.Csv);
+
+    private static readonly Option<bool> Resume =
+        DataCommand.Flag("--resume", "continue an interrupted export to this file, if there is one");
+
+    public static Command Create() => BulkCommand.Running(
+        new("export", "Writes entries to a file or pipe, as JSON Lines or CSV") { Target, Prefix, Format, Resume },
+        RunAsync);
+
+    private static async Task RunAsync(BulkCommand command)
+    {
+        var (parsed, path) = (command.Parsed, command.PathOf(Target));
+        var isCsv = path?.EndsWith(".csv", StringComparison.OrdinalIgnoreCase) == true;
+        var start = new ExportState(
+            Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
+            parsed.GetValue(Format) ?? (isCsv ? FileFormat.Csv : FileFormat.Jsonl));
+        using var target = await OpenAsync(command, path, start);
+        command.Aftermath = () => target.Aftermath;
+        var count = await new Exporter(command.Client, target, command.Progress).RunAsync();
+        command.Progress.Note($"Exported {Progress.Entries(count)}{(path is null ? "" : $" to {path}")}.");
+    }
+
+    private static async Task<IExportTarget> OpenAsync(BulkCommand command, string? path, ExportState start)
+    {
+        var resume = command.Parsed.GetValue(Resume);
+        if ((path is null ? StreamTarget.StandardOutput(start) : StreamTarget.OfDevice(path, start)) is not { } stream)
+        {
+            start = start with { Ring = await command.Probe.IdentifyAsync() };
+            return FileTarget.Open(path!, start, resume, command.Progress.Note, TimeProvider.System);
+        }
+
+        if (!resume)
+            return stream;
+        stream.Dispose();
+        throw CommandFailure.Usage("--resume needs a regular file, since an export to a pipe cannot be resumed.");
+    }
+}

@@ -1,0 +1,43 @@
+using Akka.Kv.Client;
+using KvCommands.Bulk.Formats;
+
+namespace KvCommands.Bulk.Export;
+
+/// <summary>Copies a listing to a target, a block at a time.</summary>
+internal sealed class Exporter(KvClient client, IExportTarget target, Progress progress)
+{
+    private const int BlockSize = 1 << 16;
+
+    /// <returns>The number of entries, with those of the run that is resumed.</returns>
+    public async Task<long> RunAsync()
+    {
+        var state = target.Start;
+        var (after, count, highest) = (state.After, state.Entries, state.HighestVersion);
+        using var writer = EntryWriter.For(state.Format);
+        if (state.Length == 0)
+            writer.WriteHeader();
+        await foreach (var entry in client.ListAsync(state.Prefix, after))
+        {
+            writer.Write(entry);
+            (after, count) = (entry.Key, count + 1);
+            if (entry.Version > highest)
+                highest = entry.Version;
+            if (writer.Lines.Length >= BlockSize)
+                Flush();
+        }
+
+        Flush();
+        target.Complete();
+        return count;
+
+        void Flush()
+        {
+            var length = state.Length + writer.Lines.Length;
+            state = state with { After = after, Entries = count, Length = length, HighestVersion = highest };
+            target.Write(writer.Lines.GetBuffer().AsSpan(0, (int)writer.Lines.Length), state);
+            writer.Lines.SetLength(0);
+            if (!target.IsTerminal)
+                progress.Show(count, share: null);
+        }
+    }
+}

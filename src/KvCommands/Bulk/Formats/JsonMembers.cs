@@ -1,0 +1,66 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+
+namespace KvCommands.Bulk.Formats;
+
+/// <summary>The members of an entry's JSON object. A <see cref="FormatException"/> is for the user.</summary>
+internal sealed class JsonMembers
+{
+    private const int MaxReasonLength = 160;
+
+    private readonly Dictionary<string, JsonElement> _members = new(StringComparer.Ordinal);
+
+    public JsonMembers(JsonElement entry)
+    {
+        if (entry.ValueKind != JsonValueKind.Object)
+            throw new FormatException("""It is not a JSON object, such as {"key":"a","value":"b"}.""");
+        foreach (var member in entry.EnumerateObject())
+        {
+            var name = Unescape(() => member.Name);
+            if (!_members.TryAdd(name is "key" or "value" ? name : Cells.Name(name), member.Value))
+                throw new FormatException($"It has the member {Cells.Quote(name)} twice.");
+        }
+    }
+
+    /// <summary>As <see cref="Cells.Name"/> spells them.</summary>
+    public IEnumerable<string> Names => _members.Keys;
+
+    /// <returns>Null if the member is missing or null.</returns>
+    public string? Text(string name) => _members.GetValueOrDefault(name) switch
+    {
+        { ValueKind: JsonValueKind.Undefined or JsonValueKind.Null } => null,
+        { ValueKind: JsonValueKind.String } text => Unescape(() => text.GetString()!),
+        var other => throw new FormatException($"'{name}' must be a string, but is {Cells.Quote(other.GetRawText())}."),
+    };
+
+    /// <summary>A string as its UTF-8, and any other JSON as it is written.</summary>
+    /// <returns>Null if the member is missing or null.</returns>
+    public byte[]? Bytes(string name) => _members.GetValueOrDefault(name) switch
+    {
+        { ValueKind: JsonValueKind.Undefined or JsonValueKind.Null } => null,
+        { ValueKind: JsonValueKind.String } => Cells.Utf8.GetBytes(Text(name)!),
+        var other => JsonMarshal.GetRawUtf8Value(other).ToArray(),
+    };
+
+    /// <summary>Whether the member is there, and is not 0.</summary>
+    public bool IsSet(string name) => Bytes(name) is not (null or [(byte)'0']);
+
+    /// <summary>The parser's message without its position, which counts from 0.</summary>
+    /// <remarks>For a wrong literal, it quotes all the input that follows.</remarks>
+    public static string Reason(JsonException error) =>
+        error.Message.Split(" LineNumber:")[0] is var reason && reason.Length > MaxReasonLength
+            ? $"{reason[..(MaxReasonLength / 2)]}...{reason[^(MaxReasonLength / 2)..]}"
+            : reason;
+
+    private static string Unescape(Func<string> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (InvalidOperationException e)
+        {
+            throw new FormatException(@"A string has half of a surrogate pair (\uD800 to \uDFFF).", e);
+        }
+    }
+}

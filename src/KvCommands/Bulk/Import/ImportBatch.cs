@@ -1,0 +1,129 @@
+using System.Net;
+using Akka.Kv.Client;
+using KvCommands.Bulk.Formats;
+
+namespace KvCommands.Bulk.Import;
+
+/// <summary>Consecutive records of an input, which are written together.</summary>
+/// <remarks>
+/// A put whose outcome is unknown is repeated until it is acknowledged. Applying it twice stores the same value, but a
+/// node that hung may apply its copy at any time. So <see cref="Importer"/> sends no later line for that key.
+/// </remarks>
+internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
+{
+    private const int MaxRecords = 1024;
+    private const int MaxSize = 4 << 20;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>The lines for each key. Only the one that wins is sent, and the next if the ring refuses it.</summary>
+    private readonly Dictionary<string, List<Item>> _lines = new(StringComparer.Ordinal);
+
+    private readonly Dictionary<string, KvException> _unknown = new(StringComparer.Ordinal);
+    private int _records;
+    private long _size;
+
+    public Tally Tally { get; } = new();
+
+    /// <summary>The lines whose values the ring has refused as too large.</summary>
+    public List<Item> Refused { get; } = [];
+
+    /// <summary>The keys for which a node may still hold a put that would overwrite a later one.</summary>
+    public HashSet<string> InDoubt { get; } = new(StringComparer.Ordinal);
+
+    public IEnumerable<string> Keys => _lines.Keys;
+
+    public bool HasEntries => _lines.Count > 0;
+
+    public bool IsFull => _records >= MaxRecords || _size >= MaxSize;
+
+    public void Add(Item item)
+    {
+        _records++;
+        if (item.Problem is not null)
+        {
+            Tally.Bad++;
+        }
+        else if (!item.Key.StartsWith(settings.Prefix, StringComparison.Ordinal))
+        {
+            Tally.OtherPrefix++;
+        }
+        else
+        {
+            _size += item.Value.Length;
+            if (!_lines.TryAdd(item.Key, [item]))
+                _lines[item.Key].Add(item);
+        }
+    }
+
+    /// <returns>The first line for one of these keys; null if there is none.</returns>
+    public Item? FirstLineFor(HashSet<string> keys) =>
+        keys.Count == 0 ? null : _lines.Values.FirstOrDefault(lines => keys.Contains(lines[0].Key))?[0];
+
+    public bool SharesKeyWith(ImportBatch other) => _lines.Keys.Any(other._lines.ContainsKey);
+
+    /// <exception cref="KvException">Some of the entries may not be written.</exception>
+    public async Task WriteAsync(KvClient client)
+    {
+        var answeredAt = time.GetTimestamp();
+        for (var open = _lines.Values.ToList(); ;)
+        {
+            var now = time.GetUtcNow();
+            foreach (var lines in open)
+                Tally.Expired += lines.RemoveAll(item => item.ExpiresAt <= now);
+            open.RemoveAll(lines => lines.Count == 0);
+            if (open.Count == 0)
+                return;
+
+            var results = await client.BatchAsync(open.Select(lines => Put(lines[Winner(lines)], now)));
+            foreach (var (lines, result) in open.Zip(results))
+                Settle(lines, result);
+            var failure = results.FirstOrDefault(result => result.Outcome == KvOutcome.Failed && !IsTooLarge(result));
+            if (results.Any(result => result.Outcome != KvOutcome.Unknown))
+                answeredAt = time.GetTimestamp();
+            if (failure is not null || (_unknown.Count > 0 && time.GetElapsedTime(answeredAt) >= settings.Patience))
+                throw _unknown.Values.FirstOrDefault() ?? failure!.Error!;
+            if (_unknown.Count == 0)
+                continue;
+            Tally.Repeated += _unknown.Count;
+            using var pause = new PeriodicTimer(Pause, time);
+            await pause.WaitForNextTickAsync();
+        }
+    }
+
+    private static bool IsTooLarge(KvResult result) =>
+        result.Error is KvRefusedException { StatusCode: HttpStatusCode.RequestEntityTooLarge };
+
+    private int Winner(List<Item> lines) => settings.NoOverwrite ? 0 : lines.Count - 1;
+
+    private KvOperation Put(Item item, DateTimeOffset now) =>
+        KvOperation.Put(item.Key, item.Value, item.ExpiresAt - now, settings.NoOverwrite ? KvCondition.Absent : null);
+
+    /// <summary>Removes the lines that need not be sent again.</summary>
+    private void Settle(List<Item> lines, KvResult result)
+    {
+        var item = lines[Winner(lines)];
+        if (result.Outcome == KvOutcome.Unknown)
+        {
+            _unknown[item.Key] = result.Error!;
+            if (!settings.NoOverwrite)
+                InDoubt.Add(item.Key);
+        }
+        else if (IsTooLarge(result))
+        {
+            var problem = $"Its value has {item.Value.Length:N0} bytes. {result.Error!.Message}";
+            Refused.Add(Item.Bad(item.Location, problem) with { Key = item.Key });
+            Tally.Bad++;
+            lines.RemoveAt(Winner(lines));
+        }
+        else if (result.Outcome != KvOutcome.Failed)
+        {
+            var written = result.Outcome == KvOutcome.ConditionFailed ? 0 : settings.NoOverwrite ? 1 : lines.Count;
+            (Tally.Written, Tally.Kept) = (Tally.Written + written, Tally.Kept + lines.Count - written);
+            if (written > 0 && item.Loss is { } loss)
+                Tally.Lose(loss);
+            _unknown.Remove(item.Key);
+            lines.Clear();
+        }
+    }
+}

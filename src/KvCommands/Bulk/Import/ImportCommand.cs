@@ -1,0 +1,121 @@
+using System.CommandLine;
+using KvCommands.Bulk.Formats;
+using KvCommands.Data;
+
+namespace KvCommands.Bulk.Import;
+
+/// <summary><c>akka-kv import</c>.</summary>
+internal static class ImportCommand
+{
+    private const int MaxLineMiB = 256;
+
+    private static readonly Argument<string?> Source =
+        new("file") { Description = "omit it or use - for standard input", Arity = ArgumentArity.ZeroOrOne };
+
+    private static readonly Option<string> Prefix =
+        new("--prefix") { Description = "import only keys with this prefix", HelpName = "TEXT" };
+
+    private static readonly Option<FileFormat?> Format =
+        BulkCommand.FormatOption("[default: detected from the content]", Enum.GetValues<FileFormat>());
+
+    private static readonly Option<string> TextEncoding = new("--encoding")
+    {
+        Description = "such as windows-1252 [default: UTF-8 or UTF-16, detected from the content]",
+        HelpName = "NAME",
+    };
+
+    private static readonly Option<bool> SkipBadLines =
+        DataCommand.Flag("--skip-bad-lines", "report and skip bad lines, instead of stopping at the first");
+
+    private static readonly Option<bool> NoOverwrite =
+        DataCommand.Flag("--no-overwrite", "skip keys that already have a value");
+
+    private static readonly Option<bool> AllowBlanking =
+        DataCommand.Flag("--allow-blanking", "let an input without values replace existing values with empty ones");
+
+    private static readonly Option<bool> Resume =
+        DataCommand.Flag("--resume", "continue an interrupted import of this input, if there is one");
+
+    public static readonly Option<bool> AssumeStopped = DataCommand.Flag(
+        "--assume-stopped", "continue although a node does not answer; use only if you know it is stopped");
+
+    private static readonly Option<string> State = new("--state")
+    {
+        Description = "where progress is kept for --resume [default: <file>.import-state; none for a pipe]",
+        HelpName = "FILE",
+    };
+
+    private static readonly Option<int> MaxLineSize = new("--max-line-size")
+    {
+        Description = "maximum size of a line or entry, which bounds memory use",
+        HelpName = "MiB",
+        DefaultValueFactory = _ => 8,
+    };
+
+    public static Command Create() => BulkCommand.Running(
+        new("import", "Stores the entries of a file or pipe: JSON Lines, CSV, or an export of etcd or Consul")
+        {
+            Source, Prefix, Format, TextEncoding, SkipBadLines, NoOverwrite, AllowBlanking, Resume, AssumeStopped,
+            State, MaxLineSize,
+        },
+        RunAsync);
+
+    private static async Task RunAsync(BulkCommand command)
+    {
+        var (parsed, progress, path) = (command.Parsed, command.Progress, command.PathOf(Source));
+        var settings = new ImportSettings(
+            Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
+            parsed.GetValue(NoOverwrite), parsed.GetValue(SkipBadLines), parsed.GetValue(AssumeStopped))
+        {
+            Patience = command.Timeout,
+            AllowBlanking = parsed.GetValue(AllowBlanking),
+        };
+        var encoding = parsed.GetValue(TextEncoding) is { } name
+            ? CommandFailure.FromOptions(() => InputEncoding.Named(name))
+            : null;
+        var limit = parsed.GetValue(MaxLineSize) is var size and >= 1 and <= MaxLineMiB
+            ? size << 20
+            : throw CommandFailure.Usage($"--max-line-size must be from 1 to {MaxLineMiB}.");
+
+        await using var stream = Open(path, parsed);
+        var length = stream.CanSeek ? stream.Length : 0;
+        using var checkpoints = new Checkpoints(
+            StateOf(parsed, length > 0 ? path : null), settings, command.Probe, progress.Note, TimeProvider.System);
+        using var text = new InputText(stream, encoding, limit);
+        var items = InputFormats.Read(text, parsed.GetValue(Format), progress.Note);
+        var importer = new Importer(command.Client, settings, checkpoints, progress, TimeProvider.System);
+        command.Aftermath = () => importer.Aftermath;
+        var tally = await importer.RunAsync(
+            items, parsed.GetValue(Resume), () => length > 0 ? (double)text.BytesRead / length : null);
+        foreach (var line in tally.Describe())
+            progress.Note(line);
+    }
+
+    private static Stream Open(string? path, ParseResult parsed)
+    {
+        if (path is null)
+        {
+            return Console.IsInputRedirected || parsed.GetValue(Source) == "-"
+                ? ValueInput.OpenStandardInput()
+                : throw CommandFailure.Usage("Name a file, or pipe the entries in.");
+        }
+
+        if (!File.Exists(path))
+            throw new IOException($"There is no file {path}.");
+        if (path.EndsWith(".partial", StringComparison.Ordinal)
+            && File.Exists(path[..^"partial".Length] + "export-state"))
+            throw new IOException($"{path} is an unfinished export. Finish it with: akka-kv export --resume");
+        return new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, bufferSize: 0);
+    }
+
+    private static StateFile<ImportState>? StateOf(ParseResult parsed, string? file) =>
+        (parsed.GetValue(State), file) switch
+        {
+            ("", _) => throw CommandFailure.Usage("--state needs a file, but its value is empty."),
+            ({ } chosen, _) => new(chosen, TimeProvider.System),
+            (_, not null) => new(file + ".import-state", TimeProvider.System),
+            _ when parsed.GetValue(Resume) => throw CommandFailure.Usage(
+                "To resume the import of a pipe, give --state FILE, in the first run too."),
+            _ => null,
+        };
+}

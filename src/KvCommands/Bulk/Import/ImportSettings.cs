@@ -1,0 +1,24 @@
+namespace KvCommands.Bulk.Import;
+
+/// <summary>What the user has chosen for an import.</summary>
+/// <param name="AssumeStopped">The user vouches that no node that is silent at the start will wake up.</param>
+internal sealed record ImportSettings(
+    string Prefix = "", bool NoOverwrite = false, bool SkipBadLines = false, bool AssumeStopped = false)
+{
+    /// <summary>How long puts are repeated while none of them gets an answer.</summary>
+    public TimeSpan Patience { get; init; } = BulkCommand.DefaultTimeout;
+
+    /// <summary>
+    /// How long a running node may work on a batch: twice its <c>kv.replication.deadline</c>, so 4 s by default.
+    /// Nodes with a longer deadline need more patience too.
+    /// </summary>
+    public TimeSpan LongestBatch => TimeSpan.FromSeconds(Math.Clamp(Patience.TotalSeconds / 3, 5, 60));
+
+    /// <summary>An input without values may replace those in the ring with empty ones.</summary>
+    public bool AllowBlanking { get; init; }
+
+    public ImportWording Wording { get; init; } = ImportWording.Default;
+
+    /// <summary>The id of the snapshot that is restored; null for any other input.</summary>
+    public string? Snapshot { get; init; }
+}

@@ -1,0 +1,14 @@
+namespace KvCommands.Bulk.Import;
+
+/// <summary>What an import keeps for <c>--resume</c>.</summary>
+/// <param name="InDoubt">
+/// Whether a node may still hold a put that would overwrite a later line. The keys cannot be listed: a killed import
+/// does not get to record those that it had under way.
+/// </param>
+internal sealed record ImportState(
+    string Prefix, bool NoOverwrite, RingFingerprint Ring, ImportPosition Done, bool InDoubt, string? Snapshot = null);
+
+/// <summary>A point in an input.</summary>
+/// <param name="Records">The records before it, whether they were written or not.</param>
+/// <param name="Digest">A hash of what these records say.</param>
+internal sealed record ImportPosition(long Records, string Digest);

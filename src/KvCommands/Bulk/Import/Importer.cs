@@ -1,0 +1,135 @@
+using Akka.Kv.Client;
+using KvCommands.Bulk.Formats;
+
+namespace KvCommands.Bulk.Import;
+
+/// <summary>Reads on while a few batches are written. Two batches that share a key never run at once.</summary>
+internal sealed class Importer(
+    KvClient client, ImportSettings settings, Checkpoints checkpoints, Progress progress, TimeProvider time)
+{
+    private const int Window = 3;
+
+    private readonly Queue<(ImportBatch Batch, Task Writing, ImportPosition Mark)> _running = new();
+    private readonly Tally _tally = new();
+    private readonly HashSet<string> _inDoubt = new(StringComparer.Ordinal);
+    private readonly BlankingCheck _blanking = new(client, settings);
+    private bool _hasBegun;
+
+    /// <summary>What an early end leaves behind, for the user; null if nothing was sent.</summary>
+    public string? Aftermath => _hasBegun
+        ? $"The {settings.Wording.Noun} is incomplete, after {Progress.Entries(_tally.Written)} written."
+            + (checkpoints.CanResume ? settings.Wording.HowToResume : settings.Wording.HowToRepeat)
+        : null;
+
+    /// <param name="share">How much of the input is read, from 0 to 1; null if that is unknown.</param>
+    /// <exception cref="InvalidDataException">A line is bad. All lines before it are written.</exception>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task<Tally> RunAsync(IEnumerable<Item> input, bool resume, Func<double?> share)
+    {
+        using var items = input.Select(_blanking.Observe).GetEnumerator();
+        _tally.Earlier = await checkpoints.BeginAsync(items, resume);
+        try
+        {
+            InvalidDataException? badInput;
+            ImportBatch batch;
+            do
+            {
+                badInput = Fill(batch = new(settings, time), items);
+                await StartAsync(batch);
+                progress.Show(_tally.Done, share());
+            }
+            while (batch.IsFull && badInput is null);
+
+            while (_running.Count > 0)
+                await FinishOldestAsync();
+            if (badInput is not null)
+                throw badInput;
+            // Success tells the user that clients may write these keys.
+            if (_inDoubt.Count > 0)
+                await checkpoints.RuleOutLatePutsAsync();
+        }
+        catch
+        {
+            await AbandonAsync();
+            throw;
+        }
+
+        checkpoints.Finish();
+        return _tally;
+    }
+
+    /// <returns>Why the input ends here, if that is not its proper end.</returns>
+    private InvalidDataException? Fill(ImportBatch batch, IEnumerator<Item> items)
+    {
+        try
+        {
+            while (!batch.IsFull && items.MoveNext())
+            {
+                if (items.Current.Problem is not null)
+                    Reject(items.Current);
+                checkpoints.Add(items.Current);
+                batch.Add(items.Current);
+            }
+
+            return null;
+        }
+        catch (InvalidDataException e)
+        {
+            return e;
+        }
+    }
+
+    private void Reject(Item item)
+    {
+        if (!settings.SkipBadLines)
+            throw new InvalidDataException(settings.Wording.Rejection(item));
+        progress.Note($"{item.Location} is skipped: {item.Problem}");
+    }
+
+    private async Task StartAsync(ImportBatch batch)
+    {
+        while (_running.Count >= Window
+            || (_running.TryPeek(out var oldest) && oldest.Writing.IsCompleted)
+            || _running.Any(running => batch.SharesKeyWith(running.Batch)))
+            await FinishOldestAsync();
+        if (batch.FirstLineFor(_inDoubt) is { } line)
+        {
+            throw new KvOutcomeUnknownException(
+                $"{line.Location} was not sent: an earlier put of the key {Cells.Quote(line.Key)} was not confirmed, "
+                + "and a node that hangs could still apply it over this line. "
+                + "First make sure that every node is either ready or stopped.");
+        }
+
+        await _blanking.RequireHarmlessAsync(batch.Keys);
+        _hasBegun |= batch.HasEntries;
+        _running.Enqueue((batch, batch.WriteAsync(client), checkpoints.Mark()));
+    }
+
+    private async Task FinishOldestAsync()
+    {
+        var (batch, writing, mark) = _running.Peek();
+        await writing;
+        batch.Refused.OrderBy(item => (item.Location.Line, item.Location.Entry)).ToList().ForEach(Reject);
+        _running.Dequeue();
+        _inDoubt.UnionWith(batch.InDoubt);
+        _tally.Add(batch.Tally);
+        checkpoints.Reach(mark);
+    }
+
+    /// <summary>Waits for the puts that are under way, so that none of them overtakes those of the next run.</summary>
+    private async Task AbandonAsync()
+    {
+        checkpoints.Save();
+        // The first failure is the one that is reported. These batches lie after the checkpoint, and are sent again.
+        await Task.WhenAll(_running.Select(running => running.Writing))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        foreach (var (batch, _, _) in _running)
+        {
+            _tally.Add(batch.Tally);
+            _inDoubt.UnionWith(batch.InDoubt);
+        }
+
+        if (_inDoubt.Count == 0)
+            checkpoints.Settle();
+    }
+}

@@ -1,0 +1,51 @@
+namespace KvCommands.Bulk.Import;
+
+/// <summary>What became of the records of an import, or of one batch.</summary>
+internal sealed class Tally
+{
+    private readonly Dictionary<string, long> _losses = new(StringComparer.Ordinal);
+
+    public long Written { get; set; }
+
+    /// <summary>Their key had a value, which was not to be overwritten.</summary>
+    public long Kept { get; set; }
+
+    public long Expired { get; set; }
+
+    public long OtherPrefix { get; set; }
+
+    public long Bad { get; set; }
+
+    /// <summary>Done by the run that this one resumes.</summary>
+    public long Earlier { get; set; }
+
+    /// <summary>Puts that were sent again because their outcome was unknown.</summary>
+    public long Repeated { get; set; }
+
+    public long Done => Written + Kept + Expired + OtherPrefix + Bad;
+
+    public void Lose(string loss, long count = 1) => _losses[loss] = _losses.GetValueOrDefault(loss) + count;
+
+    public void Add(Tally other)
+    {
+        (Written, Kept, Expired) = (Written + other.Written, Kept + other.Kept, Expired + other.Expired);
+        (OtherPrefix, Bad, Repeated) = (OtherPrefix + other.OtherPrefix, Bad + other.Bad, Repeated + other.Repeated);
+        foreach (var (loss, count) in other._losses)
+            Lose(loss, count);
+    }
+
+    public IEnumerable<string> Describe(string verb = "Imported")
+    {
+        (long Count, string What)[] others =
+        [
+            (Earlier, "done earlier"), (Kept, "already present"), (Expired, "expired"),
+            (OtherPrefix, "outside the prefix"), (Bad, "bad"),
+        ];
+        var skipped = string.Join(", ", others.Where(o => o.Count > 0).Select(o => $"{o.Count:N0} {o.What}"));
+        yield return $"{verb} {Progress.Entries(Written)}.{(skipped == "" ? "" : $" Skipped: {skipped}.")}";
+        foreach (var (loss, count) in _losses)
+            yield return $"{Progress.Entries(count)} {loss}.";
+        if (Repeated > 0)
+            yield return $"Puts that were repeated because their outcome was unknown: {Repeated:N0}.";
+    }
+}

@@ -1,0 +1,113 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using System.Text.Json;
+using Akka.Kv.Client;
+
+namespace KvCommands.Bulk;
+
+/// <summary>Asks nodes what the client does not tell: their ring, their time, and whether one of them hangs.</summary>
+internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler handler) : IDisposable
+{
+    private const int MaxAnswerSize = 16 << 20;
+
+    private readonly HttpClient _http =
+        new(handler) { Timeout = options.AttemptTimeout, MaxResponseContentBufferSize = MaxAnswerSize };
+
+    public IReadOnlyList<Uri> Nodes => [.. options.Nodes];
+
+    /// <param name="options">Those that a client has accepted.</param>
+    public static RingProbe For(KvClientOptions options)
+    {
+        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
+        if (options.CertificateAuthorityFile is { Length: > 0 } file)
+        {
+            var policy = handler.SslOptions.CertificateChainPolicy = new()
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+            };
+            policy.CustomTrustStore.ImportFromPemFile(file);
+        }
+
+        return new(options, handler);
+    }
+
+    /// <summary>Asks all nodes at once, so that one that hangs delays nothing.</summary>
+    public async Task<RingFingerprint> IdentifyAsync()
+    {
+        using var answered = new CancellationTokenSource();
+        var identities = await Task.WhenAll(options.Nodes.Select(async node =>
+        {
+            var identity = (await AskAsync(node, answered.Token))?.Identity;
+            if (identity is not null)
+                await answered.CancelAsync();
+            return identity;
+        }));
+        return new(Nodes, identities.FirstOrDefault(identity => identity is not null));
+    }
+
+    /// <returns>The answers to <c>/v0/cluster</c>, of the nodes that give one in time.</returns>
+    public async Task<IReadOnlyList<NodeAnswer>> AskAllAsync() =>
+        [.. (await Task.WhenAll(options.Nodes.Select(node => AskAsync(node, default)))).OfType<NodeAnswer>()];
+
+    /// <returns>The nodes that neither answer nor refuse a connection, each with what happened instead.</returns>
+    public async Task<IReadOnlyList<SilentNode>> FindSilentAsync(IEnumerable<Uri> nodes) =>
+        [.. (await Task.WhenAll(nodes.Select(SilenceOfAsync))).OfType<SilentNode>()];
+
+    public void Dispose() => _http.Dispose();
+
+    private async Task<NodeAnswer?> AskAsync(Uri node, CancellationToken cancellation)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, $"{RingFingerprint.Show(node)}/v0/cluster");
+        if (options.ApiKey is { Length: > 0 } key)
+            request.Headers.Authorization = new("Bearer", key);
+        try
+        {
+            using var answer = await _http.SendAsync(request, cancellation);
+            var identity = answer.IsSuccessStatusCode
+                ? JsonSerializer.Deserialize<Report>(
+                    await answer.Content.ReadAsByteArrayAsync(cancellation), JsonSerializerOptions.Web)?.Ring?.Identity
+                : null;
+            return new(node, answer.StatusCode, identity, answer.Headers.Date);
+        }
+        catch (Exception e) when (IsNoAnswer(e) || e is JsonException)
+        {
+            // The URLs then stand for the ring. If it is out of reach, the command itself says so.
+            return null;
+        }
+    }
+
+    /// <summary>The URL comes from a state file, so it gets no API key.</summary>
+    private async Task<SilentNode?> SilenceOfAsync(Uri node)
+    {
+        try
+        {
+            using var answer = await _http.GetAsync($"{RingFingerprint.Show(node)}/health/live");
+            return (int)answer.StatusCode < 500 ? null : new(node, $"status {(int)answer.StatusCode}");
+        }
+        catch (Exception e) when (IsNoAnswer(e))
+        {
+            return e.GetBaseException() switch
+            {
+                SocketException { SocketErrorCode: SocketError.ConnectionRefused } => null,
+                _ when e is OperationCanceledException =>
+                    new(node, $"no answer in {_http.Timeout.TotalSeconds:0.#} s"),
+                var cause => new(node, cause.Message.TrimEnd('.')),
+            };
+        }
+    }
+
+    private static bool IsNoAnswer(Exception e) =>
+        e is HttpRequestException or OperationCanceledException or SocketException;
+
+    private sealed record Report(RingReport? Ring);
+
+    private sealed record RingReport(string? Identity);
+}
+
+/// <param name="Identity">Null if the node has refused, or its ring has none yet.</param>
+/// <param name="Date">The node's clock, rounded down to a second. A refusal has it too.</param>
+internal sealed record NodeAnswer(Uri Node, HttpStatusCode Status, string? Identity, DateTimeOffset? Date);
+
+internal sealed record SilentNode(Uri Node, string Reason);

@@ -1,0 +1,36 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using KvCommands.Bulk.Export;
+using KvCommands.Bulk.Import;
+using KvCommands.Data;
+using KvCommands.Snapshots;
+
+namespace KvCommands;
+
+/// <summary>The commands of <c>akka-kv</c> that are clients of a ring.</summary>
+internal static class ClientCommands
+{
+    /// <summary>Adds them to the program's own commands.</summary>
+    /// <param name="root">It must have a <see cref="HelpOption"/>.</param>
+    /// <param name="chosen">The program's first argument.</param>
+    /// <returns>How to parse the arguments if one of these commands is chosen; otherwise null.</returns>
+    public static ParserConfiguration? AddTo(Command root, string? chosen)
+    {
+        var commands = Create();
+        foreach (var command in commands)
+            root.Add(command);
+        if (!commands.Any(command => command.Name == chosen))
+            return null;
+
+        DataHelp.Adapt(root.Options.OfType<HelpOption>().Single());
+        // A key, prefix or value may begin with '@', which otherwise names a file of arguments.
+        return new() { ResponseFileTokenReplacer = null, EnablePosixBundling = false };
+    }
+
+    private static Command[] Create() =>
+    [
+        GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), WriteCommands.Increment(),
+        ListCommand.Create(), WatchCommand.Create(),
+        ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
+    ];
+}

@@ -1,0 +1,50 @@
+using System.CommandLine;
+using System.Text;
+using Akka.Kv.Client;
+using KvPlatform;
+using Microsoft.Extensions.Logging;
+
+namespace KvCommands.Data;
+
+/// <summary>What get, put, delete, increment, list and watch add to a <see cref="CommandRunner"/>.</summary>
+internal static class DataCommand
+{
+    /// <summary>The program's name in help texts and messages, however it was started.</summary>
+    public const string ProgramName = "akka-kv";
+
+    private static readonly CommandRunner Runner = new(TimeSpan.FromSeconds(10), "how long to try, such as 500ms or 1m")
+    {
+        AdviceIfUnknown = " Read the key before you repeat the command.",
+    };
+
+    public static Option<bool> Json { get; } = Flag("--json", "print JSON, one object per line, with versions");
+
+    /// <summary>An option that never takes the next argument, not even a key or value that reads "true".</summary>
+    public static Option<bool> Flag(string name, string description, params string[] aliases) =>
+        new(name, aliases) { Description = description, Arity = ArgumentArity.Zero };
+
+    /// <summary>Adds the shared options, and the action.</summary>
+    public static Command Running(
+        this Command command, Func<ParseResult, KvClient, Task> run, ILoggerFactory? log = null)
+    {
+        command.Add(Json);
+        Runner.AddRingOptions(command);
+        command.SetAction(parsed => Runner.RunAsync(parsed, Report, async () =>
+        {
+            var options = Runner.ClientOptionsIn(parsed);
+            options.LoggerFactory = log;
+            // A node that hangs must leave time for another.
+            options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
+            using var client = CommandRunner.Connect(options);
+            await run(parsed, client);
+        }));
+        return command;
+    }
+
+    /// <summary>Writes one line to standard error.</summary>
+    public static void Report(string message)
+    {
+        using var errors = ConsoleText.OpenError();
+        errors.Write(Encoding.UTF8.GetBytes($"{ProgramName}: {Escaping.Message(message)}\n"));
+    }
+}

@@ -1,0 +1,39 @@
+using System.CommandLine;
+using System.CommandLine.Help;
+using System.CommandLine.Invocation;
+
+namespace KvCommands.Data;
+
+/// <summary>The help of a command that reads or writes entries: the usual text, and the exit codes.</summary>
+internal sealed class DataHelp : SynchronousCommandLineAction
+{
+    private const string ExitCodes =
+        """
+        Exit codes:
+          0  done
+          1  failed; a put, delete or increment has written nothing
+          2  bad usage
+          3  no ring reachable
+          4  access denied
+          5  not found
+          6  condition failed
+          7  outcome unknown: a write may or may not have been applied
+        """;
+
+    public override bool ClearsParseErrors => true;
+
+    public static void Adapt(HelpOption help)
+    {
+        help.Action = new DataHelp();
+        // These are ordinary keys.
+        help.Aliases.Remove("/h");
+        help.Aliases.Remove("/?");
+    }
+
+    public override int Invoke(ParseResult parseResult)
+    {
+        var code = new HelpAction().Invoke(parseResult);
+        parseResult.InvocationConfiguration.Output.WriteLine(ExitCodes);
+        return code;
+    }
+}

@@ -1,0 +1,42 @@
+using System.CommandLine;
+using System.Globalization;
+
+namespace KvCommands.Data;
+
+/// <summary>A length of time. It needs a unit: the HTTP API counts milliseconds, most tools seconds.</summary>
+internal static class Duration
+{
+    public static Option<TimeSpan?> Option(string name, string description, TimeSpan longest) => new(name)
+    {
+        Description = description,
+        HelpName = "DURATION",
+        CustomParser = given =>
+        {
+            var text = given.Tokens[0].Value;
+            var milliseconds = MillisecondsIn(text);
+            if (milliseconds >= 1 && milliseconds <= longest.TotalMilliseconds)
+                return TimeSpan.FromMilliseconds(Math.Round(milliseconds.Value));
+            given.AddError(milliseconds is null
+                ? $"{name} is '{text}', but needs a number and a unit (ms, s, m, h or d), such as 30s."
+                : $"{name} is {text}, but must be between 1ms and {longest.Days}d.");
+            return null;
+        },
+    };
+
+    private static double? MillisecondsIn(string text)
+    {
+        var end = text.AsSpan().LastIndexOfAnyInRange('0', '9') + 1;
+        long? unit = text[end..].Trim() switch
+        {
+            "ms" => 1,
+            "s" => TimeSpan.MillisecondsPerSecond,
+            "m" => TimeSpan.MillisecondsPerMinute,
+            "h" => TimeSpan.MillisecondsPerHour,
+            "d" => TimeSpan.MillisecondsPerDay,
+            _ => null,
+        };
+        return double.TryParse(text[..end], NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count)
+            ? count * unit
+            : null;
+    }
+}

@@ -1,0 +1,45 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
+
+namespace KvCommands.Data;
+
+/// <summary>
+/// Writes rows as JSON objects, for <c>--json</c> and for exports. Import reads both, but their released forms differ:
+/// an export uses Base64 also for text with control characters, and keeps the trailing zeros of a time.
+/// </summary>
+/// <param name="asText">Returns null for a value that is written as Base64.</param>
+internal sealed class JsonRowWriter(Stream output, Func<byte[], string?> asText, Func<DateTimeOffset, string> asTime)
+    : IDisposable
+{
+    // The relaxed encoder is unsafe only inside HTML. It keeps letters of all scripts readable.
+    private readonly Utf8JsonWriter _json =
+        new(output, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+
+    public void Write(Row row)
+    {
+        _json.WriteStartObject();
+        if (row.Event is not null)
+            _json.WriteString("event", row.Event);
+        if (row.Key is not null)
+            _json.WriteString("key", row.Key);
+        if (row.Value is not null)
+            WriteValue(row.Value);
+        if (row.Version is { } version)
+            _json.WriteString("version", version.ToString());
+        if (row.ExpiresAt is { } expiresAt)
+            _json.WriteString("expiresAt", asTime(expiresAt));
+        _json.WriteEndObject();
+        _json.Flush();
+        _json.Reset();
+    }
+
+    public void Dispose() => _json.Dispose();
+
+    private void WriteValue(byte[] value)
+    {
+        if (asText(value) is { } text)
+            _json.WriteString("value", text);
+        else
+            _json.WriteBase64String("valueBase64", value);
+    }
+}

@@ -1,0 +1,55 @@
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Globalization;
+using System.Text;
+using KvPlatform;
+
+namespace KvCommands.Data;
+
+/// <summary>Checks that the keys and values on a command line are what the user meant.</summary>
+internal static class Operands
+{
+    /// <summary>The ring's limit, in bytes of UTF-8.</summary>
+    public const int MaxKeySize = 1024;
+
+    public static Argument<string> Key() =>
+        new("key") { Description = "the key; if it begins with '-', put -- before it, after all options" };
+
+    /// <exception cref="CommandFailure">It cannot be a key.</exception>
+    public static string CheckKey(string key) =>
+        key.Length > 0 ? CheckLength(key, "The key") : throw CommandFailure.Usage("The key is empty.");
+
+    /// <exception cref="CommandFailure">It is longer than any key.</exception>
+    public static string CheckLength(string text, string what) =>
+        Encoding.UTF8.GetByteCount(text) is var size and > MaxKeySize
+            ? throw CommandFailure.Usage($"{what} has {size} bytes of UTF-8; the limit is {MaxKeySize}.")
+            : text;
+
+    /// <param name="allowsDash">A lone "-" names a standard stream.</param>
+    /// <exception cref="CommandFailure">An argument is a mistyped option, or was damaged on its way.</exception>
+    public static void Check(ParseResult parsed, bool allowsDash = false)
+    {
+        // The parser takes an unknown option for an argument: `put k --if-absnt` would store that text.
+        var operands = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(result => result.Tokens)
+            .ToHashSet(ReferenceEqualityComparer.Instance);
+        var stray = parsed.Tokens.TakeWhile(token => token.Type != TokenType.DoubleDash)
+            .Where(token => !allowsDash || token.Value != "-")
+            .FirstOrDefault(token => operands.Contains(token) && LooksLikeOption(token.Value));
+        if (stray is not null)
+        {
+            throw CommandFailure.Usage(
+                $"'{stray.Value}' is not an option of {parsed.CommandResult.Command.Name}. "
+                + "If it is a key or a value, put -- before it, after all options.");
+        }
+
+        // The runtime has replaced what is not UTF-8, which would make two keys one, or damage a value.
+        if (RawArguments.AreDamaged(parsed.Tokens.Select(token => token.Value)))
+        {
+            throw CommandFailure.Usage(
+                "An argument is not UTF-8. Keys must be UTF-8; pass a binary value with --file or through a pipe.");
+        }
+    }
+
+    private static bool LooksLikeOption(string text) =>
+        text.StartsWith('-') && !decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
+}

@@ -1,0 +1,39 @@
+using System.Globalization;
+using System.Text;
+using System.Text.Unicode;
+using Akka.Kv.Client;
+
+namespace KvCommands.Data;
+
+/// <summary>One line of output: an entry, or an event of a watch. What is null is left out.</summary>
+internal sealed record Row(
+    string? Key, KvVersion? Version = null, DateTimeOffset? ExpiresAt = null, byte[]? Value = null)
+{
+    public string? Event { get; init; }
+
+    public static Row Of(KvEntry entry) => new(entry.Key, entry.Version, entry.ExpiresAt, entry.Value);
+
+    public static Row Of(KvKeyInfo entry) => new(entry.Key, entry.Version, entry.ExpiresAt);
+
+    public string ToLine(bool asJson) => asJson ? ToJson() : ToFields();
+
+    private string ToFields()
+    {
+        string?[] fields =
+            [Event, Key is null ? null : Escaping.Field(Key), Value is null ? null : Escaping.Field(Value)];
+        return string.Join('\t', fields.OfType<string>());
+    }
+
+    private string ToJson()
+    {
+        using var line = new MemoryStream();
+        using var json = new JsonRowWriter(line, AsText, AsTime);
+        json.Write(this);
+        return Escaping.Json(Encoding.UTF8.GetString(line.GetBuffer(), 0, (int)line.Length));
+    }
+
+    private static string? AsText(byte[] value) => Utf8.IsValid(value) ? Encoding.UTF8.GetString(value) : null;
+
+    private static string AsTime(DateTimeOffset time) =>
+        time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFFF'Z'", CultureInfo.InvariantCulture);
+}

@@ -1,0 +1,36 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace KvCommands.Snapshots.Layout;
+
+/// <summary>The names of a snapshot's folder and files. Nothing with another name is read or deleted.</summary>
+internal static partial class SnapshotNames
+{
+    public const string Manifest = "snapshot.json";
+
+    /// <summary>An empty file that tells a running save that its snapshot is being deleted.</summary>
+    public const string Abandoned = "abandoned";
+
+    /// <summary>Marks a file that is still being written.</summary>
+    public const string PartialSuffix = ".partial";
+
+    /// <summary>With more digits, a shell would no longer sort the parts.</summary>
+    public const int MaxParts = 99_999;
+
+    /// <summary>Ids sort by time.</summary>
+    public static string Id(DateTimeOffset start, int chance) => string.Create(
+        CultureInfo.InvariantCulture, $"{start.UtcDateTime:yyyyMMdd'T'HHmmss.fff}Z-{chance & 0xFFFFFF:x6}");
+
+    /// <param name="number">From 1.</param>
+    public static string Part(int number) => $"{number:D5}.jsonl.gz";
+
+    public static bool IsId(string name) => IdPattern().IsMatch(name);
+
+    public static bool IsFile(string name) => FilePattern().IsMatch(name);
+
+    [GeneratedRegex(@"\A[0-9]{8}T[0-9]{6}\.[0-9]{3}Z-[0-9a-f]{6}\z")]
+    private static partial Regex IdPattern();
+
+    [GeneratedRegex(@"\A([0-9]{5}\.jsonl\.gz|snapshot\.json|abandoned)(\.partial)?\z")]
+    private static partial Regex FilePattern();
+}

@@ -1,0 +1,88 @@
+namespace KvCommands.Snapshots.Layout;
+
+/// <summary>
+/// Decides which snapshots go. Whatever either limit keeps stays. The limits apply to a series: the snapshots of one
+/// ring and prefix.
+/// </summary>
+/// <param name="Keep">The number of complete snapshots to keep, the newest included.</param>
+/// <param name="KeepFor">Counted from the start of a snapshot.</param>
+internal sealed record SnapshotRetention(int? Keep, TimeSpan? KeepFor)
+{
+    /// <summary>A running save writes nothing while it reads its parts back, which can take hours.</summary>
+    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromHours(12);
+
+    /// <summary>The user vouches that a ring has shrunk on purpose.</summary>
+    public bool AcceptsDrop { get; init; }
+
+    public bool KeepsAll => Keep is null && KeepFor is null;
+
+    public static bool IsAbandoned(StoredSnapshot snapshot, DateTimeOffset now) =>
+        snapshot.Status == SnapshotStatus.Unfinished
+        && (snapshot.IsMarkedAbandoned || snapshot.Files.All(file => now - file.WrittenAt >= AbandonedAfter));
+
+    /// <summary>For a save that has run out of room. Of two that overlap, only the later removes the other.</summary>
+    public static bool YieldsTo(StoredSnapshot snapshot, string id) =>
+        snapshot.Status == SnapshotStatus.Unfinished && string.CompareOrdinal(snapshot.Id, id) < 0;
+
+    /// <summary>Prunes the series of a snapshot that was just saved, provided that it is still complete.</summary>
+    public PrunePlan AfterSave(IReadOnlyList<StoredSnapshot> snapshots, string id, DateTimeOffset now) =>
+        Plan(snapshots, snapshots.Where(snapshot => snapshot.Id == id && IsGood(snapshot)), now);
+
+    /// <summary>The newest complete snapshot of each series stays, however old it is.</summary>
+    public PrunePlan ForEachSeries(IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset now) =>
+        Plan(snapshots, NewestOfEachSeries(snapshots), now);
+
+    /// <summary>The snapshots that stand in for those which a plan removes.</summary>
+    public static IEnumerable<StoredSnapshot> Successors(IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan) =>
+        NewestOfEachSeries(snapshots).IntersectBy(plan.Surplus.Select(SeriesOf), SeriesOf);
+
+    /// <summary>Whether the ring may have been emptied between the two.</summary>
+    public static bool IsSharpDrop(StoredSnapshot old, StoredSnapshot newest) =>
+        old.Manifest?.Entries > 2 * newest.Manifest?.Entries;
+
+    private static IEnumerable<StoredSnapshot> NewestOfEachSeries(IEnumerable<StoredSnapshot> snapshots) =>
+        NewestFirst(snapshots).Where(IsGood).DistinctBy(SeriesOf);
+
+    private static bool IsGood(StoredSnapshot snapshot) =>
+        snapshot is { Status: SnapshotStatus.Complete, IsMarkedAbandoned: false };
+
+    /// <returns>Null without an identity, since such rings cannot be told apart.</returns>
+    private static (string Ring, string Prefix)? SeriesOf(StoredSnapshot snapshot) =>
+        snapshot.Manifest is { Ring: { } ring } manifest ? (ring, manifest.Prefix) : null;
+
+    private static IEnumerable<StoredSnapshot> NewestFirst(IEnumerable<StoredSnapshot> snapshots) =>
+        snapshots.OrderByDescending(snapshot => snapshot.Id, StringComparer.Ordinal);
+
+    private PrunePlan Plan(
+        IReadOnlyList<StoredSnapshot> snapshots, IEnumerable<StoredSnapshot> newestOnes, DateTimeOffset now)
+    {
+        // Each is compared with the newest, not with its successor, so that it stays through any number of saves.
+        var byDrop = newestOnes
+            .SelectMany(newest => BeyondLimits(snapshots, newest, now), (newest, old) => (Old: old, Newest: newest))
+            .ToLookup(pair => !AcceptsDrop && IsSharpDrop(pair.Old, pair.Newest));
+        return new([.. byDrop[false].Select(pair => pair.Old)], [.. byDrop[true]]);
+    }
+
+    private IEnumerable<StoredSnapshot> BeyondLimits(
+        IReadOnlyList<StoredSnapshot> snapshots, StoredSnapshot newest, DateTimeOffset now)
+    {
+        if (KeepsAll || SeriesOf(newest) is not { } series)
+            yield break;
+        var newer = 1;
+        // Only earlier ones, so that two overlapping saves cannot prune each other.
+        foreach (var snapshot in NewestFirst(snapshots)
+            .Where(snapshot => SeriesOf(snapshot) == series && string.CompareOrdinal(snapshot.Id, newest.Id) < 0))
+        {
+            var isKept = newer < Keep || now - snapshot.Manifest!.StartedAt <= KeepFor;
+            if (!isKept)
+                yield return snapshot;
+            // A damaged one must not displace a good one.
+            if (IsGood(snapshot))
+                newer++;
+        }
+    }
+}
+
+/// <param name="Held">Beyond the limits too, but they stay: the newest of their series has far fewer entries.</param>
+internal sealed record PrunePlan(
+    IReadOnlyList<StoredSnapshot> Surplus, IReadOnlyList<(StoredSnapshot Old, StoredSnapshot Newest)> Held);

@@ -1,0 +1,73 @@
+using System.CommandLine;
+using KvCommands.Bulk;
+using KvCommands.Data;
+using KvCommands.Snapshots.Layout;
+using KvPlatform;
+
+namespace KvCommands.Snapshots;
+
+/// <summary><c>akka-kv snapshot delete</c> and <c>prune</c>.</summary>
+internal static class RemovalCommands
+{
+    private static readonly Option<string> Id =
+        new("--id") { Description = "the snapshot", HelpName = "ID", Required = true };
+
+    private static readonly Option<bool> DryRun = DataCommand.Flag("--dry-run", "only say what would be removed");
+
+    private static readonly Option<bool> AcceptDrop = DataCommand.Flag(
+        "--accept-drop", "also prune snapshots with over twice as many entries as the newest");
+
+    public static Command CreateDelete() => BulkCommand.RunningWithoutRing(
+        StoreOptions.AddTo(new("delete", "Deletes one snapshot, whatever its status") { Id, DryRun }), Delete);
+
+    public static Command CreatePrune() => BulkCommand.RunningWithoutRing(
+        StoreOptions.AddTo(new("prune", "Removes the snapshots beyond the limits, and the remains of failed saves")
+        {
+            RetentionOptions.Keep, RetentionOptions.KeepFor, AcceptDrop, DryRun,
+        }),
+        Prune);
+
+    private static void Delete(ParseResult parsed, Progress progress)
+    {
+        var id = StoreOptions.CheckId(parsed.GetRequiredValue(Id));
+        using var store = StoreOptions.Open(parsed, progress.Note);
+        var pruner = new SnapshotPruner(store, progress.Note) { IsDryRun = parsed.GetValue(DryRun) };
+        pruner.Delete(new SnapshotCatalog(store).Get(id));
+        if (pruner.Removed == 0)
+            throw new CommandFailure(ExitCode.Failure, "Nothing was deleted. To delete it anyway, repeat the command.");
+    }
+
+    private static void Prune(ParseResult parsed, Progress progress)
+    {
+        var retention = RetentionOptions.In(parsed) with { AcceptsDrop = parsed.GetValue(AcceptDrop) };
+        if (retention.KeepsAll)
+            throw CommandFailure.Usage("Say which snapshots to keep, with --keep, --keep-for or both.");
+
+        using var store = StoreOptions.Open(parsed, progress.Note);
+        var (snapshots, now) = (new SnapshotCatalog(store).List(), TimeProvider.System.GetUtcNow());
+        var pruner = new SnapshotPruner(store, progress.Note) { IsDryRun = parsed.GetValue(DryRun) };
+        pruner.Sweep(snapshots.Where(snapshot => SnapshotRetention.IsAbandoned(snapshot, now)));
+        var plan = retention.ForEachSeries(snapshots, now);
+        foreach (var successor in SnapshotRetention.Successors(snapshots, plan))
+            RequireWhole(new SnapshotReader(store, successor.Id, successor.Manifest!), progress);
+        pruner.Prune(snapshots, plan);
+        if (pruner.Removed == 0)
+            progress.Note("Nothing to prune.");
+    }
+
+    /// <summary>A listing shows only the sizes of the parts.</summary>
+    private static void RequireWhole(SnapshotReader successor, Progress progress)
+    {
+        try
+        {
+            successor.Verify(successor.Manifest.Prefix, progress);
+        }
+        catch (InvalidDataException)
+        {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"Nothing was pruned, because the newest snapshot, {successor.Id}, is damaged. "
+                + "Save another one, or delete it and prune again.");
+        }
+    }
+}

@@ -1,0 +1,78 @@
+using System.CommandLine;
+using KvCommands.Bulk;
+using KvCommands.Bulk.Import;
+using KvCommands.Data;
+using KvCommands.Snapshots.Stores;
+using KvPlatform;
+
+namespace KvCommands.Snapshots;
+
+/// <summary><c>akka-kv snapshot restore</c>.</summary>
+internal static class RestoreCommand
+{
+    private static readonly Option<string> Prefix =
+        new("--prefix") { Description = "restore only keys with this prefix", HelpName = "TEXT" };
+
+    private static readonly Option<bool> NoOverwrite =
+        DataCommand.Flag("--no-overwrite", "restore only keys that have no value");
+
+    private static readonly Option<bool> Overwrite =
+        DataCommand.Flag("--overwrite", "replace existing values with those of the snapshot");
+
+    private static readonly Option<bool> Resume =
+        DataCommand.Flag("--resume", "continue an interrupted restore of this snapshot, if there is one");
+
+    private static readonly Option<string> State = new("--state")
+    {
+        Description = "where progress is kept for --resume [default: <id>.restore-state in the working folder]",
+        HelpName = "FILE",
+    };
+
+    public static Command Create() => BulkCommand.Running(
+        StoreOptions.AddTo(new("restore", "Verifies a snapshot, and writes its entries into a running ring")
+        {
+            StoreOptions.Id, Prefix, NoOverwrite, Overwrite, Resume, ImportCommand.AssumeStopped, State,
+        }),
+        RunAsync);
+
+    private static async Task RunAsync(BulkCommand command)
+    {
+        var (parsed, progress) = (command.Parsed, command.Progress);
+        var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
+        var settings = new RestoreSettings(
+            prefix, ExistingIn(parsed), parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
+        {
+            Patience = command.Timeout,
+        };
+
+        using var store = StoreOptions.Open(parsed, progress.Note);
+        var snapshot = new SnapshotCatalog(store).Open(StoreOptions.IdIn(parsed), progress.Note);
+        var state = StateOf(parsed, store, snapshot.Id);
+        progress.Note($"Using the snapshot {snapshot.Id}: {SnapshotText.Summary(snapshot.Manifest)}.");
+        var restorer = new SnapshotRestorer(command.Client, command.Probe, settings, progress, TimeProvider.System);
+        command.Aftermath = () => restorer.Aftermath;
+        var tally = await restorer.RunAsync(snapshot, state);
+        foreach (var line in tally.Describe("Restored"))
+            progress.Note(line);
+    }
+
+    private static ExistingKeys ExistingIn(ParseResult parsed) =>
+        (parsed.GetValue(NoOverwrite), parsed.GetValue(Overwrite)) switch
+        {
+            (true, true) => throw CommandFailure.Usage("Give either --overwrite or --no-overwrite, not both."),
+            (true, _) => ExistingKeys.Keep,
+            (_, true) => ExistingKeys.Overwrite,
+            _ => ExistingKeys.Refuse,
+        };
+
+    /// <returns>Null if the default would lie in the store, which a restore leaves untouched.</returns>
+    private static StateFile<ImportState>? StateOf(ParseResult parsed, ISnapshotStore store, string id)
+    {
+        var chosen = parsed.GetValue(State);
+        if (chosen == "" || Directory.Exists(chosen))
+            throw CommandFailure.Usage("--state needs the name of a file.");
+        var state = new StateFile<ImportState>(chosen ?? $"{id}.restore-state", TimeProvider.System);
+        var isInStore = state.Path.StartsWith(store.Name + Path.DirectorySeparatorChar, FileNames.Comparison);
+        return chosen is null && isInStore ? null : state;
+    }
+}

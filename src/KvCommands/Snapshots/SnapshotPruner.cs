@@ -1,0 +1,90 @@
+using KvCommands.Bulk;
+using KvCommands.Data;
+using KvCommands.Snapshots.Layout;
+using KvCommands.Snapshots.Stores;
+using KvPlatform;
+
+namespace KvCommands.Snapshots;
+
+/// <summary>Removes snapshots and the remains of saves, and says what became of each.</summary>
+internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
+{
+    private readonly SnapshotCatalog _catalog = new(store);
+    private int _failures;
+
+    /// <summary>It only says what it would remove.</summary>
+    public bool IsDryRun { get; init; }
+
+    /// <summary>The number of snapshots that it has removed, or would have.</summary>
+    public int Removed { get; private set; }
+
+    /// <exception cref="CommandFailure">The store has refused to remove a snapshot, now or earlier.</exception>
+    public void Prune(IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan)
+    {
+        foreach (var snapshot in snapshots.Except(plan.Surplus).Where(snapshot => snapshot.Problem is not null))
+        {
+            var status = snapshot.Status == SnapshotStatus.Damaged ? "damaged" : "unreadable";
+            note($"Keeping {snapshot.Id}, which is {status}: {snapshot.Problem}");
+        }
+
+        foreach (var (held, newest) in plan.Held)
+        {
+            note($"Keeping {held.Id} despite the limits: it has {Progress.Entries(held.Manifest!.Entries)}, and the "
+                + $"newest snapshot only {newest.Manifest!.Entries:N0}.");
+        }
+
+        if (plan.Held.Count > 0)
+        {
+            note("The number of entries has dropped sharply. If data was lost, restore an older snapshot with --id. "
+                + "Otherwise run 'akka-kv snapshot prune' with your limits and --accept-drop.");
+        }
+
+        foreach (var snapshot in plan.Surplus)
+            Try(snapshot, () => Remove(snapshot, "prune", "Pruned"));
+        if (_failures > 0)
+            throw new CommandFailure(ExitCode.Failure, $"Snapshots that could not be removed: {_failures:N0}.");
+    }
+
+    /// <param name="remains">Unfinished snapshots. A save that still writes one will fail.</param>
+    public void Sweep(IEnumerable<StoredSnapshot> remains)
+    {
+        foreach (var snapshot in remains)
+            Try(snapshot, () => Remove(snapshot, "remove", "Removed"));
+    }
+
+    public void Delete(StoredSnapshot snapshot) => Remove(snapshot, "delete", "Deleted");
+
+    private void Remove(StoredSnapshot snapshot, string verb, string pastTense)
+    {
+        var isUnfinished = snapshot.Status == SnapshotStatus.Unfinished;
+        var name = isUnfinished ? $"the unfinished snapshot {snapshot.Id}" : snapshot.Id;
+        if (isUnfinished && !IsDryRun && !_catalog.TryAbandon(snapshot))
+        {
+            note($"Keeping {snapshot.Id}, which has just been finished.");
+            return;
+        }
+
+        if (IsDryRun)
+            note($"Would {verb} {name}.");
+        else if (_catalog.Delete(snapshot.Id) == Removal.Deleted)
+            note($"{pastTense} {name}.");
+        else
+            note($"Hid {name} behind delete markers. The bucket keeps its data until a lifecycle rule expires it.");
+        Removed++;
+    }
+
+    /// <summary>A snapshot that cannot be removed does not hold up the others.</summary>
+    private void Try(StoredSnapshot snapshot, Action remove)
+    {
+        try
+        {
+            remove();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            _catalog.RequireReachable(e);
+            _failures++;
+            note($"{snapshot.Id} could not be removed. {e.Message}");
+        }
+    }
+}

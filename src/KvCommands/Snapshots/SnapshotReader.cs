@@ -1,0 +1,112 @@
+using System.IO.Compression;
+using KvCommands.Bulk;
+using KvCommands.Bulk.Formats;
+using KvCommands.Snapshots.Layout;
+using KvCommands.Snapshots.Stores;
+
+namespace KvCommands.Snapshots;
+
+/// <summary>Reads one snapshot, with one compressed part in memory. No line is read before its checksum.</summary>
+internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotManifest manifest)
+{
+    public string Id => id;
+
+    public SnapshotManifest Manifest => manifest;
+
+    /// <summary>Checks the parts that may hold the prefix, and names each one that is damaged.</summary>
+    /// <returns>The number of entries under the prefix.</returns>
+    /// <exception cref="InvalidDataException">At least one is damaged.</exception>
+    public long Verify(string prefix, Progress progress)
+    {
+        var parts = PartsFor(prefix);
+        var total = parts.Sum(part => part.Entries);
+        var (read, matching, damaged) = (0L, 0L, 0);
+        progress.Begin("Verifying");
+        foreach (var part in parts)
+        {
+            try
+            {
+                foreach (var item in Checked(part))
+                {
+                    matching += item.Key.StartsWith(prefix, StringComparison.Ordinal) ? 1 : 0;
+                    progress.Show(++read, (double)read / total);
+                }
+            }
+            catch (InvalidDataException e)
+            {
+                damaged++;
+                progress.Note(
+                    $"{e.Message} Its keys run from {Cells.Quote(part.FirstKey)} to {Cells.Quote(part.LastKey)}.");
+            }
+        }
+
+        return damaged == 0 ? matching : throw new InvalidDataException(
+            $"The snapshot {id} is damaged (bad parts: {damaged:N0} of {parts.Count:N0} checked). "
+            + "Use another snapshot, or another copy of this one.");
+    }
+
+    /// <exception cref="InvalidDataException">While it is read: a part is damaged.</exception>
+    public IEnumerable<Item> Read(string prefix) =>
+        PartsFor(prefix).SelectMany(Checked).Where(item => item.Key.StartsWith(prefix, StringComparison.Ordinal));
+
+    private List<SnapshotPart> PartsFor(string prefix) => [.. manifest.Parts.Where(part => part.MayHold(prefix))];
+
+    private IEnumerable<Item> Checked(SnapshotPart part)
+    {
+        using var items = Unpack(Load(part)).GetEnumerator();
+        var (count, last) = (0L, "");
+        while (MoveNext(items, part))
+        {
+            var item = items.Current;
+            if (item.Problem is not null)
+                throw Damage(part, $"has a bad line. {item.Location}: {item.Problem}");
+            if (++count > part.Entries)
+                throw Damage(part, $"has more than the {Progress.Entries(part.Entries)} that the manifest counts.");
+            if (count == 1 ? item.Key != part.FirstKey : !SnapshotPart.Precedes(last, item.Key))
+                throw Damage(part, $"has the unexpected key {Cells.Quote(item.Key)} in line {item.Location.Line}.");
+            last = item.Key;
+            yield return item;
+        }
+
+        if (count < part.Entries)
+            throw Damage(part, $"has only {count:N0} of {Progress.Entries(part.Entries)}.");
+        if (last != part.LastKey)
+            throw Damage(part, $"ends with the unexpected key {Cells.Quote(last)}.");
+    }
+
+    private byte[] Load(SnapshotPart part)
+    {
+        var content = store.Read(id, part.Name, part.Size);
+        if (part.FaultOfSize(content?.Size) is { } fault)
+            throw Damage(part, fault);
+        return SnapshotPart.ChecksumOf(content!.Bytes) == part.Sha256
+            ? content.Bytes
+            : throw Damage(part, "is damaged: its SHA-256 differs from the manifest's.");
+    }
+
+    private IEnumerable<Item> Unpack(byte[] packed)
+    {
+        using var lines = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);
+        using var text = new InputText(lines, InputEncoding.Named("utf-8"), manifest.LongestLine)
+        {
+            TooLong = $"It is longer than the {manifest.LongestLine:N0} bytes that the manifest allows.",
+        };
+        foreach (var item in JsonLinesInput.Read(text))
+            yield return item;
+    }
+
+    private bool MoveNext(IEnumerator<Item> items, SnapshotPart part)
+    {
+        try
+        {
+            return items.MoveNext();
+        }
+        catch (InvalidDataException e)
+        {
+            throw Damage(part, "is not text compressed with gzip.", e);
+        }
+    }
+
+    private InvalidDataException Damage(SnapshotPart part, string fault, Exception? cause = null) =>
+        new($"{store.PathOf(id, part.Name)} {fault}", cause);
+}

@@ -1,0 +1,114 @@
+using Akka.Kv.Client;
+using KvCommands.Bulk;
+using KvCommands.Bulk.Export;
+using KvCommands.Snapshots.Layout;
+using KvCommands.Snapshots.Stores;
+
+namespace KvCommands.Snapshots;
+
+/// <summary>Writes the parts, reads them back, and only then writes the manifest.</summary>
+internal sealed class SnapshotSaver(
+    KvClient client, RingChecks ring, ISnapshotStore store, Progress progress, TimeProvider time)
+{
+    private const string NothingSaved = "No snapshot was saved. Earlier snapshots are untouched.";
+
+    private readonly SnapshotCatalog _catalog = new(store);
+
+    public int PartLength { get; init; } = SnapshotPart.FullLength;
+
+    /// <summary>What an early end leaves behind, for the user; null if nothing.</summary>
+    public string? Aftermath { get; private set; }
+
+    /// <param name="chance">Keeps apart the ids of saves that start at once.</param>
+    public async Task<SnapshotReader> SaveAsync(string prefix, int chance)
+    {
+        // The client explains a wrong URL, certificate or API key better than the probe can.
+        await ring.FirstKeyAsync(prefix);
+        var identity = await ring.IdentityAsync();
+        if (identity is null)
+            progress.Note("The ring has no identity yet, so this snapshot will never be pruned, nor replace another.");
+
+        Aftermath = NothingSaved;
+        Sweep(snapshot => SnapshotRetention.IsAbandoned(snapshot, time.GetUtcNow()));
+        var start = time.GetUtcNow();
+        var id = SnapshotNames.Id(start, chance);
+        try
+        {
+            using var target = new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength);
+            progress.Begin("Saving");
+            await new Exporter(client, target, progress).RunAsync();
+            return Finish(id, target.Describe(identity, start, time.GetUtcNow()));
+        }
+        catch (Exception e) when (e is not StoreFailure { Trouble: StoreTrouble.Outage })
+        {
+            Withdraw(id);
+            throw;
+        }
+    }
+
+    public void Prune(string id, SnapshotRetention retention)
+    {
+        if (retention.KeepsAll)
+            return;
+        Aftermath = $"The snapshot {id} is complete, but pruning is not. The next save tries again.";
+        var snapshots = _catalog.List();
+        new SnapshotPruner(store, progress.Note).Prune(snapshots, retention.AfterSave(snapshots, id, time.GetUtcNow()));
+    }
+
+    /// <returns>Whether it has removed any. Remains that cannot be removed are named, and fail no save.</returns>
+    private bool Sweep(Func<StoredSnapshot, bool> isDue)
+    {
+        var pruner = new SnapshotPruner(store, progress.Note);
+        pruner.Sweep(_catalog.ListUnfinished().Where(isDue));
+        return pruner.Removed > 0;
+    }
+
+    private void Write(string id, string file, ArraySegment<byte> content)
+    {
+        Aftermath = file == SnapshotNames.Manifest
+            ? $"To see whether the snapshot is complete, run 'akka-kv snapshot verify' with --id {id}."
+            : $"The snapshot {id} is unfinished, and a later save will remove it. Earlier snapshots are untouched.";
+        try
+        {
+            store.Write(id, file, content);
+        }
+        catch (StoreFailure e) when (e.Trouble == StoreTrouble.Full)
+        {
+            if (!Sweep(snapshot => SnapshotRetention.YieldsTo(snapshot, id)))
+                throw;
+            store.Write(id, file, content);
+        }
+    }
+
+    private SnapshotReader Finish(string id, SnapshotManifest manifest)
+    {
+        if (manifest.Fault() is { } fault)
+            throw new InvalidDataException($"The snapshot could not be restored: {fault}. Use 'akka-kv backup'.");
+        _catalog.RequireUntouched(id, manifest);
+        var saved = new SnapshotReader(store, id, manifest);
+        saved.Verify(manifest.Prefix, progress);
+
+        var json = manifest.ToJson();
+        Write(id, SnapshotNames.Manifest, json);
+        _catalog.RequireUntouched(id, manifest);
+        return store.Read(id, SnapshotNames.Manifest, json.Length)?.Bytes.SequenceEqual(json) == true
+            ? saved
+            : throw new InvalidDataException(
+                $"{store.PathOf(id, SnapshotNames.Manifest)} differs from what was written. Check the storage.");
+    }
+
+    private void Withdraw(string id)
+    {
+        if (Aftermath == NothingSaved)
+            return;
+        try
+        {
+            _catalog.Delete(id);
+            Aftermath = NothingSaved;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            progress.Note($"The files of this save could not be removed. {e.Message}");
+        }
+    }
+}

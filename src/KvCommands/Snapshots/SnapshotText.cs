@@ -1,0 +1,54 @@
+using System.Text.Json;
+using KvCommands.Bulk;
+using KvCommands.Bulk.Formats;
+using KvCommands.Data;
+using KvCommands.Snapshots.Layout;
+using KvPlatform.Text;
+
+namespace KvCommands.Snapshots;
+
+/// <summary>Describes snapshots, for people and for scripts.</summary>
+internal static class SnapshotText
+{
+    public static string Summary(SnapshotManifest manifest) =>
+        Progress.Entries(manifest.Entries)
+        + (manifest.Prefix == "" ? "" : $" under {Cells.Quote(manifest.Prefix)}")
+        + (manifest.Ring is { } ring ? $" of the ring {ring}" : "");
+
+    public static string Table(IEnumerable<StoredSnapshot> snapshots) => TextTable.Of(
+        ["id", "status", "started", "took", "ring", "entries", "size", "prefix"], snapshots.Select(RowOf));
+
+    /// <summary>The default encoder escapes everything but printable ASCII.</summary>
+    public static string JsonLines(IEnumerable<StoredSnapshot> snapshots) => string.Join(
+        '\n',
+        from snapshot in snapshots
+        let manifest = snapshot.Manifest
+        select JsonSerializer.Serialize(new
+        {
+            id = snapshot.Id,
+            status = StatusOf(snapshot),
+            startedAt = manifest is null ? null : Cells.Time(manifest.StartedAt),
+            endedAt = manifest is null ? null : Cells.Time(manifest.EndedAt),
+            ring = manifest?.Ring,
+            prefix = manifest?.Prefix,
+            entries = manifest?.Entries,
+            size = snapshot.Files.Sum(file => file.Size),
+            problem = snapshot.Problem,
+        }));
+
+    private static string[] RowOf(StoredSnapshot snapshot)
+    {
+        if (snapshot.Manifest is not { } manifest)
+            return [snapshot.Id, StatusOf(snapshot), "-", "-", "-", "-", SizeOf(snapshot), ""];
+        return
+        [
+            snapshot.Id, StatusOf(snapshot), $"{manifest.StartedAt:u}",
+            $"{(manifest.EndedAt - manifest.StartedAt).TotalSeconds:N1} s", Escaping.Field(manifest.Ring ?? "-"),
+            $"{manifest.Entries:N0}", SizeOf(snapshot), Escaping.Field(manifest.Prefix),
+        ];
+    }
+
+    private static string StatusOf(StoredSnapshot snapshot) => snapshot.Status.ToString().ToLowerInvariant();
+
+    private static string SizeOf(StoredSnapshot snapshot) => Display.Bytes(snapshot.Files.Sum(file => file.Size));
+}

@@ -1,0 +1,26 @@
+namespace KvPlatform;
+
+/// <summary>How the process ends.</summary>
+internal static class ExitCode
+{
+    public const int CleanStop = 0;
+
+    /// <summary>A failure at run time.</summary>
+    public const int Failure = 1;
+
+    /// <summary>The command line or the configuration is wrong.</summary>
+    public const int BadUsage = 2;
+
+    /// <summary>No node served the request in time. Nothing was written.</summary>
+    public const int Unreachable = 3;
+
+    /// <summary>The API key is missing or unknown, or does not grant the request.</summary>
+    public const int AccessDenied = 4;
+
+    public const int NotFound = 5;
+
+    public const int ConditionFailed = 6;
+
+    /// <summary>A write may or may not be applied.</summary>
+    public const int OutcomeUnknown = 7;
+}

@@ -1,0 +1,52 @@
+using System.Runtime.InteropServices;
+using Microsoft.Win32.SafeHandles;
+
+namespace KvPlatform;
+
+/// <summary>Makes links to files that their owner may delete at any time.</summary>
+internal sealed class FileLinks : IDisposable
+{
+    private readonly List<SafeFileHandle> _handles = [];
+
+    /// <summary>Makes a link that leads to the file's path, and so breaks when the file is deleted.</summary>
+    /// <returns>False on Windows, which lets few users do that.</returns>
+    public static bool TryPoint(string file, string link)
+    {
+        if (OperatingSystem.IsWindows())
+            return false;
+        File.CreateSymbolicLink(link, file);
+        return true;
+    }
+
+    /// <summary>
+    /// Makes a link that outlasts the file's deletion, at least until this is disposed. On Linux it leads to an open
+    /// handle, which works across disks. Elsewhere it is a hard link.
+    /// </summary>
+    /// <returns>False if no hard link can be made, as from one disk to another.</returns>
+    /// <exception cref="FileNotFoundException">The file is gone.</exception>
+    public bool TryHold(string file, string link)
+    {
+        if (!OperatingSystem.IsLinux())
+        {
+            var isLinked = TryHardLink(Path.GetFullPath(file), Path.GetFullPath(link));
+            return isLinked || File.Exists(file) ? isLinked : throw new FileNotFoundException($"{file} is gone", file);
+        }
+
+        _handles.Add(File.OpenHandle(file, share: FileShare.ReadWrite));
+        File.CreateSymbolicLink(link, $"/proc/self/fd/{_handles[^1].DangerousGetHandle()}");
+        return true;
+    }
+
+    public void Dispose() => _handles.ForEach(handle => handle.Dispose());
+
+    private static bool TryHardLink(string file, string link) => OperatingSystem.IsWindows()
+        ? LinkOnWindows(FileNames.ForWindows(link), FileNames.ForWindows(file), security: 0)
+        : Link(file, link) == 0;
+
+    [DllImport("kernel32.dll", EntryPoint = "CreateHardLinkW", CharSet = CharSet.Unicode)]
+    private static extern bool LinkOnWindows(string link, string file, nint security);
+
+    [DllImport("libc", EntryPoint = "link")]
+    private static extern int Link(
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string file, [MarshalAs(UnmanagedType.LPUTF8Str)] string link);
+}

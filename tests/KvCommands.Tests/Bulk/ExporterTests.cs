@@ -1,0 +1,103 @@
+using Akka.Kv.Client;
+using KvCommands.Bulk;
+using KvCommands.Bulk.Export;
+using KvCommands.Bulk.Formats;
+using KvCommands.Data;
+using KvTesting.Platform;
+using Microsoft.Extensions.Time.Testing;
+
+namespace KvCommands.Tests.Bulk;
+
+public sealed class ExporterTests : IDisposable
+{
+    private readonly FakeRing _ring = new() { RefusedAfter = "k2500" };
+    private readonly List<string> _notes = [];
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("kv-export-");
+
+    public ExporterTests()
+    {
+        for (var i = 0; i < 4000; i++)
+            _ring.Values[$"k{i:D4}"] = new('v', 100);
+    }
+
+    private string Target => Path.Combine(_folder.FullName, "out");
+
+    public void Dispose() => TestFiles.DeleteFolder(_folder.FullName);
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_interrupted_export_leaves_the_old_file_and_is_resumed_without_gaps_or_repeats(bool csv)
+    {
+        var start = new ExportState("", csv ? FileFormat.Csv : FileFormat.Jsonl);
+        await File.WriteAllTextAsync(Target, "old");
+        await Assert.ThrowsAsync<KvRefusedException>(() => Export(Open(start)));
+        Assert.Equal("old", await File.ReadAllTextAsync(Target));
+        await File.AppendAllTextAsync(Target + ".partial", "torn");
+        _ring.RefusedAfter = null;
+
+        Assert.Equal(4000, await Export(Open(start, resume: true)));
+
+        Assert.Equal(_ring.Values.Keys, Inputs.Read(await File.ReadAllTextAsync(Target)).Select(item => item.Key));
+        Assert.StartsWith("Resuming after", Assert.Single(_notes));
+        Assert.Single(_folder.GetFiles());
+    }
+
+    [Fact]
+    public async Task Resuming_is_refused_with_another_prefix_or_a_shortened_file()
+    {
+        var start = new ExportState("", FileFormat.Jsonl);
+        await Assert.ThrowsAsync<KvRefusedException>(() => Export(Open(start)));
+        await File.WriteAllTextAsync(Target + ".partial", "short");
+
+        Assert.Throws<CommandFailure>(() => Open(start with { Prefix = "k" }, resume: true));
+        Assert.Contains("has 5 of", Assert.Throws<IOException>(() => Open(start, resume: true)).Message);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_pipe_that_breaks_off_ends_with_a_line_that_import_refuses(bool csv)
+    {
+        var pipe = new MemoryStream();
+
+        await Assert.ThrowsAsync<KvRefusedException>(
+            () => Export(new StreamTarget(pipe, new("", csv ? FileFormat.Csv : FileFormat.Jsonl))));
+
+        Assert.Contains("cut off", Inputs.Read(new MemoryStream(pipe.ToArray())).Last().Problem);
+    }
+
+    [Fact, OnlyOn(Systems.Unix)]
+    public async Task The_unfinished_copy_of_a_read_only_file_stays_writable_until_it_is_complete()
+    {
+        await File.WriteAllTextAsync(Target, "old");
+        new FileInfo(Target).IsReadOnly = true;
+        var start = new ExportState("", FileFormat.Jsonl);
+        await Assert.ThrowsAsync<KvRefusedException>(() => Export(Open(start)));
+        Assert.False(new FileInfo(Target + ".partial").IsReadOnly);
+        _ring.RefusedAfter = null;
+
+        await Export(Open(start, resume: true));
+
+        Assert.True(new FileInfo(Target).IsReadOnly);
+    }
+
+    [Fact]
+    public void Two_exports_do_not_share_a_file()
+    {
+        using var first = Open(new("", FileFormat.Csv));
+
+        Assert.Throws<IOException>(() => Open(new("", FileFormat.Csv)));
+    }
+
+    private FileTarget Open(ExportState start, bool resume = false) => FileTarget.Open(
+        Target, start with { Ring = new([new(_ring.Urls)]) }, resume, _notes.Add, new FakeTimeProvider());
+
+    private async Task<long> Export(IExportTarget target)
+    {
+        using var client = _ring.Connect();
+        using var progress = new Progress(TextWriter.Null, isTerminal: false, TimeProvider.System);
+        using (target)
+            return await new Exporter(client, target, progress).RunAsync();
+    }
+}

@@ -1,0 +1,108 @@
+using System.Net;
+using System.Net.Http.Json;
+using System.Net.Sockets;
+using System.Text;
+using System.Text.Json.Nodes;
+using System.Web;
+using Akka.Kv.Client;
+using KvCommands.Bulk;
+
+namespace KvCommands.Tests.Bulk;
+
+/// <summary>Answers batches and listings from memory, and fails where a test says so.</summary>
+internal sealed class FakeRing : HttpMessageHandler
+{
+    private const string AnyVersion = "0000000000000001";
+
+    public SortedDictionary<string, string> Values { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>Every put that has arrived, in order.</summary>
+    public List<(string Key, string Value, long? Ttl)> Puts { get; } = [];
+
+    /// <summary>Gets a put's key and value. 504 = outcome unknown; null = it is applied.</summary>
+    public Func<string, string, int?> Fault { get; set; } = (_, _) => null;
+
+    /// <summary>A page after this key or a later one is refused.</summary>
+    public string? RefusedAfter { get; set; }
+
+    public string Urls { get; set; } = "http://ring.invalid";
+
+    /// <summary>Null = the API key may not ask for it.</summary>
+    public string? Identity { get; set; }
+
+    /// <summary>What becomes of a request to <c>/health/live</c>.</summary>
+    public SocketError Liveness { get; set; } = SocketError.Success;
+
+    /// <summary>The version of every listed entry.</summary>
+    public string ListedVersion { get; set; } = AnyVersion;
+
+    /// <summary>What the nodes' clocks show.</summary>
+    public DateTimeOffset Date { get; set; } = DateTimeOffset.UnixEpoch.AddYears(50);
+
+    public KvClient Connect() => new(new KvClientOptions().WithNodes(Urls), new HttpClient(this));
+
+    public RingProbe Probe() => new(new KvClientOptions().WithNodes(Urls), this);
+
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
+    {
+        if (request.RequestUri!.AbsolutePath == "/v0/cluster")
+            return Identity is null ? Answer(403, Problem(403)) : Answer(200, new { ring = new { Identity } });
+        if (request.RequestUri.AbsolutePath == "/health/live")
+        {
+            return Liveness == SocketError.Success
+                ? Answer(200, new { status = "live" })
+                : throw new HttpRequestException("no connection", new SocketException((int)Liveness));
+        }
+
+        var batch = request.Content is null ? null : JsonNode.Parse(await request.Content.ReadAsStringAsync(token));
+        lock (Values)
+        {
+            return batch is null
+                ? Page(HttpUtility.ParseQueryString(request.RequestUri.Query)["after"] ?? "")
+                : Answer(200, new { results = batch["operations"]!.AsArray().Select(Run).ToList() });
+        }
+    }
+
+    private HttpResponseMessage Answer(int status, object body) =>
+        new((HttpStatusCode)status) { Content = JsonContent.Create(body), Headers = { Date = Date } };
+
+    private static object Problem(int status) => new
+    {
+        type = $"urn:akka-kv:problem:fault-{status}",
+        detail = "as the test wishes",
+        outcome = status == 504 ? "unknown" : null,
+    };
+
+    private HttpResponseMessage Page(string after)
+    {
+        if (RefusedAfter is not null && string.CompareOrdinal(after, RefusedAfter) >= 0)
+            return Answer(403, Problem(403));
+        var version = ListedVersion;
+        var entries = Values.Where(entry => string.CompareOrdinal(entry.Key, after) > 0).Take(1000)
+            .Select(entry => new { key = entry.Key, version, value = Encoding.UTF8.GetBytes(entry.Value) })
+            .ToList();
+        return Answer(200, new { entries, next = entries.Count == 1000 ? entries[^1].key : null });
+    }
+
+    private object Run(JsonNode? operation)
+    {
+        var key = (string)operation!["key"]!;
+        if ((string?)operation["op"] != "get")
+            return Put(operation);
+        return Values.TryGetValue(key, out var value)
+            ? new { key, status = 200, version = AnyVersion, value = Encoding.UTF8.GetBytes(value) }
+            : new { key, status = 404 };
+    }
+
+    private object Put(JsonNode? put)
+    {
+        var (key, value) = ((string)put!["key"]!, Encoding.UTF8.GetString(Convert.FromBase64String($"{put["value"]}")));
+        Puts.Add((key, value, (long?)put["ttl"]));
+        if (Fault(key, value) is { } status)
+            return new { key, status, problem = Problem(status) };
+        if (put["ifNoneMatch"] is not null && Values.ContainsKey(key))
+            return new { key, status = 412 };
+        Values[key] = value;
+        return new { key, status = 201, version = AnyVersion };
+    }
+}

@@ -1,0 +1,118 @@
+using KvCommands.Data;
+using KvCommands.Snapshots;
+
+namespace KvCommands.Tests.Snapshots;
+
+public sealed class RestoreTests : SnapshotTest
+{
+    [Fact]
+    public async Task Odd_keys_and_a_line_beyond_the_limit_of_import_come_back()
+    {
+        (Source.Values["\0\n\"\uFFFF"], Source.Values["z\U0001F600"]) = ("\0", new('x', 9 << 20));
+        await Save();
+
+        await Restore();
+
+        Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Fact]
+    public async Task Existing_keys_are_kept_or_replaced_only_on_request_and_never_deleted()
+    {
+        await Save();
+        (Target.Values["k0001"], Target.Values["other"]) = ("newer", "stays");
+
+        await Assert.ThrowsAsync<CommandFailure>(() => Restore());
+        await Assert.ThrowsAsync<CommandFailure>(() => Restore(new(Resume: true)));
+        Assert.Empty(Target.Puts);
+        Assert.Equal(2999, (await Restore(new(Existing: ExistingKeys.Keep))).Written);
+        Assert.Equal("newer", Target.Values["k0001"]);
+        await Restore(new(Existing: ExistingKeys.Overwrite));
+        Assert.Equal((Source.Values["k0001"], "stays"), (Target.Values["k0001"], Target.Values["other"]));
+    }
+
+    [Fact]
+    public async Task Restoring_the_snapshot_of_an_emptied_ring_names_the_last_full_one()
+    {
+        var full = await Save();
+        Source.Values.Clear();
+        Source.Values["k"] = "v";
+        await Save();
+
+        Assert.Equal(1, (await Restore()).Written);
+
+        Assert.Contains($"far fewer entries than {full.Id}", Said.ToString());
+    }
+
+    [Theory]
+    [InlineData(false, 2048)]
+    [InlineData(true, 0)]
+    public async Task A_resumed_restore_skips_what_is_done_unless_the_ring_was_emptied(bool isEmptied, int skipped)
+    {
+        await Save();
+        await Interrupt();
+        if (isEmptied)
+            Target.Values.Clear();
+
+        Assert.Equal(skipped, (await Restore(new(Resume: true))).Earlier);
+        Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Fact]
+    public async Task A_restore_is_not_resumed_with_another_snapshot_or_ring()
+    {
+        var first = await Save();
+        await Interrupt();
+        await Save();
+
+        Assert.Contains($"--id {first.Id}", await Refusal(new(Resume: true)));
+        Target.Identity = "third";
+        Assert.Contains("this is the ring third", await Refusal(new(Resume: true), first.Id));
+    }
+
+    [Fact]
+    public async Task A_prefix_outside_the_snapshot_is_refused()
+    {
+        await Save(prefix: "k");
+
+        Assert.Contains("only keys under 'k'", await Refusal(new("x")));
+    }
+
+    [Fact]
+    public async Task A_ring_whose_clock_is_over_two_minutes_behind_is_refused()
+    {
+        var written = Target.Date.AddSeconds(121).ToUnixTimeMilliseconds();
+        Source.ListedVersion = $"{written << 20:x16}";
+        await Save();
+
+        Assert.Contains("would go backwards", await Refusal(new()));
+        Assert.Empty(Target.Puts);
+    }
+
+    [Fact]
+    public async Task A_clock_that_is_a_little_behind_is_waited_for()
+    {
+        var written = Target.Date.AddSeconds(100).ToUnixTimeMilliseconds();
+        Source.ListedVersion = $"{written << 20:x16}";
+        await Save();
+
+        var restore = Restore();
+        Time.Advance(TimeSpan.FromSeconds(100));
+        Assert.Contains("Waiting 101 s", Said.ToString());
+        Assert.Empty(Target.Puts);
+        Time.Advance(TimeSpan.FromSeconds(1));
+
+        Assert.Equal(3000, (await restore.WaitAsync(TimeSpan.FromMinutes(1))).Written);
+    }
+
+    private async Task Interrupt()
+    {
+        Target.Fault = (key, _) => key == "k2500" ? 413 : null;
+        var failure = await Assert.ThrowsAsync<InvalidDataException>(() => Restore());
+        Assert.Matches("'k2500'.*kv.http.max-value-size", failure.Message);
+        Target.Fault = (_, _) => null;
+    }
+
+    private async Task<string> Refusal(RestoreSettings settings, string? id = null) =>
+        (await Assert.ThrowsAsync<CommandFailure>(() => Restore(settings, id))).Message;
+}

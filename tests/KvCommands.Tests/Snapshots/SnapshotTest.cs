@@ -1,0 +1,72 @@
+using KvCommands.Bulk;
+using KvCommands.Bulk.Import;
+using KvCommands.Snapshots;
+using KvCommands.Snapshots.Stores;
+using KvCommands.Tests.Bulk;
+using KvTesting.Platform;
+using Microsoft.Extensions.Time.Testing;
+
+namespace KvCommands.Tests.Snapshots;
+
+/// <summary>A ring whose entries fill several small parts, an empty ring, and a folder.</summary>
+public abstract class SnapshotTest : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("kv-snapshot-");
+
+    protected SnapshotTest()
+    {
+        for (var i = 0; i < 3000; i++)
+            Source.Values[$"k{i:D4}"] = new('v', 100);
+    }
+
+    internal FakeRing Source { get; } = new() { Identity = "source" };
+
+    internal FakeRing Target { get; } = new() { Identity = "target" };
+
+    internal FakeTimeProvider Time { get; } = new(Samples.Now);
+
+    internal StringWriter Said { get; } = new();
+
+    internal FolderStore Store => new(Path.Combine(_folder.FullName, "place"));
+
+    internal SnapshotCatalog Catalog => new(Store);
+
+    internal IEnumerable<string> Ids => Catalog.List().Select(snapshot => snapshot.Id);
+
+    public void Dispose() => TestFiles.DeleteFolder(_folder.FullName);
+
+    /// <param name="calls">Their beginning, as in "delete ID".</param>
+    internal WatchedStore Refusing(string calls) => new(Store, Time)
+    {
+        Before = call =>
+        {
+            if (call.StartsWith(calls))
+                throw new IOException("Refused.");
+        },
+    };
+
+    internal async Task<SnapshotReader> Save(int? keep = null, string prefix = "", ISnapshotStore? store = null)
+    {
+        Time.Advance(TimeSpan.FromHours(1));
+        using var client = Source.Connect();
+        using var probe = Source.Probe();
+        var ring = new RingChecks(client, probe, TimeSpan.Zero, Time);
+        var saver = new SnapshotSaver(client, ring, store ?? Store, new(Said, false, Time), Time)
+        {
+            PartLength = 100_000,
+        };
+        var saved = await saver.SaveAsync(prefix, chance: 0);
+        saver.Prune(saved.Id, new(keep, KeepFor: null));
+        return saved;
+    }
+
+    internal async Task<Tally> Restore(
+        RestoreSettings? settings = null, string? id = null, ISnapshotStore? store = null)
+    {
+        using var client = Target.Connect();
+        using var probe = Target.Probe();
+        var state = new StateFile<ImportState>(Path.Combine(_folder.FullName, "state"), Time);
+        var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
+        return await restorer.RunAsync(new SnapshotCatalog(store ?? Store).Open(id, Said.WriteLine), state);
+    }
+}

@@ -1,0 +1,46 @@
+using KvCommands.Snapshots.Layout;
+using KvCommands.Snapshots.Stores;
+
+namespace KvCommands.Tests.Snapshots;
+
+/// <summary>A folder of limited size whose files bear the test's time. A test can act before each call.</summary>
+internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISnapshotStore
+{
+    public long Capacity { get; init; } = long.MaxValue;
+
+    /// <summary>Gets the call, as in "write ID/FILE".</summary>
+    public Action<string> Before { get; init; } = _ => { };
+
+    public string Name => folder.Name;
+
+    public long Used => Directory.Exists(Name) ? Folders().SelectMany(Files).Sum(file => file.Size) : 0;
+
+    public string PathOf(string id, string file) => folder.PathOf(id, file);
+
+    public IReadOnlyList<string> Folders() => folder.Folders();
+
+    public IReadOnlyList<StoredFile> Files(string id) => folder.Files(id);
+
+    public FileContent? Read(string id, string file, long limit)
+    {
+        Before($"read {id}/{file}");
+        return folder.Read(id, file, limit);
+    }
+
+    public void Write(string id, string file, ArraySegment<byte> content)
+    {
+        Before($"write {id}/{file}");
+        if (Used + content.Count > Capacity)
+            throw new StoreFailure(StoreTrouble.Full, "No room.", new IOException());
+        folder.Write(id, file, content);
+        File.SetLastWriteTimeUtc(PathOf(id, file), time.GetUtcNow().UtcDateTime);
+    }
+
+    public Removal Delete(string id, string file)
+    {
+        Before($"delete {id}/{file}");
+        return folder.Delete(id, file);
+    }
+
+    public void Dispose() => folder.Dispose();
+}
