@@ -31,7 +31,8 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var gate = new EntityGate(settings, admission, node.Front, log) { FrontTakesBatches = node.FrontTakesBatches };
         var discards = new DiscardPace(settings);
         var entity = new EntityRoute(settings, grants, gate, admission, discards, node.QueueResponse);
-        var batch = new BatchRoute(settings, grants, gate, admission, discards, node.Meter, log);
+        var batches = new BatchRunner(settings, gate, admission, node.Meter, log);
+        var batch = new BatchRoute(settings, grants, batches, admission, discards);
         var range = new RangeRoute(settings, grants, node.Front, admission, log);
         var keys = new KeysRoute(settings, grants, node.Front, admission, log);
         var admin = new AdminRoute(settings, grants, node.Reporter, node.Health, log);

@@ -6,8 +6,8 @@ namespace KvHttp.Batches;
 
 /// <summary>
 /// One batch's part of the memory budget. Its puts are paid for with the body, so admitted batches cannot starve each
-/// other's writes; its gets pay as their values arrive. They never wait for memory, since batches with half of their
-/// results would wait for each other.
+/// other's writes; its gets pay as their values arrive. A value that has arrived never waits for memory, since
+/// batches with half of their results would wait for each other.
 /// </summary>
 internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : IDisposable
 {

@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using System.Text;
 using System.Text.Json;
 using KvHttp.Access;
@@ -8,7 +7,6 @@ using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Batches;
 
@@ -23,27 +21,18 @@ internal sealed class BatchRoute
 
     private readonly HttpSettings _settings;
     private readonly GrantCheck _grants;
-    private readonly EntityGate _gate;
+    private readonly BatchRunner _runner;
     private readonly Admission _admission;
     private readonly DiscardPace _discards;
-    private readonly ILogger _log;
     private readonly BatchCheck _check;
     private readonly BodyReader _bodies;
-    private int _open;
-    private long _operations;
 
     public BatchRoute(
-        HttpSettings settings, GrantCheck grants, EntityGate gate, Admission admission, DiscardPace discards,
-        Meter meter, ILogger log)
+        HttpSettings settings, GrantCheck grants, BatchRunner runner, Admission admission, DiscardPace discards)
     {
-        (_settings, _grants, _gate, _admission, _discards, _log) = (settings, grants, gate, admission, discards, log);
+        (_settings, _grants, _runner, _admission, _discards) = (settings, grants, runner, admission, discards);
         _check = new BatchCheck(settings);
         _bodies = new BodyReader(settings, admission, _check.MaxBodySize, _check.TooLarge);
-        meter.CreateObservableUpDownCounter(
-            "kv.batches.open", () => Volatile.Read(ref _open), "{batch}", "Running batches.");
-        meter.CreateObservableCounter(
-            "kv.batch.operations", () => Volatile.Read(ref _operations), "{operation}",
-            "Operations in accepted batches.");
     }
 
     public ValueTask HandleAsync(HttpContext context)
@@ -90,46 +79,11 @@ internal sealed class BatchRoute
     private async Task RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
-        var cost = new Cost(_admission.Lanes.Batches, Math.Min(operations.Count, ConcurrencyOf(operations)));
-        var pass = await _admission.EnterAsync(cost, left, context);
-        if (pass.Refusal is { } reason)
-        {
-            await context.RefuseAsync(Unavailable(reason));
-            return;
-        }
-
-        BatchResult[] results;
-        Interlocked.Increment(ref _open);
-        try
-        {
-            Interlocked.Add(ref _operations, operations.Count);
-            var (exchange, expiry) = (Exchange.Of(context), BatchExpiry.In(context.Request.Headers)!.Value);
-            using var run = new BatchRun(_settings, _gate, exchange, memory, expiry, _log)
-            {
-                TimeLeft = pass.LeftOf(left),
-                Pass = pass,
-            };
-            results = await run.RunAsync(operations);
-        }
-        finally
-        {
-            Interlocked.Decrement(ref _open);
-        }
-
-        await SendAsync(context, results, memory.ResultSize);
-    }
-
-    /// <summary>
-    /// Writes that start together share their commits. Gets stay few, since each may find a large value that the
-    /// results have no room for.
-    /// </summary>
-    private long ConcurrencyOf(IReadOnlyList<BatchOperation> operations)
-    {
-        var (batch, lanes) = (_settings.Batch, _admission.Lanes);
-        if (!batch.IsConcurrencyAuto || !operations.All(operation => operation.IsSmallPlainWrite))
-            return batch.Concurrency;
-        // A fair share of the writes that the node takes now, since any beyond that limit would be refused.
-        return Math.Clamp(lanes.Writes.Limit / batch.MaxOpen, batch.Concurrency, lanes.Batches.Limit);
+        var (results, refusal) = await _runner.RunAsync(context, operations, memory, left);
+        if (refusal is not null)
+            await context.RefuseAsync(refusal);
+        else
+            await SendAsync(context, results, memory.ResultSize);
     }
 
     private async Task SendAsync(HttpContext context, BatchResult[] results, long size)

@@ -15,11 +15,12 @@ namespace KvHttp.Batches;
 /// <summary>
 /// Runs the operations of one batch, each under the limits of an ordinary request. Those that can start at the same
 /// time go to the front in one message, and so share a coordinator. One that ends makes room for the next.
+/// While the node has room, none waits for that: on a slow link, a late wave would start after the timeout.
 /// </summary>
 /// <param name="expiry">See <see cref="BatchExpiry"/>.</param>
 internal sealed class BatchRun(
-    HttpSettings settings, EntityGate gate, Exchange exchange, BatchMemory memory, long expiry, ILogger log)
-    : IDisposable
+    HttpSettings settings, EntityGate gate, Admission admission, Exchange exchange, BatchMemory memory, long expiry,
+    ILogger log) : IDisposable
 {
     private readonly long _beganAt = settings.TimeProvider.GetTimestamp();
     private readonly List<ITimer> _timers = [];
@@ -28,10 +29,12 @@ internal sealed class BatchRun(
     /// The operations that can go on, from any thread. Its reader continues in the pool: after the last reply it
     /// encodes megabytes, which must not hold up a peer's reader thread.
     /// </summary>
-    private readonly Channel<Running> _woken = Channel.CreateUnbounded<Running>(new() { SingleReader = true });
+    private readonly Channel<RunningOperation> _woken =
+        Channel.CreateUnbounded<RunningOperation>(new() { SingleReader = true });
 
     private List<BatchedRequest> _unsent = [];
     private BatchResult[] _results = [];
+    private ReadWindow _reads = new(settings.Batch.Concurrency, settings.Batch.MaxResultSize);
     private int _finished;
 
     /// <summary>The time in which operations may start: the timeout, less the wait for admission.</summary>
@@ -45,8 +48,8 @@ internal sealed class BatchRun(
         _results = new BatchResult[operations.Count];
         for (var begun = 0; ;)
         {
-            for (; begun < operations.Count && begun - _finished < Pass.Places; begun++)
-                Begin(new Running(begun, operations[begun], exchange.Meter.BeginOperation(), gate.Front, _woken));
+            for (; begun < operations.Count && TryMakeRoom(operations[begun], begun - _finished); begun++)
+                Begin(new(begun, operations[begun], exchange.Meter.BeginOperation(), gate.Front, _woken));
             Send();
             if (_finished == operations.Count)
                 return _results;
@@ -58,7 +61,7 @@ internal sealed class BatchRun(
                 if (running.Request is null)
                     Start(running);
                 else
-                    Finish(running, ResultOf(running, running.Request));
+                    TakeReply(running, running.Request);
             }
         }
     }
@@ -75,35 +78,65 @@ internal sealed class BatchRun(
             running.Tell(ReceiveTimeout.Instance, ActorRefs.NoSender);
     }
 
-    private TimeSpan LeftFor(Running running) =>
-        TimeLeft - settings.TimeProvider.GetElapsedTime(_beganAt, running.BeganAt) - running.ValuePass.Waited;
+    private TimeSpan LeftFor(RunningOperation running) => TimeLeft
+        - settings.TimeProvider.GetElapsedTime(_beganAt, running.BeganAt) - running.Spent - running.ValuePass.Waited;
 
-    private void Begin(Running running)
+    /// <summary>Takes a further place if need be, but leaves half of the node's limit to single requests.</summary>
+    private bool TryMakeRoom(BatchOperation operation, int running)
     {
-        if (running.Operation.Value.Length <= MemoryBudget.SmallValue)
-            Start(running);
-        else
-            _ = AdmitValueAsync(running);
+        var isWrite = operation.Options.IsWrite;
+        if (!isWrite && !_reads.IsOpen)
+            return false;
+        if (running < Pass.Places)
+            return true;
+        var lane = isWrite ? admission.Lanes.Writes : admission.Lanes.Reads;
+        if (!settings.Batch.IsConcurrencyAuto || running >= settings.Batch.MaxOperations
+            || lane.Taken >= lane.Limit / 2 || Pass.TryWiden() is not { } wider)
+            return false;
+        Pass = wider;
+        return true;
     }
 
-    private async Task AdmitValueAsync(Running running)
+    private void Begin(RunningOperation running)
+    {
+        if (!running.Operation.Options.IsWrite)
+            _reads = _reads.Begin();
+        var size = running.Operation.Value.Length;
+        if (size <= MemoryBudget.SmallValue)
+            Start(running);
+        else
+            _ = AdmitAsync(running, new Cost(admission.Lanes.LargeWrites, size), LeftFor(running));
+    }
+
+    /// <summary>The stored value did not fit. As a single request does, it waits for the memory.</summary>
+    private void Restart(RunningOperation failed, MemoryLease lease)
+    {
+        var bytes = lease.Lacked == MemoryLease.UnknownSize ? 2L * settings.MaxValueSize : lease.Lacked;
+        lease.Dispose();
+        var running = failed.Again(settings.TimeProvider.GetElapsedTime(failed.BeganAt));
+        running.Lease = admission.Memory.Lease();
+        var cost = new Cost(admission.Lanes.BatchValues, Places: 0, running.Lease, bytes);
+        // Admission waits for half of the time. Here a late start does no harm: it still gets a full timeout.
+        _ = AdmitAsync(running, cost, 2 * LeftFor(running));
+    }
+
+    private async Task AdmitAsync(RunningOperation running, Cost cost, TimeSpan timeout)
     {
         try
         {
-            var size = running.Operation.Value.Length;
-            running.ValuePass = await gate.AdmitValueAsync(size, LeftFor(running), client: null);
+            running.ValuePass = await admission.EnterAsync(cost, timeout);
         }
         catch (Exception error)
         {
             // Nobody awaits this task, and the run must not wait for the operation for ever.
-            HttpLog.RequestFailed(log, "POST", exchange.Route!, error);
+            LogFailure(error);
             running.ValuePass = new Admission.Pass { Refusal = "the node failed to admit the value: see its log" };
         }
 
         _woken.Writer.TryWrite(running);
     }
 
-    private void Start(Running running)
+    private void Start(RunningOperation running)
     {
         var operation = running.Operation;
         if (WhySkipped(operation.Options, running.ValuePass.Refusal, LeftFor(running)) is { } problem)
@@ -112,7 +145,10 @@ internal sealed class BatchRun(
             return;
         }
 
-        var request = operation.Options.ToRequest(operation.Value, memory.LeaseFor(operation));
+        var lease = running.Lease ??= memory.LeaseFor(operation);
+        // An operation must not wait for more memory while it holds a large value's pass.
+        lease.CanWait = operation.Value.Length <= MemoryBudget.SmallValue && running.Restarts < EntityRoute.Restarts;
+        var request = operation.Options.ToRequest(operation.Value, lease);
         running.Request = request = exchange.Span is { } span ? request with { Span = span } : request;
         if (gate.Enter(request) is { } ticket)
         {
@@ -136,11 +172,24 @@ internal sealed class BatchRun(
         _unsent = [];
     }
 
-    private BatchResult ResultOf(Running running, ClientRequest request)
+    private void TakeReply(RunningOperation running, ClientRequest request)
+    {
+        if (ResultOf(running, request) is { } result)
+            Finish(running, result);
+        else
+            Restart(running, request.Memory!);
+    }
+
+    /// <returns>Null if the operation must start over.</returns>
+    private BatchResult? ResultOf(RunningOperation running, ClientRequest request)
     {
         try
         {
             var reply = gate.Leave(request, running.Ticket, running.TakeOutcome());
+            if (request.Memory!.MustRestart(reply))
+                return request is GetEntity && memory.WhyFull is { } full ? BatchResult.Of(request.Key, full) : null;
+            if (request is GetEntity && reply is Found or NotFound)
+                _reads = _reads.Learn((reply as Found)?.Entry.Value.Length ?? 0);
             var result = BatchResult.Of(running.Operation, request, reply);
             return result.Entry is { } entry && memory.AddResult(entry.Value.Length) is { } noRoom
                 ? BatchResult.Of(request.Key, noRoom)
@@ -149,16 +198,21 @@ internal sealed class BatchRun(
         catch (Exception error)
         {
             // The client still needs the results of the other operations.
-            HttpLog.RequestFailed(log, "POST", exchange.Route!, error);
+            LogFailure(error);
             return BatchResult.Of(request.Key, Problems.Internal);
         }
     }
 
-    private void Finish(Running running, BatchResult result)
+    private void LogFailure(Exception error) =>
+        HttpLog.RequestFailed(log, exchange.Context.Request.Method, exchange.Route!, error);
+
+    private void Finish(RunningOperation running, BatchResult result)
     {
         _results[running.Index] = result;
         _finished++;
-        running.Request?.Memory?.Dispose();
+        if (!running.Operation.Options.IsWrite)
+            _reads = _reads.End();
+        running.Lease?.Dispose();
         running.ValuePass.Dispose();
         exchange.Meter.EndOperation(running.Operation.Options.Operation, result.Status, running.BeganAt);
     }
@@ -183,41 +237,5 @@ internal sealed class BatchRun(
         return Problems.Unavailable(
             $"the operation did not start within the timeout of {(long)options.Timeout.TotalMilliseconds} ms",
             settings.RetryAfter, isWrite);
-    }
-
-    /// <summary>An operation that has begun, and the actor reference that receives its reply.</summary>
-    private sealed class Running(
-        int index, BatchOperation operation, long beganAt, IActorRef front, ChannelWriter<Running> woken)
-        : MinimalActorRef
-    {
-        private static readonly object Taken = new();
-
-        private object? _outcome;
-
-        public int Index => index;
-
-        public BatchOperation Operation => operation;
-
-        public long BeganAt => beganAt;
-
-        public Admission.Pass ValuePass { get; set; }
-
-        /// <summary>Null while a large value waits for its pass.</summary>
-        public ClientRequest? Request { get; set; }
-
-        public EntityGate.Ticket Ticket { get; set; }
-
-        public override ActorPath Path => front.Path;
-
-        public override IActorRefProvider Provider => ((IInternalActorRef)front).Provider;
-
-        /// <summary>The first message. It is forgotten, since a value that the results drop is not charged.</summary>
-        public object TakeOutcome() => Interlocked.Exchange(ref _outcome, Taken)!;
-
-        protected override void TellInternal(object message, IActorRef? sender)
-        {
-            if (Interlocked.CompareExchange(ref _outcome, message, null) is null)
-                woken.TryWrite(this);
-        }
     }
 }

@@ -144,6 +144,9 @@ internal sealed class Admission
             return new Pass(admission, lane, most) { Waited = Waited };
         }
 
+        /// <summary>Takes one more place if it is free. Dispose the result instead of this pass.</summary>
+        public Pass? TryWiden() => lane.TryTake(1) ? new Pass(admission, lane, places + 1) { Waited = Waited } : null;
+
         public void Dispose() => Return(places);
 
         private void Return(long count)

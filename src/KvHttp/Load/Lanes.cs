@@ -27,6 +27,12 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     /// <summary>Requests for a key whose value has turned out to be large.</summary>
     public Lane StoredValues { get; } = OnlyMemory();
 
+    /// <summary>
+    /// The same for operations of batches, so that single requests do not queue behind hundreds of them. They alone
+    /// wait with a place, of <see cref="Batches"/>, but no longer than their batch may start operations.
+    /// </summary>
+    public Lane BatchValues { get; } = OnlyMemory();
+
     public Lane WokenPolls { get; } = OnlyMemory();
 
     public Lane Listings { get; } = new(

@@ -16,7 +16,7 @@ public sealed record BatchSettings
     /// <summary>Batches that run at once at full <see cref="Concurrency"/>; smaller ones count in part.</summary>
     public int MaxOpen { get; init; } = 32;
 
-    /// <summary>Operations of one batch that run at once. Unless it is set, small plain writes may exceed it.</summary>
+    /// <summary>Operations of one batch that run at once. Unless it is set, more do while the node has room.</summary>
     public int Concurrency
     {
         get => _concurrency ?? 32;

@@ -21,7 +21,7 @@ internal sealed class EntityRoute(
     Action<IThreadPoolWorkItem> queue)
 {
     /// <summary>How often a request may start over for lack of memory.</summary>
-    private const int Restarts = 3;
+    public const int Restarts = 3;
 
     private readonly TimeProvider _time = settings.TimeProvider;
     private readonly EntityCheck _check = new(settings);

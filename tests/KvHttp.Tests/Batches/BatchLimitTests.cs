@@ -50,7 +50,8 @@ public sealed class BatchLimitTests
 
     [Theory]
     [InlineData("put", null, 8192, 200)]
-    [InlineData("put", null, 2048, 64)]
+    [InlineData("put", null, 2048, 200)]
+    [InlineData("put", null, 128, 64)]
     [InlineData("put", null, 64, 32)]
     [InlineData("put", 32, 8192, 32)]
     [InlineData("get", null, 8192, 32)]

@@ -22,6 +22,7 @@ public sealed class CoreTests
         "StartChecks", "StartFacts", "Verdict",
         "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
         "ZoneChecks", "ZoneNotes", "ZoneOverview",
+        "ReadWindow",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Sighting", "Counter", "Sums", "Precheck", "Claim",
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",

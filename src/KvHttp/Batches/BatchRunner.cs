@@ -1,0 +1,71 @@
+using System.Diagnostics.Metrics;
+using KvHttp.Load;
+using KvHttp.Requests;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace KvHttp.Batches;
+
+/// <summary>Admits and counts batches, and gives each a <see cref="BatchRun"/>.</summary>
+internal sealed class BatchRunner
+{
+    private readonly HttpSettings _settings;
+    private readonly EntityGate _gate;
+    private readonly Admission _admission;
+    private readonly ILogger _log;
+    private int _open;
+    private long _operations;
+
+    public BatchRunner(HttpSettings settings, EntityGate gate, Admission admission, Meter meter, ILogger log)
+    {
+        (_settings, _gate, _admission, _log) = (settings, gate, admission, log);
+        meter.CreateObservableUpDownCounter(
+            "kv.batches.open", () => Volatile.Read(ref _open), "{batch}", "Running batches.");
+        meter.CreateObservableCounter(
+            "kv.batch.operations", () => Volatile.Read(ref _operations), "{operation}",
+            "Operations in accepted batches.");
+    }
+
+    /// <param name="context">Its <see cref="BatchExpiry"/> has been checked.</param>
+    /// <param name="left">The time in which operations may start.</param>
+    /// <returns>A result for each operation, or why none has run.</returns>
+    public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
+    {
+        var wanted = Math.Min(operations.Count, _settings.Batch.MaxOperations);
+        var cost = new Cost(_admission.Lanes.Batches, Math.Min(wanted, ConcurrencyOf(operations)));
+        var pass = await _admission.EnterAsync(cost, left, context);
+        if (pass.Refusal is { } reason)
+            return ([], Problems.Unavailable(reason, _settings.RetryAfter, isWrite: true));
+
+        Interlocked.Increment(ref _open);
+        try
+        {
+            Interlocked.Add(ref _operations, operations.Count);
+            var (exchange, expiry) = (Exchange.Of(context), BatchExpiry.In(context.Request.Headers)!.Value);
+            using var run = new BatchRun(_settings, _gate, _admission, exchange, memory, expiry, _log)
+            {
+                TimeLeft = pass.LeftOf(left),
+                Pass = pass,
+            };
+            return (await run.RunAsync(operations), null);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _open);
+        }
+    }
+
+    /// <summary>The places to wait for. Plain writes wait for more, so that they share their commits.</summary>
+    private long ConcurrencyOf(IReadOnlyList<BatchOperation> operations)
+    {
+        var (batch, lanes) = (_settings.Batch, _admission.Lanes);
+        if (!batch.IsConcurrencyAuto || !operations.All(operation => operation.IsSmallPlainWrite))
+            return batch.Concurrency;
+        // A fair share of the writes that the node takes now, since any beyond that limit would be refused.
+        return Math.Clamp(lanes.Writes.Limit / batch.MaxOpen, batch.Concurrency, lanes.Batches.Limit);
+    }
+}
