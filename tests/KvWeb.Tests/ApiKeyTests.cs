@@ -104,6 +104,30 @@ public sealed class ApiKeyTests(WebCluster cluster, ApiKeyTests.SecuredNode node
         await _browser.AssertStored("shop/a", "unsaved");
     }
 
+    [Fact]
+    public async Task A_link_outlasts_signing_in_and_a_folder_above_the_key_s_prefix_is_refused()
+    {
+        const string Link = "#prefix=config/linked/&key=config/linked/k";
+        await _browser.PutAll("config/linked/k");
+        await _browser.Visit(Link);
+        await Page.ReloadAsync();
+
+        await Enter(node.ReadKey);
+
+        await Expect(_browser.Content).ToHaveValueAsync("config/linked/k");
+        await Expect(_browser.Keys).ToHaveTextAsync(["config/linked/k"]);
+        await Expect(_browser.OpenKey).ToBeFocusedAsync();
+        Assert.Equal($"{node.Url}{Link}", Page.Url);
+        Assert.DoesNotContain(node.ReadKey, await Page.EvaluateAsync<string>("JSON.stringify(history.state)"));
+
+        await _browser.Crumbs.First.ClickAsync();
+        await Expect(_browser.State).ToContainTextAsync("may read \"config/\"");
+        await Expect(_browser.Keys).ToHaveCountAsync(0);
+        await Page.GoBackAsync();
+        await Expect(_browser.Keys).ToHaveTextAsync(["config/linked/k"]);
+        await Expect(_browser.State).ToContainTextAsync("Live:");
+    }
+
     private async Task Enter(string key)
     {
         await Prompt.Locator("input").FillAsync(key);

@@ -30,6 +30,14 @@ internal sealed class KeyBrowser : IAsyncDisposable
 
     public ILocator Keys => Page.Locator("#keys .key");
 
+    public ILocator Folders => Page.Locator("#keys .folder .key");
+
+    public ILocator Crumbs => Page.Locator("#crumbs a");
+
+    public ILocator Flat => Page.GetByLabel("All keys, without folders");
+
+    public ILocator OpenKey => Page.Locator("#open-key");
+
     public ILocator State => Page.Locator("#watch-state");
 
     public ILocator Content => Page.GetByLabel("Content");
@@ -50,6 +58,13 @@ internal sealed class KeyBrowser : IAsyncDisposable
         await Expect(Content).ToBeEnabledAsync();
     }
 
+    public Task Enter(string folder) => Folders.GetByText(folder, new() { Exact = true }).ClickAsync();
+
+    /// <summary>Pastes a link into the open tab, which does not load the page again.</summary>
+    public Task Visit(string fragment) => Page.GotoAsync(Page.Url.Split('#')[0] + fragment);
+
+    public Task<string> Fragment() => Page.EvaluateAsync<string>("location.hash");
+
     public Task Click(string button) =>
         Page.GetByRole(AriaRole.Button, new() { Name = button, Exact = true }).ClickAsync();
 
@@ -69,6 +84,9 @@ internal sealed class KeyBrowser : IAsyncDisposable
 
     public async Task Put(string key, byte[] value, long ttl = 0) =>
         (await Other.PutAsync($"{PathOf(key)}&ttl={ttl}", new ByteArrayContent(value))).EnsureSuccessStatusCode();
+
+    /// <summary>Each key is its own value.</summary>
+    public Task PutAll(params string[] keys) => Task.WhenAll(keys.Select(key => Put(key, key)));
 
     public async Task Delete(string key) => (await Other.DeleteAsync(PathOf(key))).EnsureSuccessStatusCode();
 

@@ -16,7 +16,7 @@ public sealed class KeyListTests(WebCluster cluster)
 
         await browser.Browse("a+b &/");
         await Expect(browser.Keys).ToHaveTextAsync(keys[..15]);
-        await browser.Press("Tab", "Tab", "Tab", "Tab", "Enter");
+        await browser.Press("Tab", "Tab", "Tab", "Tab", "Tab", "Tab", "Tab", "Enter");
         await Expect(browser.Keys).ToHaveTextAsync(keys[15..]);
         await browser.Press("Shift+Tab", "Enter");
         await Expect(browser.Keys).ToHaveTextAsync(keys[..15]);

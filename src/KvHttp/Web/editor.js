@@ -25,8 +25,6 @@ let theirs = null;
 let isWriting = false;
 let listener = null;
 
-export const openKey = () => key;
-
 /** @param callbacks `onWritten()`, and `onClosed(key)`. */
 export function startEditor(callbacks) {
     listener = callbacks;
@@ -49,11 +47,12 @@ export function startEditor(callbacks) {
     window.addEventListener('beforeunload', event => isEdited() && event.preventDefault());
 }
 
-export function open(wanted) {
-    if (wanted === key || tryChangeTo(wanted)) {
-        byId('open-key').focus({ preventScroll: true });
-        form.scrollIntoView({ block: 'nearest' });
-    }
+/** Null closes the editor. False if a write is under way, or the user keeps unsaved edits. */
+export const tryOpen = wanted => wanted === key || tryChangeTo(wanted);
+
+export function focusEditor() {
+    byId('open-key').focus({ preventScroll: true });
+    form.scrollIntoView({ block: 'nearest' });
 }
 
 function close() {

@@ -9,6 +9,7 @@ export const retryInterval = 2000;
 /** A watch costs a quorum read for each key and each change, so a larger or busier prefix is not watched. */
 const maxKeys = 500;
 const maxEventsPerSecond = 2 * maxKeys;
+const maxListings = 5;
 
 /** A healthy stream sends `synced` every 5 s. */
 const maxSilence = 15_000;
@@ -58,8 +59,8 @@ export async function followPrefix(prefix, signal, { onChange, onState }) {
     while (!signal.aborted) {
         let state = 'broken';
         try {
-            const { next } = await list(prefix, '', maxKeys, signal);
-            state = next === undefined ? await stream(prefix, position, signal, onChange, onState) : 'costly';
+            const mayWatch = await isSmall(prefix, signal);
+            state = mayWatch ? await stream(prefix, position, signal, onChange, onState) : 'costly';
         } catch (error) {
             // The list fails in the same way, and shows the reason.
             reasonOf(error);
@@ -71,6 +72,16 @@ export async function followPrefix(prefix, signal, { onChange, onState }) {
             return;
         await pause(retryInterval);
     }
+}
+
+/** Counts the keys in all folders, as a watch covers them. Many deleted keys make a prefix large too. */
+async function isSmall(prefix, signal) {
+    let [after, keys] = ['', 0];
+    for (let asked = 0; asked < maxListings && after !== undefined && keys <= maxKeys; asked++) {
+        const { entries, next } = await list({ prefix, after }, signal);
+        [after, keys] = [next, keys + entries.length];
+    }
+    return after === undefined && keys <= maxKeys;
 }
 
 /** One connection; resolves with the state after it. */

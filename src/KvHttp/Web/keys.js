@@ -1,181 +1,135 @@
-// The key browser's list: one page of a prefix, read again whenever the watch reports a change.
+// Where the key browser is. The user's steps go into the URL, and the URL's steps onto the screen; neither writes.
 
 import { onNewApiKey } from './access.js';
-import { h, render } from './dom.js';
-import { open, openKey, startEditor } from './editor.js';
-import { followPrefix, pause, retryInterval, whileVisible } from './follow.js';
-import { date } from './format.js';
-import { reasonOf } from './node.js';
-import { list, writtenAt } from './store.js';
-import { keyText } from './value.js';
+import { focusEditor, startEditor, tryOpen } from './editor.js';
+import { browse, hideList, keepHeadingInView, outdate, shownPage, showPlace, turnTo } from './keylist.js';
+import { start } from './listing.js';
+import { linkTo, readLink } from './place.js';
+import { focusOn, startRows } from './rows.js';
 
-const pageSize = 15;
 const byId = id => document.getElementById(id);
-const followPage = whileVisible();
-const followChanges = whileVisible();
+const prefixField = byId('browse').elements.prefix;
+const title = document.title;
 
-const watchStates = {
-    connecting: 'Connecting…',
-    live: 'Live: changes appear as they happen.',
-    broken: 'Live updates are interrupted. Reconnecting; meanwhile the list refreshes every few seconds.',
-    costly: 'This prefix is too large or busy to watch, so the list refreshes every few seconds.',
-};
+/** Null until the user browses, or follows a link. */
+let place = null;
 
-let prefix = '';
+/** The cursor of each page up to the wanted one. It is kept with the history's entry, and is no part of a link. */
+let trail = [start];
 
-/** The `after` of each page up to the wanted one. */
-let trail = [];
-
-/** The page on the screen, with the trail that led to it. */
-let page = null;
-
-let watchState = 'connecting';
-let failure = null;
-let isOutdated = false;
-
-/** Sends no request until the user browses. */
+/** Sends no request unless the URL names a place. */
 export function startKeyBrowser() {
     byId('browse').addEventListener('submit', event => {
         event.preventDefault();
-        browse(event.target.elements.prefix.value);
+        // A field drops line breaks, which a folder's name may have.
+        const isUntouched = prefixField.value === place?.prefix.replace(/[\r\n]/g, '');
+        enter({ prefix: isUntouched ? place.prefix : prefixField.value });
     });
-    byId('previous').addEventListener('click', () => page?.trail.length > 1 && turnTo(page.trail.slice(0, -1)));
-    byId('next').addEventListener('click', () => page?.next !== undefined && turnTo([...page.trail, page.next]));
-    byId('keys').addEventListener('keydown', moveFocus);
-    byId('keys').addEventListener('click', event => {
-        const row = event.target.closest('button');
-        if (row) {
-            open(row.value);
-            showPage();
-        }
+    byId('flat').addEventListener('change', ({ target }) => enter({ isFlat: target.checked }));
+    byId('previous').addEventListener('click', () => turn(page => page.trail.length > 1 && page.trail.slice(0, -1)));
+    byId('next').addEventListener('click', () => turn(page => page.next && [...page.trail, page.next]));
+    byId('to-browser').addEventListener('click', event => {
+        // The link's own fragment would replace the place.
+        event.preventDefault();
+        reveal(byId('browse-title'));
     });
-    onNewApiKey(() => trail.length > 0 && browse(prefix));
-    startEditor({
-        onWritten: () => isOutdated = true,
-        onClosed: key => {
-            showPage();
-            focusOn(key);
-        },
-    });
+    startRows({ onKey: open, onFolder: prefix => enter({ prefix }) });
+    startEditor({ onWritten: outdate, onClosed });
+    onNewApiKey(browseAgain);
+    window.addEventListener('popstate', () => followUrl(history.state === null));
+    followUrl(true);
 }
 
-function browse(typed) {
-    [prefix, page, failure] = [typed, null, null];
-    byId('browser').hidden = false;
-    showPage();
-    turnTo(['']);
-    followChanges(signal => {
-        onState('connecting');
-        return followPrefix(prefix, signal, { onState, onChange: () => isOutdated = true });
-    });
+/** The open key stays open, with its edits. */
+function enter(change) {
+    [place, trail] = [{ key: null, isFlat: false, ...place, ...change }, [start]];
+    showList();
+    remember();
 }
 
-function onState(state) {
-    // Keys that were deleted before a watch began, or during a reset, get no event.
-    isOutdated ||= state !== watchState;
-    watchState = state;
-    showState();
-}
-
-function turnTo(wanted) {
-    trail = wanted;
-    followPage(keepCurrent);
-}
-
-/** Rests much longer than a read takes, so that an open tab stays a light load even if the values are large. */
-async function keepCurrent(signal) {
-    while (!signal.aborted) {
-        const began = performance.now();
-        await load(signal);
-        await pause(failure ? retryInterval : Math.min(5 * (performance.now() - began), 10_000));
-        do
-            await pause(200);
-        while (!signal.aborted && !isOutdated && !(needsPolling() && performance.now() - began > retryInterval));
-    }
-}
-
-/** A watch reports an expiry only minutes later. */
-const needsPolling = () => failure || watchState !== 'live' || page.entries.some(entry => entry.expiresAt);
-
-async function load(signal) {
-    isOutdated = false;
-    try {
-        const before = page;
-        page = { ...await list(prefix, trail.at(-1), pageSize, signal), trail };
-        failure = null;
-        showPage();
-        if (before?.trail === trail)
-            highlightChangesSince(before);
-    } catch (error) {
-        if (signal.aborted)
-            return;
-        const reason = reasonOf(error);
-        if ([400, 403, 414].includes(error.status)) {
-            failure = `The node cannot list this prefix: ${reason}.`;
-            page = null;
-            showPage();
-            followPage(null);
-            followChanges(null);
-        } else {
-            failure = `${error.status ? 'The node cannot list keys' : 'Connection to the node lost'}: ${reason}. `
-                + 'Retrying; the list may be out of date.';
-        }
-    }
-    showState();
-}
-
-function showState() {
-    byId('watch-state').className = failure ? 'bad' : watchState;
-    render(byId('watch-state'), failure ?? watchStates[watchState]);
-}
-
-function showPage() {
-    const focused = rows().find(row => row === document.activeElement)?.value;
-    const entries = page?.entries ?? [];
-    const tabStop = entries.find(entry => entry.key === (focused ?? openKey())) ?? entries[0];
-    render(byId('keys'), entries.map(entry => row(entry, entry === tabStop)));
-    render(byId('no-keys'), page?.entries.length === 0 && whyEmpty());
-    render(byId('page-number'), page && `Page ${page.trail.length}`);
-    byId('pager').hidden = !page || (page.trail.length === 1 && page.next === undefined);
-    // A disabled button would drop the focus.
-    byId('previous').ariaDisabled = page?.trail.length === 1;
-    byId('next').ariaDisabled = page?.next === undefined;
-    // Rows are reused by position, but the focus belongs to a key.
-    if (focused !== undefined)
-        focusOn(focused, { preventScroll: true });
-}
-
-const row = ({ key, version, expiresAt }, isTabStop) => h('li', null,
-    h('button', { value: key, tabindex: isTabStop ? 0 : -1, 'aria-current': key === openKey() && 'true' },
-        h('span', { class: 'key' }, keyText(key)),
-        h('span', { class: 'quiet' }, expiresAt ? `expires ${date(expiresAt)}` : date(writtenAt(version)))));
-
-function whyEmpty() {
-    if (page.next !== undefined)
-        return 'This page has only deleted keys. More may follow on the next one.';
-    if (page.trail.length > 1)
-        return 'No more keys.';
-    return prefix === '' ? 'The store is empty.' : 'No key begins with this prefix.';
-}
-
-function highlightChangesSince(before) {
-    const known = new Set(before.entries.map(entry => entry.version));
-    rows().filter((_, index) => !known.has(page.entries[index].version))
-        .forEach(row => row.animate([{ background: 'var(--changed)', offset: 0 }], 2000));
-}
-
-const rows = () => [...byId('keys').querySelectorAll('button')];
-
-const focusOn = (key, options) =>
-    (rows().find(row => row.value === key) ?? rows()[0] ?? byId('browse').elements.prefix).focus(options);
-
-function moveFocus(event) {
-    const all = rows();
-    const at = all.indexOf(event.target);
-    const wanted = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: all.length - 1 }[event.key];
-    if (wanted === undefined)
+function turn(trailFrom) {
+    const wanted = shownPage() && trailFrom(shownPage());
+    if (!wanted)
         return;
-    event.preventDefault();
-    all[wanted]?.focus();
-    showPage();
+    trail = wanted;
+    turnTo(trail);
+    remember();
+}
+
+function open(key) {
+    if (!tryOpen(key))
+        return;
+    focusEditor();
+    showKey(key);
+}
+
+function onClosed(key) {
+    focusOn(key);
+    showKey(null);
+}
+
+function showKey(key) {
+    place = { ...place, key };
+    showPlace(place);
+    remember();
+}
+
+function showList() {
+    prefixField.value = place.prefix;
+    byId('flat').checked = place.isFlat;
+    browse(place, trail);
+}
+
+function browseAgain() {
+    if (place === null)
+        return;
+    const wasShown = shownPage() !== null;
+    browse(place, trail);
+    if (!wasShown)
+        revealPlace();
+}
+
+/** @param isLink False for Back and Forward, where the browser restores the scrolling itself. */
+function followUrl(isLink) {
+    const { place: wanted, fault } = readLink(location.hash);
+    const [before, wasEditing] = [place, byId('editor').contains(document.activeElement)];
+    // A step through the history cannot be refused, so the place with the unsaved edits is entered again.
+    if (!tryOpen(wanted?.key ?? null))
+        return remember();
+    [place, trail] = [wanted, history.state?.trail ?? [start]];
+    if (place === null) {
+        leave(fault);
+    } else {
+        if (place.prefix === before?.prefix && place.isFlat === before.isFlat) {
+            showPlace(place);
+            turnTo(trail);
+        } else {
+            showList();
+        }
+        remember('replaceState');
+        if (wasEditing && place.key === null)
+            focusOn(before.key);
+    }
+    if (isLink && (place || fault))
+        revealPlace();
+}
+
+function leave(fault) {
+    if (byId('browser').contains(document.activeElement) || byId('position').contains(document.activeElement))
+        byId('browse-title').focus({ preventScroll: true });
+    hideList(fault);
+    prefixField.value = '';
+    document.title = title;
+}
+
+function remember(how = linkTo(place) === location.hash ? 'replaceState' : 'pushState') {
+    history[how]({ trail }, '', linkTo(place));
+    document.title = `${place.key ?? (place.prefix || 'Keys')} · ${title}`;
+}
+
+const revealPlace = () => reveal(byId(place?.key ? 'open-key' : 'browse-title'));
+
+function reveal(heading) {
+    heading.focus({ preventScroll: true });
+    keepHeadingInView();
 }

@@ -4,6 +4,7 @@ import { needsApiKey, onNewApiKey, startAccess } from './access.js';
 import { h, render } from './dom.js';
 import { count, counted, listed, rate, time } from './format.js';
 import { hints, pendingHints } from './hints.js';
+import { keepHeadingInView } from './keylist.js';
 import { startKeyBrowser } from './keys.js';
 import { byZone, shortName, unreachable } from './members.js';
 import { moves, restoreLoss } from './moves.js';
@@ -38,6 +39,7 @@ function refreshAll() {
 }
 
 async function showCluster() {
+    const isFirst = report === null;
     try {
         report = await clusterReport();
     } catch (error) {
@@ -49,6 +51,8 @@ async function showCluster() {
     }
     found();
     show();
+    if (isFirst)
+        keepHeadingInView();
 }
 
 function hideCluster(reason) {

@@ -8,21 +8,14 @@ const patience = 15_000;
 /** Short, because the node notices an abandoned long poll only when it ends. */
 const wait = 10_000;
 
+const maxKeyBytes = 1024;
+
 export const url = (route, parameters) => `v0/${route}?${new URLSearchParams(parameters)}`;
 
-/** Follows `next` until it has more than `wanted` entries, for at most five requests: pages may be empty. */
-export async function list(prefix, after, wanted, signal) {
-    const entries = [];
-    let next = after;
-    for (let asked = 0; asked < 5 && next !== undefined && entries.length <= wanted; asked++) {
-        const page = await ask(url('keys', { prefix, after: next }), { signal, patience }, answer => answer.json());
-        entries.push(...page.entries);
-        next = page.next;
-    }
-    return entries.length > wanted
-        ? { entries: entries.slice(0, wanted), next: entries[wanted - 1].key }
-        : { entries, next };
-}
+export const fitsKey = text => new TextEncoder().encode(text).length <= maxKeyBytes;
+
+/** One of the node's pages, which may be empty although it has a `next`. */
+export const list = (query, signal) => ask(url('keys', query), { signal, patience }, answer => answer.json());
 
 export const read = (id, signal) => ask(url('entity', { id }), { signal, patience, expected: [404] }, valueOf);
 
