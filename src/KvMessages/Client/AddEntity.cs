@@ -9,6 +9,8 @@ internal sealed record AddEntity(Key Key, Quorum Quorum, TimeSpan Timeout, long 
 {
     /// <summary>Milliseconds to live, if this request creates the counter; null = forever.</summary>
     public long? TimeToLive { get; init; }
+
+    public CounterBounds? Bounds { get; init; }
 }
 
 /// <param name="Value">The counter right after this increment.</param>
@@ -20,10 +22,15 @@ internal sealed record Added(long Value, Version? Tag, int Acks, int From) : Cli
 }
 
 /// <summary>The increment was not applied, and never will be.</summary>
-internal sealed record NotAdded(AddRefusal Reason, int Acks, int From) : ClientReply(Acks, From);
+internal sealed record NotAdded(AddRefusal Reason, int Acks, int From) : ClientReply(Acks, From)
+{
+    /// <summary>The counter that the increment has found, unless that is no number.</summary>
+    public long Value { get; init; }
+}
 
 internal enum AddRefusal
 {
     NotANumber,
     Overflow,
+    OutOfBounds,
 }

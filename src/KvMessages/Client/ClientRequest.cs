@@ -21,8 +21,8 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     public Quorum? Given { get; init; }
 
     /// <summary>
-    /// What must hold for a <see cref="PutEntity"/> or <see cref="DeleteEntity"/> to apply; null = it always does. A
-    /// write with a condition uses the ring's default quorum, whatever the request names.
+    /// What must hold for a write to apply; null = it always does. A write with a condition uses the ring's default
+    /// quorum, whatever the request names.
     /// </summary>
     public Condition? Condition { get; init; }
 

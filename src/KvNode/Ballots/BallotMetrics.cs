@@ -24,7 +24,7 @@ internal sealed class BallotMetrics
             "Ballots preempted by another ballot or a newer write.");
         meter.CreateObservableCounter(
             "kv.ballot.writes", ByOutcome, "{request}",
-            "Conditional writes, increments, and plain writes that needed a ballot, by outcome.");
+            "Conditional writes, increments, expiry changes, and plain writes that needed a ballot, by outcome.");
         meter.CreateObservableCounter(
             "kv.promises.overdue", () => Volatile.Read(ref _overdue), "{promise}",
             "Promises abandoned by their coordinator and closed by this node.");

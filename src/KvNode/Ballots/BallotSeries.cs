@@ -95,7 +95,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// <summary>Sends the entry of the request or its group, which becomes the attempt.</summary>
     public void Write()
     {
-        var (quorum, request) = (Last!.Quorum, _group?.Put ?? plan.Request);
+        var quorum = Last!.Quorum;
+        var request = plan.Request is ExpireEntity change ? change.ToPut(quorum.Live!) : _group?.Put ?? plan.Request;
         if (_group is not null)
             host.Prolong(_group.Until);
         var entry = KeptExpiry.Apply(request, clock.Stamp(request, quorum.Ballot), quorum.Live);

@@ -6,7 +6,7 @@ using KvNode.Ring;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// The rules of one increment, one conditional PUT or DELETE, or a plain one that has met a promise. It waits for the
+/// The rules of one PATCH, one conditional PUT or DELETE, or a plain one that has met a promise. It waits for the
 /// key's turn on this node, and holds a <see cref="BallotSeries"/> until one ballot has an outcome or time is up.
 /// <see cref="BallotQuorum"/> decides each step of a ballot.
 /// </summary>
@@ -73,7 +73,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         if (Stage != ConditionalStage.Reading)
             return;
         var entry = (read as Found)?.Entry;
-        See(entry?.Tag, read.Acks, read.From);
+        See(entry?.Tag, read.Acks, read.From, Counter.Read(entry));
         if (!_clientWaits)
             Stage = ConditionalStage.Done;
         else if (Precheck.Refusal(plan.Request, read) is { } refusal)
@@ -154,8 +154,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         // a ballot ends the claims of the one before.
         var isFresh = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
         _arrivals = plan.Turns.Arrivals;
-        if (isFresh && Sighting?.Refuses(_turn!.Number, plan.Request.Condition) == true)
-            Answer(Sighting.State);
+        if (isFresh && Sighting?.RefusalOf(_turn!.Number, plan.Request) is { } refusal)
+            Answer(refusal);
         else if (clock.IsApart)
             Refuse(Apart);
         else if (plan.IsClosing && _ballots.Last is { } last && plan.IsRelieved(last.Quorum.Ballot))
@@ -247,9 +247,9 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         }
     }
 
-    private ConditionFailed See(Version? tag, int acks, int from)
+    private ConditionFailed See(Version? tag, int acks, int from, long? sum = null)
     {
-        Sighting = new Sighting(new ConditionFailed(tag, acks, from), _arrivals);
+        Sighting = new Sighting(new ConditionFailed(tag, acks, from), _arrivals) { Sum = sum };
         return Sighting.State;
     }
 

@@ -32,12 +32,22 @@ internal static class Counter
     }
 
     /// <param name="value">As from <see cref="Read"/>.</param>
-    /// <returns>Null if the two can be added.</returns>
-    public static AddRefusal? Refusal(long? value, long by)
+    /// <returns>Null if the increment applies to the value.</returns>
+    public static AddRefusal? Refusal(long? value, AddEntity increment)
     {
         if (value is not { } number)
             return AddRefusal.NotANumber;
-        var sum = (Int128)number + by;
+        if (increment.Bounds?.Forbid(number, increment.By) == true)
+            return AddRefusal.OutOfBounds;
+        var sum = (Int128)number + increment.By;
         return sum < long.MinValue || sum > long.MaxValue ? AddRefusal.Overflow : null;
     }
+
+    /// <param name="value">As from <see cref="Read"/>.</param>
+    /// <param name="read">The answer that has shown the value.</param>
+    /// <returns>Null unless the request is an increment that the value refuses.</returns>
+    public static NotAdded? Refuse(long? value, ClientRequest request, ClientReply read) =>
+        request is AddEntity increment && Refusal(value, increment) is { } reason
+            ? new NotAdded(reason, read.Acks, read.From) { Value = value.GetValueOrDefault() }
+            : null;
 }

@@ -14,7 +14,7 @@ internal static class Precheck
     {
         var live = copy.Entry?.IsLiveAt(now) == true ? copy.Entry : null;
         if (request.Condition is not { } condition)
-            return request is AddEntity add && Counter.Refusal(Counter.Read(live), add.By) is not null;
+            return request is AddEntity add && Counter.Refusal(Counter.Read(live), add) is not null;
         // This node may have missed the renewal of a lease.
         var hasExpired = live is null && copy.Entry is { IsTombstone: false };
         return !copy.IsInStep || hasExpired || !condition.Holds(live?.Tag);
@@ -25,8 +25,8 @@ internal static class Precheck
     public static ClientReply? Refusal(ClientRequest request, ClientReply read)
     {
         var live = (read as Found)?.Entry;
-        if (request is AddEntity add && Counter.Refusal(Counter.Read(live), add.By) is { } reason)
-            return new NotAdded(reason, read.Acks, read.From);
+        if (Counter.Refuse(Counter.Read(live), request, read) is { } refusal)
+            return refusal;
         return request.Condition?.Holds(live?.Tag) == false
             ? new ConditionFailed(live?.Tag, read.Acks, read.From)
             : null;

@@ -10,7 +10,20 @@ namespace KvNode.Ballots;
 /// <param name="Arrivals">The <see cref="Turn.Number"/> of the last request that had arrived by then.</param>
 internal sealed record Sighting(ConditionFailed State, long Arrivals)
 {
+    /// <summary>
+    /// The counter that a read has found; null = not known. Without it, the increments that wait at an exhausted bound
+    /// would take a round trip each, one after the other.
+    /// </summary>
+    public long? Sum { get; init; }
+
     /// <param name="number">The request's <see cref="Turn.Number"/>.</param>
-    public bool Refuses(long number, Condition? condition) =>
-        number <= Arrivals && condition?.Holds(State.Tag) == false;
+    /// <returns>Null if the request needs a read or a ballot of its own.</returns>
+    public ClientReply? RefusalOf(long number, ClientRequest request)
+    {
+        if (number > Arrivals)
+            return null;
+        if (request.Condition?.Holds(State.Tag) == false)
+            return State;
+        return Sum is null ? null : Counter.Refuse(Sum, request, State);
+    }
 }

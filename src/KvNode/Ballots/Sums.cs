@@ -9,13 +9,13 @@ internal sealed class Sums
     private readonly List<(long Value, AddRefusal? Refusal)> _steps = [];
     private readonly int _last;
 
-    /// <param name="live">The key's value; null = the first increment creates the counter.</param>
+    /// <param name="live">The key's value; null = the first increment that applies creates the counter.</param>
     public Sums(Entry? live, IReadOnlyList<AddEntity> increments)
     {
         var value = Counter.Read(live);
         foreach (var increment in increments)
         {
-            var refusal = Counter.Refusal(value, increment.By);
+            var refusal = Counter.Refusal(value, increment);
             if (refusal is null)
                 value += increment.By;
             _steps.Add((value.GetValueOrDefault(), refusal));
@@ -24,7 +24,7 @@ internal sealed class Sums
         _last = _steps.FindLastIndex(step => step.Refusal is null);
         if (_last < 0)
             return;
-        var first = increments[0];
+        var first = increments[_steps.FindIndex(step => step.Refusal is null)];
         Put = new PutEntity(first.Key, first.Quorum, first.Timeout, Counter.Format(_steps[_last].Value), null)
         {
             TimeToLive = first.TimeToLive,
@@ -41,7 +41,7 @@ internal sealed class Sums
     {
         // A refusal may rest on earlier sums, so it is no more certain than they are.
         (_, NotEnoughReplicas) => outcome,
-        ((_, { } refusal), _) => new NotAdded(refusal, outcome.Acks, outcome.From),
+        ((var found, { } refusal), _) => new NotAdded(refusal, outcome.Acks, outcome.From) { Value = found },
         (var (value, _), Written written) =>
             new Added(value, index == _last ? written.Version : null, written.Acks, written.From)
             {

@@ -100,12 +100,12 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
                 return reason;
         }
 
-        if (_putRefusal is { } refusal && request is PutEntity or AddEntity)
+        if (_putRefusal is { } refusal && request is PutEntity or AddEntity or ExpireEntity)
             return refusal;
         var refusals = Refusals;
         if (refusals.Count == 0)
             return null;
-        var isWrite = request is PutEntity or DeleteEntity or AddEntity;
+        var isWrite = request is PutEntity or DeleteEntity or AddEntity or ExpireEntity;
         return refusals.Values.FirstOrDefault(refusal => isWrite || !refusal.OnlyWrites)?.Reason;
     }
 }

@@ -22,6 +22,8 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     {
         ["empty"] = Holds(null),
         ["value"] = Holds(Value(3)),
+        ["deleted"] = Holds(Entry.Tombstone(Stage.Key, V(3))),
+        ["expired"] = Holds(Value(3, expiresAt: 0)),
         ["five"] = Holds(Text("5")),
         ["almost-full"] = Holds(Text($"{long.MaxValue - 1}")),
         ["fifty"] = Holds(Text("50", version: 15)),
@@ -89,6 +91,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["turn-with-sighting"] = () => Write.OnTurn(new Sighting(new ConditionFailed(V(3), 2, 3), Arrivals: 2)),
         ["turn-with-old-sighting"] = () => Write.OnTurn(new Sighting(new ConditionFailed(V(3), 2, 3), Arrivals: 1)),
         ["found"] = () => Write.OnRead(new Found(Value(3), 2, 3)),
+        ["found-five"] = () => Write.OnRead(new Found(Text("5"), 2, 3)),
         ["not-found"] = () => Write.OnRead(new NotFound(2, 3)),
         ["failure"] = () => Write.OnFailure(new Unavailable("not now", Stage.Deadline)),
         ["alarm"] = RingAlarm,
