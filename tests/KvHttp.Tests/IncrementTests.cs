@@ -50,6 +50,21 @@ public sealed class IncrementTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Bounds_reach_the_store_and_a_refusal_names_the_counter()
+    {
+        _listener.Front.Answer = _ => new NotAdded(AddRefusal.OutOfBounds, 2, 3) { Value = long.MaxValue };
+
+        var single = await _listener.SendAsync("PATCH", "/v0/entity?id=k&by=2&min=-1&max=9");
+        var batch = await _listener.PostAsync(Batch.Of("{'op':'add','key':'k','by':2,'min':-1,'max':'9'}"));
+
+        Assert.Equal(("409 not-applied", "409 not-applied"), (OutcomeOf(single), batch.Outcomes()));
+        Assert.Equal($"{long.MaxValue}", single.Problem().GetProperty("counter").GetString());
+        Assert.EndsWith("above the maximum of 9", single.Problem().GetProperty("detail").GetString());
+        Assert.Equal(2, _listener.Front.Requests.Count(
+            request => request is AddEntity { By: 2, Bounds: { Min: -1, Max: 9 } }));
+    }
+
+    [Fact]
     public async Task Every_failure_says_whether_the_increment_may_apply()
     {
         (ClientReply Reply, string Outcome)[] cases =
@@ -88,6 +103,13 @@ public sealed class IncrementTests : IAsyncLifetime
     [InlineData("PATCH", "add=1", "no condition", "If-Unmodified-Since: Thu, 01 Jan 1970 00:00:00 GMT")]
     [InlineData("PATCH", "add=1", "no body", "Content-Length: 1")]
     [InlineData("PATCH", "add=1", "no body", "Transfer-Encoding: chunked")]
+    [InlineData("PATCH", "add=-1&min=0", "send by=-1 in place of add=-1")]
+    [InlineData("PATCH", "add=1&by=1&max=5", "both given")]
+    [InlineData("PATCH", "by=1", "needs min or max")]
+    [InlineData("PATCH", "max=5&ttl=9", "by is missing")]
+    [InlineData("PATCH", "by=1&max=", "max must be a whole number")]
+    [InlineData("PATCH", "by=1&min=2&max=1", "at most max")]
+    [InlineData("PUT", "by=1&max=5", "send a PATCH", "Content-Length: 0")]
     [InlineData("PUT", "add=1", "send a PATCH", "Content-Length: 0")]
     [InlineData("GET", "add=1", "send a PATCH")]
     [InlineData("DELETE", "add=1", "send a PATCH")]
@@ -98,6 +120,7 @@ public sealed class IncrementTests : IAsyncLifetime
     [Theory]
     [InlineData("?ack=3", "an increment uses the default quorum")]
     [InlineData("?add=1", "the member by")]
+    [InlineData("?min=0", "min does not apply to a batch")]
     public async Task A_wrong_batch_is_refused_with_its_reason(string query, string reason) =>
         AssertRefused(await _listener.PostAsync(AddOne, query), reason);
 

@@ -45,6 +45,8 @@ internal sealed class ScriptedFront
                 return new Written(version, ack, from);
             case AddEntity add:
                 return new Added(add.By, version, ack, from) { ExpiresAt = FirstMillisecond + add.TimeToLive };
+            case ExpireEntity change:
+                return new Written(version, ack, from) { ExpiresAt = FirstMillisecond + change.TimeToLive };
             case DeleteEntity:
                 _entries.TryRemove(request.Key, out _);
                 return new Written(version, ack, from);

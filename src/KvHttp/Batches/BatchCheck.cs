@@ -44,8 +44,13 @@ internal sealed class BatchCheck(HttpSettings settings)
         var query = default(EntityQuery);
         if (QueryText.ReadAll(parameters.Value, ref query) is { } malformed)
             return Problems.BadParameter(malformed);
-        if (query.Add is not null)
-            return Problems.BadParameter(new("add", "add does not apply to a batch: give each add the member by"));
+        if (query.IsIncrement)
+        {
+            var name = query.IncrementParameter;
+            return Problems.BadParameter(
+                new(name, $"{name} does not apply to a batch: give each add the member by, and any min or max"));
+        }
+
         var misplaced = query.Ttl != 0 ? "ttl" : query.KeepsExpiry ? "keepExpiry" : null;
         return misplaced is not null
             ? Problems.BadParameter(new(misplaced, $"{misplaced} does not apply to a batch: set it on each put"))

@@ -40,7 +40,8 @@ internal static class MemberValues
         "put" => Operation.Put,
         "delete" => Operation.Delete,
         "add" => Operation.Add,
-        _ => throw new BatchException("expected get, put, delete or add"),
+        "expire" => Operation.Expire,
+        _ => throw new BatchException("expected get, put, delete, add or expire"),
     };
 
     public static Key KeyOf(ref Utf8JsonReader json) =>
@@ -64,9 +65,9 @@ internal static class MemberValues
     }
 
     /// <summary>Also takes <c>60000.0</c> and <c>6e4</c>, as some languages write a computed number.</summary>
-    public static long TimeToLiveOf(ref Utf8JsonReader json) => json.TokenType switch
+    public static long? TimeToLiveOf(ref Utf8JsonReader json) => json.TokenType switch
     {
-        JsonTokenType.Null => 0,
+        JsonTokenType.Null => null,
         JsonTokenType.Number when json.TryGetDecimal(out var ttl)
             && decimal.IsInteger(ttl) && ttl is >= 0 and <= long.MaxValue => (long)ttl,
         _ => throw new BatchException($"expected a whole number of milliseconds, from 0 to {long.MaxValue}"),
@@ -87,6 +88,10 @@ internal static class MemberValues
         _ => throw new BatchException(
             $"expected a whole number from {long.MinValue} to {long.MaxValue}, in digits with or without quotes"),
     };
+
+    /// <summary>Null is refused: a bound that a client failed to read must not be passed.</summary>
+    public static long BoundOf(ref Utf8JsonReader json) =>
+        AmountOf(ref json) ?? throw new BatchException("expected a whole number; for no bound, omit the member");
 
     public static bool FlagOf(ref Utf8JsonReader json) => json.TokenType switch
     {

@@ -13,13 +13,18 @@ internal struct OperationDraft
     private Key? _key;
     private byte[]? _value;
     private long? _by;
-    private long _ttl;
+    private long? _min;
+    private long? _max;
+    private long? _ttl;
     private bool _keepsExpiry;
     private TagPattern? _ifMatch;
     private TagPattern? _ifNoneMatch;
 
     private readonly string ConditionMember => _ifMatch is null ? "ifNoneMatch" : "ifMatch";
 
+    private readonly CounterBounds? Bounds => _min is null && _max is null ? null : new(_min, _max);
+
+    /// <remarks>Every release refuses a member that it does not know, so none ignores a bound.</remarks>
     /// <exception cref="BatchException">The member is unknown or malformed.</exception>
     public void Take(string member, ref Utf8JsonReader json, int maxValueSize) => this = member switch
     {
@@ -27,12 +32,14 @@ internal struct OperationDraft
         "key" => this with { _key = MemberValues.KeyOf(ref json) },
         "value" => this with { _value = MemberValues.ValueOf(ref json, maxValueSize) },
         "by" => this with { _by = MemberValues.AmountOf(ref json) },
+        "min" => this with { _min = MemberValues.BoundOf(ref json) },
+        "max" => this with { _max = MemberValues.BoundOf(ref json) },
         "ttl" => this with { _ttl = MemberValues.TimeToLiveOf(ref json) },
         "keepExpiry" => this with { _keepsExpiry = MemberValues.FlagOf(ref json) },
         "ifMatch" => this with { _ifMatch = MemberValues.PatternOf(ref json, comparesWeakly: false) },
         "ifNoneMatch" => this with { _ifNoneMatch = MemberValues.PatternOf(ref json, comparesWeakly: true) },
         _ => throw new BatchException(
-            "unknown member; expected op, key, value, by, ttl, keepExpiry, ifMatch or ifNoneMatch"),
+            "unknown member; expected op, key, value, by, min, max, ttl, keepExpiry, ifMatch or ifNoneMatch"),
     };
 
     /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
@@ -41,12 +48,15 @@ internal struct OperationDraft
         var operation = _operation ?? throw Fault("op", "the member is missing");
         var key = _key ?? throw Fault("key", "the member is missing");
         CheckMembers(operation);
+        CheckBounds(operation);
 
-        var options = check.WithTimeToLive(
-            common with { Operation = operation, Key = key, KeepsExpiry = _keepsExpiry, By = _by ?? 0 }, _ttl);
+        var options = common with { Operation = operation, Key = key, KeepsExpiry = _keepsExpiry };
+        options = check.WithTimeToLive(options with { By = _by ?? 0, Bounds = Bounds }, _ttl ?? 0);
         if (operation == Operation.Get)
             return new BatchOperation(options, default, _ifMatch?.Match(), _ifNoneMatch?.Match());
-        var (unfit, member) = operation == Operation.Add
+        if (operation == Operation.Expire)
+            options = options with { Condition = _ifMatch?.Match() };
+        var (unfit, member) = operation is Operation.Add or Operation.Expire
             ? (check.UseDefaultQuorum(ref options), "op")
             : (check.AddCondition(WriteCondition(), ref options), ConditionMember);
         return unfit is null ? new(options, _value) : throw new BatchException(unfit) { Member = member };
@@ -57,17 +67,30 @@ internal struct OperationDraft
     private readonly void CheckMembers(Operation operation)
     {
         var (isPut, isAdd) = (operation == Operation.Put, operation == Operation.Add);
+        var isExpire = operation == Operation.Expire;
         var hasCondition = _ifMatch is not null || _ifNoneMatch is not null;
         if (isPut != (_value is not null))
             throw Fault("value", isPut ? "a put needs a value" : "only a put may have this member");
         if (isAdd != (_by is not null))
             throw Fault("by", isAdd ? "an add needs an amount" : "only an add may have this member");
-        if (_ttl != 0 && !isPut && !isAdd)
-            throw Fault("ttl", "only a put or an add may have this member");
+        if (_ttl > 0 && !isPut && !isAdd && !isExpire)
+            throw Fault("ttl", "only a put, an add or an expire may have this member");
+        if (isExpire && _ttl is null)
+            throw Fault("ttl", "an expire needs a time to live; 0 removes the expiry");
+        if (isExpire && _ifNoneMatch is not null)
+            throw Fault("ifNoneMatch", "an expire takes only ifMatch");
         if (_keepsExpiry && !(isPut && hasCondition))
             throw Fault("keepExpiry", "only a put with a condition may have this member; ifMatch * accepts any value");
         if (isAdd && hasCondition)
             throw Fault(ConditionMember, "an add takes no condition");
+    }
+
+    private readonly void CheckBounds(Operation operation)
+    {
+        if (operation != Operation.Add && (_min ?? _max) is not null)
+            throw Fault(_min is null ? "max" : "min", "only an add may have this member");
+        if (_min > _max)
+            throw Fault("min", $"min is {_min}, but must be at most max, {_max}");
     }
 
     private readonly Condition? WriteCondition() => _ifMatch is null || _ifNoneMatch is null

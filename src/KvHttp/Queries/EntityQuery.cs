@@ -16,6 +16,9 @@ internal struct EntityQuery : IQueryParameters
     private long _timeout;
     private long _keepExpiry;
     private long _add;
+    private long _by;
+    private long _min;
+    private long _max;
 
     [Flags]
     private enum Given
@@ -27,6 +30,9 @@ internal struct EntityQuery : IQueryParameters
         Timeout = 16,
         KeepExpiry = 32,
         Add = 64,
+        By = 128,
+        Min = 256,
+        Max = 512,
     }
 
     /// <summary>The entity's key; never null after a success.</summary>
@@ -41,10 +47,31 @@ internal struct EntityQuery : IQueryParameters
     /// <summary>Milliseconds to live; 0 = for ever.</summary>
     public readonly long Ttl => _ttl;
 
+    public readonly bool HasTtl => (_given & Given.Ttl) != 0;
+
     public readonly bool KeepsExpiry => _keepExpiry == 1;
 
     /// <summary>An increment's amount; null = not given.</summary>
     public readonly long? Add => (_given & Given.Add) == 0 ? null : _add;
+
+    /// <summary>
+    /// The amount of an increment with bounds; null = not given. It has a name of its own because older nodes would
+    /// ignore the bounds, but refuse a PATCH without <c>add</c>.
+    /// </summary>
+    public readonly long? By => (_given & Given.By) == 0 ? null : _by;
+
+    public readonly long? Min => (_given & Given.Min) == 0 ? null : _min;
+
+    public readonly long? Max => (_given & Given.Max) == 0 ? null : _max;
+
+    public readonly bool HasBounds => (_given & (Given.Min | Given.Max)) != 0;
+
+    /// <summary>Whether it has any parameter that only an increment takes.</summary>
+    public readonly bool IsIncrement => (_given & (Given.Add | Given.By | Given.Min | Given.Max)) != 0;
+
+    /// <summary>The first of those, if <see cref="IsIncrement"/>.</summary>
+    public readonly string IncrementParameter =>
+        Add is not null ? "add" : By is not null ? "by" : Min is not null ? "min" : "max";
 
     /// <summary>Milliseconds; 0 = not given.</summary>
     public readonly long Timeout => _timeout;
@@ -73,7 +100,10 @@ internal struct EntityQuery : IQueryParameters
             ?? QueryText.ReadNumber("keepExpiry", value, buffer, min: 0, max: 1, out _keepExpiry),
         "timeout" => Once(Given.Timeout, "timeout")
             ?? QueryText.ReadNumber("timeout", value, buffer, min: 1, max: long.MaxValue, out _timeout),
-        "add" => Once(Given.Add, "add") ?? TakeAmount(value, buffer),
+        "add" => Once(Given.Add, "add") ?? ReadSigned("add", value, buffer, out _add),
+        "by" => Once(Given.By, "by") ?? ReadSigned("by", value, buffer, out _by),
+        "min" => Once(Given.Min, "min") ?? ReadSigned("min", value, buffer, out _min),
+        "max" => Once(Given.Max, "max") ?? ReadSigned("max", value, buffer, out _max),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 
@@ -91,14 +121,15 @@ internal struct EntityQuery : IQueryParameters
         return error;
     }
 
-    private ParameterError? TakeAmount(ReadOnlySpan<char> value, Span<byte> buffer)
+    private static ParameterError? ReadSigned(string name, ReadOnlySpan<char> value, Span<byte> buffer, out long number)
     {
+        number = 0;
         if (value.StartsWith('+'))
-            return new ParameterError("add", "add begins with +, which means a space in a query: omit it");
+            return new ParameterError(name, $"{name} begins with +, which means a space in a query: omit it");
         return PercentDecoder.Decode(value, buffer[..QueryText.MaxWord], out var length) == PercentDecoder.Outcome.Done
-            && Digits.TryParseSigned(buffer[..length], out _add)
+            && Digits.TryParseSigned(buffer[..length], out number)
                 ? null
-                : new ParameterError("add", $"add must be a whole number from {long.MinValue} to {long.MaxValue}");
+                : new ParameterError(name, $"{name} must be a whole number from {long.MinValue} to {long.MaxValue}");
     }
 
     private ParameterError? TakeReplicas(ReadOnlySpan<char> value, Span<byte> buffer)

@@ -66,7 +66,7 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
         Context = context;
         BeganAt = settings.TimeProvider.GetTimestamp();
         Route = route;
-        Operation = Operations.Of(route, context.Request.Method);
+        Operation = Operations.Of(route, context.Request.Method, context.Request.QueryString.Value);
         HasFailed = false;
         var response = context.Response;
         response.Headers.CacheControl = Answers.NoStore;

@@ -34,6 +34,9 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>For a write: <c>unknown</c> (it may still become visible) or <c>not-applied</c>.</summary>
     public string? Outcome { get; init; }
 
+    /// <summary>The counter that an increment has found. Text, since many parsers round numbers above 2^53.</summary>
+    public string? Counter { get; init; }
+
     /// <summary>Replicas that had to confirm.</summary>
     public int? Required { get; init; }
 

@@ -57,9 +57,27 @@ internal static class Problems
         Kind + "condition-unsupported", "Condition Unsupported", 400,
         "an increment takes no condition: omit the header, or write the new value with a conditional PUT");
 
-    public static readonly ProblemDocument IncrementHasBody = new(
+    public static readonly ProblemDocument ExpiryNeedsValue = IncrementHasCondition.WithDetail(
+        "an expiry change takes no If-None-Match: send If-Match, or no condition");
+
+    public static readonly ProblemDocument PatchHasBody = new(
         Kind + "body-unsupported", "Body Unsupported", 400,
-        "an increment has no body, since its amount is the parameter add: send Content-Length: 0");
+        "a PATCH has no body, since its parameters say what to change: send Content-Length: 0");
+
+    public static ProblemDocument OutOfBounds(AddEntity increment, long counter)
+    {
+        var (side, bound) = increment.By < 0
+            ? ("below the minimum", increment.Bounds?.Min)
+            : ("above the maximum", increment.Bounds?.Max);
+        var detail = string.Create(
+            CultureInfo.InvariantCulture,
+            $"the counter is {counter}, and adding {increment.By} would take it {side} of {bound}");
+        return new(Kind + "counter-out-of-bounds", "Counter Out of Bounds", 409, detail)
+        {
+            Outcome = "not-applied",
+            Counter = counter.ToString(CultureInfo.InvariantCulture),
+        };
+    }
 
     public static ProblemDocument NotAdded(AddRefusal reason)
     {
@@ -216,7 +234,8 @@ internal static class Problems
     public static ProblemDocument NoReport(TimeSpan patience) =>
         new(Kind + "no-report", "No Report", 504, $"the report was not ready within {Seconds(patience)}");
 
-    private static bool IsWrite(ClientRequest request) => request is PutEntity or DeleteEntity or AddEntity;
+    private static bool IsWrite(ClientRequest request) =>
+        request is PutEntity or DeleteEntity or AddEntity or ExpireEntity;
 
     private static bool IsWrite(string method) => method is "PUT" or "PATCH" or "DELETE" or "POST";
 

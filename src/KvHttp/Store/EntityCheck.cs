@@ -27,7 +27,7 @@ internal sealed class EntityCheck(HttpSettings settings)
             ?? operation switch
             {
                 Operation.Get => null,
-                Operation.Add => CheckIncrement(context.Request.Headers) ?? UseDefaultQuorum(ref options),
+                Operation.Add => CheckPatch(context.Request.Headers, ref options),
                 _ => CheckCondition(context.Request.Headers, ref options),
             }
             ?? CheckKeepExpiry(options)
@@ -37,23 +37,24 @@ internal sealed class EntityCheck(HttpSettings settings)
     private ProblemDocument? CheckParameters(Operation operation, QueryString parameters, out EntityOptions options)
     {
         options = default;
-        return (EntityQuery.Parse(parameters.Value, out var query) ?? CheckAmount(operation, query)) is { } malformed
-            ? Problems.BadParameter(malformed)
+        if (EntityQuery.Parse(parameters.Value, out var query) is { } malformed)
+            return Problems.BadParameter(malformed);
+        if (operation == Operation.Add)
+            operation = Operations.OfPatch(query);
+        return PatchCheck.OfQuery(operation, query) is { } misplaced
+            ? Problems.BadParameter(misplaced)
             : Resolve(operation, query, out options);
     }
 
-    /// <summary>A PUT that ignored <c>add</c> would overwrite the counter, and a GET would seem to count.</summary>
-    private static ParameterError? CheckAmount(Operation operation, in EntityQuery query) => query.Add switch
+    private ProblemDocument? CheckPatch(IHeaderDictionary headers, ref EntityOptions options)
     {
-        null when operation == Operation.Add => new("add", "add is missing: set it to the amount, such as 1 or -3"),
-        not null when operation != Operation.Add => new("add", "add applies only to an increment: send a PATCH"),
-        _ => null,
-    };
-
-    private static ProblemDocument? CheckIncrement(IHeaderDictionary headers) =>
-        WriteConditions.AreIn(headers) ? Problems.IncrementHasCondition
-        : headers.ContentLength > 0 || headers.TransferEncoding.Count > 0 ? Problems.IncrementHasBody
-        : null;
+        if (PatchCheck.OfHeaders(options.Operation, headers) is { } unfit)
+            return unfit;
+        if (WriteConditions.Parse(headers, out var ifMatch) is { } malformed)
+            return malformed;
+        options = options with { Condition = ifMatch };
+        return UseDefaultQuorum(ref options);
+    }
 
     /// <summary>Fills in the defaults, and checks the parameters against the ring and the limits.</summary>
     public ProblemDocument? Resolve(Operation operation, in EntityQuery query, out EntityOptions options)
@@ -73,7 +74,12 @@ internal sealed class EntityCheck(HttpSettings settings)
         options = WithTimeToLive(
             new EntityOptions(operation, query.Key, quorum, timeout, null, new Quorum(query.Ack, query.From)),
             query.Ttl);
-        options = options with { KeepsExpiry = query.KeepsExpiry, By = query.Add ?? 0 };
+        options = options with
+        {
+            KeepsExpiry = query.KeepsExpiry,
+            By = query.Add ?? query.By ?? 0,
+            Bounds = query.HasBounds ? new CounterBounds(query.Min, query.Max) : null,
+        };
         return null;
     }
 
@@ -110,7 +116,12 @@ internal sealed class EntityCheck(HttpSettings settings)
     /// <returns>Null, or why the quorum does not suit a write that needs a ballot.</returns>
     public ProblemDocument? UseDefaultQuorum(ref EntityOptions options)
     {
-        var write = options.Operation == Operation.Add ? "an increment" : "a conditional write";
+        var write = options.Operation switch
+        {
+            Operation.Add => "an increment",
+            Operation.Expire => "an expiry change",
+            _ => "a conditional write",
+        };
         var unfit =
             QuorumRule.RequireDefault(options.Given, settings.CurrentDefaultFrom, settings.NodesInRing(), write);
         if (unfit is not null)

@@ -23,6 +23,8 @@ internal readonly record struct EntityOptions(
     /// <summary>An increment's amount.</summary>
     public long By { get; init; }
 
+    public CounterBounds? Bounds { get; init; }
+
     public bool IsWrite => Operation != Operation.Get;
 
     /// <summary>Besides a PUT's value, each replica's message or journal event holds a copy.</summary>
@@ -46,8 +48,19 @@ internal readonly record struct EntityOptions(
             Window = Window,
             Memory = memory,
         },
-        Operation.Add =>
-            new AddEntity(Key, Quorum, Timeout, By) { Given = Given, TimeToLive = TimeToLive, Memory = memory },
+        Operation.Add => new AddEntity(Key, Quorum, Timeout, By)
+        {
+            Given = Given,
+            TimeToLive = TimeToLive,
+            Bounds = Bounds,
+            Memory = memory,
+        },
+        Operation.Expire => new ExpireEntity(Key, Quorum, Timeout, Condition)
+        {
+            Given = Given,
+            TimeToLive = TimeToLive,
+            Memory = memory,
+        },
         _ => new GetEntity(Key, Quorum, Timeout) { Given = Given, Memory = memory },
     };
 }

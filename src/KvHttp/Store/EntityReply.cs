@@ -27,12 +27,12 @@ internal static class EntityReply
             case Found found:
                 return WriteFound(context, found.Entry, time.GetUtcNow());
             case Written written:
-                if (request is PutEntity)
+                if (request is PutEntity or ExpireEntity)
                     AddValidators(context, written.Version, time.GetUtcNow());
                 else if (request.Condition is not null || request.Window is not null)
                     context.Response.Headers.ETag = EntityTag.Of(written.Version);
                 AddExpiry(context, written.ExpiresAt);
-                context.Send(status, contentLength: 0);
+                context.Send(status, contentLength: status == 204 ? null : 0);
                 return default;
             case Added added:
                 if (added.Tag is { } stored)
@@ -52,7 +52,9 @@ internal static class EntityReply
     /// <param name="reply">One with a status of 400 or above.</param>
     public static ProblemDocument ProblemOf(ClientRequest request, ClientReply reply) => reply switch
     {
+        ConditionFailed { Tag: null } when request is ExpireEntity => Problems.NotFound,
         ConditionFailed failed => Problems.WriteConditionFailed(failed),
+        NotAdded { Reason: AddRefusal.OutOfBounds } refused => Problems.OutOfBounds((AddEntity)request, refused.Value),
         NotAdded refused => Problems.NotAdded(refused.Reason),
         Unsupported unsupported => Problems.Unsupported(request, unsupported),
         NotEnoughReplicas few => Problems.NotEnoughReplicas(request, few),

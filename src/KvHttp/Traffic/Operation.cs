@@ -8,4 +8,5 @@ internal enum Operation
     Delete,
     Range,
     Add,
+    Expire,
 }

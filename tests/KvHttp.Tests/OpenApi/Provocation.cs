@@ -20,7 +20,7 @@ internal static class Provocation
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
         if (path is "/v0/entities" or "/v0/keys")
             listener.Front.Answer = _ => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3);
-        else if (status is "200" or "202" or "304" or "412")
+        else if (status is "200" or "202" or "204" or "304" or "412")
             await listener.SendAsync("PUT", "/v0/entity?id=k&ttl=3600000", "v");
         if (problem != "no-report")
             listener.Reporter.Answer = Report;
@@ -33,7 +33,9 @@ internal static class Provocation
         var target = path + (problem == "bad-parameter" ? "?limit=0" : "?id=k&start=k&seen=0000000000000001");
         var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
             && problem != "transfer-encoding-unsupported" ? "v" : null;
-        if (method == "PATCH")
+        if (method == "PATCH" && (status is "204" or "404" or "412" || problem == "bad-condition"))
+            target += "&ttl=1";
+        else if (method == "PATCH")
             (target, body) = (target + "&add=1&ttl=1", problem == "body-unsupported" ? "1" : null);
         return await listener.SendAsync(method, target, body, HeadersFor(status, problem));
     }
@@ -107,6 +109,9 @@ internal static class Provocation
                 break;
             case "counter-overflow":
                 listener.Front.Answer = _ => new NotAdded(AddRefusal.Overflow, 2, 3);
+                break;
+            case "counter-out-of-bounds":
+                listener.Front.Answer = _ => new NotAdded(AddRefusal.OutOfBounds, 2, 3);
                 break;
             case "not-implemented":
                 listener.Front.Answer = _ => new Unsupported("the storage of node-b cannot keep tags");
