@@ -36,6 +36,7 @@ internal sealed class BatchRun(
     private BatchResult[] _results = [];
     private ReadWindow _reads = new(settings.Batch.Concurrency, settings.Batch.MaxResultSize);
     private int _finished;
+    private bool _holdsValues;
 
     /// <summary>The time in which operations may start: the timeout, less the wait for admission.</summary>
     public required TimeSpan TimeLeft { get; init; }
@@ -46,6 +47,8 @@ internal sealed class BatchRun(
     public async Task<BatchResult[]> RunAsync(IReadOnlyList<BatchOperation> operations)
     {
         _results = new BatchResult[operations.Count];
+        _holdsValues = operations.Any(operation => !operation.Options.IsWrite)
+            || operations.Sum(operation => (long)operation.Value.Length) > MemoryBudget.SmallLease;
         for (var begun = 0; ;)
         {
             for (; begun < operations.Count && TryMakeRoom(operations[begun], begun - _finished); begun++)
@@ -91,7 +94,7 @@ internal sealed class BatchRun(
             return true;
         var lane = isWrite ? admission.Lanes.Writes : admission.Lanes.Reads;
         if (!settings.Batch.IsConcurrencyAuto || running >= settings.Batch.MaxOperations
-            || lane.Taken >= lane.Limit / 2 || Pass.TryWiden() is not { } wider)
+            || Math.Max(running, lane.Taken) >= lane.Limit / 2 || Pass.TryWiden() is not { } wider)
             return false;
         Pass = wider;
         return true;
@@ -116,8 +119,11 @@ internal sealed class BatchRun(
         var running = failed.Again(settings.TimeProvider.GetElapsedTime(failed.BeganAt));
         running.Lease = admission.Memory.Lease();
         var cost = new Cost(admission.Lanes.BatchValues, Places: 0, running.Lease, bytes);
-        // Admission waits for half of the time. Here a late start does no harm: it still gets a full timeout.
-        _ = AdmitAsync(running, cost, 2 * LeftFor(running));
+        // Batches that hold values may be waiting for each other, so they give up before single requests do.
+        var (left, brief) = (LeftFor(running), running.Operation.Options.Timeout / 4);
+        var patience = _holdsValues && brief < left ? brief : left;
+        // Admission waits for half of what it is given.
+        _ = AdmitAsync(running, cost, 2 * patience);
     }
 
     private async Task AdmitAsync(RunningOperation running, Cost cost, TimeSpan timeout)
