@@ -59,15 +59,28 @@ public sealed class ZonedRingSpecs : IAsyncLifetime
     [Fact]
     public async Task A_node_joins_a_known_zone_by_itself_and_a_new_one_when_that_is_applied()
     {
-        var first = (await Found("x"))[0];
+        var founders = await Found("x", "v", "w");
+        var first = founders[0];
         var (known, other) = (Add("x"), Add("y"));
 
         await Task.WhenAll(known.Join(first, SettingsOf(known)), other.Join(first, SettingsOf(other)));
 
-        await Repairs.AreTheRing(first, known);
+        await Repairs.AreTheRing([.. founders, known]);
         Assert.Contains("pbm kv zones --apply", other.Host.Status.Reason);
-        await _cluster.Nodes.Agree("all know both nodes", ring => ring.Nodes.Length == 3);
+        await _cluster.Nodes.Agree("all know both nodes", ring => ring.Nodes.Length == 5);
         await first.Change(new ApplyZones(_zones.ToDictionary(one => one.Key.Address, one => one.Value)));
+        await AreInTheirZones();
+        await _cluster.Nodes.Hold(3 * Keys);
+    }
+
+    [Fact]
+    public async Task One_node_grows_into_three_zones_by_itself()
+    {
+        var first = (await Found("x"))[0];
+        TestNode[] joiners = [Add("y"), Add("z")];
+
+        await Task.WhenAll(joiners.Select(node => node.Join(first, SettingsOf(node))));
+
         await AreInTheirZones();
         await _cluster.Nodes.Hold(3 * Keys);
     }

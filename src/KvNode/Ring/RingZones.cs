@@ -1,8 +1,9 @@
 namespace KvNode.Ring;
 
 /// <summary>
-/// The zones that a ring is to have. An operator applies those of the members; a joining node names its own, but cannot
-/// add one to the ring. <see cref="RingMove"/> carries the wishes out, and <see cref="RingLayout"/> places the keys.
+/// The zones that a ring is to have. An operator applies those of the members; a joining node names its own, but adds
+/// one only to a very small ring. <see cref="RingMove"/> carries the wishes out, and <see cref="RingLayout"/> places
+/// the keys.
 /// </summary>
 internal static class RingZones
 {
@@ -32,12 +33,13 @@ internal static class RingZones
                 + "Correct its --zone, or add the zone with 'pbm kv zones --apply'";
     }
 
-    /// <summary>Gives a joining node its configured zone if the ring has that zone, and otherwise none.</summary>
+    /// <summary>Gives a joining node its configured zone if the ring has that zone or needs it, else none.</summary>
     public static RingState Name(RingState ring, string address, string? configured)
     {
         if (!AreWanted(ring) || ring.Find(address) is not { IsJoiner: true } node)
             return ring;
-        var wanted = node.Zones.Wanted.ChangedTo(Known(ring).FirstOrDefault(zone => zone == configured));
+        var zone = NeedsZones(ring) ? configured : Known(ring).FirstOrDefault(known => known == configured);
+        var wanted = node.Zones.Wanted.ChangedTo(zone);
         return wanted == node.Zones.Wanted ? ring : ring.With(node.Wanting(wanted));
     }
 
@@ -57,6 +59,11 @@ internal static class RingZones
         var count = ring.Nodes.Max(node => node.Zones.Wanted.Count) + 1;
         return ring.WithEach(node => nodes.Contains(node) ? node.Wanting(new CountedZone(count, zoneOf(node))) : node);
     }
+
+    /// <summary>
+    /// One or two members cannot have the three zones that a ring needs, so its joiners bring them, as founders do.
+    /// </summary>
+    private static bool NeedsZones(RingState ring) => ring.Present.Count(node => node.IsMember) < RingCopies.Usual;
 
     /// <summary>Dead members count, so that the last node of a zone can be replaced.</summary>
     private static IEnumerable<string> Known(RingState ring) => ring.Present

@@ -96,6 +96,17 @@ public sealed class RingZonesTests
     }
 
     [Fact]
+    public void A_ring_of_one_or_two_takes_the_zones_of_its_joiners_but_a_larger_one_does_not()
+    {
+        var two = Joining(Zoned("x"), "b:1", "y");
+
+        Assert.Equal("/x/xyz", ZonesIn(Joining(two, "c:1", "z")));
+        Assert.Equal("/xy/xyz", ZonesIn(Joining(RingMove.EndOf(two), "c:1", "z")));
+        Assert.Equal("/x/", ZonesIn(Joining(Zoned("x"), "b:1", zone: null)));
+        Assert.Equal("/xxy/", ZonesIn(Joining(Zoned("xxy"), "d:1", "z")));
+    }
+
+    [Fact]
     public void An_apply_admits_a_new_zone_for_later_joiners_too()
     {
         var admitted = Joining(Four, "e:1", "w").Copying(Applying("xxyzw"));
