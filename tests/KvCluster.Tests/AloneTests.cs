@@ -2,6 +2,8 @@ namespace KvCluster.Tests;
 
 public class AloneTests
 {
+    private const string Outage = "256 of 256 partitions have no majority";
+
     [Fact]
     public async Task A_node_of_three_whose_peers_are_down_starts_and_serves_what_it_can()
     {
@@ -18,6 +20,12 @@ public class AloneTests
         Assert.Equal("v", read.Body);
         Assert.Equal(504, (int?)quorum.Status);
         Assert.True(quorum.Took < TimeSpan.FromSeconds(30), $"known not to succeed, yet answered {quorum}");
+        Assert.Contains(Outage, quorum.Body);
+        using var http = new HttpClient();
+        using var probe = await http.GetAsync(new Uri(cluster[0].Url, "/health/ready?quorum=true"));
+        Assert.Equal(503, (int)probe.StatusCode);
+        Assert.Contains(Outage, await probe.Content.ReadAsStringAsync());
+        await Eventually.Holds(() => cluster[0].Process.Output.Contains(Outage), "the log tells of the outage");
     }
 
     [Fact, Needs(Need.Time)]

@@ -1,3 +1,5 @@
+using KvMessages.Client;
+
 namespace KvHttp.Tests;
 
 public sealed class HealthTests : IAsyncLifetime
@@ -31,6 +33,38 @@ public sealed class HealthTests : IAsyncLifetime
         Assert.Equal((503, "1"), (ready.Status, ready["Retry-After"]));
         Assert.Equal("waiting for the hints of node-b", ready.Problem().GetProperty("detail").GetString());
         Assert.Equal(200, (await _listener.SendAsync("GET", "/health/live")).Status);
+    }
+
+    [Theory]
+    [InlineData("", true, 200)]
+    [InlineData("?quorum=false", true, 200)]
+    [InlineData("?quorum=true", true, 503)]
+    [InlineData("?quorum=true", false, 200)]
+    [InlineData("?quorum=yes", false, 400)]
+    public async Task Only_a_total_outage_counts_and_only_on_request(string query, bool isTotal, int status)
+    {
+        await using var listener = await Listener.StartAsync(
+            Listener.Settings with { Outage = () => ("bring them back", isTotal) });
+
+        var ready = await listener.SendAsync("GET", $"/health/ready{query}");
+
+        Assert.Equal((status, status == 503), (ready.Status, ready.Text.Contains("bring them back")));
+    }
+
+    [Theory]
+    [InlineData("/v0/entity?id=k")]
+    [InlineData("/v0/keys")]
+    [InlineData("/v0/entities?start=a")]
+    public async Task A_request_that_fails_in_an_outage_explains_it(string target)
+    {
+        await using var listener = await Listener.StartAsync(
+            Listener.Settings with { Outage = () => ("bring them back", false) });
+        listener.Front.Answer = _ => new NotEnoughReplicas(2, 1, 3, OutcomeUnknown: false, "node-b is down");
+
+        var answer = await listener.SendAsync("GET", target);
+
+        Assert.Equal(504, answer.Status);
+        Assert.Equal("node-b is down. bring them back", answer.Problem().GetProperty("detail").GetString());
     }
 
     [Fact]

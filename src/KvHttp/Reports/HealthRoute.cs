@@ -14,9 +14,21 @@ internal sealed class HealthRoute(HttpSettings settings, INodeHealth health)
         ? context.SendAsync(200, ContentTypes.Json, Live)
         : context.RefuseAsync(Problems.NotLive(health.Reason));
 
-    public ValueTask ReadyAsync(HttpContext context) => WhyNotReady() is { } reason
-        ? context.RefuseAsync(Problems.NotReady(reason, settings.RetryAfter))
-        : context.SendAsync(200, ContentTypes.Json, Ready);
+    /// <summary>
+    /// The quorum counts only on request: whoever starts nodes one after another waits for each to be ready alone.
+    /// </summary>
+    public ValueTask ReadyAsync(HttpContext context)
+    {
+        var quorum = context.Request.Query["quorum"].ToString();
+        if (quorum is not ("" or "true" or "false"))
+            return context.RefuseAsync(Problems.BadParameter(new("quorum", "quorum must be true or false")));
+        return (WhyNotReady() ?? (quorum is "true" ? WhyNoQuorum() : null)) is { } reason
+            ? context.RefuseAsync(Problems.NotReady(reason, settings.RetryAfter))
+            : context.SendAsync(200, ContentTypes.Json, Ready);
+    }
+
+    /// <summary>While some keys are served, a load balancer that dropped every node would fail those too.</summary>
+    private string? WhyNoQuorum() => settings.Outage() is { IsTotal: true } outage ? outage.Explanation : null;
 
     /// <summary>Looks twice: the reason has no meaning if the node has become ready meanwhile.</summary>
     private string? WhyNotReady()

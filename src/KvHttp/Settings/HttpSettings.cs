@@ -144,5 +144,8 @@ public sealed record HttpSettings
     /// <summary>The ring's identity now; 0 = it has none yet. Called for each request, from any thread.</summary>
     internal Func<ulong> RingIdentity { get; init; } = () => 0;
 
+    /// <summary>Why some keys, or all, have no majority now; null = all have one. Called from any thread.</summary>
+    internal Func<(string Explanation, bool IsTotal)?> Outage { get; init; } = () => null;
+
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 }

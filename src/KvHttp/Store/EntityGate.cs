@@ -93,8 +93,12 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
             _ => throw new InvalidOperationException($"unexpected reply from a coordinator: {outcome}"),
         };
         if (reply is NotEnoughReplicas)
+        {
             ticket.Limit?.CountFailed(_time.GetElapsedTime(0) - ticket.Began);
-        else if (reply is not (Unavailable or Unsupported))
+            return OutageNote.AddTo(reply, settings);
+        }
+
+        if (reply is not (Unavailable or Unsupported))
             ticket.Limit?.CountServed(ticket.Began, _time.GetElapsedTime(0), ticket.WasUnloaded);
         return reply;
     }

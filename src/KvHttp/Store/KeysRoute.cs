@@ -58,7 +58,7 @@ internal sealed class KeysRoute(
         var body = new ArrayBufferWriter<byte>();
         if (await ReadPageAsync(context, request with { Memory = lease }, body) is { } failure)
         {
-            await EntityReply.WriteAsync(context, request, failure, settings.TimeProvider);
+            await EntityReply.WriteAsync(context, request, OutageNote.AddTo(failure, settings), settings.TimeProvider);
             return;
         }
 

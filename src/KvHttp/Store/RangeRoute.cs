@@ -48,7 +48,7 @@ internal sealed class RangeRoute(
         var reply = await FirstAsync(context, request);
         if (reply is not RangeChunk first)
         {
-            await EntityReply.WriteAsync(context, request, reply, settings.TimeProvider);
+            await EntityReply.WriteAsync(context, request, OutageNote.AddTo(reply, settings), settings.TimeProvider);
             return;
         }
 

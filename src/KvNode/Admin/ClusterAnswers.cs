@@ -51,7 +51,7 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
         return cluster with
         {
             Moving = ring.IsMoving || awaitsZones || members.Any(member => member.Report?.Transfer is not null),
-            Warnings = WarningsOn(members),
+            Warnings = WarningsOn(members, from),
         };
     }
 
@@ -62,11 +62,13 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
         Copies = ring.State?.Header.Copies is { } copies ? RingCopies.TextOf(copies.Wanted) : null,
     };
 
-    private List<string>? WarningsOn(MemberReport[] members)
+    private List<string>? WarningsOn(MemberReport[] members, int from)
     {
         if (ring.State is not { } state)
             return null;
         var warnings = ZoneNotes.Of(ring, members).ToList();
+        if (Outage.Of(ring, from, node => !_members[node.Address].IsReachable) is { } outage)
+            warnings.Insert(0, outage.Explanation);
         var damaged = members.Select(member => member.Report).Where(report => report?.Storage.DamagedRows > 0);
         warnings.AddRange(damaged.Select(
             report => $"{report!.Address} has damaged entries. See docs/operate/troubleshoot.md, 'Damage on disk'"));

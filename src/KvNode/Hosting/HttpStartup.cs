@@ -11,6 +11,7 @@ using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Lifecycle;
 using KvNode.Membership;
+using KvNode.Peers;
 using KvNode.Remoting.Sockets;
 using KvNode.Requests;
 using KvNode.Ring;
@@ -177,6 +178,9 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         {
             NodesInRing = () => replication.Ring.Members.Length,
             RingIdentity = () => replication.Ring.State?.Identity ?? 0,
+            Outage = () => AbsentPeers.FindOutage(replication.Peers, settings.Replication.ConfiguredCopies) is { } found
+                ? (found.Explanation, found.IsTotal)
+                : null,
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
             Secure = Secure(),

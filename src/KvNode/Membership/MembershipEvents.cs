@@ -98,4 +98,10 @@ internal static class MembershipEvents
     [LogEvent(2223, "contacts", "seconds")]
     public const string SeeksRing =
         "asking {0} for its ring, for up to {1} s. Founders that still wait for each other do not answer";
+
+    [LogEvent(2224, "reason")]
+    public const string MajorityAbsent = "too many members are absent: {0}";
+
+    [LogEvent(2225)]
+    public const string MajorityBack = "every partition has a majority again";
 }

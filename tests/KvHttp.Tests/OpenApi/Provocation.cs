@@ -15,6 +15,8 @@ internal static class Provocation
             return await ProvokeRefusalAsync(method, path, problem);
         if (problem == "origin-not-allowed")
             return await ProvokeRebindingAsync(method, path);
+        if ((method, path) is ("DELETE", "/v0/keys"))
+            return await DeletionProvocation.ProvokeAsync(SettingsFor(problem), problem, HeadersFor(status, problem));
         if (path == "/v0/batch" && problem != "other-ring")
             return await BatchProvocation.ProvokeAsync(SettingsFor(problem), problem);
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
@@ -30,7 +32,7 @@ internal static class Provocation
             listener.Front.Answer = _ => new Written(new(1), 2, 3) { ExpiresAt = 1 };
         Prepare(listener, problem);
 
-        var target = path + (problem == "bad-parameter" ? "?limit=0" : "?id=k&start=k&seen=0000000000000001");
+        var target = path + (problem == "bad-parameter" ? "?limit=0&quorum=x" : "?id=k&start=k&seen=0000000000000001");
         var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
             && problem != "transfer-encoding-unsupported" ? "v" : null;
         if (method == "PATCH" && (status is "204" or "404" or "412" || problem == "bad-condition"))

@@ -1,0 +1,13 @@
+using KvHttp.Settings;
+using KvMessages.Client;
+
+namespace KvHttp.Store;
+
+/// <summary>A coordinator knows only which of its replicas failed, not that the ring lacks members.</summary>
+internal static class OutageNote
+{
+    public static ClientReply AddTo(ClientReply reply, HttpSettings settings) =>
+        reply is NotEnoughReplicas few && settings.Outage() is { } outage
+            ? few with { Detail = $"{few.Detail}. {outage.Explanation}" }
+            : reply;
+}
