@@ -13,7 +13,7 @@ imagePullSecrets: []
 nameOverride: ""
 fullnameOverride: ""
 
-# At least ring.founders; or 1 for development, or 0 to stop the ring.
+# At least 3; or 1 for development, or 0 to stop the ring.
 # Raising it joins nodes. Before lowering it, have the nodes leave the ring: docs/operate/kubernetes.md.
 replicas: 3
 
@@ -22,7 +22,7 @@ copies: 3
 
 # How a pod with an empty volume starts. Changing these restarts no pod.
 ring:
-  # How many pods, counted from 0, found the ring together. All others join it.
+  # How many pods, counted from 0, found the ring together, if there are so many. All others join it.
   founders: 3
   # auto = a founder joins the existing ring, or else waits for all founders to found one.
   # false = it only joins. true = it does not look for an existing ring first, as in a restore of all pods.
@@ -95,7 +95,7 @@ extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
 
-# Kubernetes refuses to change these after the installation.
+# To change these after the installation, see docs/operate/kubernetes.md, "Enlarging volumes".
 persistence:
   size: 10Gi
   # Empty = the cluster's default.

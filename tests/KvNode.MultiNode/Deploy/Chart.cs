@@ -75,6 +75,7 @@ internal sealed class Chart(string yaml)
             known[variable.Name] = variable.ValueFrom switch
             {
                 { FieldRef.FieldPath: "metadata.name" } => NameOf(pod),
+                { FieldRef.FieldPath: "metadata.labels['topology.kubernetes.io/zone']" } => $"{"abc"[pod % 3]}",
                 { SecretKeyRef: { } secret } => File.ReadAllText(Path.Combine(secrets![secret.Name], secret.Key)),
                 _ => Regex.Replace(variable.Value, @"\$\((\w+)\)", reference => known[reference.Groups[1].Value]),
             };

@@ -1,5 +1,6 @@
 using CliWrap;
 using CliWrap.Buffered;
+using CliWrap.Exceptions;
 using k8s;
 
 namespace KvNode.MultiNode.Deploy;
@@ -16,6 +17,7 @@ public sealed class ChartFoundingSpecs
     [InlineData("ring.bootstrap=false", 3)]
     [InlineData("replicas=0", 3)]
     [InlineData("replicas=1", 1)]
+    [InlineData("ring.founders=6", 3)]
     public async Task Only_a_single_replica_founds_alone_and_no_such_value_restarts_a_pod(string value, int founders)
     {
         var (usual, chart) = (await Chart.Render(), await Chart.Render($"--set={value}"));
@@ -23,6 +25,15 @@ public sealed class ChartFoundingSpecs
         Assert.Equal(founders, chart.EnvironmentOf(0)["RING_FOUNDERS"].Split(',').Length);
         Assert.Equal(
             KubernetesYaml.Serialize(usual.Set.Spec.Template), KubernetesYaml.Serialize(chart.Set.Spec.Template));
+    }
+
+    [Fact]
+    public async Task A_restore_of_all_pods_leaves_out_no_founder()
+    {
+        var refusal = await Assert.ThrowsAsync<CommandExecutionException>(
+            () => Chart.Render("--set=ring.founders=4,ring.bootstrap=true,ring.restoreFrom=/backups"));
+
+        Assert.Contains("must be at least ring.founders = 4", refusal.Message);
     }
 
     [Theory]

@@ -20,6 +20,7 @@ internal sealed class Cloud(Tenant tenant, Machines machines)
         Metadata = new() { Name = tenant.Name },
         Provisioner = "tests.example/zonal",
         VolumeBindingMode = "WaitForFirstConsumer",
+        AllowVolumeExpansion = true,
     });
 
     public Task<Placement> Until(Func<Placement, bool> condition, string what) =>

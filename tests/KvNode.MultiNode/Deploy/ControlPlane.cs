@@ -36,7 +36,7 @@ public sealed class ControlPlane : IAsyncLifetime
         Start(
             "kube-controller-manager",
             [
-                .. client, "--controllers=statefulset,disruption,persistentvolume-binder,cronjob",
+                .. client, "--controllers=statefulset,disruption,persistentvolume-binder,cronjob,garbagecollector",
                 "--pvclaimbinder-sync-period=1s", "--concurrent-cron-job-syncs=1",
             ]);
     }

@@ -2,8 +2,13 @@
 {{- if eq (toString .Values.enabled) "false" -}}
 {{- fail (printf "enabled=false takes effect only in a dependency with 'condition: %s.enabled'" .Chart.Name) -}}
 {{- end -}}
-{{- if and (gt (int .Values.replicas) 1) (lt (int .Values.replicas) (int .Values.ring.founders)) -}}
-{{- fail (printf "replicas = %v: must be at least ring.founders = %v, or 1 for development, or 0 to stop all nodes" .Values.replicas .Values.ring.founders) -}}
+{{- $replicas := int .Values.replicas -}}
+{{- if eq $replicas 2 -}}
+{{- fail "replicas = 2: must be at least 3, or 1 for development, or 0 to stop all nodes" -}}
+{{- end -}}
+{{- $restoresAll := and .Values.ring.restoreFrom (eq (toString .Values.ring.bootstrap) "true") -}}
+{{- if and $restoresAll (gt $replicas 1) (lt $replicas (int .Values.ring.founders)) -}}
+{{- fail (printf "replicas = %d: must be at least ring.founders = %v in a restore of all pods, or some backups are left out" $replicas .Values.ring.founders) -}}
 {{- end -}}
 {{- range $label, $_ := .Values.podLabels -}}
 {{- if hasKey (include "akka-kv.selector" $ | fromYaml) $label -}}
@@ -12,9 +17,12 @@
 {{- end -}}
 {{- end -}}
 
-{{/* Only a single replica founds a ring alone. Once it has grown, an emptied pod 0 needs the others again. */}}
+{{/*
+At most the pods that exist, since a ring may shrink below the size at which it was founded. So only a single replica
+founds a ring alone. Once it has grown, an emptied pod 0 needs the others again.
+*/}}
 {{- define "akka-kv.founders" -}}
-{{- range $i := until (ternary 1 (int .Values.ring.founders) (eq (int .Values.replicas) 1)) -}}
+{{- range $i := until (min .Values.ring.founders (.Values.replicas | default .Values.ring.founders) | int) -}}
 {{ if $i }},{{ end }}{{ include "akka-kv.name" $ }}-{{ $i }}.{{ include "akka-kv.domain" $ }}:4053
 {{- end -}}
 {{- end -}}

@@ -1,4 +1,5 @@
 {{- include "akka-kv.checkValues" . }}
+{{- include "akka-kv.checkChanges" . }}
 {{- $noImage := "set image.repository and image.tag to an image built from deploy/Dockerfile" }}
 {{- $secret := include "akka-kv.secret" . }}
 {{- $zoneSource := include "akka-kv.zoneSource" . }}
@@ -108,8 +109,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # Not ready while every request would fail. Pods start in parallel and resolve each other regardless.
           readinessProbe:
-            httpGet: {path: /health/ready, port: http}
+            httpGet: {path: "/health/ready?quorum=true", port: http}
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 2
