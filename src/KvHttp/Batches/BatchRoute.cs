@@ -60,7 +60,7 @@ internal sealed class BatchRoute
         else if (new BatchParser(_settings, common).Parse(body, charset, out var operations) is { } malformed)
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)
-            await context.RefuseAsync(refusal);
+            await RefuseAllAsync(context, operations, refusal);
         else
             await RunAsync(context, operations, memory, left);
     }
@@ -81,9 +81,20 @@ internal sealed class BatchRoute
     {
         var (results, refusal) = await _runner.RunAsync(context, operations, memory, left);
         if (refusal is not null)
-            await context.RefuseAsync(refusal);
-        else
-            await SendAsync(context, results, memory.ResultSize);
+        {
+            await RefuseAllAsync(context, operations, refusal);
+            return;
+        }
+
+        BatchLoad.AddRun(context, operations, results);
+        await SendAsync(context, results, memory.ResultSize);
+    }
+
+    private static ValueTask RefuseAllAsync(
+        HttpContext context, IReadOnlyList<BatchOperation> operations, ProblemDocument problem)
+    {
+        BatchLoad.AddRefused(context, operations, problem.Status);
+        return context.RefuseAsync(problem);
     }
 
     private async Task SendAsync(HttpContext context, BatchResult[] results, long size)

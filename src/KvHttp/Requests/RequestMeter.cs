@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using KvHttp.Responses;
 using KvHttp.Traffic;
 using KvMessages.Admin;
+using KvMessages.Sampling;
 using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Requests;
@@ -29,7 +30,7 @@ internal sealed class RequestMeter
     /// <param name="time">The same provider that the exchanges and the recorder use.</param>
     public RequestMeter(TimeProvider time, TrafficRecorder traffic, Meter meter)
     {
-        (_time, _traffic) = (time, traffic);
+        (_time, _traffic, Load) = (time, traffic, traffic.Load);
         _ofStore = Durations.Histogram(
             meter, "kv.request.duration", "Duration of a store request, from headers to response.");
         _ofHttp = Durations.Histogram(
@@ -44,10 +45,17 @@ internal sealed class RequestMeter
             "kv.requests.in_flight", () => traffic.InFlight, "{request}", "Store requests in flight.");
     }
 
+    public LoadTap Load { get; }
+
     public void Begin(Exchange exchange)
     {
         if (exchange.Operation is null)
+        {
+            if (exchange.Route is ServerEvents.Route && Load.IsOpen)
+                Load.AddWatch(exchange.Context);
             return;
+        }
+
         _traffic.Begin();
         exchange.Span = RequestSpan.Begin(exchange);
     }
@@ -64,6 +72,8 @@ internal sealed class RequestMeter
         var took = _time.GetElapsedTime(exchange.BeganAt, now);
         RecordHttp(exchange, took.TotalSeconds);
         RequestSpan.End(exchange);
+        if (Load.IsOpen)
+            Load.AddAnswered(exchange.Context, exchange.Route);
         if (exchange.Operation is not { } operation)
             return;
         var outcome = exchange.HasFailed ? Outcome.Failed : Outcomes.Of(exchange.Context.Response.StatusCode);

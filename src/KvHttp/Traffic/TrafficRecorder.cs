@@ -1,4 +1,5 @@
 using KvMessages.Admin;
+using KvMessages.Sampling;
 
 namespace KvHttp.Traffic;
 
@@ -31,6 +32,9 @@ public sealed class TrafficRecorder : ITraffic
     }
 
     public int InFlight => Volatile.Read(ref _inFlight);
+
+    /// <summary>Counts by key and client, but only while somebody asks.</summary>
+    internal LoadTap Load { get; } = new();
 
     public TrafficReport Report()
     {

@@ -1,3 +1,5 @@
+using KvMessages.Sampling;
+
 namespace KvMessages.Admin;
 
 /// <summary>
@@ -59,4 +61,7 @@ public sealed record NodeReport
 
     /// <summary>The other nodes of the ring, as this one sees them.</summary>
     public required IReadOnlyList<PeerReport> Peers { get; init; }
+
+    /// <summary>Null unless asked for. Never in the report's JSON, which the role monitor may read.</summary>
+    internal LoadSample? Load { get; init; }
 }

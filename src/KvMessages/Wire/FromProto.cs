@@ -56,12 +56,18 @@ internal static class FromProto
         proto.HasLiveAt ? proto.LiveAt : null, Valid.Limit(proto.MaxEntries), Valid.Limit(proto.MaxBytes))
     {
         KeysOnly = proto.KeysOnly,
+        WantsSizes = proto.WantsSizes,
+        Abridgement = ScanFields.AbridgementOf(proto),
         Ring = proto.Ring,
         Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };
 
     public static ScannedPage Map(Proto.ScannedPage proto, List<Entry> entries) =>
-        new(entries, proto.HasNext ? Valid.Key(proto.Next.Span) : null);
+        new(entries, proto.HasNext ? Valid.Key(proto.Next.Span) : null)
+        {
+            Sizes = ScanFields.SizesOf(proto, entries.Count),
+            Omissions = ScanFields.OmissionsOf(proto, entries.Count),
+        };
 
     public static Superseded Map(Proto.Superseded proto) => new(Valid.Version(proto.Version), proto.MayHaveBeenShown)
     {
@@ -129,8 +135,9 @@ internal static class FromProto
     {
         try
         {
-            return JsonSerializer.Deserialize(proto.Json.Span, AdminJson.Default.NodeReport)
+            var report = JsonSerializer.Deserialize(proto.Json.Span, AdminJson.Default.NodeReport)
                 ?? throw new SerializationException("invalid NodeReport: null");
+            return proto.Load is { } load ? report with { Load = LoadFormat.Read(load) } : report;
         }
         catch (JsonException cause)
         {

@@ -107,7 +107,7 @@ internal static class MessageFormat
         "HP" => new HintsPlease(Valid.Node(Parse<Proto.HintsPlease>(bytes).Node)),
         "HD" => FromProto.Map(Parse<Proto.HintsDelivered>(bytes)),
         "PC" => FromProto.Map(Parse<Proto.PeerCluster>(bytes)),
-        "DN" => DescribeNode.Instance,
+        "DN" => LoadFormat.Read(Parse<Proto.DescribeNode>(bytes)),
         "NR" => FromProto.Map(Parse<Proto.NodeReport>(bytes)),
         "PL" => new Parcel(bytes),
         "RP" => RepairRequestFormat.Read(Parse<Proto.RepairReplica>(bytes, out var entries), entries, now),

@@ -27,8 +27,7 @@ internal static class ToProto
         ReplicaFailed failed => FailureFormat.Write(failed),
         OtherRing other => new Proto.OtherRing { Ring = other.Ring, Id = other.Id, Identity = other.Identity },
         ScanPage scan => Map(scan, now),
-        ScannedPage { Next: { } next } => new Proto.ScannedPage { Next = Wrap(next) },
-        ScannedPage => new Proto.ScannedPage(),
+        ScannedPage page => ScanFields.Write(page),
         Entry entry => Map(entry),
         FlushedUpTo flushed => new Proto.FlushedUpTo { Table = flushed.TableId },
         EventRefused refused => new Proto.EventRefused { SequenceNr = refused.SequenceNr },
@@ -39,7 +38,7 @@ internal static class ToProto
         RingNews news => Map(news),
         HintsPlease please => new Proto.HintsPlease { Node = please.Node },
         HintsDelivered delivered => new Proto.HintsDelivered { Node = delivered.Node, Count = (uint)delivered.Count },
-        DescribeNode => new Proto.DescribeNode(),
+        DescribeNode describe => LoadFormat.Write(describe),
         NodeReport report => Map(report),
         RepairReplica repair => RepairRequestFormat.Write(repair, now),
         PurgeReplica purge => RepairRequestFormat.Write(purge, now),
@@ -140,8 +139,11 @@ internal static class ToProto
             MaxEntries = (uint)scan.MaxEntries,
             MaxBytes = (uint)scan.MaxBytes,
             KeysOnly = scan.KeysOnly,
+            WantsSizes = scan.WantsSizes,
             Ring = scan.Ring,
         };
+        if (scan.Abridgement is { } abridgement)
+            ScanFields.Write(abridgement, proto);
         if (scan.LiveAt is { } liveAt)
             proto.LiveAt = liveAt;
         if (TimeoutOf(scan, now) is { } timeout)
@@ -196,8 +198,11 @@ internal static class ToProto
         WantsAnswer = cluster.WantsAnswer,
     };
 
-    private static Proto.NodeReport Map(NodeReport report) =>
-        new() { Json = Wrap(JsonSerializer.SerializeToUtf8Bytes(report, AdminJson.Default.NodeReport)) };
+    private static Proto.NodeReport Map(NodeReport report) => new()
+    {
+        Json = Wrap(JsonSerializer.SerializeToUtf8Bytes(report, AdminJson.Default.NodeReport)),
+        Load = report.Load is { } load ? LoadFormat.Write(load) : null,
+    };
 
     /// <summary>Milliseconds until the deadline, rounded down; null = there is no deadline.</summary>
     public static uint? TimeoutOf(ReplicaRequest request, TimeSpan now) => request.Deadline == TimeSpan.MaxValue

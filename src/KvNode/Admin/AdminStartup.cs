@@ -52,11 +52,12 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
             Time = node.Time,
         }).Create();
         var moves = new MoveSources(repair, gossiper, settings);
+        var sampling = new RingSampling(node.Remoting, settings, repair.Context.Shared, TopCommand.Grace);
         Command[] more =
         [
             .. new MemberCommands(moves).Create(), new ZonesCommand(moves).Create(), new PlanCommand(moves).Create(),
             .. new MoveCommands(moves).Create(), new CanStopCommand(moves).Create(),
-            new AcceptLossCommand(moves, entries).Create(),
+            new AcceptLossCommand(moves, entries).Create(), new TopCommand(sampling).Create(),
         ];
         foreach (var command in more)
             store.Add(command);

@@ -24,7 +24,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
     {
         foreach (var member in _answers.Missing)
         {
-            if (ReasonNotToAsk(shared.Peers.FindOther(member.Address)) is { } reason)
+            if (ReasonNotToAsk(shared.Peers.FindOther(member.Address), settings) is { } reason)
                 _answers.Fail(member.Address, reason);
             else
                 remoting.Resolve(member.Address, Reporter.Name).Tell(DescribeNode.Instance, Self);
@@ -67,7 +67,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
     /// Skips a peer that is both down and silent, since it would delay the report until the deadline. A peer that is
     /// marked down only for being slow can still answer.
     /// </summary>
-    private string? ReasonNotToAsk(Peer? peer) => peer?.Silence >= settings.ReportTimeout
+    internal static string? ReasonNotToAsk(Peer? peer, AdminSettings admin) => peer?.Silence >= admin.ReportTimeout
         && peer.Condition is { State: HealthState.Open, Reason: var reason } ? reason : null;
 
     private string ReasonOfSilence(Peer? peer) =>

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Admin;
+using KvNode.Admin.Top;
 using KvNode.Lifecycle;
 using KvNode.Requests;
 using KvNode.Settings;
@@ -27,6 +28,9 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
     {
         switch (message)
         {
+            case DescribeNode { SampleFor.Ticks: > 0 } sampled:
+                StartSample(sampled.SampleFor);
+                break;
             case DescribeNode:
                 Sender.Tell(self.Now(), Self);
                 break;
@@ -62,6 +66,12 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
 
     private bool IsLastFresh => _last?.Ring.Version == shared.Ring.Version.ToString("x16", null)
         && shared.Time.GetElapsedTime(_lastAt) < settings.ShareReportFor;
+
+    private void StartSample(TimeSpan duration)
+    {
+        var describe = new Func<NodeReport>(self.Now);
+        Context.ActorOf(Props.Create(() => new LoadSampler(node, duration, Sender, describe)));
+    }
 
     private void Share(ClusterReport report)
     {

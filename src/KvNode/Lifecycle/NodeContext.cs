@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Akka.Actor;
 using KvMessages.Client;
+using KvMessages.Sampling;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Lifecycle;
@@ -16,6 +17,9 @@ internal sealed record NodeContext(
     public NodeStop Stop => NodeStop.Of(System);
 
     public JournalBacklog Backlog { get; } = new();
+
+    /// <summary>Where the listener's requests can be sampled.</summary>
+    public LoadTap Load { get; init; } = new();
 
     /// <summary>Bounds the values of the requests that this node coordinates.</summary>
     public MemoryBudget ClientMemory { get; init; } = new(long.MaxValue);

@@ -3,6 +3,7 @@ using KvMessages.Admin;
 using KvMessages.Peer;
 using KvMessages.Repair;
 using KvMessages.Replica;
+using KvMessages.Sampling;
 using KvMessages.Wire;
 
 namespace KvMessages.Tests.Wire;
@@ -178,7 +179,15 @@ internal static class Samples
             KnowsReceiver: true, WantsAnswer: true),
         ["Parcel"] = ParcelOf((1u, new ReadReplica(Key)), (2u, new Held(Value))),
         ["DescribeNode"] = DescribeNode.Instance,
+        ["DescribeNode.sample"] = new DescribeNode { SampleFor = TimeSpan.FromSeconds(5) },
         ["NodeReport"] = Report,
+        ["NodeReport.declined"] = Report with { Load = LoadSample.Declined },
+        ["NodeReport.load"] = Report with
+        {
+            Load = new LoadSample(
+                new(9, 8, 7, 300), new([new(new("key", "k\u00e9"), new(1, 2, 3, 4), 5)], 6),
+                new([new(new("shop", "::1"), new(9, 8, 7, 300), 0)], 0)),
+        },
         ["NodeReport.reason"] = Report with { State = "starting", Reason = "the clock is wrong" },
         ["NodeReport.least"] = Report with { Url = null, Peers = [], Hints = new HintReport(0, 0, 0, []) },
     };
@@ -238,5 +247,6 @@ internal static class Samples
         return writer.Take(askedBy: 9, sent: 1_000, taken: 500);
     }
 
-    private static string Text(NodeReport report) => JsonSerializer.Serialize(report, AdminJson.Default.NodeReport);
+    private static string Text(NodeReport report) =>
+        JsonSerializer.Serialize(report, AdminJson.Default.NodeReport) + JsonSerializer.Serialize(report.Load);
 }

@@ -1,0 +1,59 @@
+using System.Runtime.Serialization;
+using KvMessages.Admin;
+using KvMessages.Sampling;
+
+namespace KvMessages.Wire;
+
+/// <summary>Maps the request for a <see cref="LoadSample"/>, and the sample, to kv.proto and back.</summary>
+internal static class LoadFormat
+{
+    public static Proto.DescribeNode Write(DescribeNode request) =>
+        new() { SampleMs = (uint)request.SampleFor.TotalMilliseconds };
+
+    public static DescribeNode Read(Proto.DescribeNode proto) => proto.SampleMs == 0
+        ? DescribeNode.Instance
+        : new DescribeNode { SampleFor = TimeSpan.FromMilliseconds((long)proto.SampleMs) };
+
+    public static Proto.LoadSample Write(LoadSample sample) => new()
+    {
+        Total = Write(sample.Total),
+        Keys = Write(sample.Keys),
+        Clients = Write(sample.Clients),
+        IsDeclined = sample.IsDeclined,
+    };
+
+    public static LoadSample Read(Proto.LoadSample proto) =>
+        new(Read(proto.Total), Read(proto.Keys), Read(proto.Clients)) { IsDeclined = proto.IsDeclined };
+
+    private static Proto.Ranking Write(Ranking ranking) =>
+        new() { Rows = { ranking.Rows.Select(row => Write(row)) }, Unlisted = (ulong)ranking.Unlisted };
+
+    private static Proto.LoadRow Write(LoadRow row) => new()
+    {
+        Kind = row.Name.Kind,
+        Text = row.Name.Text,
+        Counts = Write(row.Counts),
+        Uncounted = (ulong)row.Uncounted,
+    };
+
+    private static Proto.LoadCounts Write(LoadCounts counts) => new()
+    {
+        Reads = (ulong)counts.Reads,
+        Writes = (ulong)counts.Writes,
+        Refused = (ulong)counts.Refused,
+        ByteCount = (ulong)counts.Bytes,
+    };
+
+    private static Ranking Read(Proto.Ranking? proto) =>
+        proto is null ? Ranking.Empty : new Ranking([.. proto.Rows.Select(row => Read(row))], Count(proto.Unlisted));
+
+    private static LoadRow Read(Proto.LoadRow proto) =>
+        new(new LoadName(proto.Kind, proto.Text), Read(proto.Counts), Count(proto.Uncounted));
+
+    private static LoadCounts Read(Proto.LoadCounts? proto) => proto is null
+        ? default
+        : new LoadCounts(Count(proto.Reads), Count(proto.Writes), Count(proto.Refused), Count(proto.ByteCount));
+
+    private static long Count(ulong count) =>
+        count <= long.MaxValue ? (long)count : throw new SerializationException($"a sample has the count {count}");
+}
