@@ -77,9 +77,9 @@ public sealed class BackupTests : IDisposable
         var backup = "bwrap --ro-bind / / --dev /dev --bind backups \"$PWD/backups\" "
             + $"akka-kv backup --data '{cluster[0].DataFolder}'";
 
-        Assert.Contains(" 1 entries", await shell.Run($"{backup} --to backups/running >&2"));
+        Assert.Contains(" 1 entry,", await shell.Run($"{backup} --to backups/running >&2"));
         await cluster[0].Kill();
-        Assert.Contains(" 1 entries", await shell.Run($"{backup} --to backups/killed >&2"));
+        Assert.Contains(" 1 entry,", await shell.Run($"{backup} --to backups/killed >&2"));
 
         Assert.Empty(await shell.Run("find backups/running backups/killed -perm /077 >&2"));
     }

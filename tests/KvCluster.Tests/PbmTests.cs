@@ -39,7 +39,7 @@ public sealed class PbmTests
         Assert.Contains("Flushed", await Run(cluster[0], "kv", "flush"), StringComparison.Ordinal);
         using var folder = new TestFolder();
         var backup = Path.Combine(folder.Path, "backup");
-        Assert.Contains("1 entries", await Run(cluster[0], "kv", "backup", "--to", backup), StringComparison.Ordinal);
+        Assert.Contains(" 1 entry,", await Run(cluster[0], "kv", "backup", "--to", backup), StringComparison.Ordinal);
         Assert.True(File.Exists(Path.Combine(backup, "backup.json")));
 
         await cluster[2].Kill();

@@ -16,7 +16,7 @@ internal static partial class BackupLog
 
     [LoggerMessage(
         23, LogLevel.Information,
-        "Restored the backup {Backup} of node {Node}, taken at {Time:O}: {Entries} entries")]
+        "Restored the backup {Backup} of node {Node}, taken at {Time:O}; entries: {Entries}")]
     public static partial void Restored(ILogger log, string backup, string node, DateTimeOffset time, long entries);
 
     [LoggerMessage(

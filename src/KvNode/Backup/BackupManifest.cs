@@ -110,7 +110,8 @@ internal sealed record BackupManifest(
     /// <param name="folder">The backup folder.</param>
     public string Describe(string folder) => string.Create(
         CultureInfo.InvariantCulture,
-        $"{folder}: the node {Node} at {Time:O}, {Entries} entries, {Size} bytes in {Files.Count} files");
+        $"{folder}: the node {Node} at {Time:O}, {Entries} {(Entries == 1 ? "entry" : "entries")}, "
+        + $"{Size} bytes in {Files.Count} {(Files.Count == 1 ? "file" : "files")}");
 
     /// <exception cref="IOException">It cannot be written.</exception>
     public void Write(string folder) =>
