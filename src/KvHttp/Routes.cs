@@ -2,6 +2,7 @@ using KvHttp.Access;
 using KvHttp.Batches;
 using KvHttp.Load;
 using KvHttp.Metrics;
+using KvHttp.Prefixes;
 using KvHttp.Reports;
 using KvHttp.Requests;
 using KvHttp.Responses;
@@ -35,6 +36,8 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var batch = new BatchRoute(settings, grants, batches, admission, discards);
         var range = new RangeRoute(settings, grants, node.Front, admission, log);
         var keys = new KeysRoute(settings, grants, node.Front, admission, log);
+        var lister = new PrefixLister(settings, node.Front, admission, log);
+        var deletion = new DeletionRoute(settings, grants, lister, batches, node.Memory, node.Meter);
         var admin = new AdminRoute(settings, grants, node.Reporter, node.Health, log);
         var watch = new WatchRoute(settings, grants, node.Front, admission, log, stopping);
         var health = new HealthRoute(settings, node.Health);
@@ -44,7 +47,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         MapStore("/v0/entity", entity.HandleAsync).Require(Role.Read);
         MapStore("/v0/batch", batch.HandleAsync).Require(Role.Read);
         MapStore("/v0/entities", RoutePolicies.GetOrHead(range.HandleAsync)).Require(Role.Read);
-        MapStore("/v0/keys", RoutePolicies.GetOrHead(keys.HandleAsync)).Require(Role.Read);
+        MapStore("/v0/keys", RoutePolicies.ReadOrDelete(keys.HandleAsync, deletion.HandleAsync)).Require(Role.Read);
         MapStore(ServerEvents.Route, RoutePolicies.GetOrHead(watch.HandleAsync)).Require(Role.Read);
         Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync)).Require(Role.Monitor);
         Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync)).Require(Role.Read);

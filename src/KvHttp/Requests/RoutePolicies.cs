@@ -12,6 +12,15 @@ internal static class RoutePolicies
             ? route(context)
             : context.RefuseAsync(Problems.MethodNotAllowed(context.Request.Method, "GET, HEAD"));
 
+    public static Func<HttpContext, ValueTask> ReadOrDelete(
+        Func<HttpContext, ValueTask> read, Func<HttpContext, ValueTask> delete) =>
+        context => context.Request.Method switch
+        {
+            "GET" or "HEAD" => read(context),
+            "DELETE" => delete(context),
+            var other => context.RefuseAsync(Problems.MethodNotAllowed(other, "GET, HEAD, DELETE")),
+        };
+
     /// <summary>Refuses a request that names another ring than its response does.</summary>
     public static Func<HttpContext, ValueTask> OwnRing(Func<HttpContext, ValueTask> route) => context =>
     {

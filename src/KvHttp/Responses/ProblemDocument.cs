@@ -49,6 +49,12 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The longest value taken, in bytes.</summary>
     public int? MaxValueSize { get; init; }
 
+    /// <summary>The keys of a prefix that this request has deleted.</summary>
+    public int? Deleted { get; init; }
+
+    /// <summary>Those whose deletes have an unknown outcome.</summary>
+    public string[]? Unconfirmed { get; init; }
+
     /// <summary>The <c>Retry-After</c> header of a 429 or 503.</summary>
     [JsonIgnore]
     public TimeSpan? RetryAfter { get; init; }

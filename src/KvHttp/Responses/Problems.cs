@@ -182,6 +182,24 @@ internal static class Problems
         Kind + "results-too-large", "Results Too Large", 413,
         $"the values read have reached {maxSize} bytes (kv.batch.max-result-size): request this key again");
 
+    public static readonly ProblemDocument DeletionHasCondition = new(
+        Kind + "condition-unsupported", "Condition Unsupported", 400,
+        "the deletion of a prefix takes no condition: omit the header, or send conditional deletes in a batch");
+
+    public static readonly ProblemDocument DeletionHasBody = new(
+        Kind + "body-unsupported", "Body Unsupported", 400,
+        "the deletion of a prefix has no body: send prefix, after and limit in the query");
+
+    public static ProblemDocument PartlyDeleted(PageDeletion page, int keys, ProblemDocument cause) => new(
+        Kind + "partly-deleted", "Partly Deleted", 504,
+        $"of this page's {keys} keys, {page.Deleted} were deleted and {page.Unconfirmed.Count} are unconfirmed "
+        + $"({cause.Detail}): delete the unconfirmed keys, and repeat the request")
+    {
+        Outcome = "unknown",
+        Deleted = page.Deleted,
+        Unconfirmed = [.. page.Unconfirmed.Select(key => key.ToString())],
+    };
+
     public static ProblemDocument MediaTypeUnsupported(string detail) =>
         new(Kind + "media-type-unsupported", "Media Type Unsupported", 415, detail);
 

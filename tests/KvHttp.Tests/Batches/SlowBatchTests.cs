@@ -140,11 +140,12 @@ public sealed class SlowBatchTests : IAsyncLifetime
     private Task StartedAsync(int count) =>
         Eventually.Holds(() => _listener.Front.Requests.Count == count, $"{count} operations have started");
 
-    private async Task AnswerAsync(int from, int to, Func<ClientRequest, object?> answer)
+    private async Task AnswerAsync(int first, int end, Func<ClientRequest, object?> answer)
     {
-        await StartedAsync(to);
+        await StartedAsync(end);
         _time.Advance(Trip);
-        foreach (var (request, asker) in _listener.Front.Requests.Zip(_listener.Front.Askers).Take(from..to).ToList())
+        var front = _listener.Front;
+        foreach (var (request, asker) in front.Requests.Zip(front.Askers).Take(first..end).ToList())
             asker.Tell(answer(request));
     }
 }

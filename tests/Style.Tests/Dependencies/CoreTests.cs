@@ -22,7 +22,7 @@ public sealed class CoreTests
         "StartChecks", "StartFacts", "Verdict",
         "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
         "ZoneChecks", "ZoneNotes", "ZoneOverview", "Outage",
-        "ReadWindow", "PageDeletion",
+        "ReadWindow", "PrefixPage",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Sighting", "Counter", "Sums", "Precheck", "Claim",
         "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
@@ -30,6 +30,7 @@ public sealed class CoreTests
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",
+        "FolderRule", "PageDraft", "MergeSource", "RangeMerge",
     ];
 
     [Theory]

@@ -1,0 +1,138 @@
+using System.Buffers;
+using System.Diagnostics.Metrics;
+using System.Text.Json;
+using KvHttp.Access;
+using KvHttp.Batches;
+using KvHttp.Load;
+using KvHttp.Queries;
+using KvHttp.Requests;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using KvHttp.Traffic;
+using KvMessages;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Http;
+
+namespace KvHttp.Prefixes;
+
+/// <summary>
+/// <c>DELETE /v0/keys</c>: lists one page of a prefix, and deletes its keys as a batch. <see cref="PrefixPage"/>
+/// decides where the client may go on.
+/// </summary>
+internal sealed class DeletionRoute
+{
+    private readonly HttpSettings _settings;
+    private readonly GrantCheck _grants;
+    private readonly PrefixLister _lister;
+    private readonly BatchRunner _batches;
+    private readonly MemoryBudget _memory;
+    private readonly EntityCheck _entities;
+    private long _deleted;
+
+    public DeletionRoute(
+        HttpSettings settings, GrantCheck grants, PrefixLister lister, BatchRunner batches, MemoryBudget memory,
+        Meter meter)
+    {
+        (_settings, _grants, _lister, _batches, _memory) = (settings, grants, lister, batches, memory);
+        _entities = new EntityCheck(settings);
+        meter.CreateObservableCounter(
+            "kv.prefix.deletes", () => Volatile.Read(ref _deleted), "{key}", "Keys deleted by their prefix.");
+    }
+
+    public ValueTask HandleAsync(HttpContext context)
+    {
+        var parameters = context.Request.QueryString.Value;
+        if (DeletionQuery.Parse(parameters, _settings.MaxListingLimit, out var query) is { } error)
+            return context.RefuseAsync(Problems.BadParameter(error));
+        // Whoever may write the prefix as a key may write all keys that begin with it.
+        if ((CheckHeaders(context.Request.Headers) ?? _grants.Check(context, query.Prefix, writes: true)) is { } unfit)
+            return context.RefuseAsync(unfit);
+        if (_entities.Resolve(Operation.Delete, default, out var delete) is { } notReady)
+            return context.RefuseAsync(notReady);
+
+        var exchange = Exchange.Of(context);
+        exchange.Span = RequestSpan.Begin(exchange);
+        var listing = PrefixPage.RequestOf(
+            query.Prefix, query.After, query.Limit, Quorum.Majority(delete.Quorum.From), _settings.RangePageTimeout);
+        return AnswerAsync(context, listing, delete);
+    }
+
+    /// <summary>A condition or a body may be meant to spare keys, so neither is ignored.</summary>
+    private static ProblemDocument? CheckHeaders(IHeaderDictionary headers)
+    {
+        if (WriteConditions.AreIn(headers) || headers.IfModifiedSince.Count + headers.IfRange.Count > 0)
+            return Problems.DeletionHasCondition;
+        if (headers.ContentLength > 0 || headers.TransferEncoding.Count > 0)
+            return Problems.DeletionHasBody;
+        return BatchExpiry.In(headers) is null
+            ? Problems.BadParameter(new(BatchExpiry.Header, $"{BatchExpiry.Header} must be in Unix milliseconds"))
+            : null;
+    }
+
+    private static DeleteOutcome OutcomeOf(BatchResult result) => result.Problem switch
+    {
+        null => DeleteOutcome.Deleted,
+        { Outcome: "not-applied" } => DeleteOutcome.NotApplied,
+        _ => DeleteOutcome.Unknown,
+    };
+
+    private static ProblemDocument NothingDeleted(ProblemDocument cause) =>
+        cause.WithDetail($"nothing was deleted: {cause.Detail}") with { Outcome = "not-applied", Deleted = 0 };
+
+    private static ReadOnlyMemory<byte> JsonOf(PageDeletion deletion)
+    {
+        var body = new ArrayBufferWriter<byte>();
+        using var json = new Utf8JsonWriter(body, EntryJson.Options);
+        json.WriteStartObject();
+        json.WriteNumber("deleted"u8, deletion.Deleted);
+        if (deletion.Next is { } next)
+            json.WriteString("next"u8, next.Utf8.Span);
+        json.WriteEndObject();
+        json.Flush();
+        return body.WrittenMemory;
+    }
+
+    private async ValueTask AnswerAsync(HttpContext context, RangeEntities listing, EntityOptions delete)
+    {
+        using var memory = new BatchMemory(_settings, _memory);
+        var (page, unlisted) = await _lister.ListAsync(context, listing, memory.Body);
+        if (page is null)
+        {
+            await context.RefuseAsync(NothingDeleted(unlisted!));
+            return;
+        }
+
+        BatchOperation[] deletes = [.. page.Keys.Select(key => new BatchOperation(delete with { Key = key }, default))];
+        var (results, refusal) = await _batches.RunAsync(context, deletes, memory, delete.Timeout);
+        if (refusal is not null)
+        {
+            BatchLoad.AddRefused(context, deletes, refusal.Status);
+            await context.RefuseAsync(NothingDeleted(refusal));
+            return;
+        }
+
+        BatchLoad.AddRun(context, deletes, results);
+        await SendAsync(context, page.Settle(Array.ConvertAll(results, OutcomeOf)), results);
+    }
+
+    private async ValueTask SendAsync(HttpContext context, PageDeletion deletion, BatchResult[] results)
+    {
+        Interlocked.Add(ref _deleted, deletion.Deleted);
+        // Also after a failure, whose cause may be that the client has misjudged this node's clock.
+        BatchExpiry.TellTime(context.Response, _settings.TimeProvider);
+        if (!deletion.HasFailed)
+        {
+            await context.SendAsync(200, ContentTypes.Json, JsonOf(deletion));
+            return;
+        }
+
+        var cause = results.First(result => result.Problem is not null).Problem!;
+        var problem = deletion is { Deleted: 0, Unconfirmed.Count: 0 }
+            ? NothingDeleted(cause)
+            : Problems.PartlyDeleted(deletion, results.Length, cause);
+        using var transfer = new SlowTransfer(_memory, _settings, problem.Json.Length);
+        await using var cutOff = transfer.CutOff.Register(context.Abort);
+        await context.RefuseAsync(problem);
+    }
+}
