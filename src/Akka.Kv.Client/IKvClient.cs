@@ -1,3 +1,4 @@
+using Akka.Kv.Client.Prefixes;
 using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client;
@@ -45,6 +46,25 @@ public interface IKvClient
     /// <exception cref="KvException">Any other type: it was not applied.</exception>
     Task<KvWriteResult> TryDeleteAsync(
         string key, KvCondition condition, CancellationToken cancellationToken = default);
+
+    /// <summary>Deletes all keys under a prefix, a page at a time. It is not atomic.</summary>
+    /// <remarks>
+    /// A key that is written meanwhile may stay or go. By default it calls <see cref="ListKeysAsync"/> and
+    /// <see cref="BatchAsync"/>, as a <see cref="KvClient"/> does with nodes of an earlier release.
+    /// </remarks>
+    /// <param name="prefix">The keys' beginning. It must not be empty.</param>
+    /// <param name="progress">Gets the count so far, whenever it has grown.</param>
+    /// <param name="cancellationToken">Ends the call. Deleted keys stay deleted.</param>
+    /// <returns>The number of confirmed deletes. If an answer was lost, more keys are gone.</returns>
+    /// <exception cref="ArgumentException">The prefix is empty, or no valid key.</exception>
+    /// <exception cref="KvOutcomeUnknownException">Some keys may be gone. Repeat the call for the rest.</exception>
+    /// <exception cref="KvException">Any other type: nothing was deleted.</exception>
+    Task<long> DeletePrefixAsync(
+        string prefix, IProgress<long>? progress = null, CancellationToken cancellationToken = default)
+    {
+        var deletion = new PrefixDeletion(prefix, progress, ListKeysAsync, BatchAsync);
+        return deletion.RunAsync(() => deletion.ListAndDeleteAsync(after: null, cancellationToken));
+    }
 
     /// <summary>Adds to a counter atomically: a number in decimal text, or 0 while the key has no value.</summary>
     /// <param name="key">The key.</param>
@@ -94,6 +114,24 @@ public interface IKvClient
     /// <summary>As <see cref="ListAsync"/>, without the values.</summary>
     IAsyncEnumerable<KvKeyInfo> ListKeysAsync(
         string prefix = "", string? after = null, CancellationToken cancellationToken = default);
+
+    /// <summary>As <see cref="ListAsync"/>, with the values' sizes in place of the values.</summary>
+    /// <remarks>By default, and from an older node, it reads the values.</remarks>
+    IAsyncEnumerable<KvKeySize> ListSizesAsync(
+        string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
+        DerivedListings.SizesOf(this, prefix, after, cancellationToken);
+
+    /// <summary>A folder's keys and its subfolders that hold any, sorted together by their UTF-8.</summary>
+    /// <remarks>By default, and from an older node, it reads all keys under the prefix.</remarks>
+    /// <param name="prefix">The folder, usually with a delimiter at its end; empty for the top.</param>
+    /// <param name="delimiter">Where a key has it behind the prefix, the name of a subfolder ends. Not empty.</param>
+    /// <param name="after">The name of the last item of an earlier listing, to continue that.</param>
+    /// <param name="cancellationToken">Ends the listing.</param>
+    /// <exception cref="KvException">A page was refused, or no node served it in time.</exception>
+    IAsyncEnumerable<KvFolderItem> ListFolderAsync(
+        string prefix = "", string delimiter = "/", string? after = null,
+        CancellationToken cancellationToken = default) =>
+        DerivedListings.FolderOf(this, prefix, delimiter, after, cancellationToken);
 
     /// <summary>A key's current entry, and then each new one; null while it has no value.</summary>
     /// <remarks>It delivers state, not history: of quick changes, only the last one is certain to come.</remarks>

@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Akka.Kv.Client.Batches;
+using Akka.Kv.Client.Prefixes;
 using Akka.Kv.Client.Transport;
 using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.SendOnce;
@@ -128,6 +129,17 @@ public sealed class KvClient : IKvClient, IDisposable
     }
 
     /// <inheritdoc/>
+    public Task<long> DeletePrefixAsync(
+        string prefix, IProgress<long>? progress = null, CancellationToken cancellationToken = default)
+    {
+        var deletion = new PrefixDeletion(prefix, progress, ListKeysAsync, BatchAsync);
+        // A page always has the default quorum.
+        return Tracing.TraceAsync("delete_prefix", () => deletion.RunAsync(() => _quorum.Length == 0
+            ? new DeletionPages(Ring, deletion, cancellationToken).RunAsync()
+            : deletion.ListAndDeleteAsync(after: null, cancellationToken)));
+    }
+
+    /// <inheritdoc/>
     public Task<long> IncrementAsync(
         string key, long by = 1, TimeSpan? ttl = null, CancellationToken cancellationToken = default) =>
         _requests.IncrementAsync(key, by, ttl, Ring.NewDeadline(), cancellationToken);
@@ -148,14 +160,30 @@ public sealed class KvClient : IKvClient, IDisposable
     /// <inheritdoc/>
     public IAsyncEnumerable<KvEntry> ListAsync(
         string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
-        new Listing<KvEntry>(Ring, Utf8.CheckPrefix(prefix), withValues: true, entry => entry.ToEntry())
+        new Listing<KvEntry>(Ring, Utf8.CheckPrefix(prefix), ListingForm.Entries)
             .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), cancellationToken);
 
     /// <inheritdoc/>
     public IAsyncEnumerable<KvKeyInfo> ListKeysAsync(
         string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
-        new Listing<KvKeyInfo>(Ring, Utf8.CheckPrefix(prefix), withValues: false, entry => entry.ToKeyInfo())
+        new Listing<KvKeyInfo>(Ring, Utf8.CheckPrefix(prefix), ListingForm.Keys)
             .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), cancellationToken);
+
+    /// <inheritdoc/>
+    public IAsyncEnumerable<KvKeySize> ListSizesAsync(
+        string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
+        new Listing<KvKeySize>(Ring, Utf8.CheckPrefix(prefix), ListingForm.Sizes)
+            .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), cancellationToken);
+
+    /// <inheritdoc/>
+    public IAsyncEnumerable<KvFolderItem> ListFolderAsync(
+        string prefix = "", string delimiter = "/", string? after = null, CancellationToken cancellationToken = default)
+    {
+        var form = ListingForm.Folder(Utf8.CheckKey(delimiter));
+        var items = new Listing<KvFolderItem>(Ring, Utf8.CheckPrefix(prefix), form)
+            .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), CancellationToken.None);
+        return DerivedListings.FoldAsync(items, prefix, delimiter, after, cancellationToken);
+    }
 
     /// <inheritdoc/>
     public IAsyncEnumerable<KvEntry?> WatchAsync(string key, CancellationToken cancellationToken = default) =>

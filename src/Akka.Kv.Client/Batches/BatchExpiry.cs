@@ -14,9 +14,12 @@ internal static class BatchExpiry
     public static long For(Node node, TimeSpan timeout, TimeProvider time) =>
         (time.GetUtcNow() + (timeout < Longest ? timeout : Longest)).ToUnixTimeMilliseconds() + node.ClockOffset;
 
-    public static void ReadClock(Answer answer, TimeProvider time)
+    public static void ReadClock(Answer answer, TimeProvider time) =>
+        SetClock(answer.Node, answer.Header("Kv-Time"), time);
+
+    public static void SetClock(Node node, string? header, TimeProvider time)
     {
-        if (long.TryParse(answer.Header("Kv-Time"), CultureInfo.InvariantCulture, out var told))
-            answer.Node.ClockOffset = told - time.GetUtcNow().ToUnixTimeMilliseconds();
+        if (long.TryParse(header, CultureInfo.InvariantCulture, out var told))
+            node.ClockOffset = told - time.GetUtcNow().ToUnixTimeMilliseconds();
     }
 }

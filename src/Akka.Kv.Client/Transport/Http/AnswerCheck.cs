@@ -37,6 +37,8 @@ internal static class AnswerCheck
         var retry = response.Headers.RetryAfter;
         return Failure.OfAnswer(node, response.StatusCode, problem) with
         {
+            Problem = problem,
+            NodeTime = response.Headers.NonValidated.TryGetValues("Kv-Time", out var time) ? time.ToString() : null,
             RetryAfter = retry?.Delta ?? retry?.Date - response.Headers.Date,
         };
     }

@@ -11,6 +11,11 @@ internal sealed record Failure(FailureKind Kind, string Text)
 
     public string? ProblemType { get; init; }
 
+    public Problem? Problem { get; init; }
+
+    /// <summary>The answer's header <c>Kv-Time</c>.</summary>
+    public string? NodeTime { get; init; }
+
     public TimeSpan? RetryAfter { get; init; }
 
     public Exception? Cause { get; init; }

@@ -4,7 +4,8 @@ using System.Text.Json.Serialization;
 namespace Akka.Kv.Client.Transport.Messages;
 
 internal sealed record Problem(
-    string Type, int? Status = null, string? Detail = null, string? Outcome = null, string? Member = null)
+    string Type, int? Status = null, string? Detail = null, string? Outcome = null, string? Member = null,
+    int? Deleted = null, string[]? Unconfirmed = null)
 {
     private const string Prefix = "urn:akka-kv:problem:";
 

@@ -8,6 +8,7 @@ namespace Akka.Kv.Client.Transport.Messages;
 [JsonSourceGenerationOptions(
     JsonSerializerDefaults.Web, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
 [JsonSerializable(typeof(Problem))]
+[JsonSerializable(typeof(WireDeletion))]
 [JsonSerializable(typeof(WireEntry))]
 [JsonSerializable(typeof(WirePage))]
 [JsonSerializable(typeof(WireResults))]
@@ -23,16 +24,22 @@ internal sealed partial class Wire : JsonSerializerContext
             : throw new InvalidDataException("The answer to an increment is not a number");
 }
 
-internal sealed record WireEntry(string Key, string? Version = null, byte[]? Value = null, long? ExpiresAt = null)
+internal sealed record WireEntry(
+    string Key, string? Version = null, byte[]? Value = null, long? ExpiresAt = null, int? Size = null)
 {
     public KvEntry ToEntry() => new(
         Key, Value ?? throw new InvalidDataException("An entry has no value"), Wire.VersionOf(Version),
         Expiry.FromUnixMilliseconds(ExpiresAt));
 
     public KvKeyInfo ToKeyInfo() => new(Key, Wire.VersionOf(Version), Expiry.FromUnixMilliseconds(ExpiresAt));
+
+    public KvKeySize ToKeySize() =>
+        new(Key, Size ?? Value?.Length ?? throw new InvalidDataException("An entry has no size"));
 }
 
 internal sealed record WirePage(WireEntry[] Entries, string? Next = null);
+
+internal sealed record WireDeletion(int Deleted, string? Next = null);
 
 internal sealed record WireShare(HashSet<byte> Partitions, string? Zone = null);
 

@@ -1,0 +1,94 @@
+using System.Net;
+using System.Text.Json;
+using Akka.Kv.Client.Batches;
+using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
+using Akka.Kv.Client.Transport.Messages;
+using Akka.Kv.Client.Transport.Nodes;
+
+namespace Akka.Kv.Client.Prefixes;
+
+/// <summary>
+/// Lets the nodes delete a prefix page by page. A page that fails is repeated, and expires with its attempt, so that a
+/// node that has hung does not delete what is written after the call.
+/// </summary>
+internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, CancellationToken cancellationToken)
+{
+    /// <summary>A page is a listing and then a batch, each of which may take an attempt's time.</summary>
+    private readonly TimeSpan _perAttempt = TimeSpan.FromTicks(Math.Min(
+        2 * ring.Timeouts.Attempt.Ticks, ring.Timeouts.Call.Ticks));
+
+    public async Task RunAsync()
+    {
+        string? after = null;
+        CancellationToken? leaving = null;
+        do
+        {
+            if (await DeleteAsync(after).ConfigureAwait(false) is not { } page)
+            {
+                await deletion.ListAndDeleteAsync(after, cancellationToken).ConfigureAwait(false);
+                return;
+            }
+
+            deletion.Count(page.Deleted);
+            if ((leaving ??= ring.Pin.Leaving).IsCancellationRequested)
+                throw new KvUnavailableException("The ring was replaced during the deletion.");
+            after = page.Next;
+        }
+        while (after is not null);
+    }
+
+    /// <summary>The nodes are of an earlier release, or a proxy does not pass the method on.</summary>
+    private static bool IsUnsupported(Failure failure) =>
+        failure is { Status: HttpStatusCode.MethodNotAllowed } or { ProblemType: "no-such-route" };
+
+    /// <returns>Null if the ring cannot delete a page.</returns>
+    private async Task<WireDeletion?> DeleteAsync(string? after)
+    {
+        var call = new Call(ring, ring.NewDeadline() with { PerAttempt = _perAttempt }, key: null, cancellationToken);
+        Failure? last = null;
+        while (true)
+        {
+            if (await call.AttemptAsync(to => RequestFor(to, after, call.Left), Read).ConfigureAwait(false)
+                is not var (node, (page, failure)))
+                throw Ring.Unavailable(last, call.Count);
+            if (failure is null)
+                return page;
+            if (IsUnsupported(failure))
+                return null;
+            if (failure.Kind == FailureKind.Refused)
+                throw failure.AsRefusal();
+            BatchExpiry.SetClock(node, failure.NodeTime, ring.Clock.Provider);
+            if (await TakeStockAsync(failure).ConfigureAwait(false))
+                call.RenewDeadline();
+            call.Failed(node, last = failure);
+        }
+    }
+
+    /// <returns>Whether the attempt has led to any delete.</returns>
+    private async Task<bool> TakeStockAsync(Failure failure)
+    {
+        if (failure.Kind == FailureKind.Unknown)
+            deletion.Doubt();
+        var (deleted, unconfirmed) = (failure.Problem?.Deleted ?? 0, failure.Problem?.Unconfirmed ?? []);
+        deletion.Count(deleted);
+        // The repeated page may not list them any more, though most of their replicas still have the value.
+        await deletion.DeleteAsync(unconfirmed, cancellationToken).ConfigureAwait(false);
+        return deleted + unconfirmed.Length > 0;
+    }
+
+    private Request RequestFor(Node node, string? after, TimeSpan left) => new(
+        HttpMethod.Delete,
+        $"/v0/keys?prefix={Uri.EscapeDataString(deletion.Prefix)}&after={Uri.EscapeDataString(after ?? "")}")
+    {
+        Body = ReadOnlyMemory<byte>.Empty,
+        NotAfter = BatchExpiry.For(node, left < _perAttempt ? left : _perAttempt, ring.Clock.Provider),
+    };
+
+    private WireDeletion Read(Answer answer)
+    {
+        BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+        return JsonSerializer.Deserialize(answer.Body, Wire.Default.WireDeletion)
+            ?? throw new InvalidDataException("The page is null");
+    }
+}

@@ -1,0 +1,103 @@
+using System.Globalization;
+using Akka.Kv.Client.Tests.Support;
+
+namespace Akka.Kv.Client.Tests.Scripted;
+
+public sealed class PrefixRetryTests
+{
+    private static readonly Reply FirstPage = Reply.Of(200, """{"deleted":2,"next":"p&2"}""");
+    private static readonly Reply LastPage = Reply.Of(200, """{"deleted":1}""");
+
+    [Fact]
+    public async Task A_lost_page_is_repeated_and_progress_adds_up()
+    {
+        using var node = new ScriptedNode(FirstPage, Reply.Drop, LastPage);
+        using var kv = Clients.Of(node);
+        var counts = new Counts();
+
+        Assert.Equal(3, await kv.DeletePrefixAsync("p&", counts));
+
+        Assert.Equal([2L, 3L], counts.Reported);
+        Assert.All(node.Requests.Skip(1), page => Assert.Contains("?prefix=p%26&after=p%262 ", page.Line));
+        Assert.All(node.Requests, page => Assert.Contains("Kv-Not-After", page.Headers.Keys));
+    }
+
+    [Fact]
+    public async Task Unconfirmed_keys_are_deleted_by_name_until_they_are_confirmed()
+    {
+        var partly = Reply.Of(504, """
+            {"type":"urn:akka-kv:problem:partly-deleted","outcome":"unknown","deleted":5,"unconfirmed":["p3"]}
+            """);
+        var unknown = Result($"504,\"problem\":{Reply.ProblemJson(504, "not-enough-replicas", "unknown")}");
+        using var node = new ScriptedNode(partly, unknown, Result("202"), LastPage);
+        using var kv = Clients.Of(node);
+
+        Assert.Equal(7, await kv.DeletePrefixAsync("p"));
+
+        Assert.Contains("\"p3\"", node.Requests[2].Body);
+        Assert.Equal(node.Requests[0].Line, node.Requests[3].Line);
+    }
+
+    [Fact]
+    public async Task A_refusal_tells_the_clock_of_the_node()
+    {
+        var ahead = DateTimeOffset.UtcNow.AddDays(1).ToUnixTimeMilliseconds();
+        using var node = new ScriptedNode(
+            Reply.Problem(503, "unavailable", "not-applied", $"Kv-Time: {ahead}\r\n"), LastPage);
+        using var kv = Clients.Of(node);
+
+        await kv.DeletePrefixAsync("p");
+
+        Assert.True(long.Parse(node.Requests[1].Headers["Kv-Not-After"], CultureInfo.InvariantCulture) > ahead);
+    }
+
+    [Fact]
+    public async Task An_older_node_gets_a_listing_from_the_same_place_and_a_batch()
+    {
+        using var node = new ScriptedNode(
+            FirstPage, Reply.Problem(405, "method-not-allowed"),
+            Reply.Of(200, """{"entries":[{"key":"p3","version":"0000000000000001"}]}"""), Result("202"));
+        using var kv = Clients.Of(node);
+
+        Assert.Equal(3, await kv.DeletePrefixAsync("p"));
+
+        Assert.StartsWith("GET /v0/keys?prefix=p&after=p%262&", node.Requests[2].Line);
+        Assert.StartsWith("POST /v0/batch", node.Requests[3].Line);
+    }
+
+    [Fact]
+    public async Task A_failure_says_whether_keys_are_gone()
+    {
+        var forbidden = Reply.Problem(403, "forbidden");
+        using var node = new ScriptedNode(forbidden, FirstPage, forbidden);
+        using var kv = Clients.Of(node);
+
+        await Assert.ThrowsAsync<KvRefusedException>(() => kv.DeletePrefixAsync("p"));
+        var partly = await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.DeletePrefixAsync("p"));
+
+        Assert.Contains("after 2 confirmed deletes", partly.Message);
+    }
+
+    [Fact]
+    public async Task An_empty_prefix_is_refused_before_anything_is_sent()
+    {
+        using var node = new ScriptedNode(LastPage);
+        using var kv = Clients.Of(node);
+        IKvClient own = new ReleasedDecorator(kv);
+
+        await Assert.ThrowsAsync<ArgumentException>(() => kv.DeletePrefixAsync(""));
+        await Assert.ThrowsAsync<ArgumentException>(() => own.DeletePrefixAsync(""));
+
+        Assert.Empty(node.Requests);
+    }
+
+    private static Reply Result(string status) =>
+        Reply.Of(200, $$"""{"results":[{"key":"p3","status":{{status}} }]}""");
+
+    private sealed class Counts : IProgress<long>
+    {
+        public List<long> Reported { get; } = [];
+
+        public void Report(long value) => Reported.Add(value);
+    }
+}
