@@ -44,6 +44,6 @@ internal sealed class PrefixLister(HttpSettings settings, IActorRef front, Admis
                 chunk.Stream.Tell(EndRange.Instance, ActorRefs.NoSender);
         }
 
-        return (null, EntityReply.ProblemOf(request, reply));
+        return (null, EntityReply.ProblemOf(request, OutageNote.AddTo(reply, settings)));
     }
 }
