@@ -34,7 +34,7 @@ public sealed class ExpiryChangeTests : IAsyncLifetime
     [Fact]
     public async Task A_key_without_a_value_gets_404_whatever_the_condition_and_another_value_412()
     {
-        const string other = "If-Match: \"0000000000000001\"";
+        var other = "If-Match: \"0000000000000001\"";
         Assert.Equal(404, (await _listener.SendAsync("PATCH", Target)).Status);
         Assert.Equal(404, (await _listener.SendAsync("PATCH", Target, null, other)).Status);
 
