@@ -79,6 +79,35 @@ public interface IKvClient
     Task<long> IncrementAsync(
         string key, long by = 1, TimeSpan? ttl = null, CancellationToken cancellationToken = default);
 
+    /// <summary>As <see cref="IncrementAsync"/>, but changes nothing if the sum would pass a bound.</summary>
+    /// <remarks>A counter that is beyond a bound may still move towards it. A decorator must forward this.</remarks>
+    /// <param name="key">The key. Without a value it counts as 0, and a refusal does not create it.</param>
+    /// <param name="by">The amount; negative to subtract.</param>
+    /// <param name="min">The lowest sum that a subtraction may reach; null for any.</param>
+    /// <param name="max">The highest sum that an addition may reach; null for any.</param>
+    /// <param name="ttl">Applies only if this call creates the counter.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied, but at most once.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied, as on nodes that know no bounds.</exception>
+    /// <exception cref="NotSupportedException">The class does not implement this member.</exception>
+    Task<KvIncrementResult> TryIncrementAsync(
+        string key, long by, long? min = null, long? max = null, TimeSpan? ttl = null,
+        CancellationToken cancellationToken = default) =>
+        throw new NotSupportedException($"{GetType().Name} has no bounded increments: implement TryIncrementAsync.");
+
+    /// <summary>Changes when a key's value expires. The value stays, and gets a new version.</summary>
+    /// <remarks>By default it reads the value, and puts it again on the condition that it is unchanged.</remarks>
+    /// <param name="key">The key.</param>
+    /// <param name="ttl">The time to live from now on; null removes the expiry.</param>
+    /// <param name="condition">The version that the value must have; null for any.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <returns>Not applied, and without a version, if the key has no value.</returns>
+    /// <exception cref="KvOutcomeUnknownException">It may or may not be applied, but at most once.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied, as on nodes that are too old.</exception>
+    Task<KvWriteResult> TryExpireAsync(
+        string key, TimeSpan? ttl, KvCondition? condition = null, CancellationToken cancellationToken = default) =>
+        ExpiryByPut.RunAsync(this, key, ttl, KvCondition.CheckForExpiry(condition), cancellationToken);
+
     /// <summary>Changes a value by compare-and-set, and starts over whenever another writer was faster.</summary>
     /// <param name="key">The key.</param>
     /// <param name="change">

@@ -145,6 +145,18 @@ public sealed class KvClient : IKvClient, IDisposable
         _requests.IncrementAsync(key, by, ttl, Ring.NewDeadline(), cancellationToken);
 
     /// <inheritdoc/>
+    public Task<KvIncrementResult> TryIncrementAsync(
+        string key, long by, long? min = null, long? max = null, TimeSpan? ttl = null,
+        CancellationToken cancellationToken = default) =>
+        _requests.TryIncrementAsync(key, by, (min, max), ttl, Ring.NewDeadline(), cancellationToken);
+
+    /// <inheritdoc/>
+    /// <remarks>The value is neither read nor sent.</remarks>
+    public Task<KvWriteResult> TryExpireAsync(
+        string key, TimeSpan? ttl, KvCondition? condition = null, CancellationToken cancellationToken = default) =>
+        _requests.ExpireAsync(key, ttl, KvCondition.CheckForExpiry(condition), Ring.NewDeadline(), cancellationToken);
+
+    /// <inheritdoc/>
     public Task<KvEntry?> UpdateAsync(
         string key, Func<KvEntry?, byte[]?> change, TimeSpan? ttl = null, CancellationToken cancellationToken = default)
     {

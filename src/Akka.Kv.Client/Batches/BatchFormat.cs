@@ -11,7 +11,8 @@ internal static class BatchFormat
 {
     /// <summary>An upper bound of an operation's JSON. A character of the key may be escaped as six.</summary>
     public static long SizeOf(KvOperation operation) =>
-        128 + (6L * operation.Key.Length) + ((operation.Value.Length + 2L) / 3 * 4);
+        (operation.IsBoundedIncrement ? 192 : 128) + (6L * operation.Key.Length)
+        + ((operation.Value.Length + 2L) / 3 * 4);
 
     public static ReadOnlyMemory<byte> Write(IEnumerable<KvOperation> operations)
     {
@@ -46,14 +47,19 @@ internal static class BatchFormat
         {
             OperationKind.Get => "get",
             OperationKind.Put => "put",
-            OperationKind.Increment => "add",
+            OperationKind.Increment or OperationKind.BoundedIncrement => "add",
+            OperationKind.Expire => "expire",
             _ => "delete",
         });
         json.WriteString("key", operation.Key);
         if (operation.Kind == OperationKind.Put)
             json.WriteBase64String("value", operation.Value.Span);
-        if (operation.IsIncrement)
+        if (Adds(operation))
             json.WriteNumber("by", operation.By);
+        if (operation.Min is { } min)
+            json.WriteNumber("min", min);
+        if (operation.Max is { } max)
+            json.WriteNumber("max", max);
         if (operation.Ttl is { } ttl)
             json.WriteNumber("ttl", ttl);
         if (operation.Condition is { } condition)
@@ -61,16 +67,20 @@ internal static class BatchFormat
         json.WriteEndObject();
     }
 
+    private static bool Adds(KvOperation operation) => operation.IsIncrement || operation.IsBoundedIncrement;
+
     private static Attempt<KvResult?> Read(Node node, KvOperation operation, WireResult result)
     {
         KvVersion? version = result.Version is null ? null : Wire.VersionOf(result.Version);
         return result.Status switch
         {
-            200 when operation.IsIncrement => Done(KvOutcome.Succeeded, counter: Wire.CounterOf(result.Value)),
+            200 when Adds(operation) => Done(KvOutcome.Succeeded, counter: Wire.CounterOf(result.Value)),
             200 => Done(KvOutcome.Succeeded,
                 new WireEntry(result.Key, result.Version, result.Value, result.ExpiresAt).ToEntry()),
-            201 or 202 => Done(KvOutcome.Succeeded),
+            201 or 202 or 204 => Done(KvOutcome.Succeeded),
             404 => Done(KvOutcome.NotFound),
+            409 when result.Problem?.Name == Bounds.Refusal =>
+                Done(KvOutcome.ConditionFailed, counter: Wire.FoundCounterOf(result.Problem)),
             412 => Done(KvOutcome.ConditionFailed),
             _ => new(null, Failure.OfAnswer(node, (HttpStatusCode)result.Status, result.Problem)),
         };

@@ -14,7 +14,7 @@ internal sealed class BatchSlot(KvOperation operation)
     public KvResult? Result { get; private set; }
 
     /// <summary>After an attempt without outcome, a failed condition may be that attempt's own doing.</summary>
-    public void Complete(KvResult result) => Result = _open is not null && result.Outcome == KvOutcome.ConditionFailed
+    public void Complete(KvResult result) => Result = _open is not null && result.Outcome != KvOutcome.Succeeded
         ? KvResult.Of(Operation, _open.AsUnknownOutcome())
         : result;
 

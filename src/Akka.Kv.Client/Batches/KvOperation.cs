@@ -1,6 +1,6 @@
 namespace Akka.Kv.Client;
 
-/// <summary>One get, put, delete or increment of a batch.</summary>
+/// <summary>One get, put, delete, increment or expiry change of a batch.</summary>
 public sealed class KvOperation
 {
     private KvOperation(OperationKind kind, string key) => (Kind, Key) = (kind, Utf8.CheckKey(key));
@@ -17,16 +17,29 @@ public sealed class KvOperation
     /// <summary>Whether it deletes the key.</summary>
     public bool IsDelete => Kind == OperationKind.Delete;
 
-    /// <summary>Whether it adds to a counter.</summary>
+    /// <summary>Whether it adds to a counter without bounds.</summary>
     public bool IsIncrement => Kind == OperationKind.Increment;
+
+    /// <summary>Whether it adds to a counter within <see cref="Min"/> and <see cref="Max"/>.</summary>
+    /// <remarks>Then <see cref="IsIncrement"/> is false, so that code which knows no bounds passes none.</remarks>
+    public bool IsBoundedIncrement => Kind == OperationKind.BoundedIncrement;
+
+    /// <summary>Whether it changes the key's expiry.</summary>
+    public bool IsExpire => Kind == OperationKind.Expire;
 
     /// <summary>The amount of an increment; otherwise 0.</summary>
     public long By { get; private init; }
 
+    /// <summary>The lower bound of an increment, if any.</summary>
+    public long? Min { get; private init; }
+
+    /// <summary>The upper bound of an increment, if any.</summary>
+    public long? Max { get; private init; }
+
     /// <summary>The value of a put; otherwise empty.</summary>
     public ReadOnlyMemory<byte> Value { get; private init; }
 
-    /// <summary>The <c>ttl</c> of a put or an increment; null if the value never expires.</summary>
+    /// <summary>The <c>ttl</c> of a write; null if the value never expires.</summary>
     public TimeSpan? Lifetime { get; private init; }
 
     /// <summary>What must hold for a write to apply, if anything.</summary>
@@ -69,11 +82,33 @@ public sealed class KvOperation
     /// <summary>Adds to a counter, like <see cref="IKvClient.IncrementAsync"/>.</summary>
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
     public static KvOperation Increment(string key, long by = 1, TimeSpan? ttl = null) =>
-        new(OperationKind.Increment, key)
+        TryIncrement(key, by, ttl: ttl);
+
+    /// <summary>Adds to a counter within bounds, like <see cref="IKvClient.TryIncrementAsync"/>.</summary>
+    /// <remarks>At a bound, its outcome is <see cref="KvOutcome.ConditionFailed"/>.</remarks>
+    /// <exception cref="ArgumentException">The key is not valid, or the minimum is above the maximum.</exception>
+    public static KvOperation TryIncrement(
+        string key, long by, long? min = null, long? max = null, TimeSpan? ttl = null)
+    {
+        Bounds.Check(min, max);
+        return new((min ?? max) is null ? OperationKind.Increment : OperationKind.BoundedIncrement, key)
         {
             By = by,
+            Min = min,
+            Max = max,
             Ttl = Expiry.ToMilliseconds(ttl),
             Lifetime = ttl == Timeout.InfiniteTimeSpan ? null : ttl,
+        };
+    }
+
+    /// <summary>Changes or removes a key's expiry, like <see cref="IKvClient.TryExpireAsync"/>.</summary>
+    /// <exception cref="ArgumentException">The key is not valid, or the condition needs it to be absent.</exception>
+    public static KvOperation Expire(string key, TimeSpan? ttl, KvCondition? condition = null) =>
+        new(OperationKind.Expire, key)
+        {
+            Ttl = Expiry.ToMilliseconds(ttl) ?? 0,
+            Lifetime = ttl == Timeout.InfiniteTimeSpan ? null : ttl,
+            Condition = KvCondition.CheckForExpiry(condition),
         };
 }
 
@@ -83,4 +118,6 @@ internal enum OperationKind
     Put,
     Delete,
     Increment,
+    BoundedIncrement,
+    Expire,
 }

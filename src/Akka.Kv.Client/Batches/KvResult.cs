@@ -11,7 +11,10 @@ public sealed record KvResult(string Key, KvOutcome Outcome)
     /// <summary>The entry that a get has found.</summary>
     public KvEntry? Entry { get; init; }
 
-    /// <summary>The counter right after an increment. Of those stored together, only the last has a version.</summary>
+    /// <summary>
+    /// The counter right after an increment, or the one that a bound has kept it from changing. Of increments that are
+    /// stored together, only the last has a version.
+    /// </summary>
     public long? Counter { get; init; }
 
     /// <summary>The cause of <see cref="KvOutcome.Failed"/> or <see cref="KvOutcome.Unknown"/>.</summary>
@@ -27,10 +30,10 @@ public enum KvOutcome
     /// <summary>A get has found its key, or a write was applied.</summary>
     Succeeded,
 
-    /// <summary>A get has found no value.</summary>
+    /// <summary>A get or an expiry change has found no value.</summary>
     NotFound,
 
-    /// <summary>A write was not applied, because its condition did not hold.</summary>
+    /// <summary>A write was not applied, because its condition did not hold, or it would have passed a bound.</summary>
     ConditionFailed,
 
     /// <summary>It was refused, or no node served it in time. Nothing was written.</summary>

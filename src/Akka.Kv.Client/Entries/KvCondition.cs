@@ -37,6 +37,11 @@ public sealed record KvCondition
     public bool IsMetBy(KvEntry? entry) =>
         !IsTimely && (entry is null ? !NeedsValue : NeedsValue && (Expected is null || Expected == entry.Version));
 
+    /// <summary>For an expiry change, which needs a value whatever else it needs.</summary>
+    internal static KvCondition? CheckForExpiry(KvCondition? condition) => condition is { NeedsValue: false }
+        ? throw new ArgumentException("An absent key has no expiry: give a version, or null.", nameof(condition))
+        : condition;
+
     /// <inheritdoc/>
     public override string ToString() => IsTimely ? "timely"
         : Expected is { } version ? $"version {version}"
@@ -47,4 +52,8 @@ public sealed record KvCondition
 /// <summary>The answer to a conditional write.</summary>
 /// <param name="IsApplied">True if it was applied, exactly once. False if the condition did not hold.</param>
 /// <param name="Version">The version of the write; or, if it was not applied, of the key's value if it has one.</param>
-public readonly record struct KvWriteResult(bool IsApplied, KvVersion? Version);
+public readonly record struct KvWriteResult(bool IsApplied, KvVersion? Version)
+{
+    /// <summary>The new expiry after <see cref="KvClient.TryExpireAsync"/>, by the ring's clock; else null.</summary>
+    public DateTimeOffset? ExpiresAt { get; init; }
+}

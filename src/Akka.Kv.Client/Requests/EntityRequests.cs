@@ -45,9 +45,27 @@ internal sealed class EntityRequests(Ring ring, string quorum)
     public Task<long> IncrementAsync(
         string key, long by, TimeSpan? ttl, Deadline deadline, CancellationToken cancellationToken)
     {
-        var parameters = $"&add={by.ToString(CultureInfo.InvariantCulture)}{TtlOf(Expiry.ToMilliseconds(ttl))}";
-        var request = Write(HttpMethod.Patch, key, parameters, ReadOnlyMemory<byte>.Empty, condition: null);
+        var request = Patch(key, Parameter("add", by) + TtlOf(Expiry.ToMilliseconds(ttl)));
         return Call("increment", request, answer => Wire.CounterOf(ValueIn(answer)), deadline, cancellationToken);
+    }
+
+    public Task<KvIncrementResult> TryIncrementAsync(
+        string key, long by, (long? Min, long? Max) bounds, TimeSpan? ttl, Deadline deadline,
+        CancellationToken cancellationToken)
+    {
+        Bounds.Check(bounds.Min, bounds.Max);
+        var limits = Parameter("min", bounds.Min) + Parameter("max", bounds.Max);
+        // An older node would ignore the bounds beside add, and refuses a PATCH without it.
+        var amount = Parameter(limits.Length == 0 ? "add" : "by", by);
+        var request = Patch(key, amount + limits + TtlOf(Expiry.ToMilliseconds(ttl)));
+        return Call("increment", request, IncrementIn, deadline, cancellationToken);
+    }
+
+    public Task<KvWriteResult> ExpireAsync(
+        string key, TimeSpan? ttl, KvCondition? condition, Deadline deadline, CancellationToken cancellationToken)
+    {
+        var request = Patch(key, TtlOf(Expiry.ToMilliseconds(ttl) ?? 0), condition);
+        return Call("expire", request, ExpiryChangeIn, deadline, cancellationToken);
     }
 
     public static KvEntry? EntryIn(Answer answer, string key)
@@ -66,7 +84,24 @@ internal sealed class EntityRequests(Ring ring, string quorum)
                 $"A proxy has encoded the value with {coding}. Turn that off, or set AutomaticDecompression")
             : answer.Body;
 
-    private static string TtlOf(long? milliseconds) => milliseconds is null ? "" : $"&ttl={milliseconds}";
+    private static string TtlOf(long? milliseconds) => Parameter("ttl", milliseconds);
+
+    private static string Parameter(string name, long? number) =>
+        number is { } given ? $"&{name}={given.ToString(CultureInfo.InvariantCulture)}" : "";
+
+    private static KvIncrementResult IncrementIn(Answer answer) => answer.Status == HttpStatusCode.Conflict
+        ? new(false, Wire.FoundCounterOf(Problem.Parse(answer.Body)))
+        : new(true, Wire.CounterOf(ValueIn(answer)));
+
+    private static KvWriteResult ExpiryChangeIn(Answer answer) => answer.Status switch
+    {
+        HttpStatusCode.NoContent => new(true, Wire.VersionOf(answer.Header("ETag")))
+        {
+            ExpiresAt = Expiry.FromUnixMilliseconds(ExpiryIn(answer)),
+        },
+        HttpStatusCode.NotFound => new(false, null),
+        _ => ResultIn(answer),
+    };
 
     private static long? ExpiryIn(Answer answer) =>
         long.TryParse(answer.Header("Kv-Expires-At"), CultureInfo.InvariantCulture, out var time) ? time : null;
@@ -84,6 +119,9 @@ internal sealed class EntityRequests(Ring ring, string quorum)
     }
 
     private Request Read(string key) => new(HttpMethod.Get, TargetOf(key)) { Key = new(key) };
+
+    private Request Patch(string key, string parameters, KvCondition? condition = null) =>
+        Write(HttpMethod.Patch, key, parameters, ReadOnlyMemory<byte>.Empty, condition);
 
     private Request Write(
         HttpMethod method, string key, string parameters, ReadOnlyMemory<byte> body, KvCondition? condition) =>

@@ -94,7 +94,8 @@ internal sealed class Ring : IDisposable
         while (await AttemptAsync().ConfigureAwait(false) is var (node, ((status, value), failure)))
         {
             // After an attempt without outcome, a failed condition may be that attempt's own doing.
-            var isRejected = status == HttpStatusCode.PreconditionFailed || failure?.Kind is FailureKind.Refused;
+            var isRejected = status is HttpStatusCode.PreconditionFailed or HttpStatusCode.NotFound
+                || failure?.Kind is FailureKind.Refused;
             if (open is not null && isRejected)
                 break;
             if (failure is null)

@@ -36,6 +36,33 @@ public sealed class IncrementTests(SharedRing ring)
     }
 
     [Fact]
+    public async Task A_crowd_takes_exactly_the_stock()
+    {
+        Assert.Equal(new KvIncrementResult(false, 0), await _kv.TryIncrementAsync("count/stock", -1, min: 0));
+        Assert.Null(await _kv.GetAsync("count/stock"));
+        await _kv.PutAsync("count/stock", "61");
+
+        var results = await Task.WhenAll(
+            Enumerable.Range(0, 60).Select(_ => _kv.TryIncrementAsync("count/stock", -2, min: 0)));
+
+        Assert.Equal(30, results.Count(result => result.IsApplied));
+        Assert.All(results.Where(result => !result.IsApplied), result => Assert.Equal(1, result.Counter));
+        Assert.Equal("1", await _kv.GetTextAsync("count/stock"));
+    }
+
+    [Fact]
+    public async Task A_batch_tells_a_bound_from_a_failure()
+    {
+        long[] amounts = [2, 2, 1];
+
+        var results = await _kv.BatchAsync(amounts.Select(by => KvOperation.TryIncrement("count/quota", by, max: 3)));
+
+        Assert.Equal(
+            "Succeeded 2, ConditionFailed 2, Succeeded 3",
+            string.Join(", ", results.Select(result => $"{result.Outcome} {result.Counter}")));
+    }
+
+    [Fact]
     public async Task A_batch_counts_in_order_with_all_64_bits_and_goes_on_after_an_overflow()
     {
         long[] amounts = [long.MaxValue, 1, -1, long.MinValue];

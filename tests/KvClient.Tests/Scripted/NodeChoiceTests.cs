@@ -77,6 +77,29 @@ public sealed class NodeChoiceTests : IDisposable
         Assert.Equal([2, 2, 2], Counts);
     }
 
+    [Fact]
+    public async Task A_ring_that_knows_only_plain_increments_refuses_bounds_and_expiry_changes_with_the_remedy()
+    {
+        Array.Fill(_scripts, WithoutBounds);
+        using var kv = Clients.Of(_nodes);
+
+        var bounded = await Assert.ThrowsAsync<KvRefusedException>(() => kv.TryIncrementAsync("k", -1, min: 0));
+        var expiry = await Assert.ThrowsAsync<KvRefusedException>(() => kv.TryExpireAsync("k", ttl: null));
+        var results = await kv.BatchAsync([KvOperation.TryIncrement("k", -1, min: 0)]);
+        var batched = Assert.IsType<KvRefusedException>(results[0].Error);
+
+        Assert.All([bounded, expiry, batched], error => Assert.EndsWith("upgrade it.", error.Message));
+        Assert.Equal([3, 3, 3], Counts);
+    }
+
+    private static Reply WithoutBounds(Received request) => request.Line.Split(' ')[0] switch
+    {
+        "PATCH" when !request.Line.Contains("&add=") =>
+            Reply.Of(400, """{"type":"urn:akka-kv:problem:bad-parameter","parameter":"add"}"""),
+        "POST" => Reply.Of(400, """{"type":"urn:akka-kv:problem:bad-batch","member":"min"}"""),
+        _ => Current(request),
+    };
+
     private static Reply Current(Received request) => request.Line.Split(' ')[0] switch
     {
         "PATCH" => Reply.Of(200, "7"),

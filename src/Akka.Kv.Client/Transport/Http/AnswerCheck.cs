@@ -32,7 +32,7 @@ internal static class AnswerCheck
         if (response.IsSuccessStatusCode || response.StatusCode == HttpStatusCode.NotModified)
             return null;
         var problem = Problem.Parse(body);
-        if (problem?.Name is "not-found" or "precondition-failed")
+        if (problem?.Name is "not-found" or "precondition-failed" or Bounds.Refusal)
             return null;
         var retry = response.Headers.RetryAfter;
         return Failure.OfAnswer(node, response.StatusCode, problem) with

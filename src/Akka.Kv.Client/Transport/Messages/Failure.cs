@@ -42,7 +42,8 @@ internal sealed record Failure(FailureKind Kind, string Text)
         var text = problem is null
             ? $"{node} answered {(int)status}, but not as an Akka.Kv node does. Check the URL and any proxy."
             : $"{node} answered {(int)status} {problem.Name}: {problem.Detail?.TrimEnd('.')}.";
-        var isOutdated = problem is { Name: "method-not-allowed" } or { Name: "bad-batch", Member: "op" };
+        var isOutdated = problem is { Name: "method-not-allowed" } or { Name: "bad-parameter", Parameter: "add" }
+            or { Name: "bad-batch", Member: "op" or "min" or "max" };
         if (isOutdated)
             text += " The node runs a release without this operation: upgrade it.";
         return new(kind, text) { Status = status, ProblemType = problem?.Name, IsOutdated = isOutdated };

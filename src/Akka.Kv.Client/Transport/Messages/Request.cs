@@ -37,14 +37,14 @@ internal sealed record Request(HttpMethod Method, string Target)
     public TimeSpan Wait { get; init; }
 }
 
-/// <param name="NeedsBallot">The request is a conditional write or an increment.</param>
+/// <param name="NeedsBallot">The request is a conditional write or a PATCH.</param>
 internal readonly record struct RoutingKey(string Text, bool NeedsBallot = false);
 
 /// <summary>What one attempt has brought.</summary>
 /// <param name="Failure">Null if there is a value.</param>
 internal readonly record struct Attempt<T>(T Value, Failure? Failure);
 
-/// <summary>A response that is no failure: a success, 304, or a node's own 404 or 412.</summary>
+/// <summary>A response that is no failure: a success, 304, or a node's own 404, 412, or 409 at a bound.</summary>
 /// <param name="Body">Empty for a stream.</param>
 internal sealed record Answer(Node Node, HttpResponseMessage Response, byte[] Body)
 {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -22,6 +23,9 @@ internal sealed partial class Wire : JsonSerializerContext
         long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var counter)
             ? counter
             : throw new InvalidDataException("The answer to an increment is not a number");
+
+    /// <param name="refusal">Of an increment that would have passed a bound.</param>
+    public static long FoundCounterOf(Problem? refusal) => CounterOf(Encoding.ASCII.GetBytes(refusal?.Counter ?? ""));
 }
 
 internal sealed record WireEntry(
