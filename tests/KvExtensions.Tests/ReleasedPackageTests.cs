@@ -83,8 +83,12 @@ public sealed class ReleasedPackageTests(SharedRing ring)
             Stored, entry => entry.Version != set.Version, $"a renewal by {access}", Eventually.Patience);
         Assert.InRange((renewed.ExpiresAt!.Value - DateTimeOffset.UtcNow).TotalMinutes, 100, 111);
         Assert.Equal("value", await owner("get session"));
+        // Released packages go by the record, which a renewal without the value leaves behind, so they renew once more.
         await owner("refresh session");
-        Assert.Equal(renewed.Version, (await Stored()).Version);
+        var settled = await Stored();
+        await other("refresh session");
+        await owner("refresh session");
+        Assert.Equal(settled.Version, (await Stored()).Version);
 
         async Task<KvEntry> Stored() => Assert.IsType<KvEntry>(await ring.Client.GetAsync(_prefix + "session"));
     }

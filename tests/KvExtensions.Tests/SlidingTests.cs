@@ -48,6 +48,52 @@ public sealed class SlidingTests : IDisposable
     }
 
     [Fact]
+    public async Task A_renewal_sends_no_value_and_another_instance_goes_by_it()
+    {
+        await SetEntryThatIsDue();
+        _other.Time.Advance(Minutes(50));
+        var sent = new List<string>();
+        _app.Wire.Always = async (request, send) =>
+        {
+            if (Interceptor.IsWrite(request))
+                sent.Add($"{request.Method} {request.Content?.Headers.ContentLength ?? 0}");
+            return await send();
+        };
+
+        // The other instance learns the ring's clock from a renewal of its own.
+        await _other.Cache.RefreshAsync("k");
+        for (var access = 0; access < 2; access++)
+        {
+            await _app.Cache.RefreshAsync("k");
+            await _other.Cache.RefreshAsync("k");
+        }
+
+        Assert.Equal("PATCH 0", Assert.Single(sent));
+        Assert.Equal(WritesToCreate + 1, _other.Wire.Writes);
+        Assert.Equal("old", await _other.Cache.GetStringAsync("k"));
+    }
+
+    [Theory]
+    [InlineData(HttpStatusCode.BadRequest, """{"type":"urn:akka-kv:problem:bad-parameter","parameter":"add"}""")]
+    [InlineData(HttpStatusCode.MethodNotAllowed, """{"type":"urn:akka-kv:problem:method-not-allowed"}""")]
+    public async Task Older_nodes_get_the_whole_entry(HttpStatusCode status, string problem)
+    {
+        await SetEntryThatIsDue();
+        var expiry = TrackExpiry();
+        var track = _app.Wire.Always!;
+        _app.Wire.Always = (request, send) => request.Method == HttpMethod.Patch
+            ? Task.FromResult(new HttpResponseMessage(status) { Content = new StringContent(problem) })
+            : track(request, send);
+
+        await _app.Cache.RefreshAsync("k");
+        var writes = _app.Wire.Writes;
+
+        Assert.Equal(Minutes(110), expiry() - _app.Time.GetUtcNow());
+        Assert.Equal("old", await _app.Cache.GetStringAsync("k"));
+        Assert.Equal(writes, _app.Wire.Writes);
+    }
+
+    [Fact]
     public async Task Sliding_stops_at_the_absolute_expiration()
     {
         var (expiry, limit) = (TrackExpiry(), _app.Time.GetUtcNow() + Minutes(150));
@@ -139,7 +185,7 @@ public sealed class SlidingTests : IDisposable
         _app.Wire.Always = async (request, send) =>
         {
             var (answer, ttl) = (await send(), HttpUtility.ParseQueryString(request.RequestUri!.Query)["ttl"]);
-            if (answer.StatusCode == HttpStatusCode.Created)
+            if (answer.StatusCode is HttpStatusCode.Created or HttpStatusCode.NoContent)
                 expiry = _app.Time.GetUtcNow().AddMilliseconds(long.Parse(ttl!, CultureInfo.InvariantCulture));
             return answer;
         };

@@ -122,6 +122,6 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
         // A ttl starts when its write arrives, so the store may keep an entry a little beyond its limit.
         if (record is null || record.Lifetime.IsOver(now))
             return (null, Task.CompletedTask);
-        return (record, entry is null ? Task.CompletedTask : _renewals.RenewAsync(stored, entry.Version, record, now));
+        return (record, entry is null ? Task.CompletedTask : _renewals.RenewAsync(stored, entry, record, now));
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using Akka.Kv.Client;
 using Microsoft.Extensions.Logging;
 
@@ -8,12 +9,17 @@ namespace Akka.Kv.Extensions.Caching;
 /// <remarks>The readers of one version share one write, so none of them may cancel it.</remarks>
 internal sealed partial class Renewals(IKvClient client, ILogger log)
 {
+    /// <summary>For so many milliseconds, whole entries are sent after an expiry change was of no use.</summary>
+    private const long PutsFor = 10 * 60 * 1000;
+
     private readonly ConcurrentDictionary<(string Key, KvVersion Version), Lazy<Task>> _running = new();
+    private volatile StoreClock? _store;
+    private long _putsUntil;
 
     /// <returns>A task whose failure is logged already.</returns>
-    public Task RenewAsync(string key, KvVersion version, CacheRecord record, long now) =>
-        record.Lifetime.NeedsRenewal(now)
-            ? _running.GetOrAdd((key, version), _ => new(() => WriteAsync(key, version, record, now))).Value
+    public Task RenewAsync(string key, KvEntry entry, CacheRecord record, long now) =>
+        (_store?.Update(record.Lifetime, entry.ExpiresAt, now) ?? record.Lifetime).NeedsRenewal(now)
+            ? _running.GetOrAdd((key, entry.Version), _ => new(() => WriteAsync(key, entry.Version, record, now))).Value
             : Task.CompletedTask;
 
     // Without the key, which may be a session's.
@@ -21,14 +27,45 @@ internal sealed partial class Renewals(IKvClient client, ILogger log)
         "A cache entry could not be renewed. Its next access tries again. {Failure}")]
     private static partial void LogNotRenewed(ILogger log, string failure);
 
+    /// <summary>By older nodes, by a proxy that allows no PATCH, or by a substitute for the client.</summary>
+    private static bool IsUnsupported(Exception error) => error is NotSupportedException or NotImplementedException
+        or KvRefusedException { StatusCode: HttpStatusCode.BadRequest or HttpStatusCode.MethodNotAllowed }
+        or KvUnavailableException { StatusCode: >= HttpStatusCode.BadRequest and <= HttpStatusCode.MethodNotAllowed }
+        or KvUnavailableException { StatusCode: HttpStatusCode.NotImplemented };
+
+    /// <returns>False if the whole entry has to be sent.</returns>
+    private async Task<bool> TryExtendAsync(string key, KvCondition unchanged, Lifetime renewed, long now)
+    {
+        // The last renewal goes into the record: an estimate could fall short of the limit again and again.
+        if (renewed.KeptUntil == renewed.Limit || now < Volatile.Read(ref _putsUntil))
+            return false;
+        try
+        {
+            var result = await client.TryExpireAsync(key, renewed.TtlAt(now), unchanged).ConfigureAwait(false);
+            if (result.ExpiresAt is { } end)
+                _store = new(end.ToUnixTimeMilliseconds() - renewed.KeptUntil, now);
+            // A client that tells no expiry would have to renew at every access.
+            else if (result.IsApplied)
+                Volatile.Write(ref _putsUntil, now + PutsFor);
+            return true;
+        }
+        catch (Exception e) when (IsUnsupported(e))
+        {
+            Volatile.Write(ref _putsUntil, now + PutsFor);
+            return false;
+        }
+    }
+
     private async Task WriteAsync(string key, KvVersion version, CacheRecord record, long now)
     {
         try
         {
-            var renewed = record with { Lifetime = record.Lifetime.RenewedAt(now) };
             // If the condition fails, the entry is already renewed, replaced or gone.
-            await client.TryPutAsync(key, renewed.ToBytes(), KvCondition.Version(version), renewed.Lifetime.TtlAt(now))
-                .ConfigureAwait(false);
+            var (renewed, unchanged) = (record.Lifetime.RenewedAt(now), KvCondition.Version(version));
+            if (await TryExtendAsync(key, unchanged, renewed, now).ConfigureAwait(false))
+                return;
+            var bytes = (record with { Lifetime = renewed }).ToBytes();
+            await client.TryPutAsync(key, bytes, unchanged, renewed.TtlAt(now)).ConfigureAwait(false);
         }
         // Any type: a decorator throws its own.
         catch (Exception e)
