@@ -7,8 +7,19 @@ namespace KvHistory;
 /// <param name="ExpirySlack">By how many milliseconds that expiry may be later.</param>
 public sealed record Increment(long By, long? ExpiresAt = null, long ExpirySlack = 0)
 {
+    public long? Min { get; init; }
+
+    public long? Max { get; init; }
+
+    /// <summary>Whether it would take this value past the bound that lies ahead.</summary>
+    public bool PassesBound(Int128 value) =>
+        By < 0 ? Min is { } min && value + By < min : By > 0 && Max is { } max && value + By > max;
+
     /// <summary>As in a history file.</summary>
-    public override string ToString() => ExpiresAt is null
-        ? string.Create(CultureInfo.InvariantCulture, $"by {By}")
-        : string.Create(CultureInfo.InvariantCulture, $"by {By} until {ExpiresAt} {ExpirySlack}");
+    public override string ToString() => Term("by", By).TrimStart()
+        + (ExpiresAt is null ? "" : string.Create(CultureInfo.InvariantCulture, $" until {ExpiresAt} {ExpirySlack}"))
+        + Term("min", Min) + Term("max", Max);
+
+    private static string Term(string word, long? number) =>
+        number is null ? "" : string.Create(CultureInfo.InvariantCulture, $" {word} {number}");
 }

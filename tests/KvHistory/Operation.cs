@@ -17,7 +17,7 @@ public sealed record Operation : HistoryEntry
 
     public required string Key { get; init; }
 
-    /// <summary>What was put or read, or the sum; null: a deletion, or not found, or no answer.</summary>
+    /// <summary>What was put or read, the sum, or the counter at a bound; null: none, or no answer.</summary>
     public string? Value { get; init; }
 
     /// <summary>What had to hold for a write to apply; null = nothing.</summary>
@@ -25,6 +25,9 @@ public sealed record Operation : HistoryEntry
 
     /// <summary>Of an <see cref="OperationKind.Add"/>; null elsewhere.</summary>
     public Increment? Increment { get; init; }
+
+    /// <summary>Of an <see cref="OperationKind.Expire"/>; null if that removes the expiry, and elsewhere.</summary>
+    public NewExpiry? NewExpiry { get; init; }
 
     /// <summary>How many replicas had to answer.</summary>
     public required int Ack { get; init; }
@@ -75,7 +78,7 @@ public sealed record Operation : HistoryEntry
     /// <summary>It was refused with 412, and so has read the key's tag.</summary>
     public bool IsConditionFailed => this is { Condition: not null, Outcome: Outcome.Refused, Status: 412 };
 
-    /// <summary>It was refused with 409, and so has found no number, or one that would overflow.</summary>
+    /// <summary>It got 409, and so has found no number, or one that would overflow or pass a bound.</summary>
     public bool IsNotAdded => this is { Kind: OperationKind.Add, Outcome: Outcome.Refused, Status: 409 };
 
     /// <summary>The store has carried it out, be it by finding that it does not apply.</summary>
@@ -108,8 +111,9 @@ public sealed record Operation : HistoryEntry
         CultureInfo.InvariantCulture,
         $"{Milliseconds(Start)}..{Milliseconds(End)} ms c{Client} n{Node} {What()}{Terms} {Ack}/{From}: {Answer()}");
 
-    /// <summary>The condition or the increment with a space before it, or nothing.</summary>
-    internal string Terms => (Condition is null ? "" : $" if {Condition}") + (Increment is null ? "" : $" {Increment}");
+    /// <summary>The condition, the increment and the new expiry, each with a space before it.</summary>
+    internal string Terms => (Condition is null ? "" : $" if {Condition}") + (Increment is null ? "" : $" {Increment}")
+        + (NewExpiry is null ? "" : $" {NewExpiry}");
 
     private static string Milliseconds(long ticks) =>
         TimeSpan.FromTicks(ticks).TotalMilliseconds.ToString("F3", CultureInfo.InvariantCulture);
@@ -119,6 +123,7 @@ public sealed record Operation : HistoryEntry
         OperationKind.Put => $"put {Key} = {Value}",
         OperationKind.Delete => $"delete {Key}",
         OperationKind.Add => $"add {Key}",
+        OperationKind.Expire => $"expire {Key}",
         _ => $"get {Key}",
     };
 
@@ -126,7 +131,7 @@ public sealed record Operation : HistoryEntry
     {
         var answer = Kind is OperationKind.Get or OperationKind.Add && IsAcknowledged
             ? Value ?? "not found"
-            : Outcome.ToString().ToLowerInvariant();
+            : Outcome.ToString().ToLowerInvariant() + (IsNotAdded && Value is not null ? $" at {Value}" : "");
         var version = Version is { } known ? $" version {known:x16}" : "";
         var expiry = ExpiresAt is { } expiresAt ? $" expires {expiresAt}" : "";
         var slack = ExpirySlack > 0 ? $"+{ExpirySlack}" : "";

@@ -7,4 +7,5 @@ public enum OperationKind
     Delete,
     Get,
     Add,
+    Expire,
 }

@@ -113,6 +113,44 @@ public sealed class CounterTests
     }
 
     [Fact]
+    public void No_sum_passes_its_bound_and_a_refusal_names_a_value_from_which_it_would()
+    {
+        var take = new Increment(-2) { Min = 0 };
+        Operation Stopped(string at) => Refused(2, by: -2, status: 409) with { Increment = take, Value = at };
+
+        Right(Put(1, "2", 1), Add(2, by: -2, sum: 0, tag: 2) with { Increment = take });
+        Wrong(Put(1, "1", 1), Add(2, by: -2, sum: -1, tag: 2) with { Increment = take });
+        Right(Stopped(at: "0"));
+        Right(Put(1, "1", 1), Stopped(at: "1"));
+        Right(Put(0, "5", 1), Unknown(1, by: -4), Stopped(at: "1"));
+        Wrong(Put(1, "2", 1), Stopped(at: "2"));
+        Wrong(Put(1, "2", 1), Stopped(at: "1"));
+    }
+
+    [Fact]
+    public void An_expiry_change_needs_a_value_keeps_it_and_sets_its_expiry()
+    {
+        var change = Put(2, "", 2) with
+        {
+            Kind = OperationKind.Expire,
+            Value = null,
+            Condition = Precondition.Present,
+            NewExpiry = new(At: 50),
+            ExpiresAt = 50,
+        };
+        var (put, read) = (Put(1, "8", 1), Get(3, "8", 2) with { ExpiresAt = 50 });
+
+        Right(put, change, read);
+        Right(put, change with { Outcome = Outcome.Unknown, Version = null, ExpiresAt = null }, read);
+        Right(Unknown(0, by: 2), Unknown(1, by: 4), change, read with { Value = "6" });
+        Wrong(change);
+        Wrong(put with { ExpiresAt = 10 }, change with { Clocks = new(20, 20) });
+        Wrong(put, change with { ExpiresAt = null });
+        Wrong(put, change, read with { Value = "9" });
+        Wrong(put, change, read with { ExpiresAt = null });
+    }
+
+    [Fact]
     public void Giving_up_is_an_objection() => Assert.Contains(
         "in 0 steps", Assert.Single(CounterChecker.Objections([Add(1, by: 1, sum: 1, tag: 1)], maxSteps: 0)));
 

@@ -44,6 +44,9 @@ internal sealed record CounterState
     /// <summary>The zero from which an increment starts where there is no value.</summary>
     public CounterState CreatedBy(Increment increment) => Fresh("0", increment.ExpiresAt, increment.ExpirySlack);
 
+    public CounterState ExpiringAs(Operation change) =>
+        Fresh(Value, change.NewExpiry?.At, change.NewExpiry?.Slack ?? 0) with { IsInterim = IsInterim };
+
     public CounterState WithSum(Int128 sum) =>
         this with { Value = sum.ToString(CultureInfo.InvariantCulture), HasTag = false, IsInterim = false };
 

@@ -14,11 +14,13 @@ internal sealed class CounterStep(Operation operation, HiddenWrites hidden)
 
     private IEnumerable<CounterState?> After(CounterState state) => operation switch
     {
+        { IsNotAdded: true, Value: { } found } => StopAtBound(state, found),
         { IsNotAdded: true } => MayRefuse(state, operation.Increment!.By) ? [state] : [],
         { Increment: { } increment } => Add(state, increment),
         { IsConditionFailed: true } when operation.Condition!.Holds(operation.Version) => [],
         { IsConditionFailed: true, Version: { } tag } => FindTag(state, tag),
         { IsConditionFailed: true } => FindNothing(state),
+        { Kind: OperationKind.Expire } => ChangeExpiry(state),
         { Condition.NeedsValue: true } => FindTag(state, operation.Condition.Tag).Select(Write),
         { Condition: not null } => FindNothing(state).Select(Write),
         { Value: { } value } => Read(state, value),
@@ -36,16 +38,34 @@ internal sealed class CounterStep(Operation operation, HiddenWrites hidden)
 
     private IEnumerable<CounterState?> Add(CounterState state, Increment increment)
     {
-        if (CounterState.NumberOf(operation.Value) is not { } sum)
+        if (CounterState.NumberOf(operation.Value) is not { } sum || increment.PassesBound(sum - increment.By))
             return [];
         var before = sum - increment.By;
-        var bases = hidden.Reaching(before, state, operation).Prepend(state)
-            .Where(basis => basis.Number == before && basis.MayBeLiveFor(operation));
+        var bases = FindNumber(state, before);
         if (before == 0 && state.MayBeAbsentFor(operation))
             bases = bases.Append(state.CreatedBy(increment));
         return bases.Select(
             basis => (basis.WithSum(sum) with { IsInterim = operation.Version is null }).ShownBy(operation));
     }
+
+    private IEnumerable<CounterState> StopAtBound(CounterState state, string found)
+    {
+        if (CounterState.NumberOf(found) is not { } number || !operation.Increment!.PassesBound(number))
+            return [];
+        return number == 0 ? FindNothing(state).Concat(FindNumber(state, number)) : FindNumber(state, number);
+    }
+
+    /// <summary>If hidden increments came before it, the read that shows them must still fit its tag.</summary>
+    private IEnumerable<CounterState?> ChangeExpiry(CounterState state) => hidden.Creations(state, operation)
+        .Prepend(state)
+        .Where(basis => basis.MayBeLiveFor(operation))
+        .SelectMany(basis => FindTag(basis, operation.Condition?.Tag))
+        .Select(found => found.ExpiringAs(operation).ShownBy(operation))
+        .Select(left => left is { IsInterim: true } ? left with { Floor = left.Floor - 1, HasTag = false } : left);
+
+    private IEnumerable<CounterState> FindNumber(CounterState state, Int128 number) =>
+        hidden.Reaching(number, state, operation).Prepend(state)
+            .Where(basis => basis.Number == number && basis.MayBeLiveFor(operation));
 
     private IEnumerable<CounterState> FindNothing(CounterState state) => state.MayBeAbsentFor(operation) ? [state] : [];
 

@@ -6,11 +6,17 @@ namespace KvHistory.Counters;
 /// <param name="until">Those that start later cannot have applied yet.</param>
 internal sealed class HiddenWrites(IReadOnlyList<Operation> writes, long until)
 {
-    /// <summary>The state itself, and what each put or deletion would make of it.</summary>
+    /// <summary>The state itself, and what a put or a deletion, and then an expiry change, would make of it.</summary>
     public IEnumerable<CounterState> Origins(CounterState state) => Unused(state)
-        .Where(hidden => hidden.Write.Increment is null)
+        .Where(hidden => hidden.Write.Kind is OperationKind.Put or OperationKind.Delete)
         .Select(hidden => state.ReplacedBy(hidden.Write) with { Used = state.Used | hidden.Bit })
-        .Prepend(state);
+        .Prepend(state)
+        .SelectMany(WithExpiries);
+
+    /// <summary>The counters that a single increment would create before the observer ends.</summary>
+    public IEnumerable<CounterState> Creations(CounterState state, Operation observer) => Unused(state)
+        .Where(add => add.Write.Increment is not null && state.MayBeAbsentFor(observer))
+        .SelectMany(add => Created(state, add, add.By, add.Bit));
 
     public IEnumerable<Increment> Increments(CounterState state) =>
         Unused(state).Select(hidden => hidden.Write.Increment).OfType<Increment>();
@@ -27,8 +33,9 @@ internal sealed class HiddenWrites(IReadOnlyList<Operation> writes, long until)
 
         foreach (var set in state.MayBeAbsentFor(observer) ? Subsets(adds, sum) : [])
         {
-            foreach (var first in adds.Where(add => !(add.Bit & set).IsZero))
-                yield return state.CreatedBy(first.Write.Increment!).WithSum(sum) with { Used = state.Used | set };
+            var firsts = adds.Where(add => !(add.Bit & set).IsZero);
+            foreach (var created in firsts.SelectMany(first => Created(state, first, sum, set)))
+                yield return created;
         }
     }
 
@@ -40,6 +47,15 @@ internal sealed class HiddenWrites(IReadOnlyList<Operation> writes, long until)
         var (first, rest) = (adds[0], adds[1..]);
         return Subsets(rest, sum).Concat(Subsets(rest, sum - first.By).Select(set => set | first.Bit));
     }
+
+    private IEnumerable<CounterState> Created(CounterState state, Hidden first, Int128 sum, BigInteger set) =>
+        WithExpiries(state.CreatedBy(first.Write.Increment!).WithSum(sum) with { Used = state.Used | set });
+
+    /// <summary>The state itself, and what each expiry change would make of it. Of several, the last counts.</summary>
+    private IEnumerable<CounterState> WithExpiries(CounterState state) => Unused(state)
+        .Where(hidden => hidden.Write.Kind == OperationKind.Expire && state.Value is not null)
+        .Select(hidden => state.ExpiringAs(hidden.Write) with { Used = state.Used | hidden.Bit })
+        .Prepend(state);
 
     private IEnumerable<Hidden> Unused(CounterState state) => writes
         .Select((write, index) => new Hidden(write, BigInteger.One << index))

@@ -86,11 +86,16 @@ internal sealed class HistoryReader
         Status = words.NextOptional<int?>(word => int.Parse(word, CultureInfo.InvariantCulture)),
         Condition = words.TrySkip("if") ? Precondition.Parse(words.Next()) : null,
         Increment = words.TrySkip("by") ? ReadIncrement(words.NextNumber(), words) : null,
+        NewExpiry = words.TrySkip("to") ? new NewExpiry(words.NextNumber(), words.NextNumber()) : null,
         ExpiresAt = words.TrySkip("expires") ? words.NextNumber() : null,
         ExpirySlack = words.TrySkip("slack") ? words.NextNumber() : 0,
         Clocks = words.TrySkip("clocks") ? new ClockReadings(words.NextNumber(), words.NextNumber()) : null,
     };
 
     private static Increment ReadIncrement(long by, LineWords words) =>
-        words.TrySkip("until") ? new Increment(by, words.NextNumber(), words.NextNumber()) : new Increment(by);
+        (words.TrySkip("until") ? new Increment(by, words.NextNumber(), words.NextNumber()) : new Increment(by)) with
+        {
+            Min = words.TrySkip("min") ? words.NextNumber() : null,
+            Max = words.TrySkip("max") ? words.NextNumber() : null,
+        };
 }

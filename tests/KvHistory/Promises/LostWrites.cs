@@ -48,7 +48,7 @@ public static class LostWrites
     private static bool IsLost(Operation read, Operation newest, IEnumerable<Operation> writes)
     {
         if (read.Version == newest.Version)
-            return read.Value != newest.Value;
+            return newest.Kind != OperationKind.Expire && read.Value != newest.Value;
         return read.Version is not null
             ? read.Version < newest.Version
             : !writes.Any(write => (read.Value is null ? read.MayMiss(write) : write.Value == read.Value)

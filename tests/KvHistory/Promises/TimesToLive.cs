@@ -15,10 +15,15 @@ public sealed class TimesToLive(IReadOnlyCollection<Operation> operations, IEnum
         .Distinct()
         .ToLookup(held => (held.Key, held.Value.Value), held => held.Value);
 
+    /// <summary>Their values come again under other tags, with expiries that are not those of their puts.</summary>
+    private readonly HashSet<string> _changedKeys =
+        [.. operations.Where(one => one is { Kind: OperationKind.Expire, MayApply: true }).Select(one => one.Key)];
+
     /// <summary>One for each expiry that is too early or too late; none when all is well.</summary>
     public IReadOnlyList<string> Objections() =>
     [
         .. operations.Where(put => put.ExpirySlack > 0).SelectMany(put => _seen[(put.Key, put.Value)]
+            .Where(entry => entry.Tag == put.Version || !_changedKeys.Contains(put.Key))
             .Where(entry => !(entry.ExpiresAt >= put.ExpiresAt && entry.ExpiresAt - put.ExpiresAt <= put.ExpirySlack))
             .Select(entry => $"{put.Key}: {entry} has a wrong time to live: {put}")),
     ];

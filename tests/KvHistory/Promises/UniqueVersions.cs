@@ -9,7 +9,7 @@ public static class UniqueVersions
     private const ulong OrdinalMask = 1023;
 
     /// <summary>One for each version that is used twice; none when all is well.</summary>
-    /// <param name="operations">Those of which the version is not known say nothing.</param>
+    /// <param name="operations">Those of which the version or the value is not known say nothing.</param>
     /// <param name="snapshots">Of any nodes and times.</param>
     /// <param name="emptied">
     /// The ordinals of nodes that have lost their disks, and so their clocks' ceilings. Such a node may repeat a
@@ -19,7 +19,7 @@ public static class UniqueVersions
         IEnumerable<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots, IReadOnlySet<int>? emptied = null)
     {
         var inOperations = operations
-            .Where(operation => operation is { IsAcknowledged: true, Version: not null })
+            .Where(one => one is { IsAcknowledged: true, Version: not null, Kind: not OperationKind.Expire })
             .Select(operation => new Use(
                 operation.Version!.Value, operation.Key, operation.Value, operation.ExpiresAt, operation));
         var inSnapshots = snapshots

@@ -25,12 +25,14 @@ public sealed class SeedTests
         "read repair", "stamped anew", "start", "trimmed event",
         "PrepareReplica", "Promised", "lift", "write under a ballot", "attempt traced", "plain write in a ballot",
         "conditional: refused", "conditional: applied", "conditional: not applied", "conditional: unknown",
+        "listing of folders", "scan: dead run left out", "scan: folder cut short",
         "answer: Unsupported", "version asked first", "refused as overwritten",
         "watch: put", "watch: delete", "watch: poll 200", "watch: poll 404", "watch: poll 304 past the timeout",
         "watch: synced past the timeout", "watch: slow reader synced", "watch: resumed elsewhere",
         "watch: reset on resume", "watch ended: no majority", "watch ended: node died",
         "increment: applied", "increment: applied in a group", "increment: no number", "increment: overflow",
-        "increment: not applied", "increment: unknown",
+        "increment: not applied", "increment: unknown", "increment: at a bound", "increment: within its bounds",
+        "expiry change: applied", "expiry change: refused", "expiry change: no value",
     ];
 
     [SimulatedFact]

@@ -1,9 +1,10 @@
 namespace KvMutants.Table;
 
-/// <summary>Bugs of increments. Each is named after the rule that it breaks.</summary>
+/// <summary>Bugs of increments and expiry changes. Each is named after the rule that it breaks.</summary>
 internal static class IncrementMutants
 {
     private const string Folder = "src/KvNode/Ballots/";
+    private const string Expire = "src/KvMessages/Client/ExpireEntity.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -55,6 +56,49 @@ internal static class IncrementMutants
             HasIncrements = true,
             Options = "--faults none",
             Limit = 3,
+        },
+        new(
+            "bounds-are-judged-in-turn",
+            "Each member of a group is judged by the value before the group",
+            new Edit(
+                Folder + "Sums.cs",
+                "Counter.Refusal(value, increment)",
+                "Counter.Refusal(increment.Bounds is null ? value : Counter.Read(live), increment)"))
+        {
+            HasConditions = true,
+            HasIncrements = true,
+            Options = "--faults none",
+            Says = "no order explains",
+            Limit = 10,
+        },
+        new(
+            "bound-needs-a-later-read",
+            "An increment is refused by a read that began before it arrived",
+            new Edit(Folder + "Sighting.cs", "if (number > Arrivals)", "if (number > Arrivals && Sum is null)"))
+        {
+            Test = "BoundTests.A_read_refuses_only_the_increments_that_were_queued_when_it_began",
+        },
+        new(
+            "expiry-change-keeps-the-value",
+            "An expiry change loses the value's first byte",
+            new Edit(Expire, "live.Value, null)", "live.Value[Math.Min(1, live.Value.Length)..], null)"))
+        {
+            HasConditions = true,
+            HasIncrements = true,
+            Options = "--faults none",
+            Says = "no order explains",
+            Limit = 5,
+        },
+        new(
+            "expiry-change-sets-the-expiry",
+            "An expiry change cannot remove the expiry",
+            new Edit(Expire, "live.Value, null)", "live.Value, live.ExpiresAt)"))
+        {
+            HasConditions = true,
+            HasIncrements = true,
+            Options = "--faults none",
+            Says = "no order explains",
+            Limit = 20,
         },
     ];
 }

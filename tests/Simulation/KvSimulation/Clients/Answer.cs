@@ -5,7 +5,7 @@ namespace KvSimulation.Clients;
 /// <summary>What a client knows of its call.</summary>
 /// <param name="Node">Who was asked.</param>
 /// <param name="Outcome">Null: nobody could be asked, nothing has left the client.</param>
-/// <param name="Value">What was read, or the sum.</param>
+/// <param name="Value">What was read, the sum, or the counter at a bound.</param>
 /// <param name="Version">The tag of what was written or read, or the one that a 412 names.</param>
 internal sealed record Answer(int Node, Outcome? Outcome, string? Value = null, ulong? Version = null)
 {
@@ -23,6 +23,9 @@ internal sealed record Answer(int Node, Outcome? Outcome, string? Value = null, 
 
     /// <summary>Of an increment with a time to live.</summary>
     public Increment? Increment { get; init; }
+
+    /// <summary>Of an expiry change with a time to live.</summary>
+    public NewExpiry? NewExpiry { get; init; }
 
     /// <summary>Why the store has failed, in its words.</summary>
     public string? Reason { get; init; }

@@ -98,6 +98,9 @@ internal sealed class Client
         Ended?.Invoke(call.Planned, operation, answer);
     }
 
+    private static Increment IncrementOf(PlannedOperation planned, Answer answer) =>
+        (answer.Increment ?? new Increment(planned.By)) with { Min = planned.Min, Max = planned.Max };
+
     private Operation Record(Call call, long start, Answer answer, Outcome outcome) => new()
     {
         Client = call.Planned.Client,
@@ -111,7 +114,8 @@ internal sealed class Client
             _ => null,
         },
         Condition = call.Condition,
-        Increment = call.Planned.Kind == OperationKind.Add ? answer.Increment ?? new Increment(call.Planned.By) : null,
+        Increment = call.Planned.Kind == OperationKind.Add ? IncrementOf(call.Planned, answer) : null,
+        NewExpiry = answer.NewExpiry,
         Ack = call.Planned.Quorum.Ack,
         From = call.Planned.Quorum.From,
         Outcome = outcome,

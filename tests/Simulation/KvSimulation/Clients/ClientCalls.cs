@@ -23,6 +23,11 @@ internal static class ClientCalls
             OperationKind.Add => new AddEntity(key, planned.Quorum, planned.Timeout, planned.By)
             {
                 TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
+                Bounds = (planned.Min ?? planned.Max) is null ? null : new CounterBounds(planned.Min, planned.Max),
+            },
+            OperationKind.Expire => new ExpireEntity(key, planned.Quorum, planned.Timeout)
+            {
+                TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
             },
             OperationKind.Delete => new DeleteEntity(key, planned.Quorum, planned.Timeout),
             _ => new GetEntity(key, planned.Quorum, planned.Timeout),
@@ -34,7 +39,10 @@ internal static class ClientCalls
 
     public static Answer AnswerOf(int node, ClientReply reply) => reply switch
     {
-        Written written => new Answer(node, Outcome.Acknowledged, Version: written.Version.Value),
+        Written written => new Answer(node, Outcome.Acknowledged, Version: written.Version.Value)
+        {
+            ExpiresAt = written.ExpiresAt,
+        },
         Found found => new Answer(
             node,
             Outcome.Acknowledged,
@@ -48,6 +56,8 @@ internal static class ClientCalls
         {
             ExpiresAt = added.ExpiresAt,
         },
+        NotAdded { Reason: AddRefusal.OutOfBounds } stopped =>
+            new Answer(node, Outcome.Refused, stopped.Value.ToString(CultureInfo.InvariantCulture)) { Status = 409 },
         NotAdded => new Answer(node, Outcome.Refused) { Status = 409 },
         NotFound => new Answer(node, Outcome.Acknowledged),
         ConditionFailed failed => new Answer(node, Outcome.Refused, Version: failed.Tag?.Value) { Status = 412 },

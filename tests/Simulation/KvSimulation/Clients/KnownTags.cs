@@ -17,7 +17,13 @@ internal sealed class KnownTags
         _latest[operation.Key] = _own[(operation.Key, operation.Client)] = isDeleted ? null : operation.Version;
     }
 
-    public Precondition? ConditionOf(PlannedOperation planned) => planned.Condition switch
+    /// <summary>An expiry change always needs a value, so its 404 is a failed condition here.</summary>
+    public Precondition? ConditionOf(PlannedOperation planned) =>
+        planned.Kind == OperationKind.Expire && AsPlanned(planned)?.Tag is null
+            ? Precondition.Present
+            : AsPlanned(planned);
+
+    private Precondition? AsPlanned(PlannedOperation planned) => planned.Condition switch
     {
         PlannedCondition.Absent => Precondition.Absent,
         PlannedCondition.Present => Precondition.Present,

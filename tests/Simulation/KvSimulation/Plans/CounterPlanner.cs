@@ -49,20 +49,23 @@ internal sealed class CounterPlanner(RunOptions options)
         }
     }
 
-    protected override OperationKind DrawKind() => Chance.Next(20) switch
+    protected override OperationKind DrawKind() => Chance.Next(23) switch
     {
         < 14 => OperationKind.Add,
         < 16 => OperationKind.Put,
         < 17 => OperationKind.Delete,
-        _ => OperationKind.Get,
+        < 20 => OperationKind.Get,
+        _ => OperationKind.Expire,
     };
 
     private PlannedOperation Draw(TimeSpan at, int power)
     {
         var drawn = Draw(_number++, at, Options.Clients + ConditionPlanner.Clients + (_number % Clients));
-        var isConditional = drawn.Kind is OperationKind.Put or OperationKind.Delete && Chance.Chance(0.5);
-        var expires = drawn.Kind is OperationKind.Put or OperationKind.Add && Chance.Chance(0.4);
-        return drawn with
+        var isConditional = drawn.Kind is not (OperationKind.Get or OperationKind.Add) && Chance.Chance(0.5);
+        var expires = drawn.Kind == OperationKind.Expire
+            ? Chance.Chance(0.7)
+            : drawn.Kind is OperationKind.Put or OperationKind.Add && Chance.Chance(0.4);
+        drawn = drawn with
         {
             Quorum = Quorum.Majority(Options.Copies),
             UsesDefaults = true,
@@ -71,6 +74,21 @@ internal sealed class CounterPlanner(RunOptions options)
             Value = DrawValue(power),
             Condition = isConditional ? (PlannedCondition)(1 + Chance.Next(4)) : PlannedCondition.None,
             TimeToLive = expires ? Chance.Between(TimeSpan.FromMilliseconds(20), TimeSpan.FromSeconds(4)) : null,
+        };
+        return drawn.Kind == OperationKind.Add && Chance.Chance(0.3) ? WithBounds(drawn) : drawn;
+    }
+
+    /// <summary>
+    /// A bound near the amount refuses by the counter's sign, which each increment decides anew, and tries the edge on
+    /// an absent key. With both bounds there, the counter is usually beyond the one behind it.
+    /// </summary>
+    private PlannedOperation WithBounds(PlannedOperation increment)
+    {
+        var (bound, hasBoth) = (increment.By + Chance.Next(3) - 1, Chance.Chance(0.5));
+        return increment with
+        {
+            Min = hasBoth || increment.By < 0 ? bound : null,
+            Max = hasBoth || increment.By > 0 ? bound : null,
         };
     }
 

@@ -22,7 +22,7 @@ internal sealed record PlannedOperation(
     int Retries)
     : PlannedRequest(Number, At, Client, Node)
 {
-    /// <summary>Of a value that is put, or a counter that is created; null = for ever.</summary>
+    /// <summary>Of a put, an expiry change, or a counter that is created; null = for ever.</summary>
     public TimeSpan? TimeToLive { get; init; }
 
     public PlannedCondition Condition { get; init; }
@@ -30,11 +30,17 @@ internal sealed record PlannedOperation(
     /// <summary>Of an increment.</summary>
     public long By { get; init; }
 
+    /// <summary>Of an increment.</summary>
+    public long? Min { get; init; }
+
+    /// <summary>Of an increment.</summary>
+    public long? Max { get; init; }
+
     /// <summary>Of a put without retries, in place of the usual value.</summary>
     public string? Value { get; init; }
 
     /// <inheritdoc cref="Operation.NeedsBallot"/>
-    public bool NeedsBallot => Condition != PlannedCondition.None || Kind == OperationKind.Add;
+    public bool NeedsBallot => Condition != PlannedCondition.None || Kind is OperationKind.Add or OperationKind.Expire;
 
     /// <summary>Operations with the same number here are sent as one batch; null = it is sent alone.</summary>
     public int? Batch { get; init; }

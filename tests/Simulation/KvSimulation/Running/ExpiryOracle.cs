@@ -24,6 +24,8 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
         if (call.Planned.TimeToLive is not { } timeToLive)
             return withClocks;
         var withExpiry = ObservePut(machine, (long)timeToLive.TotalMilliseconds);
+        if (call.Planned.Kind == OperationKind.Expire)
+            return answer => withClocks(answer) with { NewExpiry = NewExpiryOf(withExpiry(answer)) };
         return call.Planned.Kind == OperationKind.Add
             ? answer => withClocks(answer) with { Increment = IncrementOf(call, withExpiry(answer)) }
             : answer => withExpiry(withClocks(answer));
@@ -41,6 +43,8 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
 
     private static Increment IncrementOf(Call call, Answer asPut) =>
         new(call.Planned.By, asPut.ExpiresAt, asPut.ExpirySlack);
+
+    private static NewExpiry NewExpiryOf(Answer asPut) => new(asPut.ExpiresAt!.Value, asPut.ExpirySlack);
 
     private Func<Answer, Answer> ObservePut(Machine machine, long timeToLive)
     {

@@ -13,6 +13,10 @@ internal sealed class ReplyTally(Cluster cluster, RunOptions options)
             cluster.Reached.Add(ring.Former is null ? "served while copying" : "served while catching up");
         if (request is AddEntity or { Condition: not null })
             CountBallot(machine, $"{KindOf(request)}: {OutcomeOf(reply)}");
+        if (request is AddEntity { Bounds: not null } && reply is Added)
+            cluster.Reached.Add("increment: within its bounds");
+        if (request is ExpireEntity && reply is ConditionFailed { Tag: null })
+            cluster.Reached.Add("expiry change: no value");
     }
 
     /// <param name="askedIn">The node's ring when the batch arrived.</param>
@@ -31,6 +35,7 @@ internal sealed class ReplyTally(Cluster cluster, RunOptions options)
     private static string KindOf(ClientRequest request) => request switch
     {
         AddEntity => "increment",
+        ExpireEntity => "expiry change",
         { Condition: not null } => "conditional",
         PutEntity => "put",
         DeleteEntity => "delete",
@@ -41,6 +46,7 @@ internal sealed class ReplyTally(Cluster cluster, RunOptions options)
     {
         Added { Tag: null } => "applied in a group",
         Written or Added => "applied",
+        NotAdded { Reason: AddRefusal.OutOfBounds } => "at a bound",
         NotAdded refusal => refusal.Reason == AddRefusal.Overflow ? "overflow" : "no number",
         ConditionFailed => "refused",
         NotEnoughReplicas { OutcomeUnknown: true } => "unknown",
