@@ -36,7 +36,7 @@ public sealed class RecipeTests(SharedRing ring)
     public async Task Each_example_prints_what_the_page_says()
     {
         Assert.All(Blocks, block => Assert.Contains(block[0], (string[])["bash", "text"]));
-        Assert.Equal(5, Blocks.Count(block => block[0] == "text"));
+        Assert.Equal(6, Blocks.Count(block => block[0] == "text"));
 
         Assert.Equal(All("text"), await Run(All("bash")));
 
@@ -58,6 +58,7 @@ public sealed class RecipeTests(SharedRing ring)
 
     [Theory]
     [InlineData("for i in {1..12}; do allow crowd 3 600000 && echo in & done; wait", "in\nin\nin")]
+    [InlineData("kv PUT rare --data-raw 5; for i in {1..8}; do buy rare 2 && echo sold & done; wait", "sold\nsold")]
     [InlineData("allow window 1 300; until allow window 1 300; do :; done; echo $body", "1")]
     [InlineData("for i in {1..6}; do reserve wanted $i && echo mine & done; wait", "mine")]
     public async Task A_recipe_admits_as_many_as_it_should(string script, string printed) =>
