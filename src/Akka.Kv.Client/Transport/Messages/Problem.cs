@@ -5,7 +5,7 @@ namespace Akka.Kv.Client.Transport.Messages;
 
 internal sealed record Problem(
     string Type, int? Status = null, string? Detail = null, string? Outcome = null, string? Member = null,
-    int? Deleted = null, string[]? Unconfirmed = null)
+    int? Deleted = null, string[]? Unconfirmed = null, string? Parameter = null, string? Counter = null)
 {
     private const string Prefix = "urn:akka-kv:problem:";
 
