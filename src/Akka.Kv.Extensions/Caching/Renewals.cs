@@ -45,7 +45,7 @@ internal sealed partial class Renewals(IKvClient client, ILogger log)
             if (result.ExpiresAt is { } end)
                 _store = new(end.ToUnixTimeMilliseconds() - renewed.KeptUntil, now);
             // A client that tells no expiry would have to renew at every access.
-            else if (result.IsApplied)
+            if (result is { IsApplied: true, ExpiresAt: null })
                 Volatile.Write(ref _putsUntil, now + PutsFor);
             return true;
         }
