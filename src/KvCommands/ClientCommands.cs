@@ -3,6 +3,7 @@ using System.CommandLine.Help;
 using KvCommands.Bulk.Export;
 using KvCommands.Bulk.Import;
 using KvCommands.Data;
+using KvCommands.Locks;
 using KvCommands.Snapshots;
 
 namespace KvCommands;
@@ -31,6 +32,7 @@ internal static class ClientCommands
     [
         GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), WriteCommands.Increment(),
         ListCommand.Create(), WatchCommand.Create(),
+        LockCommand.Create(), LockGuard.CreateCommand(),
         ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
     ];
 }

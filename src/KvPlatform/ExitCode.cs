@@ -23,4 +23,19 @@ internal static class ExitCode
 
     /// <summary>A write may or may not be applied.</summary>
     public const int OutcomeUnknown = 7;
+
+    /// <summary>Another holder has the lock. Like the next, it lies apart from the usual codes of commands.</summary>
+    public const int LockBusy = 75;
+
+    public const int LockLost = 76;
+
+    /// <summary>The system refuses to run a program. This code and those below are a shell's.</summary>
+    public const int CannotRun = 126;
+
+    public const int NoSuchProgram = 127;
+
+    public static int OfSignal(int signal) => 128 + signal;
+
+    /// <summary>Whether it tells of an end by one of the signals up to SIGTERM.</summary>
+    public static bool IsOfSignal(int code) => code > OfSignal(0) && code <= OfSignal(15);
 }

@@ -12,7 +12,7 @@ internal static class DataCommand
     /// <summary>The program's name in help texts and messages, however it was started.</summary>
     public const string ProgramName = "akka-kv";
 
-    private static readonly CommandRunner Runner = new(TimeSpan.FromSeconds(10), "how long to try, such as 500ms or 1m")
+    public static CommandRunner Runner { get; } = new(TimeSpan.FromSeconds(10), "how long to try, such as 500ms or 1m")
     {
         AdviceIfUnknown = " Read the key before you repeat the command.",
     };
@@ -31,14 +31,20 @@ internal static class DataCommand
         Runner.AddRingOptions(command);
         command.SetAction(parsed => Runner.RunAsync(parsed, Report, async () =>
         {
-            var options = Runner.ClientOptionsIn(parsed);
-            options.LoggerFactory = log;
-            // A node that hangs must leave time for another.
-            options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
-            using var client = CommandRunner.Connect(options);
+            using var client = Connect(parsed, log);
             await run(parsed, client);
         }));
         return command;
+    }
+
+    /// <exception cref="CommandFailure">The options are wrong.</exception>
+    public static KvClient Connect(ParseResult parsed, ILoggerFactory? log)
+    {
+        var options = Runner.ClientOptionsIn(parsed);
+        options.LoggerFactory = log;
+        // A node that hangs must leave time for another.
+        options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
+        return CommandRunner.Connect(options);
     }
 
     /// <summary>Writes one line to standard error.</summary>

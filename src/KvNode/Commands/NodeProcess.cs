@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using KvNode.Admin;
+using KvPlatform.Processes;
 
 namespace KvNode.Commands;
 
@@ -24,11 +25,8 @@ internal sealed class NodeProcess : IDisposable
         Ended = EndAsync();
     }
 
-    /// <summary>The words that start this program. The host <c>dotnet</c> wants the assembly first.</summary>
-    public static string[] Program =>
-        "dotnet".Equals(Path.GetFileNameWithoutExtension(Environment.ProcessPath), StringComparison.OrdinalIgnoreCase)
-            ? [Environment.ProcessPath!, typeof(NodeProcess).Assembly.Location]
-            : [Environment.ProcessPath!];
+    /// <summary>The words that start this program.</summary>
+    public static string[] Program => OwnProgram.Words(typeof(NodeProcess).Assembly);
 
     public string Name => _node.Name;
 

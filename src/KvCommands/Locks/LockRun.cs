@@ -1,0 +1,102 @@
+using Akka.Kv.Client;
+using KvCommands.Data;
+using KvPlatform;
+using KvPlatform.Processes;
+
+namespace KvCommands.Locks;
+
+/// <summary>Acquires a lease, runs a command under it, and releases it.</summary>
+internal sealed class LockRun(IKvClient client, LockSettings settings, EndSignals signals)
+{
+    /// <param name="program">The full path of the command's program.</param>
+    /// <returns>The exit status of the command, or that of a signal which came before it began.</returns>
+    /// <exception cref="CommandFailure">The lock is taken or was lost, or the program cannot run.</exception>
+    public async Task<int> RunAsync(string program)
+    {
+        // It starts while the ring is asked.
+        using var guard = new LockGuard();
+        await using var lease = await AcquireUnlessSignalledAsync();
+        var isGuarded = await guard.IsReadyAsync();
+        if (lease is null || signals.Next.IsCompleted)
+            return ExitCode.OfSignal(await signals.Next);
+        if (!isGuarded)
+            throw new CommandFailure(ExitCode.Failure, "The process that guards the command has ended. Try again.");
+        if (!lease.IsHeld)
+            throw Lost("before the command began");
+
+        using var command = new LockedProcess(program, settings, lease.FencingToken);
+        guard.Watch(command.Id, command.Mark, settings.Grace);
+        return await SuperviseAsync(command, lease);
+    }
+
+    private async Task<int> SuperviseAsync(LockedProcess command, IKvLease lease)
+    {
+        var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        await using var notice = lease.Lost.Register(() => lost.SetResult());
+        var wasSignalled = false;
+        while (await Task.WhenAny(lost.Task, signals.Next, command.Status) == signals.Next)
+        {
+            wasSignalled = true;
+            command.PassOn(await signals.TakeAsync());
+        }
+
+        var isLost = !lease.IsHeld;
+        // A signal to the whole group may end the command before this process hears of it.
+        wasSignalled |= !isLost && ExitCode.IsOfSignal(await command.Status);
+        // A shell that ends at a signal leaves its children running, and they must not meet the next holder.
+        if ((isLost || wasSignalled) && !await command.EndAsync())
+        {
+            throw new CommandFailure(
+                ExitCode.LockLost,
+                $"The lock '{settings.Name}' is no longer held, but a process of the command ({command.Id}) could not "
+                + "be ended. It may be another user's. End it yourself.");
+        }
+
+        return isLost ? throw Lost("while the command ran, which has been ended") : await command.Status;
+    }
+
+    /// <returns>Null after a signal.</returns>
+    private async Task<IKvLease?> AcquireUnlessSignalledAsync()
+    {
+        using var stop = new CancellationTokenSource();
+        var acquiring = AcquireAsync(stop.Token);
+        if (await Task.WhenAny(acquiring, signals.Next) != acquiring)
+            await stop.CancelAsync();
+        try
+        {
+            return await acquiring;
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+
+    private async Task<IKvLease> AcquireAsync(CancellationToken stop)
+    {
+        // The limit is for other holders, so a short one does not fail on a slow ring whose lock is free.
+        if (await client.TryAcquireLeaseAsync(settings.Name, settings.Lease, stop) is { } lease)
+            return lease;
+        var taken = $"The lock '{settings.Name}' is taken";
+        if (settings.Wait == TimeSpan.Zero)
+            throw new CommandFailure(ExitCode.LockBusy, $"{taken}. Its key names the holder.");
+
+        DataCommand.Report($"{taken}. Waiting for it.");
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        limit.CancelAfter(settings.Wait);
+        try
+        {
+            return await client.AcquireLeaseAsync(settings.Name, settings.Lease, limit.Token);
+        }
+        catch (OperationCanceledException e) when (!stop.IsCancellationRequested)
+        {
+            throw new CommandFailure(
+                ExitCode.LockBusy, $"{taken}, also after {settings.Wait.TotalSeconds}s. Its key names the holder.", e);
+        }
+    }
+
+    private CommandFailure Lost(string moment) => new(
+        ExitCode.LockLost,
+        $"The lock '{settings.Name}' was lost {moment}. If the ring is slow, raise --ttl "
+        + $"({settings.Ttl.TotalSeconds}s).");
+}

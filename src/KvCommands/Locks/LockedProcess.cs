@@ -1,0 +1,85 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Globalization;
+using KvCommands.Data;
+using KvPlatform;
+using KvPlatform.Processes;
+
+namespace KvCommands.Locks;
+
+/// <summary>The command that runs under a lock, with the standard streams of this process.</summary>
+internal sealed class LockedProcess : IDisposable
+{
+    private const string TokenVariable = "KV_FENCING_TOKEN";
+
+    private readonly Process _process;
+    private readonly ProcessTree _tree;
+    private readonly SignalRelay _relay;
+    private readonly TimeSpan _grace;
+
+    /// <exception cref="CommandFailure">The system refuses to run the program.</exception>
+    public LockedProcess(string program, LockSettings settings, ulong fencingToken)
+    {
+        var token = fencingToken.ToString(CultureInfo.InvariantCulture);
+        var start = new ProcessStartInfo(program, settings.Command.Skip(1));
+        start.Environment["KV_LOCK"] = settings.Name;
+        start.Environment[TokenVariable] = token;
+        if (!settings.KeepsApiKey)
+            start.Environment.Remove("KV_API_KEY");
+
+        (Mark, _grace) = ($"{TokenVariable}={token}", settings.Grace);
+        _process = Start(start);
+        _tree = new(_process.Id, Mark);
+        _relay = new(_process);
+        Status = WaitAsync();
+    }
+
+    public int Id => _process.Id;
+
+    /// <summary>An entry of its environment that no other holder has.</summary>
+    public string Mark { get; }
+
+    /// <summary>.NET reports an end by a signal as a shell does, as 128 plus its number.</summary>
+    public Task<int> Status { get; }
+
+    public void PassOn(int signal)
+    {
+        _tree.Look();
+        _relay.PassOn(signal);
+    }
+
+    /// <inheritdoc cref="ProcessTree.EndAsync"/>
+    public async Task<bool> EndAsync()
+    {
+        var hasEnded = await _tree.EndAsync(_grace);
+        if (hasEnded)
+            await Status;
+        return hasEnded;
+    }
+
+    public void Dispose()
+    {
+        _tree.Dispose();
+        _process.Dispose();
+    }
+
+    private static Process Start(ProcessStartInfo start)
+    {
+        SignalRelay.LetChildrenEndAtBrokenPipes();
+        try
+        {
+            return Process.Start(start)!;
+        }
+        catch (Win32Exception e)
+        {
+            var reason = new Win32Exception(e.NativeErrorCode).Message.TrimEnd('.');
+            throw new CommandFailure(ExitCode.CannotRun, $"Cannot run '{start.FileName}': {reason}.", e);
+        }
+    }
+
+    private async Task<int> WaitAsync()
+    {
+        await _process.WaitForExitAsync();
+        return _process.ExitCode;
+    }
+}
