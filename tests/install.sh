@@ -80,6 +80,7 @@ if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   has redis-server || has redis-check-rdb || missing+=(redis-tools)
   has strace || missing+=(strace)
   has systemd-analyze || missing+=(systemd)
+  has zsh || missing+=(zsh)
   [ ${#missing[@]} -eq 0 ] || install from_apt "${missing[@]}"
 fi
 
@@ -91,6 +92,7 @@ if has micromamba; then
   has kubectl || missing+=(kubernetes-client)
   # A later release may drop flags that the tests pass, or conda-forge's old etcd.
   { has kube-apiserver && has kube-controller-manager && has kube-scheduler; } || missing+=(kubernetes-server=1.34)
+  has pwsh || missing+=(powershell)
   has weed || missing+=(seaweedfs)
   [ ${#missing[@]} -eq 0 ] || install from_conda_forge "${missing[@]}"
 fi

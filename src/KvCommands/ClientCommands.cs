@@ -2,13 +2,14 @@ using System.CommandLine;
 using System.CommandLine.Help;
 using KvCommands.Bulk.Export;
 using KvCommands.Bulk.Import;
+using KvCommands.Completion;
 using KvCommands.Data;
 using KvCommands.Locks;
 using KvCommands.Snapshots;
 
 namespace KvCommands;
 
-/// <summary>The commands of <c>akka-kv</c> that are clients of a ring.</summary>
+/// <summary>The commands of <c>akka-kv</c> that are clients of a ring, and its completion.</summary>
 internal static class ClientCommands
 {
     /// <summary>Adds them to the program's own commands.</summary>
@@ -34,5 +35,6 @@ internal static class ClientCommands
         ListCommand.Create(), WatchCommand.Create(),
         LockCommand.Create(), LockGuard.CreateCommand(),
         ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
+        CompletionCommands.Script(), CompletionCommands.Complete(),
     ];
 }

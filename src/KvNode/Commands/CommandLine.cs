@@ -34,7 +34,7 @@ internal static class CommandLine
     private static readonly Option<string> Host =
         new("--host") { Description = "name or address that this node advertises to its peers [default: 127.0.0.1]" };
     private static readonly Option<string> Data =
-        new("--data") { Description = "data folder [default: ./data]" };
+        new("--data") { Description = "data folder [default: ./data]", HelpName = "FOLDER" };
     private static readonly Option<int?> HttpPort = new("--http-port") { Description = "HTTP port [default: 8080]" };
 
     private static readonly Option<int?> HttpsPort =

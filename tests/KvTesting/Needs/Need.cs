@@ -10,10 +10,14 @@ public enum Need
     Helm,
     OpenSsl,
     Postgres,
+    PowerShell,
     Promtool,
     Redis,
     SeaweedFs,
     SystemdAnalyze,
+
+    /// <summary>With <c>script</c>, to type into it.</summary>
+    Zsh,
 
     /// <summary><c>awk</c>, <c>cmp</c>, <c>find</c>, <c>grep</c>, <c>sed</c> and <c>xargs</c>.</summary>
     ShellTools,

@@ -72,10 +72,12 @@ internal static class Requirements
         [Need.Kubernetes] = Kubernetes,
         [Need.OpenSsl] = Apt("openssl", "openssl"),
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
+        [Need.PowerShell] = CondaForge("pwsh", "powershell"),
         [Need.Promtool] = new("promtool (tests/install.sh, or a release of Prometheus)", Has("promtool")),
         [Need.Redis] = new("Redis (apt install redis-server)", () => Programs.Redis is not null),
         [Need.SeaweedFs] = CondaForge("weed", "seaweedfs"),
         [Need.SystemdAnalyze] = Apt("systemd-analyze", "systemd"),
+        [Need.Zsh] = new("zsh (apt install zsh)", Has("zsh"), Apt("script", "bsdutils")),
         [Need.ShellTools] = new(
             "awk, cmp, find, grep, sed and xargs (apt install mawk diffutils findutils grep sed)",
             Succeeds("hash awk cmp find grep sed xargs")),
