@@ -1,3 +1,5 @@
+using Akka.Kv.Client.Tests.Support;
+
 namespace Akka.Kv.Client.Tests.Live;
 
 [Collection(nameof(SharedRing))]
