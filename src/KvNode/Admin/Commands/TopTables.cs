@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using KvMessages.Sampling;
 using KvNode.Access;
 using KvNode.Admin.Top;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Commands;
 
