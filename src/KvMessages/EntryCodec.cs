@@ -81,6 +81,12 @@ public static class EntryCodec
         _ => Read(key, stored),
     };
 
+    /// <returns>The version of a stored tombstone without a tag; <see cref="Version.None"/> for all else.</returns>
+    internal static Version VersionOfTombstone(ReadOnlySpan<byte> stored) =>
+        stored is { Length: HeaderSize } and [.., TombstoneFlag]
+            ? new Version(BinaryPrimitives.ReadUInt64BigEndian(stored))
+            : Version.None;
+
     private static byte FlagsOf(Entry entry) => (byte)((entry.IsLifted ? TagFlag : 0) | entry switch
     {
         { IsPurge: true } => PurgeFlags,

@@ -74,6 +74,9 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
         ? new Key(utf8.ToArray())
         : throw new ArgumentException($"a key needs 1 to {MaxBytes} bytes, not {utf8.Length}", nameof(utf8));
 
+    /// <summary>The <see cref="Partition"/> of a key that is not worth an object.</summary>
+    internal static int PartitionOf(ReadOnlySpan<byte> utf8) => (int)(XxHash64.Hash(utf8) >> 56);
+
     public bool Equals(Key? other) =>
         other is not null && Hash == other.Hash && _utf8.AsSpan().SequenceEqual(other._utf8);
 

@@ -13,4 +13,7 @@ public sealed record RangeChunk(IReadOnlyList<Entry> Entries, bool IsLast, IActo
 {
     /// <summary>In a last chunk: the key after which more may follow, perhaps a deleted one; null = none do.</summary>
     public Key? Next { get; init; }
+
+    /// <summary>The bytes of each entry's value; null unless <see cref="ListingPage.WantsSizes"/>.</summary>
+    internal IReadOnlyList<int>? Sizes { get; init; }
 }

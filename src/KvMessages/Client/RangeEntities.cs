@@ -24,4 +24,10 @@ public sealed record RangeEntities(Key Start, Key? End, long Limit, bool IsClust
 /// <summary>Makes a range one page of a listing, which may end early: see <see cref="RangeChunk.Next"/>.</summary>
 /// <param name="AfterStart">True excludes the start key.</param>
 /// <param name="KeysOnly">True gives each entry <see cref="Entry.WithoutValue"/>.</param>
-public sealed record ListingPage(bool AfterStart, bool KeysOnly);
+public sealed record ListingPage(bool AfterStart, bool KeysOnly)
+{
+    /// <summary>Of each folder, only the first live entry is shown, without its value; null = no folders.</summary>
+    internal FolderRule? Folders { get; init; }
+
+    internal bool WantsSizes { get; init; }
+}

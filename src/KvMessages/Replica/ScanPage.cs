@@ -19,4 +19,10 @@ public sealed record ScanPage(Key Start, bool AfterStart, Key? End, long? LiveAt
 
     /// <summary>Asks for entries <see cref="Entry.WithoutValue"/>. Older nodes send the values anyway.</summary>
     public bool KeysOnly { get; init; }
+
+    /// <summary>Asks for <see cref="ScannedPage.Sizes"/>. Older nodes ignore this.</summary>
+    internal bool WantsSizes { get; init; }
+
+    /// <summary>Null = the page leaves nothing out.</summary>
+    internal Abridgement? Abridgement { get; init; }
 }

@@ -14,4 +14,10 @@ public sealed record ScannedPage(IReadOnlyList<Entry> Entries, Key? Next) : Repl
     /// Bytes counted for each entry's tags, lengths and objects, so that tiny entries fill a page too.
     /// </summary>
     public const int Overhead = 64;
+
+    /// <summary>The bytes of each entry's stored value; null = not asked for, or the node is an older one.</summary>
+    internal IReadOnlyList<int>? Sizes { get; init; }
+
+    /// <summary>Null = nothing is left out.</summary>
+    internal Omissions? Omissions { get; init; }
 }

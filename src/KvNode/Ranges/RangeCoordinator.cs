@@ -29,11 +29,13 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private IActorRef[] _targets = [];
 
-    /// <summary>Null for a local range.</summary>
-    private PageQuota[]? _quotas;
+    private PageOrders _orders = null!;
 
     /// <summary>The range goes on after this key, which may be a deleted one; null = at its start.</summary>
     private Key? _last;
+
+    /// <summary>See <see cref="RangeMerge.Next"/>.</summary>
+    private Key? _next;
 
     private int _outstanding;
     private int _round;
@@ -53,10 +55,10 @@ internal sealed class RangeCoordinator : UntypedActor
         {
             var limits = plan.Own.Settings;
             _budget = new ListingBudget(limits.ScanLimit, limits.Listing.PageSize, limits.Listing.MaxScans);
-            _last = listing.AfterStart ? _request.Start : null;
+            _last = listing.AfterStart ? listing.Folders?.Behind(_request.Start) ?? _request.Start : null;
         }
 
-        _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now, _budget);
+        _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now, _budget, _request.Listing?.Folders);
         _asker = plan.ReplyTo;
     }
 
@@ -106,7 +108,8 @@ internal sealed class RangeCoordinator : UntypedActor
         _targets = _request.IsCluster
             ? [.. _plan.Sources.Select(peer => peer.Replicas)]
             : [Context.ActorOf(RangeReader.Props(_plan.Own, keepsSnapshot: true), "reader")];
-        _quotas = _request.IsCluster ? _plan.Quotas() : null;
+        var quotas = _request.IsCluster ? _plan.Quotas() : null;
+        _orders = new PageOrders(_request, _merge, quotas, _plan.Own.Settings, _now);
         AskForPages();
     }
 
@@ -117,16 +120,16 @@ internal sealed class RangeCoordinator : UntypedActor
         foreach (var ask in _asks.OfType<IActorRef>())
             Context.Stop(ask);
         (_plan, _outstanding) = (_plan.Renewed(), 0);
-        _merge = new RangeMerge(_plan.Sources.Length, _merge.Left, _now, _budget);
+        _merge = new RangeMerge(_plan.Sources.Length, _merge.Left, _now, _budget, _request.Listing?.Folders);
         Begin();
     }
 
     /// <summary>Hands out the merged entries, or asks for more pages if there are none.</summary>
     private void Proceed()
     {
-        var entries = _merge.Take(_chunkSize);
-        if (entries.Count > 0 || _merge.IsDone)
-            HandOut(entries);
+        var chunk = TakeChunk();
+        if (chunk.Entries.Count > 0 || chunk.IsLast)
+            HandOut(chunk);
         else
             AskForPages();
     }
@@ -137,7 +140,7 @@ internal sealed class RangeCoordinator : UntypedActor
         _pagesUntil = Context.System.Scheduler.MonotonicClock + timeout;
         for (var source = 0; source < _targets.Length; source++)
         {
-            if (_merge.WantsPage(source, _quotas?[source].WasTooSmall == true))
+            if (_orders.WantsPage(source))
                 Ask(source);
         }
 
@@ -146,12 +149,8 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void Ask(int source)
     {
-        var position = _merge.PositionOf(source) ?? _last;
-        var page = new ScanPage(
-            position ?? _request.Start, AfterStart: position is not null, _request.End,
-            LiveAt: _request.IsCluster ? null : _now, MaxEntries(source), MaxBytes(source))
+        var page = _orders.NextOf(source, _last) with
         {
-            KeysOnly = KeysOnly,
             Ring = _plan.Shared.VersionOf(_plan.Ring),
             Deadline = _pagesUntil,
         };
@@ -165,18 +164,6 @@ internal sealed class RangeCoordinator : UntypedActor
         _outstanding++;
     }
 
-    private int MaxEntries(int source) =>
-        _quotas?[source].Entries(_merge.Left) ?? (int)Math.Min(_merge.Left, int.MaxValue);
-
-    /// <summary>Without values, fewer bytes would save no traffic, and only end the node's scan sooner.</summary>
-    private int MaxBytes(int source) => _quotas is null || KeysOnly ? _chunkSize : _quotas[source].Bytes;
-
-    private bool KeysOnly => _request.Listing is { KeysOnly: true };
-
-    /// <summary>Older nodes ignore <see cref="ScanPage.KeysOnly"/>.</summary>
-    private static ScannedPage WithoutValues(ScannedPage page) =>
-        page with { Entries = [.. page.Entries.Select(static entry => entry.WithoutValue())] };
-
     private void OnAnswer(ReplicaAnswer answer)
     {
         // The node was already left out for being late.
@@ -184,10 +171,10 @@ internal sealed class RangeCoordinator : UntypedActor
             return;
         _asks[answer.Replica] = null;
         _outstanding--;
-        if (answer.Reply is ScannedPage page)
-            Add(answer.Replica, page);
-        else
+        if (answer.Reply is not ScannedPage page)
             LeaveOut(answer.Replica, answer.Fault!);
+        else if (!_orders.TryAdd(answer.Replica, page))
+            Ask(answer.Replica);
         OnPages();
     }
 
@@ -204,12 +191,6 @@ internal sealed class RangeCoordinator : UntypedActor
 
         _outstanding = 0;
         OnPages();
-    }
-
-    private void Add(int source, ScannedPage page)
-    {
-        _merge.Add(source, KeysOnly ? WithoutValues(page) : page);
-        _quotas?[source] = _quotas[source].After(page.Entries.Count);
     }
 
     private void LeaveOut(int source, string reason)
@@ -229,7 +210,7 @@ internal sealed class RangeCoordinator : UntypedActor
         {
             _timer?.Cancel();
             // Send even an empty chunk: the asker needs a sign of life, and may have gone away.
-            HandOut(_merge.Take(_chunkSize));
+            HandOut(TakeChunk());
         }
     }
 
@@ -265,16 +246,23 @@ internal sealed class RangeCoordinator : UntypedActor
                 + string.Join("; ", faults));
     }
 
-    private void HandOut(List<Entry> entries)
+    private RangeChunk TakeChunk()
     {
-        _last = _merge.Last ?? _last;
+        var sizes = _request.Listing is { WantsSizes: true } ? new List<int>() : null;
+        var entries = _merge.Take(_chunkSize, sizes);
+        (_last, _next) = (_merge.Last ?? _last, _merge.Next ?? _next);
         var isLast = _merge.IsDone;
         var nodes = _request.IsCluster ? _plan.Sources.Length : 0;
         var scanned = _request.IsCluster ? _faults.Count(static fault => fault is null) : 0;
-        var next = isLast && !_merge.HasEnded ? _last : null;
-        _asker!.Tell(new RangeChunk(entries, isLast, Self, scanned, nodes) { Next = next }, Self);
+        var next = isLast && !_merge.HasEnded ? _next : null;
+        return new RangeChunk(entries, isLast, Self, scanned, nodes) { Next = next, Sizes = sizes };
+    }
+
+    private void HandOut(RangeChunk chunk)
+    {
+        _asker!.Tell(chunk, Self);
         _asker = null;
-        if (isLast)
+        if (chunk.IsLast)
             Context.Stop(Self);
     }
 

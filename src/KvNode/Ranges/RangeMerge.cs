@@ -7,19 +7,31 @@ namespace KvNode.Ranges;
 /// Merges the pages of several nodes by key. The newest entry for a key wins, and is shown if it is live; only shown
 /// entries count toward the limit. A key is merged only after every node has reported up to that key.
 /// </summary>
+/// <remarks>
+/// A dead entry matters only where another node has a live one of its key. So nodes leave runs of them out, and are
+/// asked again only if such a live entry falls into a run. It costs nothing that they have purged different tombstones.
+/// </remarks>
 /// <param name="sources">The number of nodes.</param>
 /// <param name="limit">The most entries to show, 1 or more.</param>
 /// <param name="now">The time at which expiry is judged, in milliseconds since the Unix epoch.</param>
 /// <param name="budget">Ends a listing's page early; null for a plain range.</param>
-internal sealed class RangeMerge(int sources, long limit, long now, ListingBudget? budget = null)
+/// <param name="folders">Of each folder, only the first live entry is shown; null = there are none.</param>
+internal sealed class RangeMerge(
+    int sources, long limit, long now, ListingBudget? budget = null, FolderRule? folders = null)
 {
-    private readonly Source[] _sources = [.. Enumerable.Range(0, sources).Select(_ => new Source())];
+    private readonly MergeSource[] _sources = [.. Enumerable.Range(0, sources).Select(_ => new MergeSource())];
+
+    /// <summary>The last key, if it is dead and names its folder, which as <c>after</c> it would skip.</summary>
+    private Key? _deadName;
 
     /// <summary>How many entries may still be shown.</summary>
     public long Left { get; private set; } = limit;
 
-    /// <summary>The last key merged, shown or not.</summary>
+    /// <summary>All keys up to this one are merged, shown or not.</summary>
     public Key? Last { get; private set; }
+
+    /// <summary>The <c>after</c> of the listing's next page: see <see cref="FolderRule.Behind"/>.</summary>
+    public Key? Next { get; private set; }
 
     /// <summary>True: no node has a further key in the range.</summary>
     public bool HasEnded => Array.TrueForAll(_sources, static source => source.HasEnded);
@@ -38,8 +50,14 @@ internal sealed class RangeMerge(int sources, long limit, long now, ListingBudge
     public bool WantsPage(int source, bool wasTooSmall = false) => _sources[source] is { HasMore: true } node
         && (wasTooSmall || node.IsLow) && budget?.AllowsScanAfter(node.Pages) != false;
 
-    /// <summary>The node's next page begins after this key; null = its first one is still to come.</summary>
+    /// <inheritdoc cref="MergeSource.Next"/>
     public Key? PositionOf(int source) => _sources[source].Next;
+
+    /// <inheritdoc cref="MergeSource.IncludesNext"/>
+    public bool IncludesPosition(int source) => _sources[source].IncludesNext;
+
+    /// <inheritdoc cref="MergeSource.Detail"/>
+    public int DetailOf(int source) => _sources[source].Detail;
 
     public void Add(int source, ScannedPage page) => _sources[source].Add(page);
 
@@ -48,34 +66,76 @@ internal sealed class RangeMerge(int sources, long limit, long now, ListingBudge
 
     /// <summary>What can be shown now, in the order of the keys.</summary>
     /// <param name="maxBytes">The most bytes to return, unless a single entry has more.</param>
-    public List<Entry> Take(int maxBytes)
+    /// <param name="sizes">Gets the bytes of each entry's value, also if that is left out.</param>
+    public List<Entry> Take(int maxBytes, List<int>? sizes = null)
     {
         var shown = new List<Entry>();
         var size = 0L;
-        while (Left > 0 && Lowest() is { } entry)
+        while (Left > 0 && Lowest() is { Head: { } newest } holder)
         {
-            var isShown = entry.IsLiveAt(now);
-            var bytes = isShown ? ScannedPage.SizeOf(entry) : 0;
-            size += bytes;
-            if (size > maxBytes && shown.Count > 0 && isShown)
-                break;
-            if (budget?.TryAdmit(bytes) == false)
-                break;
-            Last = entry.Key;
-            foreach (var source in _sources)
-                source.StepOver(entry.Key);
-            if (!isShown)
+            var folder = folders?.FolderOf(newest.Key);
+            if (!newest.IsLiveAt(now))
+            {
+                if (!TryPassDead(newest.Key, isName: newest.Key.Equals(folder)))
+                    break;
                 continue;
+            }
+
+            var entry = folder is null ? newest : newest.WithoutValue();
+            var bytes = ScannedPage.SizeOf(entry);
+            size += bytes;
+            if (RewindThoseThatMayHide(entry.Key) || (size > maxBytes && shown.Count > 0)
+                || budget?.TryAdmit(bytes) == false)
+                break;
             shown.Add(entry);
-            Left--;
+            sizes?.Add(holder.HeadSize);
+            PassShown(entry.Key, folder);
         }
 
         return shown;
     }
 
-    /// <summary>The newest entry of the lowest key; null when a node is dry, or all have ended.</summary>
-    private Entry? Lowest()
+    /// <returns>Whether there are any.</returns>
+    private bool RewindThoseThatMayHide(Key key)
     {
+        var isInDoubt = false;
+        foreach (var source in _sources)
+        {
+            if (!source.MayHide(key))
+                continue;
+            source.Rewind(key, includesKey: true);
+            isInDoubt = true;
+        }
+
+        return isInDoubt;
+    }
+
+    private bool TryPassDead(Key key, bool isName)
+    {
+        // An earlier name is safe by now: this key lies behind its folder.
+        var next = isName ? _deadName ?? Next : key;
+        // The budget cannot end a page that has nowhere to go on.
+        if (next is not null && budget?.TryAdmit(0) == false)
+            return false;
+        (Last, Next, _deadName) = (key, next, isName ? key : null);
+        foreach (var source in _sources)
+            source.StepOver(key);
+        return true;
+    }
+
+    private void PassShown(Key key, Key? folder)
+    {
+        var last = folder is null ? key : FolderRule.LastIn(folder);
+        (Last, Next, _deadName) = (last, folder ?? key, null);
+        Left--;
+        foreach (var source in _sources)
+            source.SkipPast(last);
+    }
+
+    /// <summary>The node with the newest entry of the lowest key; null when one is dry, or all have ended.</summary>
+    private MergeSource? Lowest()
+    {
+        MergeSource? holder = null;
         Entry? lowest = null;
         foreach (var source in _sources)
         {
@@ -88,46 +148,9 @@ internal sealed class RangeMerge(int sources, long limit, long now, ListingBudge
 
             var order = lowest is null ? -1 : head.Key.CompareTo(lowest.Key);
             if (order < 0 || (order == 0 && head.Supersedes(lowest)))
-                lowest = head;
+                (holder, lowest) = (source, head);
         }
 
-        return lowest;
-    }
-
-    private sealed class Source
-    {
-        private IReadOnlyList<Entry> _page = [];
-        private int _at;
-        private bool _isLastPage;
-
-        public Key? Next { get; private set; }
-
-        public Entry? Head => _at < _page.Count ? _page[_at] : null;
-
-        public bool HasEnded => _isLastPage && _at == _page.Count;
-
-        public bool IsDry => Head is null && !HasEnded;
-
-        /// <summary>Half of the bytes are merged. Refilled only then, a source holds at most two pages.</summary>
-        public bool IsLow =>
-            IsDry || _page.Skip(_at).Sum(ScannedPage.SizeOf) <= _page.Take(_at).Sum(ScannedPage.SizeOf);
-
-        public bool HasMore => !_isLastPage;
-
-        public int Pages { get; private set; }
-
-        public void Add(ScannedPage page)
-        {
-            _page = IsDry ? page.Entries : [.. _page.Skip(_at), .. page.Entries];
-            (_at, Next, _isLastPage, Pages) = (0, page.Next, page.Next is null, Pages + 1);
-        }
-
-        public void End() => (_page, _at, _isLastPage) = ([], 0, true);
-
-        public void StepOver(Key key)
-        {
-            if (Head?.Key.Equals(key) == true)
-                _at++;
-        }
+        return holder;
     }
 }

@@ -1,6 +1,7 @@
 using KvMessages;
 using KvMessages.Replica;
 using KvNode.Storage;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Ranges;
 
@@ -9,18 +10,15 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class SnapshotScan : IDisposable
 {
-    /// <summary>A page also ends once it has skipped this many times its size, omitted values included.</summary>
-    private const int SkippedPages = 8;
-
-    private readonly IEntryCursor _rows;
+    private readonly ISeekingCursor _rows;
 
     /// <summary>The key whose row is left out, if any.</summary>
-    private readonly Key? _after;
+    private Key? _after;
 
     private Entry? _next;
     private bool _hasNext;
 
-    private SnapshotScan(IEntryCursor rows, Key? after) => (_rows, _after) = (rows, after);
+    private SnapshotScan(ISeekingCursor rows, Key? after) => (_rows, _after) = (rows, after);
 
     /// <summary>True when the scan has reached the end of the range.</summary>
     public bool IsUsedUp { get; private set; }
@@ -29,45 +27,38 @@ internal sealed class SnapshotScan : IDisposable
     /// <param name="first">The page that will be read first.</param>
     /// <exception cref="EntryTableException">The table fails.</exception>
     public static SnapshotScan Begin(IEntryReader reader, ScanPage first) =>
-        new(reader.Scan(first.Start, first.End), first.AfterStart ? first.Start : null);
+        new(ReopeningCursor.Scan(reader, first.Start, first.End), first.AfterStart ? first.Start : null);
 
     /// <param name="page">What is asked for; its start has to be where the page before ended.</param>
     /// <param name="maxRows">The page ends after examining this many entries, however few it returns.</param>
     /// <exception cref="EntryTableException">The table fails.</exception>
     public ScannedPage Read(ScanPage page, int maxRows)
     {
-        var entries = new List<Entry>();
-        var last = page.Start;
-        var (size, skipped) = (0L, 0L);
-        for (var rows = 0; rows < maxRows && skipped < (long)SkippedPages * page.MaxBytes; rows++)
+        var draft = new PageDraft(page, maxRows);
+        while (draft.HasRoom)
         {
             if (Peek() is not { } row)
             {
                 IsUsedUp = true;
-                return new ScannedPage(entries, null);
+                return draft.Finish(isLast: true);
             }
 
-            var entry = page.KeysOnly ? row.WithoutValue() : row;
-            var bytes = ScannedPage.SizeOf(entry);
-            var isShown = page.LiveAt is not { } now || entry.IsLiveAt(now);
-            if (isShown && entries.Count > 0 && size + bytes > page.MaxBytes)
-                break;
-            _hasNext = false;
-            last = entry.Key;
-            skipped += row.Value.Length - entry.Value.Length;
-            if (!isShown)
+            if (draft.TryCut(row) is { } behind)
             {
-                skipped += bytes;
+                (_after, _hasNext) = (behind, false);
+                _rows.Seek(behind);
                 continue;
             }
 
-            entries.Add(entry);
-            size += bytes;
-            if (entries.Count == page.MaxEntries)
+            if (!draft.TryAdd(row))
                 break;
+            _hasNext = false;
+            if (row.IsTombstone && draft.TakesTombstones
+                && _rows.PassTombstones(draft.RowsLeft, draft.Partitions) is (var count, { } last))
+                draft.Pass(count, last);
         }
 
-        return new ScannedPage(entries, last);
+        return draft.Finish(isLast: false);
     }
 
     public void Dispose() => _rows.Dispose();

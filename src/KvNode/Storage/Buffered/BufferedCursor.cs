@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Storage.Buffered;
 
@@ -6,7 +7,7 @@ namespace KvNode.Storage.Buffered;
 /// <param name="buffered">Sorted by key.</param>
 /// <param name="rows">Disposed with this cursor.</param>
 /// <param name="wasPurged">See <see cref="EntryBuffer.WasPurged"/>.</param>
-internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows, Func<Key, bool> wasPurged) : IEntryCursor
+internal sealed class BufferedCursor(Entry[] buffered, ISeekingCursor rows, Func<Key, bool> wasPurged) : ISeekingCursor
 {
     private int _next;
     private Entry? _row;
@@ -18,6 +19,16 @@ internal sealed class BufferedCursor(Entry[] buffered, IEntryCursor rows, Func<K
         while (entry is { IsPurge: true })
             entry = NextOrPurge();
         return entry;
+    }
+
+    public void Seek(Key key)
+    {
+        var index = buffered.AsSpan().BinarySearch(new SoughtKey(key));
+        _next = index < 0 ? ~index : index;
+        if (_hasRow && (_row is null || _row.Key.CompareTo(key) >= 0))
+            return;
+        _hasRow = false;
+        rows.Seek(key);
     }
 
     public void Dispose() => rows.Dispose();

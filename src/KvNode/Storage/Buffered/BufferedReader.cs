@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Storage.Tables;
 
 namespace KvNode.Storage.Buffered;
 
@@ -29,7 +30,8 @@ internal sealed class BufferedReader(Func<Buffers> buffers, IEntryReader reader)
         var now = buffers();
         var filling = now.Filling.Range(from, to);
         var flushing = now.Flushing?.Range(from, to) ?? [];
-        var older = new BufferedCursor(flushing, reader.Scan(from, to), key => now.Flushing!.WasPurged(key));
+        var rows = ReopeningCursor.Scan(reader, from, to);
+        var older = new BufferedCursor(flushing, rows, key => now.Flushing!.WasPurged(key));
         return new BufferedCursor(filling, older, now.Filling.WasPurged);
     }
 

@@ -1,5 +1,6 @@
 using System.Data;
 using KvMessages;
+using KvNode.Storage.Tables;
 using Npgsql;
 using static KvNode.Storage.Postgres.PostgresSession;
 
@@ -9,10 +10,13 @@ namespace KvNode.Storage.Postgres;
 /// Scans rows with keyset pagination, in one transaction that sees one snapshot. Each page is streamed row by row, so
 /// large values do not pile up in memory.
 /// </summary>
-internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) : IEntryCursor
+internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) : ISeekingCursor
 {
     /// <summary>Rows per page. Kept small, because an abandoned scan must read the rest of its page.</summary>
     private const int Page = 64;
+
+    /// <summary>Rows of the first page after a seek, which the next seek is likely to abandon.</summary>
+    private const int ShortPage = 4;
 
     /// <summary>Null before the first page. Later ones need its snapshot, so they take no new connection.</summary>
     private PostgresSession? _session;
@@ -23,6 +27,8 @@ internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) 
     private NpgsqlCommand? _command;
     private NpgsqlDataReader? _rows;
     private int _read;
+    private int _asked;
+    private bool _hasSought;
     private bool _ended;
 
     public Entry? Next()
@@ -30,6 +36,8 @@ internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) 
         var session = _session ??= link.Run(Begin);
         return PostgresFailure.Wrap(session.Place, () => NextRow(session));
     }
+
+    public void Seek(Key key) => (_from, _excludesFrom, _hasSought) = (key.Utf8, false, true);
 
     public void Dispose()
     {
@@ -54,6 +62,8 @@ internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) 
 
     private Entry? NextRow(PostgresSession session)
     {
+        if (_hasSought)
+            ClosePage();
         while (!_ended)
         {
             var rows = _rows ??= OpenPage(session);
@@ -66,7 +76,7 @@ internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) 
                 return PostgresEntryReader.EntryOf(rows, session.Place);
             }
 
-            _ended = _read < Page;
+            _ended = _read < _asked;
             ClosePage();
         }
 
@@ -75,7 +85,7 @@ internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) 
 
     private NpgsqlDataReader OpenPage(PostgresSession session)
     {
-        _read = 0;
+        (_read, _asked, _hasSought) = (0, _hasSought ? ShortPage : Page, false);
         var start = _excludesFrom ? "key > $1" : "key >= $1";
         _command = to is null
             ? session.Command(PageOf(start), Value(_from))
@@ -91,6 +101,6 @@ internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) 
         _command = null;
     }
 
-    private static string PageOf(string where) =>
-        $"SELECT {PostgresEntryReader.Columns} FROM entry WHERE {where} ORDER BY key LIMIT {Page}";
+    private string PageOf(string where) =>
+        $"SELECT {PostgresEntryReader.Columns} FROM entry WHERE {where} ORDER BY key LIMIT {_asked}";
 }

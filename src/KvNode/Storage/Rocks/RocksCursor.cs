@@ -1,5 +1,7 @@
 using KvMessages;
+using KvMessages.Wire;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Tables;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;
@@ -13,7 +15,7 @@ namespace KvNode.Storage.Rocks;
 /// files to drop what only snapshots need, and if one of those files is damaged, RocksDB refuses further writes.
 /// Scanning a damaged state would then stop the node.
 /// </remarks>
-internal sealed class RocksCursor : IEntryCursor
+internal sealed class RocksCursor : ISeekingCursor
 {
     private readonly RocksDatabase _database;
     private readonly RocksHandles _handles;
@@ -68,6 +70,43 @@ internal sealed class RocksCursor : IEntryCursor
         return RocksRow.Read(_database.Place, key, _rows.GetValueSpan().ToArray());
     }
 
+    public void Seek(Key key)
+    {
+        if (_position == Position.AtEnd)
+            return;
+        _rows.Seek(key.Utf8.Span);
+        (_last, _position) = (key, Position.AtRow);
+    }
+
+    /// <summary>Allocates only for the last one. Whatever is unusual is left to <see cref="Next"/>.</summary>
+    public (int Count, Entry? Last) PassTombstones(int most, PartitionSet partitions)
+    {
+        if (_position != Position.BehindRow || _lost.Count > 0)
+            return (0, null);
+        Span<byte> last = stackalloc byte[Key.MaxBytes];
+        var (count, length, version) = (0, 0, Version.None);
+        for (; count < most; count++)
+        {
+            _rows.Next();
+            var key = _rows.Valid() ? _rows.GetKeySpan() : default;
+            var found = IsWithin(key) ? EntryCodec.VersionOfTombstone(_rows.GetValueSpan()) : Version.None;
+            if (found == Version.None)
+            {
+                _position = Position.AtRow;
+                break;
+            }
+
+            key.CopyTo(last);
+            (length, version) = (key.Length, found);
+            partitions.Add(Key.PartitionOf(key));
+        }
+
+        if (count == 0)
+            return (0, null);
+        _last = Key.FromUtf8(last[..length]);
+        return (count, Entry.Tombstone(_last, version));
+    }
+
     public void Dispose()
     {
         if (_isDisposed)
@@ -76,6 +115,9 @@ internal sealed class RocksCursor : IEntryCursor
         _rows.Dispose();
         _database.Leave();
     }
+
+    private bool IsWithin(ReadOnlySpan<byte> key) =>
+        key.Length is > 0 and <= Key.MaxBytes && (_end is null || key.SequenceCompareTo(_end.Utf8.Span) < 0);
 
     /// <returns>False at the end.</returns>
     private bool TryMove()

@@ -47,6 +47,15 @@ public abstract class EntryTableTests : IDisposable
     }
 
     [Fact]
+    public void An_abridged_scan_passes_tombstones_and_seeks_past_folders_up_to_its_end()
+    {
+        Merge(AbridgedRows.All);
+        using var reader = _table.OpenReader();
+
+        AbridgedRows.AssertScanOf(reader);
+    }
+
+    [Fact]
     public void A_value_of_1_MiB_is_found()
     {
         var value = new byte[1 << 20];

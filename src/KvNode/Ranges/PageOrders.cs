@@ -1,0 +1,75 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Settings;
+
+namespace KvNode.Ranges;
+
+/// <summary>What a range asks of each node, and what it takes from the answers.</summary>
+/// <param name="quotas">One for each node; null for a local range.</param>
+/// <param name="now">The time at which expiry is judged, in milliseconds since the Unix epoch.</param>
+internal sealed class PageOrders(
+    RangeEntities request, RangeMerge merge, PageQuota[]? quotas, RangeSettings settings, long now)
+{
+    /// <summary>With a second one, a deletion that a replica has missed costs no round.</summary>
+    public const int LiveKeysOfFolder = 2;
+
+    /// <summary>The older nodes that drop values without telling their sizes, and so have to send them.</summary>
+    private readonly HashSet<int> _withoutSizes = [];
+
+    /// <summary>A short run is sent whole: that costs less than the risk of another round.</summary>
+    private int DeadKeysOfRun => 1 + Math.Min(settings.ScanLimit / 1000, 15);
+
+    private bool KeysOnly => request.Listing is { KeysOnly: true };
+
+    private bool WantsSizes => request.Listing is { KeysOnly: true, WantsSizes: true };
+
+    public bool WantsPage(int source) => merge.WantsPage(source, quotas?[source].WasTooSmall == true);
+
+    /// <param name="after">Where a node's first page begins; null = at the range's start.</param>
+    public ScanPage NextOf(int source, Key? after)
+    {
+        var (position, detail) = (merge.PositionOf(source) ?? after, merge.DetailOf(source));
+        var abridgement = quotas is null
+            ? null
+            : new Abridgement(now, DeadKeysOfRun * detail, LiveKeysOfFolder * detail, request.Listing?.Folders);
+        return new ScanPage(
+            position ?? request.Start, AfterStart: position is not null && !merge.IncludesPosition(source), request.End,
+            LiveAt: request.IsCluster ? null : now, MaxEntries(source, abridgement), MaxBytes(source))
+        {
+            KeysOnly = KeysOnly && !_withoutSizes.Contains(source),
+            WantsSizes = WantsSizes,
+            Abridgement = abridgement,
+        };
+    }
+
+    /// <returns>False: the page is of no use, and the node has to be asked again.</returns>
+    public bool TryAdd(int source, ScannedPage page)
+    {
+        if (WantsSizes && page.Sizes is null && page.Entries.Any(LacksValue) && _withoutSizes.Add(source))
+            return false;
+        merge.Add(source, KeysOnly ? WithoutValues(page) : page);
+        quotas?[source] = quotas[source].After(page.Entries.Count);
+        return true;
+    }
+
+    private bool LacksValue(Entry entry) => entry.IsLiveAt(now) && entry.Value.IsEmpty;
+
+    /// <summary>Older nodes ignore <see cref="ScanPage.KeysOnly"/>.</summary>
+    private static ScannedPage WithoutValues(ScannedPage page) => page with
+    {
+        Entries = [.. page.Entries.Select(static entry => entry.WithoutValue())],
+        Sizes = page.Sizes ?? [.. page.Entries.Select(static entry => entry.Value.Length)],
+    };
+
+    /// <summary>Whatever its share of the keys, a node may have some in every folder.</summary>
+    private int MaxEntries(int source, Abridgement? abridgement)
+    {
+        var left = Math.Min(merge.Left, int.MaxValue);
+        var ofFolders = abridgement is { Folders: not null } ? left * abridgement.LiveKeys : 0;
+        return (int)Math.Clamp(ofFolders, quotas?[source].Entries(merge.Left) ?? left, int.MaxValue);
+    }
+
+    /// <summary>Without values, fewer bytes would save no traffic, and only end the node's scan sooner.</summary>
+    private int MaxBytes(int source) => quotas is null || KeysOnly ? settings.ChunkSize : quotas[source].Bytes;
+}

@@ -1,0 +1,15 @@
+using KvMessages;
+
+namespace KvNode.Storage.Tables;
+
+/// <summary>A scan that can pass rows for less than it costs to read them.</summary>
+internal interface ISeekingCursor : IEntryCursor
+{
+    /// <summary>Goes on with the first row at or above a key, which is not below any row that was read.</summary>
+    void Seek(Key key);
+
+    /// <summary>Passes tombstones that come next: any number of them, also none.</summary>
+    /// <param name="partitions">Gets the partition of each.</param>
+    /// <returns>How many were passed, and the last of them.</returns>
+    (int Count, Entry? Last) PassTombstones(int most, PartitionSet partitions) => (0, null);
+}

@@ -1,0 +1,98 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvMessages.Wire;
+using KvNode.Ranges;
+using KvNode.Settings;
+
+namespace KvNode.Tests.Ranges;
+
+/// <summary>Lists what some nodes hold as a coordinator does, with real scans and messages.</summary>
+internal sealed class ListedRing(params Entry[][] stores)
+{
+    private const int ChunkSize = 256 * 1024;
+
+    private readonly MemoryTable[] _tables = [.. stores.Select(TableOf)];
+
+    public int ScanLimit { get; init; } = 10_000;
+
+    public int MaxScans { get; init; } = 16;
+
+    /// <summary>The node that knows neither abridgements nor sizes; -1 = none.</summary>
+    public int Older { get; init; } = -1;
+
+    public int Rounds { get; private set; }
+
+    /// <summary>The entries that all nodes have sent.</summary>
+    public int Sent { get; private set; }
+
+    /// <returns>The keys with their sizes, and the folders, of all pages.</returns>
+    public List<string> List(string? delimiter = null, int limit = 1000)
+    {
+        var folders = delimiter is null ? null : new FolderRule(PrefixLength: 0, Key.Of(delimiter));
+        var listed = new List<string>();
+        Key? after = null;
+        do
+        {
+            var next = ListPage(folders, limit, after, listed) is { } key ? folders?.Behind(key) ?? key : null;
+            Assert.True(next is null || next.CompareTo(after) > 0, "the page did not advance");
+            after = next;
+        }
+        while (after is not null);
+
+        return listed;
+    }
+
+    public static string NameOf(Entry entry, int size, FolderRule? folders) =>
+        folders?.FolderOf(entry.Key)?.ToString() ?? $"{entry.Key} {size}";
+
+    private static MemoryTable TableOf(Entry[] rows)
+    {
+        var table = new MemoryTable();
+        table.Put(rows);
+        return table;
+    }
+
+    private static T Carried<T>(T message)
+        where T : class => (T)MessageFormat.Read(MessageFormat.Write(message), MessageFormat.ManifestOf(message));
+
+    private Key? ListPage(FolderRule? folders, int limit, Key? after, List<string> listed)
+    {
+        var time = TimeSpan.FromMinutes(1);
+        var request = new RangeEntities(RangeSamples.First, null, limit, IsCluster: true, Quorum.Majority(3), time)
+        {
+            Listing = new ListingPage(AfterStart: false, KeysOnly: true) { Folders = folders, WantsSizes = true },
+        };
+        var budget = new ListingBudget(ScanLimit, int.MaxValue, MaxScans);
+        var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders);
+        var orders = new PageOrders(
+            request, merge, [.. _tables.Select(_ => new PageQuota(1, _tables.Length, ChunkSize))],
+            new RangeSettings(1, ChunkSize, ScanLimit, time, time, time, Threads: 1), RangeSamples.Now);
+        while (!merge.IsDone)
+        {
+            Assert.True(++Rounds < 10_000, "the listing does not end");
+            foreach (var source in Enumerable.Range(0, _tables.Length).Where(orders.WantsPage))
+                Ask(orders, source, after);
+            var sizes = new List<int>();
+            listed.AddRange(merge.Take(int.MaxValue, sizes).Select((entry, i) => NameOf(entry, sizes[i], folders)));
+        }
+
+        return merge.HasEnded ? null : Assert.IsType<Key>(merge.Next);
+    }
+
+    private void Ask(PageOrders orders, int source, Key? after)
+    {
+        if (!orders.TryAdd(source, Scan(source, orders.NextOf(source, after))))
+            Assert.True(orders.TryAdd(source, Scan(source, orders.NextOf(source, after))), "refused twice");
+    }
+
+    private ScannedPage Scan(int source, ScanPage order)
+    {
+        var known = Carried(source == Older ? order with { Abridgement = null, WantsSizes = false } : order);
+        using var reader = _tables[source].OpenReader();
+        using var scan = SnapshotScan.Begin(reader, known);
+        var page = Carried(scan.Read(known, ScanLimit));
+        Sent += page.Entries.Count;
+        return page;
+    }
+}
