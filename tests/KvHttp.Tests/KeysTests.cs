@@ -49,12 +49,26 @@ public sealed class KeysTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Folders_are_listed_apart_exactly_with_a_delimiter_and_entries_have_their_sizes()
+    {
+        Assert.Equal("""{"entries":[],"folders":[]}""", (await Get("delimiter=/")).Text);
+        Assert.Equal("""{"entries":[]}""", (await Get("delimiter=")).Text);
+        Entry[] entries = [ScriptedRange.Entry("é/a/b/c", ""), ScriptedRange.Entry("é/b", "")];
+        var last = new RangeChunk(entries, IsLast: true, ActorRefs.Nobody, 2, 3) { Sizes = [1, 7] };
+        _listener.Front.Answer = _ => new ScriptedRange([last]);
+
+        Assert.Equal(
+            """{"entries":[{"key":"é/b","version":"1a1fc30134807e32","size":7}],"folders":["é/a/"]}""",
+            (await Get("prefix=%C3%A9/&delimiter=/&sizes=1")).Text);
+    }
+
+    [Fact]
     public async Task A_bad_parameter_is_named_and_nothing_is_read()
     {
         string[] queries =
         [
             "limit=0", "limit=1001", "limit=", "values=true", "prefix=%C3", "prefix=&prefix=a", "after=%ED%A0%80",
-            "after=%", "prefix=" + new string('k', Key.MaxBytes + 1),
+            "after=%", "delimiter=%C3", "sizes=2", "prefix=" + new string('k', Key.MaxBytes + 1),
         ];
 
         foreach (var query in queries)

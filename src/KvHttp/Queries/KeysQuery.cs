@@ -10,8 +10,10 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
     private readonly HashSet<string> _given = [];
     private Key? _prefix;
     private Key? _after;
+    private Key? _delimiter;
     private long _limit = Math.Min(DefaultLimit, maxLimit);
     private long _values;
+    private long _sizes;
 
     public readonly KeyPrefix Prefix => KeyPrefix.Of(_prefix);
 
@@ -21,6 +23,11 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
     public readonly long Limit => _limit;
 
     public readonly bool WantsValues => _values == 1;
+
+    public readonly bool WantsSizes => _sizes == 1;
+
+    /// <summary>Null without a delimiter.</summary>
+    public readonly FolderRule? Folders => _delimiter is null ? null : new(_prefix?.Utf8.Length ?? 0, _delimiter);
 
     /// <returns>Null, or what is wrong.</returns>
     public static ParameterError? Parse(ReadOnlySpan<char> query, int maxLimit, out KeysQuery parsed)
@@ -35,6 +42,9 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
         "after" => Once("after") ?? (value.IsEmpty ? null : QueryText.ReadKey("after", value, buffer, out _after)),
         "limit" => Once("limit") ?? QueryText.ReadNumber("limit", value, buffer, min: 1, maxLimit, out _limit),
         "values" => Once("values") ?? QueryText.ReadNumber("values", value, buffer, min: 0, max: 1, out _values),
+        "sizes" => Once("sizes") ?? QueryText.ReadNumber("sizes", value, buffer, min: 0, max: 1, out _sizes),
+        "delimiter" => Once("delimiter")
+            ?? (value.IsEmpty ? null : QueryText.ReadKey("delimiter", value, buffer, out _delimiter)),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 

@@ -48,7 +48,11 @@ internal sealed class KeysRoute(
         return new RangeEntities(start, prefix.End, query.Limit, IsCluster: true, quorum, settings.RangePageTimeout)
         {
             Given = new Quorum(0, 0),
-            Listing = new ListingPage(afterStart, KeysOnly: !query.WantsValues),
+            Listing = new ListingPage(afterStart, KeysOnly: !query.WantsValues)
+            {
+                Folders = query.Folders,
+                WantsSizes = query.WantsSizes,
+            },
         };
     }
 
@@ -77,15 +81,15 @@ internal sealed class KeysRoute(
         await using var json = new Utf8JsonWriter(body, EntryJson.Options);
         json.WriteStartObject();
         json.WriteStartArray("entries"u8);
+        var folders = new List<Key>();
         var reply = await _chunks.FirstAsync(request, pass);
         while (reply is RangeChunk chunk)
         {
-            foreach (var entry in chunk.Entries)
-                EntryJson.Write(json, entry, withValue: !request.Listing!.KeysOnly);
+            WriteEntries(json, request.Listing!, chunk, folders);
             if (chunk.IsLast)
             {
                 context.Response.Headers["Kv-Acks"] = AcksText.Of(chunk.Acks, chunk.From);
-                WriteEnd(json, chunk.Next);
+                WriteEnd(json, request.Listing!.Folders is null ? null : folders, chunk.Next);
                 return null;
             }
 
@@ -107,9 +111,29 @@ internal sealed class KeysRoute(
         return new Cost(admission.Lanes.Listings, places, request.Memory, ChunkReader.ChargeOf(request, size));
     }
 
-    private static void WriteEnd(Utf8JsonWriter json, Key? next)
+    /// <param name="folders">Gets the folders, for each of which the chunk has one entry.</param>
+    private static void WriteEntries(Utf8JsonWriter json, ListingPage listing, RangeChunk chunk, List<Key> folders)
+    {
+        for (var i = 0; i < chunk.Entries.Count; i++)
+        {
+            if (listing.Folders?.FolderOf(chunk.Entries[i].Key) is { } folder)
+                folders.Add(folder);
+            else
+                EntryJson.Write(json, chunk.Entries[i], withValue: !listing.KeysOnly, chunk.Sizes?[i]);
+        }
+    }
+
+    private static void WriteEnd(Utf8JsonWriter json, List<Key>? folders, Key? next)
     {
         json.WriteEndArray();
+        if (folders is not null)
+        {
+            json.WriteStartArray("folders"u8);
+            foreach (var folder in folders)
+                json.WriteStringValue(folder.Utf8.Span);
+            json.WriteEndArray();
+        }
+
         if (next is not null)
             json.WriteString("next"u8, next.Utf8.Span);
         json.WriteEndObject();
