@@ -148,7 +148,7 @@ public interface IKvClient
     /// <remarks>By default, and from an older node, it reads the values.</remarks>
     IAsyncEnumerable<KvKeySize> ListSizesAsync(
         string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
-        DerivedListings.SizesOf(this, prefix, after, cancellationToken);
+        DerivedListings.SizesOf(ListAsync(prefix, after, cancellationToken));
 
     /// <summary>A folder's keys and its subfolders that hold any, sorted together by their UTF-8.</summary>
     /// <remarks>By default, and from an older node, it reads all keys under the prefix.</remarks>
@@ -160,7 +160,8 @@ public interface IKvClient
     IAsyncEnumerable<KvFolderItem> ListFolderAsync(
         string prefix = "", string delimiter = "/", string? after = null,
         CancellationToken cancellationToken = default) =>
-        DerivedListings.FolderOf(this, prefix, delimiter, after, cancellationToken);
+        DerivedListings.FolderOf(
+            ListKeysAsync(prefix, after, cancellationToken), prefix, delimiter, after, cancellationToken);
 
     /// <summary>A key's current entry, and then each new one; null while it has no value.</summary>
     /// <remarks>It delivers state, not history: of quick changes, only the last one is certain to come.</remarks>

@@ -6,8 +6,13 @@ using Akka.Kv.Client.Transport.Messages;
 namespace Akka.Kv.Client;
 
 /// <summary>Reads a prefix page by page. Any node continues after the last page.</summary>
-internal sealed class Listing<T>(Ring ring, string prefix, bool withValues, Func<WireEntry, T> convert)
+/// <param name="ring">The nodes.</param>
+/// <param name="prefix">What the keys begin with.</param>
+/// <param name="form">What the pages are asked for at first.</param>
+internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form)
 {
+    private ListingForm<T> _form = form;
+
     /// <summary>The most that a node allows by default. One with a lower limit gets its own page size.</summary>
     private string _limit = "&limit=1000";
 
@@ -30,23 +35,28 @@ internal sealed class Listing<T>(Ring ring, string prefix, bool withValues, Func
     private async Task<(T[] Entries, string? Next)> PageAsync(string? after, CancellationToken cancellationToken)
     {
         var target = $"/v0/keys?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}"
-            + $"&values={(withValues ? 1 : 0)}{_limit}";
+            + $"&{_form.Query}{_limit}";
         try
         {
-            return await ring.SendAsync(new(HttpMethod.Get, target), PageIn, ring.NewDeadline(), cancellationToken)
+            var (entries, next) = await ring
+                .SendAsync(new(HttpMethod.Get, target), PageIn, ring.NewDeadline(), cancellationToken)
                 .ConfigureAwait(false);
+            if (entries is not null)
+                return (entries, next);
+            _form = _form.ForOlderNodes!;
         }
         catch (KvRefusedException e) when (e.ProblemType == "bad-parameter" && _limit.Length > 0)
         {
             _limit = "";
-            return await PageAsync(after, cancellationToken).ConfigureAwait(false);
         }
+
+        return await PageAsync(after, cancellationToken).ConfigureAwait(false);
     }
 
-    private (T[] Entries, string? Next) PageIn(Answer answer)
+    private (T[]? Entries, string? Next) PageIn(Answer answer)
     {
         var page = JsonSerializer.Deserialize(answer.Body, Wire.Default.WirePage)
             ?? throw new InvalidDataException("The page is null");
-        return ([.. page.Entries.Select(convert)], page.Next);
+        return (_form.Read(page), page.Next);
     }
 }

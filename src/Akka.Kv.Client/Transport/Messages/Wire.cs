@@ -41,7 +41,7 @@ internal sealed record WireEntry(
         new(Key, Size ?? Value?.Length ?? throw new InvalidDataException("An entry has no size"));
 }
 
-internal sealed record WirePage(WireEntry[] Entries, string? Next = null);
+internal sealed record WirePage(WireEntry[] Entries, string? Next = null, string[]? Folders = null);
 
 internal sealed record WireDeletion(int Deleted, string? Next = null);
 
