@@ -22,6 +22,11 @@ public sealed record RangeRead : HistoryEntry
     /// <summary>At most so many entries; null = all.</summary>
     public int? Limit { get; init; }
 
+    /// <summary>
+    /// A key's folder ends with its first one; null = there are none. A folder's item is its first key, without value.
+    /// </summary>
+    public string? Delimiter { get; init; }
+
     public required RangeOutcome Outcome { get; init; }
 
     /// <summary>When the client asked, in ticks of 100 ns.</summary>
@@ -37,8 +42,8 @@ public sealed record RangeRead : HistoryEntry
 
     public override long Time => Start;
 
-    /// <summary>Each entry as a read of its own, with no quorum.</summary>
-    public IEnumerable<Operation> Reads => Items.Select(item => new Operation
+    /// <summary>Each entry outside folders as a read of its own, with no quorum.</summary>
+    public IEnumerable<Operation> Reads => Items.Where(item => FolderOf(item.Key) is null).Select(item => new Operation
     {
         Client = Client,
         Node = Node,
@@ -58,9 +63,19 @@ public sealed record RangeRead : HistoryEntry
     public bool IsInRange(string key) => string.CompareOrdinal(key, FirstKey) >= 0
         && (EndKey is null || string.CompareOrdinal(key, EndKey) < 0);
 
-    /// <summary>True when it tells whether there is a value of this key: behind the limit it does not.</summary>
+    /// <returns>Null for a key that lies in no folder.</returns>
+    public string? FolderOf(string key) =>
+        Delimiter is not null && key.IndexOf(Delimiter, StringComparison.Ordinal) is >= 0 and var index
+            ? key[..(index + Delimiter.Length)]
+            : null;
+
+    /// <summary>
+    /// True when it tells whether there is a value of this key: behind the limit, or its folder's item, it does not.
+    /// </summary>
     public bool Tells(string key) => Outcome == RangeOutcome.Complete && IsInRange(key)
-        && (Items.Count != Limit || string.CompareOrdinal(key, Items[^1].Key) <= 0);
+        && (Items.Count != Limit || string.CompareOrdinal(key, Items[^1].Key) <= 0)
+        && (FolderOf(key) is not { } folder || !Items.Any(item =>
+            item.Key.StartsWith(folder, StringComparison.Ordinal) && string.CompareOrdinal(item.Key, key) < 0));
 
     /// <summary>One line, with times in milliseconds and without the entries.</summary>
     public override string ToString() => string.Create(
@@ -69,7 +84,8 @@ public sealed record RangeRead : HistoryEntry
         + $"{Question}: {Answer} clock {Clocks.Earliest}..{Clocks.Latest}");
 
     internal string Question => $"{(IsCluster ? "cluster's" : "own")} range {FirstKey}..{EndKey}"
-        + (Limit is { } limit ? $" limit {limit}" : "");
+        + (Limit is { } limit ? $" limit {limit}" : "")
+        + (Delimiter is null ? "" : $" in folders by {Delimiter}");
 
     internal string Answer => $"{Outcome.ToString().ToLowerInvariant()} with {Items.Count} entries";
 }

@@ -64,6 +64,21 @@ public sealed class RangeTests
         Assert.Single(Expiry.Objections([PutTo("a", 1) with { ExpiresAt = 30 }, .. reads]));
     }
 
+    [Fact]
+    public void A_folder_is_shown_once_and_for_its_first_key_that_has_a_value()
+    {
+        Operation[] known = [PutTo("a/1", 1), DeleteOf("a/1", 2), PutTo("a/2", 3), PutTo("a/3", 4)];
+
+        Assert.Empty(ObjectionsTo(("a/2", 3)));
+        Assert.NotEmpty(ObjectionsTo());
+        Assert.NotEmpty(ObjectionsTo(("a/1", 1)));
+        Assert.NotEmpty(ObjectionsTo(("a/1", 2)));
+        Assert.NotEmpty(ObjectionsTo(("a/2", 3), ("a/3", 4)));
+
+        IReadOnlyList<string> ObjectionsTo(params (string Key, ulong Version)[] shown) =>
+            Ranges.Objections([Cluster(shown) with { Delimiter = "/" }], known, _ => []);
+    }
+
     private static RangeRead Cluster(params (string Key, ulong Version)[] entries) => new()
     {
         Client = 1,

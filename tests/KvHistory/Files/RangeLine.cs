@@ -6,6 +6,7 @@ namespace KvHistory.Files;
 internal static class RangeLine
 {
     private const string Cluster = "cluster";
+    private const string Folders = "folders";
 
     public static string Write(RangeRead range) => string.Create(
         CultureInfo.InvariantCulture,
@@ -13,7 +14,8 @@ internal static class RangeLine
         + $"{QuotedText.Quote(range.FirstKey)} {(range.EndKey is { } end ? QuotedText.Quote(end) : "-")} "
         + $"{range.Limit?.ToString(CultureInfo.InvariantCulture) ?? "-"} {range.Outcome.ToString().ToLowerInvariant()} "
         + $"{range.Clocks.Earliest} {range.Clocks.Latest} {range.Items.Count}")
-        + string.Concat(range.Items.Select(Write));
+        + string.Concat(range.Items.Select(Write))
+        + (range.Delimiter is { } delimiter ? $" {Folders} {QuotedText.Quote(delimiter)}" : "");
 
     // In the order of the words.
     public static RangeRead Read(LineWords words) => new()
@@ -29,6 +31,7 @@ internal static class RangeLine
         Outcome = words.NextEnum<RangeOutcome>(),
         Clocks = new ClockReadings(words.NextNumber(), words.NextNumber()),
         Items = [.. Enumerable.Range(0, (int)words.NextNumber()).Select(_ => ReadItem(words))],
+        Delimiter = words.TrySkip(Folders) ? words.NextText() : null,
     };
 
     public static string Write(RangeItem item) => string.Create(

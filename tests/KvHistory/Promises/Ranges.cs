@@ -4,7 +4,8 @@ namespace KvHistory.Promises;
 /// A range shows each key once, in order, and no more than its limit. A complete one misses nothing: that of the
 /// cluster is not older than what a majority had acknowledged before, that of a node not older than what all replicas
 /// had. One that breaks off promises nothing of what it has not shown. Values are judged as those of reads are
-/// (<see cref="RangeRead.Reads"/>); that of the cluster never shows a write that had been refused before.
+/// (<see cref="RangeRead.Reads"/>); that of the cluster never shows a write that had been refused before. A folder is
+/// shown once, and for a key that has a value.
 /// </summary>
 public static class Ranges
 {
@@ -20,7 +21,11 @@ public static class Ranges
             .ToLookup(write => write.Key);
         var refused = operations.Where(operation => operation is { Kind: OperationKind.Put, MayApply: false })
             .ToLookup(put => (put.Key, put.Value));
-        return [.. ranges.SelectMany(range => Disorder(range).Concat(Gaps(range)).Concat(Surfaced(range)))];
+        return
+        [
+            .. ranges.SelectMany(range =>
+                Disorder(range).Concat(Gaps(range)).Concat(Surfaced(range)).Concat(EmptyFolders(range, writes))),
+        ];
 
         IEnumerable<string> Surfaced(RangeRead range) => range.Items.SelectMany(item => refused[(item.Key, item.Value)])
             .Where(put => range.IsCluster && put.End < range.Start)
@@ -46,12 +51,20 @@ public static class Ranges
                 : operation.Ack == operation.From && replicasOf(operation.Key).Contains(range.Node));
     }
 
+    private static IEnumerable<string> EmptyFolders(RangeRead range, ILookup<string, Operation> writes) => range.Items
+        .Where(item => range.FolderOf(item.Key) is not null)
+        .Where(item => range.Clocks.RuleOut(item.ExpiresAt) || writes[item.Key].Any(
+            write => write is { Kind: OperationKind.Delete, IsAcknowledged: true } && write.Version == item.Version))
+        .Select(item => $"{range} has a folder for {item.Key}, which is deleted or expired");
+
     private static IEnumerable<string> Disorder(RangeRead range)
     {
         foreach (var (item, next) in range.Items.Zip(range.Items.Skip(1)))
         {
             if (string.CompareOrdinal(item.Key, next.Key) >= 0)
                 yield return $"{range} has {next.Key} behind {item.Key}";
+            if (range.FolderOf(item.Key) is { } folder && folder == range.FolderOf(next.Key))
+                yield return $"{range} has the folder {folder} twice";
         }
 
         foreach (var item in range.Items.Where(item => !range.IsInRange(item.Key)))

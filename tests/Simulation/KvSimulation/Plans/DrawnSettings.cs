@@ -17,6 +17,9 @@ internal static class DrawnSettings
     private static readonly IReadOnlyList<string> SmallChunks =
         ["kv.range.chunk-size = 3KiB", "kv.range.scan-limit = 25", "kv.range.snapshot-age = 5ms"];
 
+    /// <summary>A scan leaves out dead entries as soon as three are adjacent.</summary>
+    private static readonly IReadOnlyList<string> ShortRuns = ["kv.range.scan-limit = 500"];
+
     /// <summary>
     /// Few keys are read often enough to be in a sample. In other runs replicas stay stale, so that what relies on
     /// their being mended is found out.
@@ -48,7 +51,7 @@ internal static class DrawnSettings
         .. new SimulationRandom(seed, "table").Chance(0.15) ? SlowTable : [],
         .. new SimulationRandom(seed, "comparisons").Chance(0.5) ? Comparing : NotComparing,
         .. new SimulationRandom(seed, "sweep settings").Chance(0.25) ? QuickSweeps : [],
-        .. new SimulationRandom(seed, "range settings").Chance(0.3) ? SmallChunks : [],
+        .. new SimulationRandom(seed, "range settings").Chance(0.3) ? SmallChunks : ShortRuns,
         .. new SimulationRandom(seed, "version probes").Chance(0.2) ? AskingFirst : [],
     ];
 

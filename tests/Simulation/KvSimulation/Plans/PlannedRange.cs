@@ -20,4 +20,10 @@ internal sealed record PlannedRange(
 {
     /// <summary>How long the store may take for a chunk.</summary>
     public required TimeSpan Timeout { get; init; }
+
+    /// <summary>It is a listing, in pages of at most so many entries; null = one range.</summary>
+    public int? PageSize { get; init; }
+
+    /// <summary>Of a listing: where the keys' folders end; null = there are none.</summary>
+    public string? Delimiter { get; init; }
 }

@@ -11,14 +11,30 @@ internal sealed class RangePlanner(RunOptions options)
 
     private static readonly TimeSpan MeanInterval = TimeSpan.FromSeconds(4);
 
+    /// <summary>Digits make many small folders, some named like a key; letters a few large ones.</summary>
+    private static readonly string?[] Delimiters = [null, "1", "2", "d", "e"];
+
     private readonly SimulationRandom _chance = new(options.Seed, "ranges");
+    private readonly SimulationRandom _listings = new(options.Seed, "listings");
 
     public IEnumerable<PlannedRange> Plan()
     {
         var number = FirstNumber;
         for (var at = NextPause(); at < options.Length; at += NextPause())
-            yield return Draw(number++, at);
+            yield return PerhapsListing(Draw(number++, at));
     }
+
+    private PlannedRange PerhapsListing(PlannedRange range) => range.IsCluster && _listings.Chance(0.5)
+        ? range with
+        {
+            FirstKey = "a",
+            EndKey = null,
+            Limit = null,
+            Chunks = null,
+            PageSize = 1 + (options.ColdKeys / 5) + _listings.Next(options.ColdKeys),
+            Delimiter = Delimiters[_listings.Next(Delimiters.Length)],
+        }
+        : range;
 
     private TimeSpan NextPause() => MeanInterval * -Math.Log(1 - _chance.NextDouble());
 

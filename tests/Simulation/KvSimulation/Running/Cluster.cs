@@ -141,6 +141,7 @@ internal sealed class Cluster : IService
             FirstKey = range.FirstKey,
             EndKey = range.EndKey,
             Limit = range.Limit,
+            Delimiter = range.Delimiter,
             Outcome = outcome,
             Start = start.Ticks,
             End = _world.Ticks,
@@ -150,6 +151,7 @@ internal sealed class Cluster : IService
         {
             Ended = (outcome, refusal) => Progress.Observe(range, machine, start, outcome, refusal),
         };
+        Reached.Add("listing of folders", range.Delimiter is null ? 0 : 1);
         var request = RangeCalls.RequestOf(range, _options.Copies);
         open.Ask(usesDefaults && range.IsCluster ? request with { Given = new Quorum(0, 0) } : request);
     }

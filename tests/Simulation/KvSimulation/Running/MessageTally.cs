@@ -4,6 +4,7 @@ using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Peers;
+using KvNode.Ranges;
 using Simulator;
 
 namespace KvSimulation.Running;
@@ -76,6 +77,13 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
                 break;
             case Changes { IsGap: true }:
                 reached.Add("watch: gap or first poll");
+                break;
+            case ScannedPage { Omissions: { } omissions }:
+                reached.Add("scan: dead run left out", omissions.Runs.Count);
+                reached.Add("scan: folder cut short", omissions.Cuts.Count);
+                break;
+            case ScanPage { Abridgement.LiveKeys: > PageOrders.LiveKeysOfFolder }:
+                reached.Add("scan: asked again");
                 break;
             case ReplaceReplica replace:
                 _replacements.Add(replace.Entry.Version);

@@ -21,6 +21,7 @@ internal sealed class OpenRange
     private readonly Action<RangeOutcome, IReadOnlyList<RangeItem>> _done;
     private readonly List<RangeItem> _items = [];
     private WorldEvent? _patience;
+    private RangeEntities? _request;
     private IActorRef? _stream;
     private int _chunks;
     private bool _isDone;
@@ -42,6 +43,8 @@ internal sealed class OpenRange
     /// <summary>Asks the front for a range, and then its stream for the next chunk.</summary>
     public void Ask(object question)
     {
+        if (question is RangeEntities request)
+            (_request, _stream) = (request, null);
         _patience = _world.After(_planned.Timeout + Grace, () => End(RangeOutcome.Broken));
         _world.After(_way(), () => Deliver(question), _process);
     }
@@ -71,7 +74,9 @@ internal sealed class OpenRange
 
         _stream = chunk.Stream;
         _items.AddRange(chunk.Entries.Select(RangeCalls.ItemOf));
-        if (chunk.IsLast)
+        if (chunk is { IsLast: true, Next: { } next } && _request is { Listing: not null })
+            Ask(RangeCalls.PageAfter(_request, next));
+        else if (chunk.IsLast)
             End(RangeOutcome.Complete);
         else if (++_chunks == _planned.Chunks)
             End(RangeOutcome.Left);
