@@ -16,7 +16,7 @@ public sealed class AkkaKvLease : Lease
     private readonly Lock _lock = new();
     private readonly KvLeaseSettings _settings;
     private readonly ILogger _log;
-    private readonly Turns _turns;
+    private readonly OperationQueue _queue;
     private readonly KvClient _client;
     private readonly SingletonManager? _manager;
     private volatile KvLease? _held;
@@ -32,10 +32,10 @@ public sealed class AkkaKvLease : Lease
         var clients = Clients.Of(system);
         (_settings, _log) = (KvLeaseSettings.From(settings), clients.Log);
         _manager = SingletonManager.Of(system, settings.LeaseName);
-        _turns = new(Key, settings.TimeoutSettings.OperationTimeout, _log);
+        _queue = new(Key, settings.TimeoutSettings.OperationTimeout, _log);
         try
         {
-            _client = clients.For(_settings.Connection, _turns);
+            _client = clients.For(_settings.Connection, _queue);
         }
         catch (ArgumentException e)
         {
@@ -72,7 +72,7 @@ public sealed class AkkaKvLease : Lease
         lock (_lock)
         {
             var releases = _releases;
-            return _turns.Take("acquired", answer => AcquireAsync(new(answer, leaseLostCallback, releases)));
+            return _queue.Enqueue("acquired", answer => AcquireAsync(new(answer, leaseLostCallback, releases)));
         }
     }
 
@@ -88,7 +88,7 @@ public sealed class AkkaKvLease : Lease
             (_held, _onLost) = (null, null);
             _releases++;
             var stopped = (held is null ? null : _manager?.SingletonStopped()) ?? Task.CompletedTask;
-            return _turns.Take("released", answer => ReleaseAsync(answer, held, stopped));
+            return _queue.Enqueue("released", answer => ReleaseAsync(answer, held, stopped));
         }
     }
 

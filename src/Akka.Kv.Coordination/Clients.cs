@@ -9,7 +9,7 @@ internal sealed class Clients : IExtension
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<Connection, KvClient> _clients = [];
-    private readonly List<Turns> _turns = [];
+    private readonly List<OperationQueue> _queues = [];
     private bool _isClosed;
 
     private Clients(ActorSystem system)
@@ -25,9 +25,9 @@ internal sealed class Clients : IExtension
 
     public static Clients Of(ActorSystem system) => system.WithExtension<Clients, Provider>();
 
-    /// <param name="turns">The lease's operations, which termination waits for.</param>
+    /// <param name="queue">The lease's operations, which termination waits for.</param>
     /// <exception cref="ArgumentException">The connection's settings are not valid.</exception>
-    public KvClient For(Connection connection, Turns turns)
+    public KvClient For(Connection connection, OperationQueue queue)
     {
         lock (_lock)
         {
@@ -35,7 +35,7 @@ internal sealed class Clients : IExtension
                 throw new InvalidOperationException("A lease cannot be created: its actor system has terminated.");
             if (!_clients.TryGetValue(connection, out var client))
                 _clients[connection] = client = connection.Open(Log);
-            _turns.Add(turns);
+            _queues.Add(queue);
             return client;
         }
     }
@@ -47,7 +47,7 @@ internal sealed class Clients : IExtension
         TimeSpan patience;
         lock (_lock)
         {
-            idle = Task.WhenAll(_turns.Select(turns => turns.Idle));
+            idle = Task.WhenAll(_queues.Select(queue => queue.Idle));
             patience = _clients.Keys.Select(connection => connection.OperationTimeout).DefaultIfEmpty().Max();
         }
 

@@ -14,21 +14,21 @@ internal sealed class Contender : IAsyncDisposable
     private readonly LeaseRecord _record;
     private readonly LeaseCleanup _cleanup;
     private readonly Lookout _lookout;
-    private readonly Place _place;
+    private readonly QueuePosition _position;
     private readonly bool _waits;
     private Task _claim = Task.CompletedTask;
     private bool _hasGivenWay;
     private KvLease? _lease;
 
-    /// <param name="waits">False for a single try, whose place in line passes to the client's next one.</param>
+    /// <param name="waits">False for a single try, whose position in line passes to the client's next one.</param>
     public Contender(Ring ring, string key, KvLeaseOptions? options, bool waits)
     {
         (_ring, _options, _waits) = (ring, (options ?? new()).Checked(), waits);
         _record = new(_ring, Utf8.CheckKey(key), _options);
         _lookout = new(_ring, key);
         _cleanup = new(_ring, _record, _lookout);
-        var place = new Place(_ring, key, _options.OwnerName);
-        _place = waits ? place : KeptPlaces.Resume(_ring, key, place);
+        var position = new QueuePosition(_ring, key, _options.OwnerName);
+        _position = waits ? position : KeptPositions.Resume(_ring, key, position);
     }
 
     public async Task<KvLease?> TryAsync(CancellationToken cancellationToken)
@@ -41,14 +41,14 @@ internal sealed class Contender : IAsyncDisposable
             if (await claim.WaitAsync(cancellationToken).ConfigureAwait(false) is { } grant)
                 return _lease = new(_ring, _record, _cleanup, _options, grant);
             if (_record.Rival is { } rival)
-                _place.Saw(rival);
+                _position.Saw(rival);
         }
 
-        _place.Keep();
+        _position.Keep();
         return null;
     }
 
-    /// <summary>Waits until another try is worthwhile, and keeps the contender's place meanwhile.</summary>
+    /// <summary>Waits until another try is worthwhile, and keeps the contender's position meanwhile.</summary>
     /// <param name="watch">A watch of the lease's key, which ends with the token.</param>
     public async Task WaitAsync(IAsyncEnumerable<KvEntry?> watch, CancellationToken cancellationToken)
     {
@@ -57,7 +57,7 @@ internal sealed class Contender : IAsyncDisposable
             await _ring.PauseAsync(Backoff.AfterFailures(1), cancellationToken).ConfigureAwait(false);
         var claimable = UntilClaimableAsync(watch);
         while (!await claimable.EndsWithinAsync(Standing.Beat).ConfigureAwait(false))
-            _place.Keep();
+            _position.Keep();
         await claimable.ConfigureAwait(false);
         _lookout.MayComeBack();
     }
@@ -66,8 +66,8 @@ internal sealed class Contender : IAsyncDisposable
     {
         var withdrawal = _lease is null ? WithdrawAsync() : Task.CompletedTask;
         if (!_waits && _lease is not null)
-            KeptPlaces.Forget(_ring, _record.Key);
-        var leaving = _waits || _lease is not null ? _place.LeaveAsync() : Task.CompletedTask;
+            KeptPositions.Forget(_ring, _record.Key);
+        var leaving = _waits || _lease is not null ? _position.LeaveAsync() : Task.CompletedTask;
         await Task.WhenAll(withdrawal, leaving).EndsWithinAsync(WithdrawalPatience).ConfigureAwait(false);
     }
 
@@ -76,7 +76,7 @@ internal sealed class Contender : IAsyncDisposable
         // A late write of this contender may have the key, which is then of no use to the next in line.
         if (_record.MayExist || !_lookout.IsDue())
             return false;
-        var next = await _place.LookAsync(cancellationToken).ConfigureAwait(false);
+        var next = await _position.LookAsync(cancellationToken).ConfigureAwait(false);
         if (next == NextInLine.Nobody)
             _lookout.SawNobody();
         return next == NextInLine.Another;
@@ -89,7 +89,7 @@ internal sealed class Contender : IAsyncDisposable
         {
             if (entry is null || _record.IsMine(entry))
                 return;
-            _place.Saw(entry);
+            _position.Saw(entry);
         }
     }
 

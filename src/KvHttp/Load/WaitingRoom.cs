@@ -33,7 +33,7 @@ internal sealed class WaitingRoom(MemoryBudget memory)
         if (line.Waiters.Count == 0)
             _turns.AddLast(line.Turn);
         var waiter = new Waiter(cost, line);
-        line.Waiters.AddLast(waiter.Place);
+        line.Waiters.AddLast(waiter.ListNode);
         (Count, _unread) = (Count + 1, _unread + cost.Unread);
         return waiter;
     }
@@ -41,7 +41,7 @@ internal sealed class WaitingRoom(MemoryBudget memory)
     public void Remove(Waiter waiter)
     {
         var line = waiter.Line;
-        line.Waiters.Remove(waiter.Place);
+        line.Waiters.Remove(waiter.ListNode);
         (Count, _unread) = (Count - 1, _unread - waiter.Cost.Unread);
         if (line.Waiters.Count > 0)
             return;
@@ -105,6 +105,6 @@ internal sealed class WaitingRoom(MemoryBudget memory)
 
         public Line Line => line;
 
-        public LinkedListNode<Waiter> Place => field ??= new(this);
+        public LinkedListNode<Waiter> ListNode => field ??= new(this);
     }
 }

@@ -45,7 +45,7 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
     public ClusterReport Report(long now, int from)
     {
         var members = Array.ConvertAll(_nodes, node =>
-            ZoneNotes.Describe(ring, _members[node.Address]) with { Place = Places.Of(ring, node.Address) });
+            ZoneNotes.Describe(ring, _members[node.Address]) with { Place = MemberStates.Of(ring, node.Address) });
         var cluster = new ClusterReport(self.Address, now, RingOf(from), members);
         var awaitsZones = cluster.IsFoundingZones() || (ring.State is { } state && RingZones.Waiting(state).Length > 0);
         return cluster with

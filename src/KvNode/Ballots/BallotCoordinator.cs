@@ -103,7 +103,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
         if (_plan.IsClosing)
             self.Tell(new YourTurn(Last: null), self);
         else
-            _turn = _plan.Turns.Enter(_plan.Request, _until, message => self.Tell(message, self));
+            _turn = _plan.Queues.Enter(_plan.Request, _until, message => self.Tell(message, self));
         return _turn;
     }
 
@@ -148,7 +148,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
     public void LeaveQueue()
     {
         if (_turn is not null)
-            _plan.Turns.Leave(_turn, _write.Sighting);
+            _plan.Queues.Leave(_turn, _write.Observation);
     }
 
     private void StartTimer() =>

@@ -32,7 +32,7 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     public HashRing Ring => Node.Shared.Ring;
 
-    public KeyTurns Turns => Node.Turns;
+    public KeyQueues Queues => Node.Queues;
 
     public TimeSpan WriteTime
     {

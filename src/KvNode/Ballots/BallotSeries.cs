@@ -54,7 +54,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         _began ??= host.Now;
         // The leader has waited longest. Within its own time alone, no ballot might ever get through a backlog.
         if (Leader is not null && !HasAttempt)
-            host.Prolong(plan.Turns.LastDeadline(Leader));
+            host.Prolong(plan.Queues.LastDeadline(Leader));
         plan.CountBallot();
         Last.Prepare(key);
         return null;
@@ -84,7 +84,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         {
             // Either time alone may be too long: the one is old, and the other includes waits for claims.
             var expected = TimeSpan.FromTicks(Math.Min(plan.WriteTime.Ticks, (host.Now - Last.AskedAt).Ticks));
-            _group = new IncrementGroup(plan.Turns, Leader, Last.Quorum.Live, host.Now + expected);
+            _group = new IncrementGroup(plan.Queues, Leader, Last.Quorum.Live, host.Now + expected);
             step = _group.Put is null ? Last.Quorum.Decline() : step;
         }
 
@@ -143,7 +143,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// <summary>The answer at the request's own deadline. No group takes its increment after this.</summary>
     public NotEnoughReplicas Withdraw(ConditionalStage stage)
     {
-        var isUnknown = Leader is null ? HasAttempt : !plan.Turns.Withdraw(Leader);
+        var isUnknown = Leader is null ? HasAttempt : !plan.Queues.Withdraw(Leader);
         return Failure(WhyLate(stage)) with { OutcomeUnknown = isUnknown };
     }
 

@@ -18,7 +18,7 @@ internal sealed record Balloting(
 {
     private long _writeTicks;
 
-    public KeyTurns Turns { get; } = new();
+    public KeyQueues Queues { get; } = new();
 
     public required Claims Claims { get; init; }
 

@@ -30,7 +30,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     public ConditionalStage Stage { get; private set; }
 
     /// <summary>What this request, or one before it, has last found out about the key.</summary>
-    public Sighting? Sighting { get; private set; }
+    public Observation? Observation { get; private set; }
 
     public void Start()
     {
@@ -49,11 +49,11 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         _ballots.Leader = plan.Request is AddEntity ? _turn : null;
     }
 
-    public void OnTurn(Sighting? last)
+    public void OnTurn(Observation? last)
     {
         if (Stage != ConditionalStage.Queueing)
             return;
-        Sighting = last;
+        Observation = last;
         if (_turn is { IsTaken: true })
             Answer(_ballots.Failure("the coordinator stopped after sending the sum") with { OutcomeUnknown = true });
         else
@@ -153,8 +153,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         // Only a ballot may refuse a request with an attempt, which may itself have made the condition false. And only
         // a ballot ends the claims of the one before.
         var isFresh = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
-        _arrivals = plan.Turns.Arrivals;
-        if (isFresh && Sighting?.RefusalOf(_turn!.Number, plan.Request) is { } refusal)
+        _arrivals = plan.Queues.Arrivals;
+        if (isFresh && Observation?.RefusalOf(_turn!.Number, plan.Request) is { } refusal)
             Answer(refusal);
         else if (clock.IsApart)
             Refuse(Apart);
@@ -216,7 +216,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
                 break;
             case BallotStep.Write:
                 host.ClearAlarm();
-                _arrivals = plan.Turns.Arrivals;
+                _arrivals = plan.Queues.Arrivals;
                 _ballots.Write();
                 break;
             case BallotStep.Lift:
@@ -249,8 +249,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
 
     private ConditionFailed See(Version? tag, int acks, int from, long? sum = null)
     {
-        Sighting = new Sighting(new ConditionFailed(tag, acks, from), _arrivals) { Sum = sum };
-        return Sighting.State;
+        Observation = new Observation(new ConditionFailed(tag, acks, from), _arrivals) { Sum = sum };
+        return Observation.State;
     }
 
     private void Refuse(string reason) => Answer(_ballots.Refusal(reason));

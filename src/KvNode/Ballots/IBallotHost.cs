@@ -32,7 +32,7 @@ internal interface IBallotHost
 
     /// <summary>
     /// Starts a quorum read, which ends with <see cref="ConditionalWrite.OnRead"/> or a failure. It gets the request's
-    /// whole timeout: the head of a backlog has little time left, and its <see cref="Sighting"/> serves the others.
+    /// whole timeout: the head of a backlog has little time left, and its <see cref="Observation"/> serves the others.
     /// </summary>
     void Read();
 

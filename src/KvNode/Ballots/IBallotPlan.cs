@@ -23,7 +23,7 @@ internal interface IBallotPlan
     /// <summary>The current ring.</summary>
     HashRing Ring { get; }
 
-    KeyTurns Turns { get; }
+    KeyQueues Queues { get; }
 
     /// <inheritdoc cref="Balloting.WriteTime"/>
     TimeSpan WriteTime { get; set; }

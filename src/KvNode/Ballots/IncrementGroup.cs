@@ -9,7 +9,7 @@ namespace KvNode.Ballots;
 /// </summary>
 internal sealed class IncrementGroup
 {
-    private readonly KeyTurns _turns;
+    private readonly KeyQueues _queues;
     private readonly Turn _leader;
     private readonly IReadOnlyList<Turn> _members;
     private readonly Sums _sums;
@@ -17,9 +17,9 @@ internal sealed class IncrementGroup
     /// <param name="live">The value of the ballot's firm basis; null = none.</param>
     /// <param name="doneAt">When the write will probably end. An increment with an earlier deadline is left out, since
     /// its client can repeat one that was not applied, but not one with an unknown outcome.</param>
-    public IncrementGroup(KeyTurns turns, Turn leader, Entry? live, TimeSpan doneAt)
+    public IncrementGroup(KeyQueues queues, Turn leader, Entry? live, TimeSpan doneAt)
     {
-        (_turns, _leader, _members) = (turns, leader, turns.TakeIncrements(leader, doneAt));
+        (_queues, _leader, _members) = (queues, leader, queues.TakeIncrements(leader, doneAt));
         _sums = new Sums(live, [.. _members.Select(member => (AddEntity)member.Request)]);
     }
 
@@ -30,11 +30,11 @@ internal sealed class IncrementGroup
     public TimeSpan Until => _members.Max(member => member.Until);
 
     /// <summary>No replica holds the sum, or it can never surface. The members wait for a ballot again.</summary>
-    public void Disband() => _turns.PutBack(_members);
+    public void Disband() => _queues.PutBack(_members);
 
     /// <summary>Gives the members their answers.</summary>
-    /// <param name="arrivals">See <see cref="Sighting.Arrivals"/>. A group that writes nothing has not shown that its
-    /// basis was still current when later members arrived, so those stay in the queue.</param>
+    /// <param name="arrivals">See <see cref="Observation.Arrivals"/>. A group that writes nothing has not shown that
+    /// its basis was still current when later members arrived, so those stay in the queue.</param>
     /// <returns>The leader's answer; null if it was left out.</returns>
     public ClientReply? Settle(ClientReply outcome, long arrivals)
     {
@@ -46,7 +46,7 @@ internal sealed class IncrementGroup
             if (member == _leader)
                 own = _sums.ReplyTo(index, outcome);
             else if (Put is not null || member.Number <= arrivals)
-                _turns.Dismiss(member, _sums.ReplyTo(index, outcome));
+                _queues.Dismiss(member, _sums.ReplyTo(index, outcome));
         }
 
         return own;

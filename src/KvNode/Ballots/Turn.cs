@@ -2,7 +2,7 @@ using KvMessages.Client;
 
 namespace KvNode.Ballots;
 
-/// <summary>A request's place in its key's queue. Only <see cref="KeyTurns"/> changes it, under its lock.</summary>
+/// <summary>A request's place in its key's queue. Only <see cref="KeyQueues"/> changes it, under its lock.</summary>
 internal sealed class Turn(ClientRequest request, long number, TimeSpan until, Action<object> tell)
 {
     public ClientRequest Request => request;
@@ -13,7 +13,7 @@ internal sealed class Turn(ClientRequest request, long number, TimeSpan until, A
     /// <summary>The request's deadline.</summary>
     public TimeSpan Until => until;
 
-    public LinkedListNode<Turn> Place => field ??= new LinkedListNode<Turn>(this);
+    public LinkedListNode<Turn> ListNode => field ??= new LinkedListNode<Turn>(this);
 
     /// <summary>The increment is part of a sum that a replica may hold.</summary>
     public bool IsTaken { get; set; }

@@ -47,7 +47,7 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
         // A node that is about to join gets the next ordinal.
         var ordinal = ring.Find(node.Remoting.Address)?.Ordinal ?? ring.Nodes.Length;
         var store = await ReplicaStartup.RecoverAsync(
-            node, settings with { FlushHeadStart = FlushTurns.HeadStartOf(ordinal) }, table, storage.SyncJournal,
+            node, settings with { FlushHeadStart = FlushStagger.HeadStartOf(ordinal) }, table, storage.SyncJournal,
             progress);
         // Other storage keeps its entries on disks that the node cannot see.
         if (storage is FolderStorage files && table is RocksTable rocks)

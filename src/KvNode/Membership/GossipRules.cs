@@ -96,7 +96,7 @@ internal sealed class GossipRules(string address, RingState initial, RingGate ga
 
     /// <summary>
     /// Gives this node another ordinal if the merge has given its own to a node that joined at the same time. No other
-    /// node remembers the join then. <see cref="OwnPlace"/> restarts the node once the new ordinal is saved.
+    /// node remembers the join then. <see cref="OwnMembership"/> restarts the node once the new ordinal is saved.
     /// </summary>
     private RingState WithOwnJoin(RingState merged)
     {

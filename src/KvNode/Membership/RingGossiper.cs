@@ -23,7 +23,7 @@ internal sealed class RingGossiper(
     private readonly ILoggingAdapter _log = Context.GetLogger();
 
     private readonly GossipRules _rules = start.Rules;
-    private readonly OwnPlace _place = new(node, start, settings.Zone, Context.GetLogger());
+    private readonly OwnMembership _membership = new(node, start, settings.Zone, Context.GetLogger());
     private readonly RingGossip _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
@@ -50,7 +50,7 @@ internal sealed class RingGossiper(
     protected override void PostRestart(Exception reason)
     {
         base.PostRestart(reason);
-        if (_place.IsRestarting)
+        if (_membership.IsRestarting)
             return;
         _rules.OnBackoffOver();
         // The failure may have come between the save of a ring and its use.
@@ -61,7 +61,7 @@ internal sealed class RingGossiper(
 
     protected override void OnReceive(object message)
     {
-        if (_place.IsRestarting)
+        if (_membership.IsRestarting)
             return;
         if (message is RingMessage heard)
             grace.Hear(heard);
@@ -165,7 +165,7 @@ internal sealed class RingGossiper(
         {
             // The data may yet show that this node's ring exists too. The peer is asked again.
             if (_data is { } data)
-                _rules.Consider(news, () => _place.TryYield(other, news.Node, data));
+                _rules.Consider(news, () => _membership.TryYield(other, news.Node, data));
             return;
         }
 
@@ -181,7 +181,7 @@ internal sealed class RingGossiper(
                 HearForeign(news, other);
                 break;
             case NewsVerdict.LevelUnsupported:
-                _place.RefuseLevel(news.Node, _data, isMember: true);
+                _membership.RefuseLevel(news.Node, _data, isMember: true);
                 break;
             case NewsVerdict.SenderOutdated:
                 _warnings.ReportOutdated(news);
@@ -199,7 +199,7 @@ internal sealed class RingGossiper(
 
     private void HearForeign(RingNews news, RingState other)
     {
-        _rules.Consider(news, () => _place.TryEnter(_rules.Known, other, news.Node, _data));
+        _rules.Consider(news, () => _membership.TryEnter(_rules.Known, other, news.Node, _data));
         if (_rules.Offer is not null)
             return;
         founding.HearForeign(news, other);
@@ -276,7 +276,7 @@ internal sealed class RingGossiper(
     /// <summary>Updates whether the node may serve.</summary>
     private void Judge()
     {
-        _place.Follow(_rules.Saved);
+        _membership.Follow(_rules.Saved);
         founding.Follow(_rules.Saved);
         _warnings.ReportApart(agreement.WhyApart(_rules.Saved));
         _warnings.CheckOwnCopies(_rules.Saved);

@@ -79,7 +79,7 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
         var agreement = new RingAgreement(Self.Address, expected, settings.RemindInterval, node.Time);
         // Before the gossiper runs: a node with a wrong ring must not be ready even for a moment.
         RingWarnings.SetApart(node.Status, agreement.WhyApart(State));
-        new OwnPlace(node, this, settings.Zone, node.System.Log).Follow(State);
+        new OwnMembership(node, this, settings.Zone, node.System.Log).Follow(State);
         var founding = new Founding(node, settings, this);
         founding.Follow(State);
         if (!founding.IsTentative && settings.Zone is not null && ZoneFounding.WhyTooEarly(State) is not null)

@@ -12,7 +12,7 @@ internal static class MoveMetrics
         meter.CreateObservableGauge(
             "kv.ring.moving", () => repair.Ring.IsMoving ? 1 : 0, unit: null, "1 while the ring is moving data.");
         meter.CreateObservableGauge(
-            "kv.ring.place", () => Tagged(1, "place", Places.Of(repair.Ring, repair.Self.Address)), unit: null,
+            "kv.ring.place", () => Tagged(1, "place", MemberStates.Of(repair.Ring, repair.Self.Address)), unit: null,
             "Always 1; this node's place in the ring.");
         meter.CreateObservableGauge(
             "kv.transfer.active", () => Stages(RepairReadings.Transfer(repair)), unit: null,

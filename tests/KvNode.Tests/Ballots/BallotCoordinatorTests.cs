@@ -111,7 +111,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Put(Condition.Absent, Moment);
         Assert.False(Stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
         Put(Condition.Absent);
-        AwaitCondition(() => Node.Turns.Arrivals == 3);
+        AwaitCondition(() => Node.Queues.Arrivals == 3);
 
         foreach (var replica in Stage.Replicas)
             replica.Reply(Taken);
@@ -128,7 +128,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Answer<PrepareReplica>();
         Put(Condition.Absent);
         Put(Condition.Absent);
-        AwaitCondition(() => Node.Turns.Arrivals == 3);
+        AwaitCondition(() => Node.Queues.Arrivals == 3);
         foreach (var replica in Stage.Replicas)
             replica.Reply(Empty);
 
@@ -253,7 +253,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Begin(Add(1) with { TimeToLive = 1000 });
         Answer<PrepareReplica>();
         Begin(Add(2));
-        AwaitCondition(() => Node.Turns.Arrivals == 2);
+        AwaitCondition(() => Node.Queues.Arrivals == 2);
         foreach (var replica in Stage.Replicas)
             replica.Reply(Holds(Text("5", expiresAt: expiresAt)));
 
@@ -272,7 +272,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         var leader = Begin(Add(1));
         Answer<PrepareReplica>();
         Begin(Add(2));
-        AwaitCondition(() => Node.Turns.Arrivals == 2);
+        AwaitCondition(() => Node.Queues.Arrivals == 2);
         foreach (var replica in Stage.Replicas)
             replica.Reply(Empty);
         Answer<WriteReplica>();

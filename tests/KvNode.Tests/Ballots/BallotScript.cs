@@ -70,7 +70,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     public HashRing Ring { get; init; } = HashRing.Of(Conditional);
 
-    public KeyTurns Turns { get; } = new();
+    public KeyQueues Queues { get; } = new();
 
     public bool IsContended { get; private set; }
 
@@ -88,8 +88,9 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     {
         ["level"] = Write.OnLevelReached,
         ["turn"] = () => Write.OnTurn(null),
-        ["turn-with-sighting"] = () => Write.OnTurn(new Sighting(new ConditionFailed(V(3), 2, 3), Arrivals: 2)),
-        ["turn-with-old-sighting"] = () => Write.OnTurn(new Sighting(new ConditionFailed(V(3), 2, 3), Arrivals: 1)),
+        ["turn-with-observation"] = () => Write.OnTurn(new Observation(new ConditionFailed(V(3), 2, 3), Arrivals: 2)),
+        ["turn-with-old-observation"] = () =>
+            Write.OnTurn(new Observation(new ConditionFailed(V(3), 2, 3), Arrivals: 1)),
         ["found"] = () => Write.OnRead(new Found(Value(3), 2, 3)),
         ["found-five"] = () => Write.OnRead(new Found(Text("5"), 2, 3)),
         ["not-found"] = () => Write.OnRead(new NotFound(2, 3)),
@@ -101,8 +102,8 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
             Write.OnDeadline();
         },
         ["arrival"] = () => Queue("condition", new DeleteEntity(Stage.Key, default, default)),
-        ["last-gives-up"] = () => _transcript.Add(Turns.Withdraw(_lastQueued!) ? "withdrawn" : "too late"),
-        ["taken"] = () => Turns.TakeIncrements(_turn!, Now),
+        ["last-gives-up"] = () => _transcript.Add(Queues.Withdraw(_lastQueued!) ? "withdrawn" : "too late"),
+        ["taken"] = () => Queues.TakeIncrements(_turn!, Now),
         ["served"] = () => Write.OnReply(new Added(7, null, 2, 3)),
         ["relieved"] = () => _isRelieved = true,
         ["last-second"] = () => Now = Stage.Deadline - TimeSpan.FromSeconds(1),
@@ -155,14 +156,14 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     public Turn? EnterQueue()
     {
-        Turns.Leave(Turns.Enter(Request, _until, _ => { }), last: null);
-        return _turn = Turns.Enter(Request, _until, _ => { });
+        Queues.Leave(Queues.Enter(Request, _until, _ => { }), last: null);
+        return _turn = Queues.Enter(Request, _until, _ => { });
     }
 
     public void LeaveQueue()
     {
         if (_turn is not null)
-            Turns.Leave(_turn, Write.Sighting);
+            Queues.Leave(_turn, Write.Observation);
     }
 
     public void Prolong(TimeSpan until) => _until = until > _until ? until : _until;
@@ -186,7 +187,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     public void Answer(ClientReply reply) => _transcript.Add(reply);
 
     /// <summary>Queued requests wait until the second <c>deadline</c>.</summary>
-    private void Queue(string name, ClientRequest request) => _lastQueued = Turns.Enter(
+    private void Queue(string name, ClientRequest request) => _lastQueued = Queues.Enter(
         request, 2 * Stage.Deadline,
         told => _transcript.Add($"{name} {(told is YourReply own ? Transcript.Describe(own.Reply) : "is next")}"));
 

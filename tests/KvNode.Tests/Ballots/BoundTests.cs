@@ -55,18 +55,18 @@ public sealed class BoundTests
         var script = new BallotScript { Request = Take(6) };
 
         Assert.Equal("read, OutOfBounds", script.Play("turn found-five"));
-        Assert.Equal(Refusal(at: 5), script.Write.Sighting!.RefusalOf(1, Take(7)));
+        Assert.Equal(Refusal(at: 5), script.Write.Observation!.RefusalOf(1, Take(7)));
     }
 
     [Fact]
     public void A_read_refuses_only_the_increments_that_were_queued_when_it_began()
     {
-        var sighting = new Sighting(new ConditionFailed(V(3), 2, 3), Arrivals: 2) { Sum = 1 };
+        var observation = new Observation(new ConditionFailed(V(3), 2, 3), Arrivals: 2) { Sum = 1 };
 
-        Assert.Equal(Refusal(at: 1), sighting.RefusalOf(2, Take(2)));
-        Assert.Null(sighting.RefusalOf(3, Take(2)));
-        Assert.Null(sighting.RefusalOf(2, Take(1)));
-        Assert.Null((sighting with { Sum = null }).RefusalOf(2, Take(2)));
+        Assert.Equal(Refusal(at: 1), observation.RefusalOf(2, Take(2)));
+        Assert.Null(observation.RefusalOf(3, Take(2)));
+        Assert.Null(observation.RefusalOf(2, Take(1)));
+        Assert.Null((observation with { Sum = null }).RefusalOf(2, Take(2)));
     }
 
     private static AddEntity Take(long count) => Add(-count) with { Bounds = new(Min: 0, Max: null) };

@@ -29,8 +29,8 @@ public sealed class ConditionalWriteTests
     }
 
     [Theory]
-    [InlineData("turn-with-sighting", "condition failed")]
-    [InlineData("turn-with-old-sighting", "prepare 10")]
+    [InlineData("turn-with-observation", "condition failed")]
+    [InlineData("turn-with-old-observation", "prepare 10")]
     [InlineData("unlikely turn found", "read, condition failed")]
     [InlineData("unlikely turn not-found", "read, prepare 10")]
     [InlineData("unlikely turn failure", "read, unavailable")]
@@ -82,7 +82,7 @@ public sealed class ConditionalWriteTests
 
     [Theory]
     [InlineData(true, "deadline", "unknown")]
-    [InlineData(true, "turn-with-sighting", "prepare 10")]
+    [InlineData(true, "turn-with-observation", "prepare 10")]
     [InlineData(true, "turn abc:value", "prepare 10, lift, condition failed")]
     [InlineData(false, "turn abc:value", "prepare 10, lift, unknown")]
     public void An_inherited_attempt_is_traced_only_in_its_own_ring(bool isOneRing, string events, string expected)
@@ -110,14 +110,14 @@ public sealed class ConditionalWriteTests
     [InlineData("unlikely turn arrival found", 3, 2)]
     [InlineData("turn arrival ab:value", 3, 2)]
     [InlineData("turn arrival ab:empty arrival ab:ok", 10, 3)]
-    public void A_sighting_covers_only_the_requests_that_were_queued_before_it(string events, int tag, long arrivals)
+    public void An_observation_covers_only_the_requests_queued_before_it(string events, int tag, long arrivals)
     {
         var script = new BallotScript();
 
         script.Play(events);
 
-        Assert.Equal(V(tag), script.Write.Sighting?.State.Tag);
-        Assert.Equal(arrivals, script.Write.Sighting?.Arrivals);
+        Assert.Equal(V(tag), script.Write.Observation?.State.Tag);
+        Assert.Equal(arrivals, script.Write.Observation?.Arrivals);
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public sealed class ConditionalWriteTests
 
         Assert.Equal("read, not applied", script.Play("unlikely arrival turn deadline not-found"));
 
-        Assert.Equal((ConditionalStage.Done, 3L), (script.Write.Stage, script.Write.Sighting!.Arrivals));
+        Assert.Equal((ConditionalStage.Done, 3L), (script.Write.Stage, script.Write.Observation!.Arrivals));
     }
 
     [Theory]

@@ -34,7 +34,7 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
             + $"To spread the keys, run 'pbm kv copies {RingCopies.Usual}' and change that setting to match"
         : null;
 
-    private bool HasChanged(string address) => Places.Of(before, address) != Places.Of(after, address);
+    private bool HasChanged(string address) => MemberStates.Of(before, address) != MemberStates.Of(after, address);
 
     private string EffectOn(string address) => after.Find(address) switch
     {

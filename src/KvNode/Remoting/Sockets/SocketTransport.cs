@@ -25,7 +25,7 @@ internal sealed class SocketTransport : Transport, IDisposable
     private readonly ILoggingAdapter _log;
     private readonly NameResolver _names;
     private readonly Dialer _dialer;
-    private readonly AddressTurns _turns = new();
+    private readonly AddressRotation _rotation = new();
     private readonly PendingHandshakes _pending;
     private readonly ConnectionSet _open;
     private readonly CancellationTokenSource _ending = new();
@@ -104,16 +104,16 @@ internal sealed class SocketTransport : Transport, IDisposable
         Socket? socket = null;
         try
         {
-            var due = _turns.Next(peer, await _names.ResolveAsync(host, patience.Token));
+            var due = _rotation.Next(peer, await _names.ResolveAsync(host, patience.Token));
             var (address, stream, tls) = await _dialer.DialAsync(host, due, port, patience.Token);
             socket = stream.Socket;
-            _turns.Take(peer, address);
+            _rotation.Take(peer, address);
             return Begin(stream, tls, remoteAddress, greeting: null, answer => Verify(peer, address, answer));
         }
         catch (Exception e) when (Dialer.IsFailure(e))
         {
             socket?.Dispose();
-            _turns.Reset(peer);
+            _rotation.Reset(peer);
             var reason = e is OperationCanceledException
                 ? $"no connection within {_settings.ConnectionTimeout.TotalMilliseconds} ms"
                 : e.Message;
@@ -146,7 +146,7 @@ internal sealed class SocketTransport : Transport, IDisposable
     private bool Verify(string peer, IPAddress address, Handshake? answer)
     {
         if (answer?.Sender == peer)
-            _turns.Confirm(peer, address);
+            _rotation.Confirm(peer, address);
         else if (answer is not null)
             _log.Warning(RemotingEvents.WrongNode, peer, address, answer.Sender);
         return answer?.Sender == peer;

@@ -136,7 +136,7 @@ internal sealed class RocksCursor : ISeekingCursor
 
     private bool TryPassDamage()
     {
-        if (DamageEnd.Pass(Open, _last.Utf8.Span) is not { } behind)
+        if (ResumePoint.Find(Open, _last.Utf8.Span) is not { } behind)
             return false;
         _rows.Dispose();
         _rows = behind;

@@ -29,7 +29,7 @@ internal static class IncrementMutants
         new(
             "taken-is-unknown",
             "A member whose deadline passes during the attempt is told that it was not applied",
-            new Edit(Folder + "KeyTurns.cs", "return !turn.IsTaken;", "return true;"))
+            new Edit(Folder + "KeyQueues.cs", "return !turn.IsTaken;", "return true;"))
         {
             HasConditions = true,
             HasIncrements = true,
@@ -74,7 +74,7 @@ internal static class IncrementMutants
         new(
             "bound-needs-a-later-read",
             "An increment is refused by a read that began before it arrived",
-            new Edit(Folder + "Sighting.cs", "if (number > Arrivals)", "if (number > Arrivals && Sum is null)"))
+            new Edit(Folder + "Observation.cs", "if (number > Arrivals)", "if (number > Arrivals && Sum is null)"))
         {
             Test = "BoundTests.A_read_refuses_only_the_increments_that_were_queued_when_it_began",
         },

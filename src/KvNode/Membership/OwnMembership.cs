@@ -4,9 +4,9 @@ using KvNode.Ring;
 
 namespace KvNode.Membership;
 
-/// <summary>The part of the <see cref="RingGossiper"/> that acts on this node's own place in the ring.</summary>
+/// <summary>The part of the <see cref="RingGossiper"/> that acts on this node's own membership of the ring.</summary>
 /// <param name="zone">The configured one.</param>
-internal sealed class OwnPlace(NodeContext node, RingStartup start, string? zone, ILoggingAdapter log)
+internal sealed class OwnMembership(NodeContext node, RingStartup start, string? zone, ILoggingAdapter log)
 {
     private readonly RingMember _self = start.Self;
 

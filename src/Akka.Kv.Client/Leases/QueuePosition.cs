@@ -5,11 +5,11 @@ using Akka.Kv.Client.Transport;
 namespace Akka.Kv.Client.Leases;
 
 /// <summary>
-/// A contender's place in line. One that is passed over leaves a note beside the lease's key, and those who come
+/// A contender's position in line. One that is passed over leaves a note beside the lease's key, and those who come
 /// back give way to it. The note grants nothing, so a race for it, or its loss, costs only time.
 /// </summary>
 /// <remarks>It cannot be in the lease's own entry: a holder takes any other value there for a loss.</remarks>
-internal sealed class Place(Ring ring, string key, string owner)
+internal sealed class QueuePosition(Ring ring, string key, string owner)
 {
     private const string Waits = " waits since ";
 

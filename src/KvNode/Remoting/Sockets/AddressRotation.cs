@@ -6,7 +6,7 @@ namespace KvNode.Remoting.Sockets;
 /// Gives each address of a peer its turn. One that accepts connections, but then stays silent or answers as another
 /// node, would otherwise win every dial.
 /// </summary>
-internal sealed class AddressTurns
+internal sealed class AddressRotation
 {
     private readonly HashSet<(string Peer, IPAddress Address)> _unconfirmed = [];
 

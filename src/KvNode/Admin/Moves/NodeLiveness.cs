@@ -3,7 +3,7 @@ using KvMessages.Admin;
 namespace KvNode.Admin.Moves;
 
 /// <summary>What a cluster report says about whether a node is alive.</summary>
-internal static class Sightings
+internal static class NodeLiveness
 {
     /// <summary>Null when the node has not answered, or was not asked.</summary>
     public static NodeReport? ReportOf(this ClusterReport cluster, string address) =>

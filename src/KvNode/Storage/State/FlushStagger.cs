@@ -4,7 +4,7 @@ namespace KvNode.Storage.State;
 /// Keeps a ring's nodes from flushing at the same moment. They take the same writes, so they would reach the same
 /// limits together, and a quorum can leave out one slow replica but not all.
 /// </summary>
-internal static class FlushTurns
+internal static class FlushStagger
 {
     /// <summary>The golden ratio less 1. However many of its multiples there are, their fractions lie apart.</summary>
     private const double Stride = 0.618_033_988_749_895;

@@ -9,7 +9,7 @@ namespace KvNode.Ballots;
 /// would only outbid each other. An increment may also be taken into an earlier one's <see cref="IncrementGroup"/>,
 /// which delays nobody in between. Thread-safe.
 /// </summary>
-internal sealed class KeyTurns
+internal sealed class KeyQueues
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<Key, LinkedList<Turn>> _queues = [];
@@ -28,7 +28,7 @@ internal sealed class KeyTurns
             if (!_queues.TryGetValue(request.Key, out var queue))
                 _queues[request.Key] = queue = [];
             turn = new Turn(request, Interlocked.Increment(ref _arrivals), until, tell);
-            queue.AddLast(turn.Place);
+            queue.AddLast(turn.ListNode);
             if (queue.Count > 1)
                 return turn;
         }
@@ -39,15 +39,15 @@ internal sealed class KeyTurns
 
     /// <summary>Leaves the queue, whether the turn has come or not. Further calls do nothing.</summary>
     /// <param name="last">Is passed on to the next request.</param>
-    public void Leave(Turn turn, Sighting? last)
+    public void Leave(Turn turn, Observation? last)
     {
         Turn? next;
         lock (_lock)
         {
-            if (turn.Place.List is not { } queue)
+            if (turn.ListNode.List is not { } queue)
                 return;
-            next = turn.Place == queue.First ? turn.Place.Next?.Value : null;
-            queue.Remove(turn.Place);
+            next = turn.ListNode == queue.First ? turn.ListNode.Next?.Value : null;
+            queue.Remove(turn.ListNode);
             if (queue.Count == 0)
                 _queues.Remove(turn.Request.Key);
         }
@@ -98,19 +98,19 @@ internal sealed class KeyTurns
     {
         lock (_lock)
         {
-            if (member.Place.List is not { } queue)
+            if (member.ListNode.List is not { } queue)
                 return;
-            queue.Remove(member.Place);
+            queue.Remove(member.ListNode);
         }
 
         member.Tell(new YourReply(reply));
     }
 
     private static IEnumerable<Turn> IncrementsWith(Turn leader) =>
-        leader.Place.List!.Where(turn => turn is { Request: AddEntity, IsTaken: false, IsWithdrawn: false });
+        leader.ListNode.List!.Where(turn => turn is { Request: AddEntity, IsTaken: false, IsWithdrawn: false });
 }
 
 /// <param name="Last">What the requests before have last found out about the key.</param>
-internal sealed record YourTurn(Sighting? Last) : INoSerializationVerificationNeeded;
+internal sealed record YourTurn(Observation? Last) : INoSerializationVerificationNeeded;
 
 internal sealed record YourReply(ClientReply Reply) : INoSerializationVerificationNeeded;

@@ -8,7 +8,7 @@ namespace KvNode.Ballots;
 /// </summary>
 /// <param name="State">The answer to a condition that does not hold for that state.</param>
 /// <param name="Arrivals">The <see cref="Turn.Number"/> of the last request that had arrived by then.</param>
-internal sealed record Sighting(ConditionFailed State, long Arrivals)
+internal sealed record Observation(ConditionFailed State, long Arrivals)
 {
     /// <summary>
     /// The counter that a read has found; null = not known. Without it, the increments that wait at an exhausted bound

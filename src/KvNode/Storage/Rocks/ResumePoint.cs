@@ -8,7 +8,7 @@ namespace KvNode.Storage.Rocks;
 /// it fails and a seek past it succeeds. So this class treats keys as numbers, and finds the end by exponential and
 /// then binary search.
 /// </summary>
-internal static class DamageEnd
+internal static class ResumePoint
 {
     /// <summary>How much longer than the good keys around it the damaged block's keys may be.</summary>
     private const int MoreBytes = 8;
@@ -16,7 +16,7 @@ internal static class DamageEnd
     /// <param name="open">Creates an iterator. One that has hit damage may end silently at its next seek.</param>
     /// <param name="last">A key before or inside the damage.</param>
     /// <returns>An iterator just past the damage, possibly at the end; null if no seek gets past the damage.</returns>
-    public static Iterator? Pass(Func<Iterator> open, ReadOnlySpan<byte> last)
+    public static Iterator? Find(Func<Iterator> open, ReadOnlySpan<byte> last)
     {
         var width = last.Length + MoreBytes;
         while (Search(open, last, width) is { } end)

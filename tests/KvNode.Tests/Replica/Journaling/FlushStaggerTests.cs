@@ -11,7 +11,7 @@ using KvNode.Tests.Storage.Rocks;
 namespace KvNode.Tests.Replica.Journaling;
 
 /// <summary>The head start of a node's first flush. Time stands still unless the test advances it.</summary>
-public sealed class FlushTurnTests() : ActorTest(StillTime)
+public sealed class FlushStaggerTests() : ActorTest(StillTime)
 {
     private static readonly Config StillTime = ConfigurationFactory
         .ParseString("akka.scheduler.implementation = \"Akka.TestKit.TestScheduler, Akka.TestKit\"")
@@ -27,10 +27,10 @@ public sealed class FlushTurnTests() : ActorTest(StillTime)
     [InlineData(100)]
     public void The_nodes_of_a_ring_flush_at_different_moments(int nodes)
     {
-        var turns = Enumerable.Range(0, nodes).Select(FlushTurns.HeadStartOf).Order().Append(1).ToList();
+        var starts = Enumerable.Range(0, nodes).Select(FlushStagger.HeadStartOf).Order().Append(1).ToList();
 
-        Assert.Equal(0, turns[0]);
-        Assert.InRange(turns.Zip(turns.Skip(1), (turn, next) => next - turn).Min(), 0.4 / nodes, 1);
+        Assert.Equal(0, starts[0]);
+        Assert.InRange(starts.Zip(starts.Skip(1), (start, next) => next - start).Min(), 0.4 / nodes, 1);
     }
 
     [Fact]

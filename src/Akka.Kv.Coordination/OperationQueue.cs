@@ -5,7 +5,7 @@ namespace Akka.Kv.Coordination;
 
 /// <summary>Runs the operations of one lease one at a time, in the order of their calls.</summary>
 /// <param name="timeout">How long a caller waits for its answer, including the wait for its turn.</param>
-internal sealed class Turns(string key, TimeSpan timeout, ILogger log)
+internal sealed class OperationQueue(string key, TimeSpan timeout, ILogger log)
 {
     private readonly Lock _lock = new();
     private volatile Task _last = Task.CompletedTask;
@@ -16,7 +16,7 @@ internal sealed class Turns(string key, TimeSpan timeout, ILogger log)
     /// <param name="done">What the operation does to the lease, for messages: "acquired".</param>
     /// <param name="operation">Sets the answer. It runs to its end even if the answer has timed out.</param>
     /// <returns>The answer, which fails only with a <see cref="LeaseException"/>.</returns>
-    public Task<bool> Take(string done, Func<TaskCompletionSource<bool>, Task> operation)
+    public Task<bool> Enqueue(string done, Func<TaskCompletionSource<bool>, Task> operation)
     {
         var answer = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)

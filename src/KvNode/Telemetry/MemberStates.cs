@@ -2,8 +2,8 @@ using KvNode.Ring;
 
 namespace KvNode.Telemetry;
 
-/// <summary>The names that reports and metrics have for a node's place in the ring.</summary>
-internal static class Places
+/// <summary>The names that reports and metrics have for a node's state in the ring.</summary>
+internal static class MemberStates
 {
     public const string Member = "member";
     public const string Dead = "dead";
