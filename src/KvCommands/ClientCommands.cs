@@ -5,6 +5,7 @@ using KvCommands.Bulk.Import;
 using KvCommands.Completion;
 using KvCommands.Data;
 using KvCommands.Locks;
+using KvCommands.Prefixes;
 using KvCommands.Snapshots;
 
 namespace KvCommands;
@@ -31,8 +32,8 @@ internal static class ClientCommands
 
     private static Command[] Create() =>
     [
-        GetCommand.Create(), WriteCommands.Put(), WriteCommands.Delete(), WriteCommands.Increment(),
-        ListCommand.Create(), WatchCommand.Create(),
+        GetCommand.Create(), WriteCommands.Put(), DeleteCommand.Create(), IncrementCommand.Create(),
+        WriteCommands.Expire(), ListCommand.Create(), UsageCommand.Create(), WatchCommand.Create(),
         LockCommand.Create(), LockGuard.CreateCommand(),
         ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
         CompletionCommands.Script(), CompletionCommands.Complete(),

@@ -7,10 +7,11 @@ using KvPlatform;
 namespace KvCommands.Bulk;
 
 /// <summary>
-/// What import, export and the snapshot commands add to a <see cref="CommandRunner"/>: a progress bar, and a note on
+/// What the commands that pass over many entries add to a <see cref="CommandRunner"/>: a progress bar, and a note on
 /// what an early end has left behind.
 /// </summary>
-internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe probe, Progress progress)
+internal sealed class BulkCommand(
+    ParseResult parsed, TimeSpan timeout, KvClient client, RingProbe probe, Progress progress)
 {
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
 
@@ -19,7 +20,7 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
 
     public ParseResult Parsed { get; } = parsed;
 
-    public TimeSpan Timeout => TimeoutIn(Parsed);
+    public TimeSpan Timeout { get; } = timeout;
 
     public KvClient Client { get; } = client;
 
@@ -52,7 +53,7 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
     public static Command Running(Command command, Func<BulkCommand, Task> run)
     {
         Runner.AddRingOptions(command);
-        command.SetAction(parsed => RunAsync(parsed, run));
+        command.SetAction(parsed => RunAsync(parsed, Runner, run));
         return command;
     }
 
@@ -60,7 +61,7 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
     public static Command RunningWithoutRing(Command command, Action<ParseResult, Progress> run)
     {
         command.Add(Runner.Timeout);
-        command.SetAction(parsed => WithProgressAsync(parsed, aftermath: () => null, progress =>
+        command.SetAction(parsed => WithProgressAsync(parsed, Runner, aftermath: () => null, progress =>
         {
             run(parsed, progress);
             return Task.CompletedTask;
@@ -81,29 +82,31 @@ internal sealed class BulkCommand(ParseResult parsed, KvClient client, RingProbe
 
     public static bool HasTimeout(ParseResult parsed) => parsed.GetValue(Runner.Timeout) is not null;
 
-    private static Task<int> RunAsync(ParseResult parsed, Func<BulkCommand, Task> run)
+    /// <param name="runner">The one whose options the command has.</param>
+    /// <returns>The exit code.</returns>
+    public static Task<int> RunAsync(ParseResult parsed, CommandRunner runner, Func<BulkCommand, Task> run)
     {
         BulkCommand? command = null;
-        return WithProgressAsync(parsed, () => command?.Aftermath(), async progress =>
+        return WithProgressAsync(parsed, runner, () => command?.Aftermath(), async progress =>
         {
-            var options = Runner.ClientOptionsIn(parsed);
+            var options = runner.ClientOptionsIn(parsed);
             // A node that hangs must leave time for the others.
             options.AttemptTimeout = options.Timeout / 3;
             options.FollowNewRing = false;
             using var client = CommandRunner.Connect(options);
             using var probe = RingProbe.For(options);
-            await run(command = new(parsed, client, probe, progress));
+            await run(command = new(parsed, options.Timeout, client, probe, progress));
         });
     }
 
     private static async Task<int> WithProgressAsync(
-        ParseResult parsed, Func<string?> aftermath, Func<Progress, Task> run)
+        ParseResult parsed, CommandRunner runner, Func<string?> aftermath, Func<Progress, Task> run)
     {
         using var progress = new Progress(Console.Error, !Console.IsErrorRedirected, TimeProvider.System);
         // The signal still ends the process: what is on disk is ready for that at any moment.
         using var notice = new StopNotice(
             stop => End(stop.IsKey ? "Interrupted." : "Terminated."), keepsRunning: false);
-        return await Runner.RunAsync(parsed, End, () => run(progress));
+        return await runner.RunAsync(parsed, End, () => run(progress));
 
         void End(string cause)
         {

@@ -48,11 +48,14 @@ internal sealed class Progress(TextWriter errors, bool isTerminal, TimeProvider 
         }
     }
 
-    public void Dispose()
+    /// <summary>Removes the bar, so that standard output can have the line.</summary>
+    public void Clear()
     {
         lock (_lock)
             Erase();
     }
+
+    public void Dispose() => Clear();
 
     private void Erase()
     {

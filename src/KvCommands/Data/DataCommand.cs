@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace KvCommands.Data;
 
-/// <summary>What get, put, delete, increment, list and watch add to a <see cref="CommandRunner"/>.</summary>
+/// <summary>What the commands for single keys, list and watch add to a <see cref="CommandRunner"/>.</summary>
 internal static class DataCommand
 {
     /// <summary>The program's name in help texts and messages, however it was started.</summary>

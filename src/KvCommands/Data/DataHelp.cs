@@ -4,19 +4,19 @@ using System.CommandLine.Invocation;
 
 namespace KvCommands.Data;
 
-/// <summary>The help of a command that reads or writes entries: the usual text, and the exit codes.</summary>
+/// <summary>The help of a command that reads or writes entries: the usual text, examples, and exit codes.</summary>
 internal sealed class DataHelp : SynchronousCommandLineAction
 {
     private const string ExitCodes =
         """
         Exit codes:
           0  done
-          1  failed; a put, delete or increment has written nothing
+          1  failed; a put, delete, increment or expire has written nothing
           2  bad usage
           3  no ring reachable
           4  access denied
           5  not found
-          6  condition failed
+          6  condition failed, or a counter would pass its bound
           7  outcome unknown: a write may or may not have been applied
         """;
 
@@ -33,7 +33,16 @@ internal sealed class DataHelp : SynchronousCommandLineAction
     public override int Invoke(ParseResult parseResult)
     {
         var code = new HelpAction().Invoke(parseResult);
-        parseResult.InvocationConfiguration.Output.WriteLine(ExitCodes);
+        var output = parseResult.InvocationConfiguration.Output;
+        if (parseResult.CommandResult.Command is CommandWithExamples command)
+        {
+            output.WriteLine("Examples:");
+            foreach (var example in command.Examples)
+                output.WriteLine($"  {DataCommand.ProgramName} {example}");
+            output.WriteLine();
+        }
+
+        output.WriteLine(ExitCodes);
         return code;
     }
 }

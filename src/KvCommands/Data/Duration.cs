@@ -6,22 +6,36 @@ namespace KvCommands.Data;
 /// <summary>A length of time. It needs a unit: the HTTP API counts milliseconds, most tools seconds.</summary>
 internal static class Duration
 {
+    public static TimeSpan LongestTtl { get; } = TimeSpan.FromDays(36_500);
+
     public static Option<TimeSpan?> Option(string name, string description, TimeSpan longest) => new(name)
     {
         Description = description,
         HelpName = "DURATION",
         CustomParser = given =>
         {
-            var text = given.Tokens[0].Value;
-            var milliseconds = MillisecondsIn(text);
-            if (milliseconds >= 1 && milliseconds <= longest.TotalMilliseconds)
-                return TimeSpan.FromMilliseconds(Math.Round(milliseconds.Value));
-            given.AddError(milliseconds is null
-                ? $"{name} is '{text}', but needs a number and a unit (ms, s, m, h or d), such as 30s."
-                : $"{name} is {text}, but must be between 1ms and {longest.Days}d.");
-            return null;
+            try
+            {
+                return Read(name, given.Tokens[0].Value, longest);
+            }
+            catch (CommandFailure e)
+            {
+                given.AddError(e.Message);
+                return null;
+            }
         },
     };
+
+    /// <exception cref="CommandFailure">It is no duration, or out of range.</exception>
+    public static TimeSpan Read(string name, string text, TimeSpan longest)
+    {
+        var milliseconds = MillisecondsIn(text);
+        if (milliseconds >= 1 && milliseconds <= longest.TotalMilliseconds)
+            return TimeSpan.FromMilliseconds(Math.Round(milliseconds.Value));
+        throw CommandFailure.Usage(milliseconds is null
+            ? $"{name} is '{text}', but needs a number and a unit (ms, s, m, h or d), such as 30s."
+            : $"{name} is {text}, but must be between 1ms and {longest.Days}d.");
+    }
 
     private static double? MillisecondsIn(string text)
     {

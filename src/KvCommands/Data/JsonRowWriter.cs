@@ -1,4 +1,3 @@
-using System.Text.Encodings.Web;
 using System.Text.Json;
 
 namespace KvCommands.Data;
@@ -11,9 +10,7 @@ namespace KvCommands.Data;
 internal sealed class JsonRowWriter(Stream output, Func<byte[], string?> asText, Func<DateTimeOffset, string> asTime)
     : IDisposable
 {
-    // The relaxed encoder is unsafe only inside HTML. It keeps letters of all scripts readable.
-    private readonly Utf8JsonWriter _json =
-        new(output, new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+    private readonly Utf8JsonWriter _json = new(output, JsonLine.Options);
 
     public void Write(Row row)
     {
@@ -21,7 +18,7 @@ internal sealed class JsonRowWriter(Stream output, Func<byte[], string?> asText,
         if (row.Event is not null)
             _json.WriteString("event", row.Event);
         if (row.Key is not null)
-            _json.WriteString("key", row.Key);
+            _json.WriteString(row.IsFolder ? "folder" : "key", row.Key);
         if (row.Value is not null)
             WriteValue(row.Value);
         if (row.Version is { } version)

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Globalization;
 using System.Text;
 using Akka.Kv.Client;
 using KvPlatform;
@@ -22,22 +21,30 @@ internal static class ListCommand
     private static readonly Option<string> After =
         new("--after") { Description = "only keys that sort after this one", HelpName = "KEY" };
 
+    private static readonly Option<string> Delimiter = new("--delimiter")
+    {
+        Description = "list each folder once, in place of its keys; a folder's name ends with this text",
+        HelpName = "TEXT",
+    };
+
     private static readonly Option<bool> Null =
         DataCommand.Flag("--null", "end each key and value with NUL and escape nothing, as for xargs -0", "-0");
 
     public static Command Create() =>
-        new Command("list", "Lists keys in order, one per line") { Prefix, Values, Limit, After, Null }
-            .Running(RunAsync);
+        new CommandWithExamples(
+            "list", "Lists keys in order, one per line", "list shop/ --values", "list shop/ --delimiter /")
+        {
+            Prefix, Values, Delimiter, Limit, After, Null,
+        }.Running(RunAsync);
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)
     {
         var (asJson, endsWithNul) = (parsed.GetValue(DataCommand.Json), parsed.GetValue(Null));
         if (asJson && endsWithNul)
             throw CommandFailure.Usage("Give either --json or --null, not both.");
-        var left = long.MaxValue;
-        if (parsed.GetValue(Limit) is { } limit
-            && !(long.TryParse(limit, CultureInfo.InvariantCulture, out left) && left > 0))
-            throw CommandFailure.Usage($"--limit is '{limit}', but must be a whole number of at least 1.");
+        if (parsed.GetValue(Values) && parsed.GetValue(Delimiter) is not null)
+            throw CommandFailure.Usage("Give either --values or --delimiter, not both.");
+        var left = Operands.Limit(parsed.GetValue(Limit)) ?? long.MaxValue;
 
         var closed = ClosedPipe.WaitAsync();
         using var output = new Output();
@@ -56,7 +63,12 @@ internal static class ListCommand
     {
         var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
         var after = Operands.CheckLength(parsed.GetValue(After) ?? "", "--after");
-        if (parsed.GetValue(Values))
+        if (parsed.GetValue(Delimiter) is { } delimiter)
+        {
+            await foreach (var item in client.ListFolderAsync(prefix, Operands.CheckDelimiter(delimiter), after))
+                yield return Row.Of(item);
+        }
+        else if (parsed.GetValue(Values))
         {
             await foreach (var entry in client.ListAsync(prefix, after))
                 yield return Row.Of(entry);

@@ -25,6 +25,22 @@ internal static class Operands
             ? throw CommandFailure.Usage($"{what} has {size} bytes of UTF-8; the limit is {MaxKeySize}.")
             : text;
 
+    /// <exception cref="CommandFailure">It is empty, or longer than any key.</exception>
+    public static string CheckDelimiter(string delimiter) => delimiter.Length > 0
+        ? CheckLength(delimiter, "--delimiter")
+        : throw CommandFailure.Usage("--delimiter is empty. Give the text that ends a folder's name, such as /.");
+
+    /// <returns>Null if none is given.</returns>
+    /// <exception cref="CommandFailure">It is no count.</exception>
+    public static long? Limit(string? text)
+    {
+        if (text is null)
+            return null;
+        return long.TryParse(text, CultureInfo.InvariantCulture, out var limit) && limit > 0
+            ? limit
+            : throw CommandFailure.Usage($"--limit is '{text}', but must be a whole number of at least 1.");
+    }
+
     /// <param name="allowsDash">A lone "-" names a standard stream.</param>
     /// <exception cref="CommandFailure">An argument is a mistyped option, or was damaged on its way.</exception>
     public static void Check(ParseResult parsed, bool allowsDash = false)

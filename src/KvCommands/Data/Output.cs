@@ -13,6 +13,21 @@ internal sealed class Output : IDisposable
 
     public bool IsTerminal { get; } = !Console.IsOutputRedirected;
 
+    /// <summary>Prints the result of a write, which stands even if that fails.</summary>
+    public static void PrintApplied(string line)
+    {
+        try
+        {
+            using var output = new Output();
+            output.WriteLine(line);
+        }
+        catch (CommandFailure e)
+        {
+            // An exit code of 1 would promise that nothing was written.
+            DataCommand.Report($"The write was applied. {e.Message}");
+        }
+    }
+
     /// <param name="record">It is written in one piece, so that a stop leaves no half of it in a file.</param>
     public void Write(ReadOnlySpan<byte> record)
     {

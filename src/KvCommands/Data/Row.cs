@@ -5,15 +5,19 @@ using Akka.Kv.Client;
 
 namespace KvCommands.Data;
 
-/// <summary>One line of output: an entry, or an event of a watch. What is null is left out.</summary>
+/// <summary>One line of output: an entry, a folder, or an event of a watch. What is null is left out.</summary>
 internal sealed record Row(
     string? Key, KvVersion? Version = null, DateTimeOffset? ExpiresAt = null, byte[]? Value = null)
 {
     public string? Event { get; init; }
 
+    public bool IsFolder { get; init; }
+
     public static Row Of(KvEntry entry) => new(entry.Key, entry.Version, entry.ExpiresAt, entry.Value);
 
     public static Row Of(KvKeyInfo entry) => new(entry.Key, entry.Version, entry.ExpiresAt);
+
+    public static Row Of(KvFolderItem item) => item.Info is { } entry ? Of(entry) : new(item.Name) { IsFolder = true };
 
     public string ToLine(bool asJson) => asJson ? ToJson() : ToFields();
 

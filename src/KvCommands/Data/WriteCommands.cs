@@ -1,15 +1,13 @@
 using System.CommandLine;
-using System.Globalization;
-using System.Text;
 using Akka.Kv.Client;
 using KvPlatform;
 
 namespace KvCommands.Data;
 
-/// <summary><c>akka-kv put</c>, <c>delete</c> and <c>increment</c>.</summary>
+/// <summary><c>akka-kv put</c> and <c>expire</c>, and the <c>delete</c> of one key.</summary>
 internal static class WriteCommands
 {
-    private static readonly TimeSpan LongestTtl = TimeSpan.FromDays(36_500);
+    private const string Never = "never";
 
     private static readonly Argument<string> Key = Operands.Key();
 
@@ -23,32 +21,37 @@ internal static class WriteCommands
         new("--file") { Description = "file with the value; - is standard input", HelpName = "FILE" };
 
     private static readonly Option<TimeSpan?> Ttl = Duration.Option(
-        "--ttl", "time until the value expires, such as 90s, 12h or 7d [default: never]", LongestTtl);
+        "--ttl", "time until the value expires, such as 90s, 12h or 7d [default: never]", Duration.LongestTtl);
 
-    private static readonly Argument<string?> Amount = new("amount")
-    {
-        Description = "a whole number; negative to subtract [default: 1]",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
-
-    private static readonly Option<TimeSpan?> CounterTtl = Duration.Option(
-        "--ttl", "time until a new counter expires; an existing one keeps its expiry [default: never]", LongestTtl);
+    private static readonly Argument<string> NewTtl =
+        new("duration") { Description = $"time from now, such as 90s, 12h or 7d; '{Never}' removes the expiry" };
 
     private static readonly Option<bool> IfAbsent = DataCommand.Flag("--if-absent", "only if the key has no value");
 
-    private static readonly Option<string> IfVersion =
+    public static Option<string> IfVersion { get; } =
         new("--if-version") { Description = "only if the value has this version, from --json", HelpName = "VERSION" };
 
     public static Command Put() =>
         new Command("put", "Stores a value") { Key, Value, ValueFile, Ttl, IfVersion, IfAbsent }.Running(PutAsync);
 
-    public static Command Delete() =>
-        new Command("delete", "Deletes a key; succeeds even if the key has no value") { Key, IfVersion }
-            .Running(DeleteAsync);
+    public static Command Expire() =>
+        new CommandWithExamples(
+            "expire", "Changes when a value expires, and keeps the value",
+            "expire sessions/ada 30m", $"expire sessions/ada {Never}")
+        {
+            Key, NewTtl, IfVersion,
+        }.Running(ExpireAsync);
 
-    public static Command Increment() =>
-        new Command("increment", "Adds to a counter atomically, and prints its new value") { Key, Amount, CounterTtl }
-            .Running(IncrementAsync);
+    public static async Task DeleteAsync(ParseResult parsed, KvClient client, string key)
+    {
+        var condition = ConditionOf(parsed);
+        var result = new KvWriteResult(IsApplied: true, Version: null);
+        if (condition is null)
+            await client.DeleteAsync(key);
+        else
+            result = await client.TryDeleteAsync(key, condition);
+        Finish(parsed, key, condition, result);
+    }
 
     private static async Task PutAsync(ParseResult parsed, KvClient client)
     {
@@ -60,40 +63,15 @@ internal static class WriteCommands
             : await client.TryPutAsync(key, value, condition, parsed.GetValue(Ttl)));
     }
 
-    private static async Task DeleteAsync(ParseResult parsed, KvClient client)
+    private static async Task ExpireAsync(ParseResult parsed, KvClient client)
     {
-        var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
+        var (key, text) = (Operands.CheckKey(parsed.GetRequiredValue(Key)), parsed.GetRequiredValue(NewTtl));
+        TimeSpan? ttl = text.Trim() == Never ? null : Duration.Read("The duration", text, Duration.LongestTtl);
         var condition = ConditionOf(parsed);
-        var result = new KvWriteResult(IsApplied: true, Version: null);
-        if (condition is null)
-            await client.DeleteAsync(key);
-        else
-            result = await client.TryDeleteAsync(key, condition);
+        var result = await client.TryExpireAsync(key, ttl, condition);
+        if (!result.IsApplied && condition is null)
+            throw new CommandFailure(ExitCode.NotFound, $"The key '{key}' has no value.");
         Finish(parsed, key, condition, result);
-    }
-
-    private static async Task IncrementAsync(ParseResult parsed, KvClient client)
-    {
-        var (key, amount) = (Operands.CheckKey(parsed.GetRequiredValue(Key)), parsed.GetValue(Amount) ?? "1");
-        if (!long.TryParse(amount, NumberStyles.Integer, CultureInfo.InvariantCulture, out var by))
-        {
-            throw CommandFailure.Usage(
-                $"The amount is '{amount}', but must be a whole number from {long.MinValue} to {long.MaxValue}.");
-        }
-
-        try
-        {
-            var sum = await client.IncrementAsync(key, by, parsed.GetValue(CounterTtl));
-            var text = sum.ToString(CultureInfo.InvariantCulture);
-            PrintApplied(parsed.GetValue(DataCommand.Json)
-                ? new Row(key, Value: Encoding.UTF8.GetBytes(text)).ToLine(asJson: true)
-                : text);
-        }
-        catch (KvOutcomeUnknownException e)
-        {
-            // The usual advice is to read the key, but a counter does not show whose increments it has.
-            throw new CommandFailure(ExitCode.OutcomeUnknown, $"{e.Message} Repeating it could count twice.", e);
-        }
     }
 
     private static KvCondition? ConditionOf(ParseResult parsed) =>
@@ -118,20 +96,6 @@ internal static class WriteCommands
         }
 
         if (parsed.GetValue(DataCommand.Json))
-            PrintApplied(new Row(key, result.Version).ToLine(asJson: true));
-    }
-
-    private static void PrintApplied(string line)
-    {
-        try
-        {
-            using var output = new Output();
-            output.WriteLine(line);
-        }
-        catch (CommandFailure e)
-        {
-            // An exit code of 1 would promise that nothing was written.
-            DataCommand.Report($"The write was applied. {e.Message}");
-        }
+            Output.PrintApplied(new Row(key, result.Version, result.ExpiresAt).ToLine(asJson: true));
     }
 }

@@ -20,6 +20,15 @@ public sealed class ExitCodeTests : IDisposable
     [InlineData("delete k --if-version ''", 2, "16 hexadecimal digits")]
     [InlineData("increment k ''", 2, "must be a whole number")]
     [InlineData("increment k -9223372036854775809", 2, "must be a whole number")]
+    [InlineData("increment k --max ''", 2, "--max is '', but must be a whole number")]
+    [InlineData("increment k --min 2 --max -1", 2, "--min is 2, but must be at most --max, which is -1")]
+    [InlineData("delete --help", 0, "akka-kv delete --prefix tmp/ --dry-run")]
+    [InlineData("delete --prefix", 2, "--prefix")]
+    [InlineData("delete --prefix --dry-run", 2, "looks like an option")]
+    [InlineData("expire k 60", 2, "needs a number and a unit")]
+    [InlineData("expire k ''", 2, "needs a number and a unit")]
+    [InlineData("list --delimiter ''", 2, "--delimiter is empty")]
+    [InlineData("list --delimiter / --values", 2, "not both")]
     [InlineData("get ''", 2, "The key is empty")]
     [InlineData("get k \e[2J", 2, @"'\x1b[2J'")]
     [InlineData("get k --url host:1", 2, "not an HTTP URL")]
@@ -49,6 +58,20 @@ public sealed class ExitCodeTests : IDisposable
 
         Assert.Matches("may or may not be applied.*$", (await _kv.Run($"put k v --url {server.Url}")).With(7));
         Assert.EndsWith("could count twice.", (await _kv.Run($"increment k --url {server.Url}")).With(7));
+    }
+
+    [Fact]
+    public async Task A_deletion_that_ends_early_says_how_many_keys_went()
+    {
+        await using var server = new ScriptedServer(
+            ScriptedServer.Answer(200, "application/json", """{"deleted":3,"next":"p/c"}"""),
+            ScriptedServer.Answer(
+                403, "application/problem+json", """{"type":"urn:akka-kv:problem:x","detail":"revoked"}"""));
+
+        Assert.Matches(
+            "(?s)revoked.*Deleted at least 3 keys. It is safe to repeat the command.",
+            (await _kv.Run($"delete --prefix p/ --url {server.Url}")).With(7));
+        Assert.Contains("Nothing was deleted.", (await _kv.Run($"delete --prefix p/ --url {server.Url}")).With(4));
     }
 
     [Fact]

@@ -1,0 +1,11 @@
+using System.CommandLine;
+
+namespace KvCommands.Data;
+
+/// <summary>A command for which <see cref="DataHelp"/> shows examples.</summary>
+internal sealed class CommandWithExamples(string name, string description, params string[] examples)
+    : Command(name, description)
+{
+    /// <summary>Command lines without the program's name.</summary>
+    public IReadOnlyList<string> Examples { get; } = examples;
+}
