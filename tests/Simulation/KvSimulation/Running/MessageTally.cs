@@ -78,6 +78,19 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
             case Changes { IsGap: true }:
                 reached.Add("watch: gap or first poll");
                 break;
+            case ReplaceReplica replace:
+                _replacements.Add(replace.Entry.Version);
+                break;
+        }
+
+        CountScan(message);
+        reached.Add(message.GetType().Name);
+    }
+
+    private void CountScan(object message)
+    {
+        switch (message)
+        {
             case ScannedPage { Omissions: { } omissions }:
                 reached.Add("scan: dead run left out", omissions.Runs.Count);
                 reached.Add("scan: folder cut short", omissions.Cuts.Count);
@@ -85,12 +98,7 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
             case ScanPage { Abridgement.LiveKeys: > PageOrders.LiveKeysOfFolder }:
                 reached.Add("scan: asked again");
                 break;
-            case ReplaceReplica replace:
-                _replacements.Add(replace.Entry.Version);
-                break;
         }
-
-        reached.Add(message.GetType().Name);
     }
 
     public void Answered(ClientReply reply) => reached.Add(reply switch
