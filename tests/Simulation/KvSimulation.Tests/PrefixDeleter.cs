@@ -29,7 +29,7 @@ internal sealed class PrefixDeleter(MeteredRing ring, Key prefix, int limit, Act
             var deletion = page.Settle(Delete(page.Keys, sent));
             Incomplete += deletion.Deleted < page.Keys.Count ? 1 : 0;
             for (var open = deletion.Unconfirmed; open.Count > 0;)
-                open = [.. open.Zip(Delete(open, null)).Where(IsLeft).Select(one => one.First)];
+                open = LeftOf(open, Delete(open, null));
             if (deletion.HasFailed)
                 continue;
             after = deletion.Next;
@@ -38,7 +38,8 @@ internal sealed class PrefixDeleter(MeteredRing ring, Key prefix, int limit, Act
         }
     }
 
-    private static bool IsLeft((Key First, DeleteOutcome Second) one) => one.Second != DeleteOutcome.Deleted;
+    private static Key[] LeftOf(IReadOnlyList<Key> keys, IReadOnlyList<DeleteOutcome> outcomes) =>
+        [.. keys.Where((_, index) => outcomes[index] != DeleteOutcome.Deleted)];
 
     private static DeleteOutcome OutcomeOf(ClientReply reply) => reply switch
     {
