@@ -5,7 +5,7 @@ import { fitsKey, list } from './store.js';
 
 const pageSize = 15;
 
-/** A page that has something to show waits for only so many answers that add nothing. */
+/** A page that has something to show waits for only so many answers in a row that add nothing. */
 const maxEmptyAnswers = 4;
 
 const lastCharacter = '\u{10ffff}';
@@ -23,8 +23,7 @@ export async function readPage(place, cursor, signal) {
         const answer = await list({ prefix: place.prefix, after: next.after, ...delimiter }, signal);
         const added = rowsOf(place, answer).filter(row => row.key !== next.folder);
         rows.push(...added);
-        if (added.length === 0 && rows.length > 0)
-            emptyAnswers++;
+        emptyAnswers = added.length === 0 && rows.length > 0 ? emptyAnswers + 1 : 0;
         next = cursorAfter(place, answer, added.findLast(row => row.isFolder)?.key ?? next.folder);
     }
     if (rows.length <= pageSize)
