@@ -48,11 +48,17 @@ public sealed class ExpiryChangeTests : IAsyncLifetime
         Assert.Equal(204, (await _listener.SendAsync("PATCH", Target, null, $"If-Match: {tag}")).Status);
     }
 
+    [Fact]
+    public async Task The_parameters_of_every_write_are_known_also_if_escaped() =>
+        Assert.Equal(404, (await _listener.SendAsync("PATCH", Target + "&replicas=2/3&%74imeout=900")).Status);
+
     [Theory]
     [InlineData("", "no If-None-Match", "If-None-Match: *")]
     [InlineData("", "no body", "Content-Length: 1")]
     [InlineData("&ack=1", "an expiry change uses the default quorum")]
     [InlineData("&keepExpiry=1", "only to a PUT")]
+    [InlineData("&incr=1", "the parameter 'incr' is unknown")]
+    [InlineData("&%41dd=1", "the parameter 'Add' is unknown")]
     public async Task A_wrong_request_is_refused_with_its_reason(string query, string reason, params string[] headers)
     {
         var answer = await _listener.SendAsync("PATCH", Target + query, null, headers);

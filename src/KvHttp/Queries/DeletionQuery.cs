@@ -43,10 +43,8 @@ internal struct DeletionQuery(int maxLimit) : IQueryParameters
         _ => Unknown(name[..Math.Min(name.Length, QueryText.MaxWord)].ToString()),
     };
 
-    private static ParameterError Unknown(string name) => new(
-        name,
-        $"nothing was deleted, since the parameter '{name}' is unknown: send only prefix, after and limit, "
-        + "and write an & in a key as %26");
+    private static ParameterError Unknown(string name) =>
+        ParameterError.Unknown(name, "nothing was deleted", "prefix, after and limit");
 
     private readonly ParameterError? Once(string name) => _given.Add(name) ? null : ParameterError.Twice(name);
 }

@@ -4,8 +4,8 @@ namespace KvHttp.Queries;
 
 /// <summary>
 /// The parameters of <c>/v0/entity</c>, each validated on its own. They may come in any order, and unknown names are
-/// ignored. A repeated parameter is ambiguous and therefore an error; so is <c>replicas</c> together with <c>ack</c> or
-/// <c>from</c>.
+/// only noted. A repeated parameter is ambiguous and therefore an error; so is <c>replicas</c> together with <c>ack</c>
+/// or <c>from</c>.
 /// </summary>
 internal struct EntityQuery : IQueryParameters
 {
@@ -76,6 +76,9 @@ internal struct EntityQuery : IQueryParameters
     /// <summary>Milliseconds; 0 = not given.</summary>
     public readonly long Timeout => _timeout;
 
+    /// <summary>The first name that is not known; null = none.</summary>
+    public string? UnknownName { get; private set; }
+
     /// <param name="query">With or without the question mark.</param>
     /// <returns>Null, or what is wrong.</returns>
     public static ParameterError? Parse(ReadOnlySpan<char> query, out EntityQuery parsed)
@@ -104,8 +107,17 @@ internal struct EntityQuery : IQueryParameters
         "by" => Once(Given.By, "by") ?? ReadSigned("by", value, buffer, out _by),
         "min" => Once(Given.Min, "min") ?? ReadSigned("min", value, buffer, out _min),
         "max" => Once(Given.Max, "max") ?? ReadSigned("max", value, buffer, out _max),
-        _ => QueryText.ReadEscaped(name, value, buffer, ref this),
+        _ => TakeOther(name, value, buffer),
     };
+
+    private ParameterError? TakeOther(ReadOnlySpan<char> name, ReadOnlySpan<char> value, Span<byte> buffer)
+    {
+        var before = _given;
+        var error = QueryText.ReadEscaped(name, value, buffer, ref this);
+        if (_given == before)
+            UnknownName ??= name[..Math.Min(name.Length, QueryText.MaxWord)].ToString();
+        return error;
+    }
 
     private ParameterError? Once(Given parameter, string name)
     {

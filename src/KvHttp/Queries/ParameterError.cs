@@ -8,6 +8,11 @@ internal sealed record ParameterError(string Parameter, string Detail)
         $"{name} is given twice"
         + (name is "ack" or "from" or "replicas" ? " (replicas stands for ack and from)" : ""));
 
+    public static ParameterError Unknown(string name, string outcome, string known) => new(
+        name,
+        $"{outcome}, since the parameter '{name}' is unknown: send only {known}, "
+        + "and write an & in a key as %26");
+
     public static ParameterError Undecodable(string name, PercentDecoder.Outcome outcome) => new(
         name,
         outcome == PercentDecoder.Outcome.BadEscape

@@ -13,6 +13,9 @@ internal static class PatchCheck
     {
         if (operation == Operation.Add)
             return OfIncrement(query);
+        // With a misspelt amount, an increment would make its counter expire.
+        if (operation == Operation.Expire && query.UnknownName is { } name)
+            return ParameterError.Unknown(name, "nothing was changed", "id and ttl, or add for an increment");
         return query.IsIncrement
             ? new(query.IncrementParameter, $"{query.IncrementParameter} applies only to an increment: send a PATCH")
             : null;
