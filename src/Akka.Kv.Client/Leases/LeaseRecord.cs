@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using Akka.Kv.Client.Transport;
 using Akka.Kv.Client.Transport.Calls;
@@ -22,6 +23,12 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     private int _strays;
     private TimeSpan _straysUntil;
 
+    /// <summary>How long the last write of the acquisition took, or any quicker renewal since.</summary>
+    private TimeSpan _latency;
+
+    /// <summary>The present claim's writes that were applied, but whose answers did not come in time.</summary>
+    private int _lateWrites;
+
     public string Key => key;
 
     /// <summary>The other contender's entry that the last read found, if any.</summary>
@@ -33,8 +40,12 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <summary>When all that was written so far will have expired.</summary>
     public TimeSpan GoneBy => ring.Clock.Now + options.Duration + (_strays > 0 ? LongestDelay : TimeSpan.Zero);
 
+    /// <summary>A slow ring gets more than a share, or no write would ever be confirmed. Two writes must fit.</summary>
+    public TimeSpan PerAttempt =>
+        Min(ring.Timeouts.Attempt, _latency * 2 > Share ? Min(_latency * 2, options.Validity / 2) : Share);
+
     /// <summary>A renewal has time for two nodes that hang, and then for one that answers.</summary>
-    public TimeSpan PerAttempt => Min(ring.Timeouts.Attempt, (options.Validity - options.Interval) / 3);
+    private TimeSpan Share => (options.Validity - options.Interval) / 3;
 
     public bool IsMine(KvEntry? entry) => entry is not null && entry.Value.AsSpan().SequenceEqual(_value);
 
@@ -42,28 +53,17 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <returns>Null if the key is another's, or if a renewal finds it gone.</returns>
     public async Task<Grant?> ClaimAsync(bool isRenewal, TimeSpan until, CancellationToken cancellationToken)
     {
-        var deadline = DeadlineAt(until, isUrgent: isRenewal);
-        // An acquisition's write runs to its end: only its answer tells that there is an entry to take back.
-        var cutsWrite = isRenewal ? cancellationToken : CancellationToken.None;
-        for (var hasQueued = !isRenewal; ; hasQueued = false)
+        _lateWrites = 0;
+        try
         {
-            cancellationToken.ThrowIfCancellationRequested();
-            var (startedAt, strays) = (ring.Clock.Now, _strays);
-            var written = await WriteAsync(ring, _value, deadline, cutsWrite).ConfigureAwait(false);
-            // The wait behind a burst may have used up the call's time, and most of the lease's.
-            if (hasQueued && strays == _strays)
-                deadline = DeadlineAt(ring.NewDeadline().At, isUrgent: true);
-            if (written is { } version)
-            {
-                _version = version;
-                if (ring.Clock.Now < startedAt + (hasQueued ? options.Validity / 2 : options.Validity))
-                    return new(version, startedAt);
-                continue;
-            }
-
-            var entry = await ReadAsync(ring, deadline, cancellationToken).ConfigureAwait(false);
-            if (_version is null && (entry is not null || isRenewal))
-                return null;
+            return await WriteUntilSettledAsync(isRenewal, until, cancellationToken).ConfigureAwait(false);
+        }
+        catch (KvUnavailableException e) when (_lateWrites > 1 && PerAttempt < ring.Timeouts.Attempt)
+        {
+            var message = string.Create(
+                CultureInfo.InvariantCulture,
+                $"The ring answers too slowly for a lease with a ttl of {options.Duration.TotalSeconds} s. Raise it.");
+            throw new KvUnavailableException(message, new TimeoutException(e.Message, e));
         }
     }
 
@@ -90,6 +90,39 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
 
     private Deadline DeadlineAt(TimeSpan until, bool isUrgent) => new(until, PerAttempt) { IsUrgent = isUrgent };
+
+    private async Task<Grant?> WriteUntilSettledAsync(
+        bool isRenewal, TimeSpan until, CancellationToken cancellationToken)
+    {
+        var deadline = DeadlineAt(until, isUrgent: isRenewal);
+        // An acquisition's write runs to its end: only its answer tells that there is an entry to take back.
+        var cutsWrite = isRenewal ? cancellationToken : CancellationToken.None;
+        for (var hasQueued = !isRenewal; ; hasQueued = false)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            var (startedAt, strays) = (ring.Clock.Now, _strays);
+            var written = await WriteAsync(ring, _value, deadline, cutsWrite).ConfigureAwait(false);
+            var took = ring.Clock.Now - startedAt;
+            _latency = isRenewal ? Min(_latency, took) : took;
+            deadline = deadline with { PerAttempt = PerAttempt };
+            // The wait behind a burst may have used up the call's time, and most of the lease's.
+            if (hasQueued && strays == _strays)
+                deadline = DeadlineAt(ring.NewDeadline().At, isUrgent: true);
+            if (written is { } version)
+            {
+                _version = version;
+                if (ring.Clock.Now < startedAt + (hasQueued ? options.Validity / 2 : options.Validity))
+                    return new(version, startedAt);
+                continue;
+            }
+
+            var entry = await ReadAsync(ring, deadline, cancellationToken).ConfigureAwait(false);
+            if (_version is null && (entry is not null || isRenewal))
+                return null;
+            if (_version is not null && took > Share)
+                _lateWrites++;
+        }
+    }
 
     private async Task<KvEntry?> ReadAsync(Ring via, Deadline deadline, CancellationToken cancellationToken)
     {

@@ -4,8 +4,8 @@ namespace Akka.Kv.Client.Transport;
 
 internal static partial class Log
 {
-    [LoggerMessage(4001, LogLevel.Warning, "{Failure} Other nodes are preferred until it is ready again.")]
-    public static partial void NodeAvoided(this ILogger log, string failure);
+    [LoggerMessage(4001, LogLevel.Warning, "{Failure}{Consequence}")]
+    public static partial void NodeAvoided(this ILogger log, string failure, string consequence);
 
     [LoggerMessage(4002, LogLevel.Information, "{Node} is in use again.")]
     public static partial void NodeRestored(this ILogger log, Uri node);

@@ -68,7 +68,7 @@ internal sealed class NodePool(
         if (failure is null && node.Restore())
             log.NodeRestored(node.Url);
         else if (failure is { Kind: not FailureKind.Refused } && node.Avoid(clock.Now, failure.RetryAfter))
-            log.NodeAvoided(failure.Text);
+            log.NodeAvoided(failure.Text, Nodes.Count > 1 ? " Other nodes are preferred until it is ready again." : "");
     }
 
     /// <returns>Null if the node is ready.</returns>
