@@ -59,6 +59,16 @@ public sealed class KvLease : IKvLease
         }
     }
 
+    /// <summary>How long the lease is still held if no further renewal succeeds; zero once it is lost.</summary>
+    public TimeSpan Remaining
+    {
+        get
+        {
+            lock (_gate)
+                return Lost.IsCancellationRequested ? TimeSpan.Zero : TimeUntil(_validUntil);
+        }
+    }
+
     /// <inheritdoc/>
     public Task ReleaseAsync(CancellationToken cancellationToken = default)
     {

@@ -6,7 +6,7 @@ using KvPlatform.Processes;
 namespace KvCommands.Locks;
 
 /// <summary>Acquires a lease, runs a command under it, and releases it.</summary>
-internal sealed class LockRun(IKvClient client, LockSettings settings, EndSignals signals)
+internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals signals)
 {
     /// <param name="program">The full path of the command's program.</param>
     /// <returns>The exit status of the command, or that of a signal which came before it began.</returns>
@@ -25,11 +25,11 @@ internal sealed class LockRun(IKvClient client, LockSettings settings, EndSignal
             throw Lost("before the command began");
 
         using var command = new LockedProcess(program, settings, lease.FencingToken);
-        guard.Watch(command.Id, command.Mark, settings.Grace);
+        _ = guard.WatchAsync(command.Id, command.Mark, settings.Grace, lease);
         return await SuperviseAsync(command, lease);
     }
 
-    private async Task<int> SuperviseAsync(LockedProcess command, IKvLease lease)
+    private async Task<int> SuperviseAsync(LockedProcess command, KvLease lease)
     {
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var notice = lease.Lost.Register(() => lost.SetResult());
@@ -56,7 +56,7 @@ internal sealed class LockRun(IKvClient client, LockSettings settings, EndSignal
     }
 
     /// <returns>Null after a signal.</returns>
-    private async Task<IKvLease?> AcquireUnlessSignalledAsync()
+    private async Task<KvLease?> AcquireUnlessSignalledAsync()
     {
         using var stop = new CancellationTokenSource();
         var acquiring = AcquireAsync(stop.Token);
@@ -72,7 +72,7 @@ internal sealed class LockRun(IKvClient client, LockSettings settings, EndSignal
         }
     }
 
-    private async Task<IKvLease> AcquireAsync(CancellationToken stop)
+    private async Task<KvLease> AcquireAsync(CancellationToken stop)
     {
         // The limit is for other holders, so a short one does not fail on a slow ring whose lock is free.
         if (await client.TryAcquireLeaseAsync(settings.Name, settings.Lease, stop) is { } lease)

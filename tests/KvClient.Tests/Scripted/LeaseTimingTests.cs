@@ -29,9 +29,11 @@ public sealed class LeaseTimingTests
 
         _time.Advance(TimeSpan.FromSeconds(84.9));
         Assert.True(lease.IsHeld);
+        Assert.InRange(lease.Remaining.TotalSeconds, 0.09, 0.11);
         _time.Advance(TimeSpan.FromSeconds(0.1));
 
         Assert.False(lease.IsHeld);
+        Assert.Equal(TimeSpan.Zero, lease.Remaining);
         // The fake clock leaves its due timers to the renewal's thread, if that one is just setting a timer.
         await lease.Lost.Cancelled();
         Assert.Contains("ttl=100000", node.Requests[0].Line);

@@ -44,6 +44,21 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
+    public async Task The_command_does_not_outlive_the_lease_of_a_holder_that_is_stopped()
+    {
+        using var holder = _shell.Start(
+            "exec akka-kv lock stopped -- sh -c 'akka-kv get stopped > /dev/null; echo started; exec sleep 600'");
+        await Shell.Says(holder, "started");
+
+        holder.Send(Signal.Stop);
+        await Shell.Says(holder, "has stalled, so its command has been ended");
+        holder.Send(Signal.Continue);
+        await holder.WaitForExit(Shell.Limit);
+
+        Assert.Contains("The lock 'stopped' was lost", holder.Output);
+    }
+
+    [Fact]
     public async Task What_a_terminated_command_leaves_running_is_ended_and_the_lock_is_freed()
     {
         using var holder = _shell.Start($"exec akka-kv lock terminated -- {Stubborn}");
