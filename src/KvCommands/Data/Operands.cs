@@ -61,8 +61,9 @@ internal static class Operands
         // The runtime has replaced what is not UTF-8, which would make two keys one, or damage a value.
         if (RawArguments.AreDamaged(parsed.Tokens.Select(token => token.Value)))
         {
-            throw CommandFailure.Usage(
-                "An argument is not UTF-8. Keys must be UTF-8; pass a binary value with --file or through a pipe.");
+            throw CommandFailure.Usage(parsed.CommandResult.Command.Options.Any(option => option.Name == "--file")
+                ? "An argument is not UTF-8. Keys must be UTF-8; pass a binary value with --file or through a pipe."
+                : "An argument is not UTF-8, and cannot be passed on unchanged. Convert it to UTF-8.");
         }
     }
 

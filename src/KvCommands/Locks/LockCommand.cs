@@ -46,16 +46,20 @@ internal static class LockCommand
     /// <exception cref="CommandFailure">The arguments are wrong.</exception>
     public static LockSettings SettingsIn(ParseResult parsed)
     {
-        var words = parsed.GetRequiredValue(Words);
+        var (name, words) = (parsed.GetRequiredValue(Name), parsed.GetRequiredValue(Words));
+        var fromDashes = parsed.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Count();
+        // A name that looks like an option needs dashes of its own: lock -- -x -- true.
+        if (name.StartsWith('-') && fromDashes == words.Length + 2 && words is ["--", _, ..])
+            words = words[1..];
         // Otherwise an unset variable for the name would make the program the name, and run its first argument.
-        if (parsed.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Count() != words.Length + 1)
+        else if (fromDashes != words.Length + 1)
             throw CommandFailure.Usage("Give the lock's name, then --, then the command: lock NAME -- COMMAND.");
         if (parsed.GetValue(NoWait) && parsed.GetValue(Wait) is not null)
             throw CommandFailure.Usage("Give either --wait or --no-wait.");
         var ttl = parsed.GetValue(Ttl) ?? DefaultTtl;
         if (ttl < TimeSpan.FromSeconds(1))
             throw CommandFailure.Usage($"--ttl is {ttl.TotalMilliseconds}ms, but a lock needs at least 1s.");
-        return new(Operands.CheckKey(parsed.GetRequiredValue(Name)), words, ttl)
+        return new(Operands.CheckKey(name), words, ttl)
         {
             Wait = parsed.GetValue(NoWait) ? TimeSpan.Zero : parsed.GetValue(Wait) ?? Timeout.InfiniteTimeSpan,
             KeepsApiKey = parsed.GetValue(KeepApiKey),

@@ -75,11 +75,14 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
     private async Task<KvLease> AcquireAsync(CancellationToken stop)
     {
         // The limit is for other holders, so a short one does not fail on a slow ring whose lock is free.
-        if (await client.TryAcquireLeaseAsync(settings.Name, settings.Lease, stop) is { } lease)
+        if (await TryAcquireAsync(stop) is { } lease)
             return lease;
-        var taken = $"The lock '{settings.Name}' is taken";
+        var (taken, advice) = await client.GetAsync(settings.Name, stop) is { ExpiresAt: null }
+            ? ($"The key '{settings.Name}' holds a value that is no lease and never expires",
+                "Choose another name, or delete the key.")
+            : ($"The lock '{settings.Name}' is taken", "Its key names the holder.");
         if (settings.Wait == TimeSpan.Zero)
-            throw new CommandFailure(ExitCode.LockBusy, $"{taken}. Its key names the holder.");
+            throw new CommandFailure(ExitCode.LockBusy, $"{taken}. {advice}");
 
         DataCommand.Report($"{taken}. Waiting for it.");
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -91,7 +94,24 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
         catch (OperationCanceledException e) when (!stop.IsCancellationRequested)
         {
             throw new CommandFailure(
-                ExitCode.LockBusy, $"{taken}, also after {settings.Wait.TotalSeconds}s. Its key names the holder.", e);
+                ExitCode.LockBusy,
+                $"The lock '{settings.Name}' was not acquired within {settings.Wait.TotalSeconds}s. {advice}", e);
+        }
+    }
+
+    private async Task<KvLease?> TryAcquireAsync(CancellationToken stop)
+    {
+        try
+        {
+            return await client.TryAcquireLeaseAsync(settings.Name, settings.Lease, stop);
+        }
+        catch (KvUnavailableException e) when (e.StatusCode is null)
+        {
+            var (code, advice) = CommandFailure.Judge(e);
+            var message = e.InnerException is TimeoutException
+                ? $"The ring answers too slowly for --ttl {settings.Ttl.TotalSeconds}s. Raise it."
+                : $"{e.Message}{advice} If the ring is slow, raise --ttl.";
+            throw new CommandFailure(code, message, e);
         }
     }
 

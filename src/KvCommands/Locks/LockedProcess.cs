@@ -11,6 +11,7 @@ namespace KvCommands.Locks;
 internal sealed class LockedProcess : IDisposable
 {
     private const string TokenVariable = "KV_FENCING_TOKEN";
+    private const int UnknownFormatOnUnix = 8;
 
     private readonly Process _process;
     private readonly ProcessTree _tree;
@@ -26,6 +27,7 @@ internal sealed class LockedProcess : IDisposable
         start.Environment[TokenVariable] = token;
         if (!settings.KeepsApiKey)
             start.Environment.Remove("KV_API_KEY");
+        WarnOfDamage(start.Environment);
 
         (Mark, _grace) = ($"{TokenVariable}={token}", settings.Grace);
         _process = Start(start);
@@ -63,6 +65,16 @@ internal sealed class LockedProcess : IDisposable
         _process.Dispose();
     }
 
+    /// <summary>The runtime has decoded the variables, and cannot give a child other bytes than UTF-8.</summary>
+    private static void WarnOfDamage(IDictionary<string, string?> variables)
+    {
+        foreach (var (name, value) in variables)
+        {
+            if (!OperatingSystem.IsWindows() && $"{name}{value}".Contains('\uFFFD'))
+                DataCommand.Report($"In the variable {name}, the command gets U+FFFD for bytes that are not UTF-8.");
+        }
+    }
+
     private static Process Start(ProcessStartInfo start)
     {
         SignalRelay.LetChildrenEndAtBrokenPipes();
@@ -73,7 +85,10 @@ internal sealed class LockedProcess : IDisposable
         catch (Win32Exception e)
         {
             var reason = new Win32Exception(e.NativeErrorCode).Message.TrimEnd('.');
-            throw new CommandFailure(ExitCode.CannotRun, $"Cannot run '{start.FileName}': {reason}.", e);
+            var advice = e.NativeErrorCode == UnknownFormatOnUnix && !OperatingSystem.IsWindows()
+                ? " If it is a script, begin it with a line such as #!/bin/sh."
+                : "";
+            throw new CommandFailure(ExitCode.CannotRun, $"Cannot run '{start.FileName}': {reason}.{advice}", e);
         }
     }
 

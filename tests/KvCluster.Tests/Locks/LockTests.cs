@@ -34,6 +34,25 @@ public sealed class LockTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
+    public async Task A_value_that_never_expires_is_not_called_a_lease()
+    {
+        await _commands.Succeed("put lock-data value");
+
+        Assert.Contains("no lease and never", (await _commands.Run("lock lock-data --no-wait -- dotnet")).With(75));
+    }
+
+    [Theory, OnlyOn(Systems.Linux)]
+    [InlineData(@"X=$'\xe9' akka-kv lock bytes -- true", "In the variable X, the command gets U+FFFD")]
+    [InlineData(@"akka-kv lock bytes -- echo $'\xe9'", "cannot be passed on unchanged")]
+    [InlineData("echo true > job; chmod +x job; akka-kv lock bytes -- ./job", "#!/bin/sh")]
+    public async Task What_cannot_reach_the_command_is_explained(string script, string message)
+    {
+        using var shell = new Shell(ring.Cluster[0].Url);
+
+        Assert.Contains(message, await shell.Run(script));
+    }
+
+    [Fact]
     public async Task A_program_is_looked_for_before_the_ring_and_not_in_the_working_folder()
     {
         using var commands = Commands.WithoutRing();

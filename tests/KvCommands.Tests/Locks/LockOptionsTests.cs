@@ -15,9 +15,19 @@ public sealed class LockOptionsTests
             ("a", TimeSpan.FromSeconds(15), Timeout.InfiniteTimeSpan), (settings.Name, settings.Ttl, settings.Wait));
     }
 
+    [Fact]
+    public void A_name_that_looks_like_an_option_follows_dashes_of_its_own()
+    {
+        var settings = Read("--no-wait -- -x -- ls -l");
+
+        Assert.Equal(("-x", "ls -l"), (settings.Name, string.Join(' ', settings.Command)));
+    }
+
     [Theory]
     [InlineData("a ls", "lock NAME -- COMMAND")]
     [InlineData("-- sudo reboot", "lock NAME -- COMMAND")]
+    [InlineData("-- sudo -- reboot", "lock NAME -- COMMAND")]
+    [InlineData("-- -x --", "lock NAME -- COMMAND")]
     [InlineData("a b -- ls", "lock NAME -- COMMAND")]
     [InlineData("a --wait 1s --no-wait -- ls", "either --wait or --no-wait")]
     [InlineData("a --ttl 999ms -- ls", "at least 1s")]
