@@ -89,6 +89,7 @@ public sealed class NodeChoiceTests : IDisposable
         var batched = Assert.IsType<KvRefusedException>(results[0].Error);
 
         Assert.All([bounded, expiry, batched], error => Assert.EndsWith("upgrade it.", error.Message));
+        Assert.All([bounded, expiry, batched], error => Assert.DoesNotContain("answered 400", error.Message));
         Assert.Equal([3, 3, 3], Counts);
     }
 

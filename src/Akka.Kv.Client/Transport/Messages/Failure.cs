@@ -45,7 +45,7 @@ internal sealed record Failure(FailureKind Kind, string Text)
         var isOutdated = problem is { Name: "method-not-allowed" } or { Name: "bad-parameter", Parameter: "add" }
             or { Name: "bad-batch", Member: "op" or "min" or "max" };
         if (isOutdated)
-            text += " The node runs a release without this operation: upgrade it.";
+            text = $"{node} runs a release without this operation: upgrade it.";
         return new(kind, text) { Status = status, ProblemType = problem?.Name, IsOutdated = isOutdated };
     }
 
