@@ -18,7 +18,8 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
     public async Task DeleteAsync()
     {
         // A signal's handler reads the count, while a page may be under way.
-        command.Aftermath = () => $"Deleted at least {Keys(Interlocked.Read(ref _deleted))}. {Advice}";
+        command.Aftermath = () => $"Deleted {Keys(Interlocked.Read(ref _deleted))} so far, "
+            + $"and the node may go on to delete the page that is under way. {Advice}";
         var count = await CountDeletesAsync();
         command.Progress.Clear();
         Output.PrintApplied(AsJson ? ToJson(count) : count.ToString(CultureInfo.InvariantCulture));
@@ -59,12 +60,13 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
         }
         catch (KvOutcomeUnknownException e)
         {
+            command.Aftermath = () => $"Deleted at least {Keys(Interlocked.Read(ref _deleted))}. {Advice}";
             // Only the cause: the count and the advice follow.
             throw new CommandFailure(ExitCode.OutcomeUnknown, (e.InnerException as KvException ?? e).Message, e);
         }
-        catch (KvException)
+        catch (KvException e)
         {
-            command.Aftermath = () => $"Nothing was deleted. {Advice}";
+            command.Aftermath = () => "Nothing was deleted." + (e is KvRefusedException ? "" : $" {Advice}");
             throw;
         }
     }

@@ -14,6 +14,7 @@ internal sealed class GrantCheck
 {
     private const string NoRead = "the API key may not read this key";
     private const string NoWrite = "the API key may not write this key";
+    private const string NoPrefixWrite = "the API key may not write all keys with this prefix";
     private const string OutsidePrefix = "the requested keys must all lie within one prefix of the API key";
     private const int MaxNamedPrefixes = 8;
 
@@ -35,6 +36,10 @@ internal sealed class GrantCheck
 
     public ProblemDocument? Check(HttpContext context, Func<ApiKey, bool> mayRead) =>
         Check(context, mayRead, static (caller, mayRead) => mayRead(caller), OutsidePrefix);
+
+    /// <summary>Whoever may write the prefix as a key may write all keys that begin with it.</summary>
+    public ProblemDocument? CheckPrefixWrite(HttpContext context, Key prefix) =>
+        Check(context, prefix, static (caller, prefix) => caller.MayWrite(prefix), NoPrefixWrite);
 
     /// <summary>Repeats a passed check whenever the API keys change, until the result is disposed.</summary>
     /// <returns>Null if access is not enforced.</returns>

@@ -45,8 +45,7 @@ internal sealed class DeletionRoute
         var parameters = context.Request.QueryString.Value;
         if (DeletionQuery.Parse(parameters, _settings.MaxListingLimit, out var query) is { } error)
             return context.RefuseAsync(Problems.BadParameter(error));
-        // Whoever may write the prefix as a key may write all keys that begin with it.
-        if ((CheckHeaders(context.Request.Headers) ?? _grants.Check(context, query.Prefix, writes: true)) is { } unfit)
+        if ((CheckHeaders(context.Request.Headers) ?? _grants.CheckPrefixWrite(context, query.Prefix)) is { } unfit)
             return context.RefuseAsync(unfit);
         if (_entities.Resolve(Operation.Delete, default, out var delete) is { } notReady)
             return context.RefuseAsync(notReady);

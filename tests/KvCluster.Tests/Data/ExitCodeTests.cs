@@ -71,7 +71,7 @@ public sealed class ExitCodeTests : IDisposable
         Assert.Matches(
             "(?s)revoked.*Deleted at least 3 keys. It is safe to repeat the command.",
             (await _kv.Run($"delete --prefix p/ --url {server.Url}")).With(7));
-        Assert.Contains("Nothing was deleted.", (await _kv.Run($"delete --prefix p/ --url {server.Url}")).With(4));
+        Assert.EndsWith("Nothing was deleted.", (await _kv.Run($"delete --prefix p/ --url {server.Url}")).With(4));
     }
 
     [Fact]
