@@ -13,8 +13,9 @@ internal static class Program
         var command = CommandLine.Parse(args);
         if (command.Errors.Count > 0)
         {
+            // The parser lists choices on lines of their own.
             foreach (var error in command.Errors)
-                await Console.Error.WriteLineAsync(Escaping.Message(error.Message));
+                await Console.Error.WriteLineAsync(Escaping.Message(error.Message.Replace("\n\t", " ")));
             await Console.Error.WriteLineAsync($"See {CommandLine.Name} --help");
             return ExitCode.BadUsage;
         }

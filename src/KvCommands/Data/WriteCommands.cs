@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Completions;
 using Akka.Kv.Client;
 using KvPlatform;
 
@@ -23,8 +24,13 @@ internal static class WriteCommands
     private static readonly Option<TimeSpan?> Ttl = Duration.Option(
         "--ttl", "time until the value expires, such as 90s, 12h or 7d [default: never]", Duration.LongestTtl);
 
-    private static readonly Argument<string> NewTtl =
-        new("duration") { Description = $"time from now, such as 90s, 12h or 7d; '{Never}' removes the expiry" };
+    private static readonly Argument<string> NewTtl = new("duration")
+    {
+        Description = $"time from now, such as 90s, 12h or 7d; '{Never}' removes the expiry",
+        // Or the help would show the suggestion as the only choice.
+        HelpName = "duration",
+        CompletionSources = { _ => [new CompletionItem(Never)] },
+    };
 
     private static readonly Option<bool> IfAbsent = DataCommand.Flag("--if-absent", "only if the key has no value");
 

@@ -23,6 +23,7 @@ public sealed class ExitCodeTests : IDisposable
     [InlineData("increment k --max ''", 2, "--max is '', but must be a whole number")]
     [InlineData("increment k --min 2 --max -1", 2, "--min is 2, but must be at most --max, which is -1")]
     [InlineData("delete --help", 0, "akka-kv delete --prefix tmp/ --dry-run")]
+    [InlineData("completion fish", 2, "'bash' 'zsh'")]
     [InlineData("delete --prefix", 2, "--prefix")]
     [InlineData("delete --prefix --dry-run", 2, "looks like an option")]
     [InlineData("expire k 60", 2, "needs a number and a unit")]
