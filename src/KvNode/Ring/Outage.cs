@@ -29,7 +29,8 @@ internal sealed record Outage(int Partitions, string Explanation)
             + $"({string.Join(", ", absent.Select(member => member.Address))}), so {partitions} of {Key.Partitions} "
             + "partitions have no majority, and their requests fail. Bring those nodes back with their data; in "
             + "Kubernetes, keep their claims, and raise replicas if it was lowered. A ring shrinks only by "
-            + "'pbm kv leave'");
+            + "'pbm kv leave' on a running node. Only if their data is gone for good, read 'When most copies are "
+            + "lost' in docs/operate/troubleshoot.md first: giving them up can lose writes");
     }
 
     private static bool LacksMajority(PreferenceList owners, HashSet<int> absent)

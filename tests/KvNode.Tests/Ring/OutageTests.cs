@@ -36,6 +36,7 @@ public sealed class OutageTests
 
         Assert.StartsWith("2 of the ring's 3 members cannot be reached (b:1, c:1), so 256 of 256", warning);
         Assert.Contains("raise replicas", warning);
+        Assert.Contains("When most copies are lost", warning);
     }
 
     private static Outage? Without(RingState ring, string absent) =>
