@@ -87,6 +87,18 @@ public sealed class ApiKeyTests(WebCluster cluster, ApiKeyTests.SecuredNode node
     }
 
     [Fact]
+    public async Task A_key_that_may_not_be_read_is_not_shown_as_loading()
+    {
+        await Enter(node.WriteKey);
+        await _browser.Browse("shop/");
+
+        await _browser.Visit("#prefix=shop/&key=secret");
+
+        await Expect(Page.Locator("#value-lost")).ToContainTextAsync("Cannot read this key");
+        await Expect(Page.Locator("#value-facts")).ToBeEmptyAsync();
+    }
+
+    [Fact]
     public async Task A_revoked_key_is_asked_for_again_and_edits_are_kept()
     {
         await Enter(node.WriteKey);

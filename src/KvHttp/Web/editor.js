@@ -78,8 +78,11 @@ function tryChangeTo(wanted) {
 
 const watch = signal => followKey(key, signal, {
     onValue,
-    onLost: (reason, isFinal) =>
-        render(byId('value-lost'), `Cannot read this key from the node: ${reason}.`, !isFinal && ' Retrying.'),
+    onLost: (reason, isFinal) => {
+        render(byId('value-lost'), `Cannot read this key from the node: ${reason}.`, !isFinal && ' Retrying.');
+        if (base === null)
+            render(byId('value-facts'));
+    },
 });
 
 function onValue(value) {
