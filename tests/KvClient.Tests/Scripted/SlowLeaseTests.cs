@@ -15,7 +15,7 @@ public sealed class SlowLeaseTests
     [Fact]
     public async Task A_write_gets_more_time_after_one_that_was_answered_late()
     {
-        using var node = new ScriptedNode(request => Answer(request, TimeSpan.FromSeconds(70)));
+        using var node = new ScriptedNode(request => Answer(request, TimeSpan.FromSeconds(60)));
         using var kv = ClientOf(node);
 
         var lease = await kv.TryAcquireLeaseAsync("k", Options).WaitAsync(Clients.Patience);
@@ -62,10 +62,10 @@ public sealed class SlowLeaseTests
     {
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
-            var timer = base.CreateTimer(callback, state, dueTime, period);
-            if (dueTime > TimeSpan.Zero && dueTime < TimeSpan.FromSeconds(10))
-                Advance(dueTime);
-            return timer;
+            if (dueTime <= TimeSpan.Zero || dueTime >= TimeSpan.FromSeconds(10))
+                return base.CreateTimer(callback, state, dueTime, period);
+            Advance(dueTime);
+            return TimeProvider.System.CreateTimer(callback, state, TimeSpan.Zero, period);
         }
     }
 }

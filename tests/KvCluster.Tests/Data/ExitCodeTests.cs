@@ -41,6 +41,15 @@ public sealed class ExitCodeTests : IDisposable
         Assert.Contains(message, (await _kv.Run(arguments)).With(code));
 
     [Fact]
+    public async Task A_lock_with_one_url_names_no_other_nodes()
+    {
+        var said = (await _kv.Run("lock k --timeout 200ms -- dotnet")).With(3);
+
+        Assert.EndsWith("If the ring is slow, raise --ttl.", said);
+        Assert.DoesNotContain("Other nodes", said);
+    }
+
+    [Fact]
     public async Task A_key_that_is_too_long_is_refused() =>
         Assert.Contains("1025 bytes", (await _kv.Run("get", new string('0', 1025))).With(2));
 

@@ -125,6 +125,16 @@ public sealed class RoleTests
     }
 
     [Fact]
+    public async Task A_refused_deletion_speaks_of_a_prefix()
+    {
+        await using var listener = await Listener.StartAsync(new FakeAccess().Settings);
+
+        var answer = await listener.SendAsync("DELETE", "/v0/keys?prefix=a", null, As("writer"));
+
+        Assert.Contains("all keys with this prefix", answer.Problem().GetProperty("detail").GetString());
+    }
+
+    [Fact]
     public async Task A_refused_batch_names_the_operation_and_the_grants_of_its_caller()
     {
         await using var listener = await Listener.StartAsync(new FakeAccess().Settings);

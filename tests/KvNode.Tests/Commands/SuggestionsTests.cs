@@ -17,6 +17,7 @@ public sealed class SuggestionsTests
     [InlineData("put k --he", "--help", false)]
     [InlineData("put -- --if-a", "", false)]
     [InlineData("get ", "", false)]
+    [InlineData("expire k ", "never", false)]
     [InlineData("get @no-such-file ", "", false)]
     [InlineData("put k --ttl ", "", false)]
     [InlineData("put k --file ", "", true)]
