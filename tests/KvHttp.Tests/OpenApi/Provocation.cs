@@ -36,7 +36,7 @@ internal static class Provocation
         var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
             && problem != "transfer-encoding-unsupported" ? "v" : null;
         if (method == "PATCH" && (status is "204" or "404" or "412" || problem == "bad-condition"))
-            target += "&ttl=1";
+            target = $"{path}?id=k&ttl=1";
         else if (method == "PATCH")
             (target, body) = (target + "&add=1&ttl=1", problem == "body-unsupported" ? "1" : null);
         return await listener.SendAsync(method, target, body, HeadersFor(status, problem));
