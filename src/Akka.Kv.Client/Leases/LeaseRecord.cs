@@ -26,7 +26,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <summary>How long the last write of the acquisition took, or any quicker renewal since.</summary>
     private TimeSpan _latency;
 
-    /// <summary>The present claim's writes that were applied, but whose answers did not come in time.</summary>
+    /// <summary>The present claim's writes whose answers did not come in time.</summary>
     private int _lateWrites;
 
     public string Key => key;
@@ -47,6 +47,9 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <summary>A renewal has time for two nodes that hang, and then for one that answers.</summary>
     private TimeSpan Share => (options.Validity - options.Interval) / 3;
 
+    /// <summary>The ring works, since it has stored the entry, and a longer lease would give it more time.</summary>
+    private bool IsRingTooSlow => _lateWrites > 1 && _version is not null && PerAttempt < ring.Timeouts.Attempt;
+
     public bool IsMine(KvEntry? entry) => entry is not null && entry.Value.AsSpan().SequenceEqual(_value);
 
     /// <summary>Writes the entry if the key is free, or still has it.</summary>
@@ -58,7 +61,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         {
             return await WriteUntilSettledAsync(isRenewal, until, cancellationToken).ConfigureAwait(false);
         }
-        catch (KvUnavailableException e) when (_lateWrites > 1 && PerAttempt < ring.Timeouts.Attempt)
+        catch (KvUnavailableException e) when (IsRingTooSlow)
         {
             var message = string.Create(
                 CultureInfo.InvariantCulture,
@@ -116,11 +119,11 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
                 continue;
             }
 
+            if (took > Share)
+                _lateWrites++;
             var entry = await ReadAsync(ring, deadline, cancellationToken).ConfigureAwait(false);
             if (_version is null && (entry is not null || isRenewal))
                 return null;
-            if (_version is not null && took > Share)
-                _lateWrites++;
         }
     }
 
