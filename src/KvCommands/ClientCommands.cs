@@ -34,7 +34,7 @@ internal static class ClientCommands
     [
         GetCommand.Create(), WriteCommands.Put(), DeleteCommand.Create(), IncrementCommand.Create(),
         WriteCommands.Expire(), ListCommand.Create(), UsageCommand.Create(), WatchCommand.Create(),
-        LockCommand.Create(), LockGuard.CreateCommand(),
+        LockCommand.Create(), GuardCommand.Create(),
         ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
         CompletionCommands.Script(), CompletionCommands.Complete(),
     ];
