@@ -11,6 +11,9 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
 {
     private const string Stubborn = """sh -c '(trap "" TERM; echo started; exec sleep 600) & wait'""";
 
+    private const string Guarded =
+        """sh -c 'trap "trap - TERM; echo guarded" TERM; sleep 600 & echo started; wait; wait'""";
+
     private readonly Shell _shell = new(ring.Cluster[0].Url);
 
     public void Dispose() => _shell.Dispose();
@@ -32,10 +35,8 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task The_command_does_not_outlive_a_holder_that_is_killed()
     {
-        // The guard learns of the command just after its start, which another run of the program outlasts.
-        using var holder = _shell.Start(
-            "exec akka-kv lock killed -- sh -c 'akka-kv get killed > /dev/null; sleep 600 & echo started; wait'");
-        await Shell.Says(holder, "started");
+        using var holder = _shell.Start($"exec akka-kv lock killed -- {Guarded}");
+        await IsGuarded(holder);
 
         holder.Kill();
         await holder.WaitForExit(Shell.Limit);
@@ -46,9 +47,8 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task The_command_does_not_outlive_the_lease_of_a_holder_that_is_stopped()
     {
-        using var holder = _shell.Start(
-            "exec akka-kv lock stopped -- sh -c 'akka-kv get stopped > /dev/null; echo started; exec sleep 600'");
-        await Shell.Says(holder, "started");
+        using var holder = _shell.Start($"exec akka-kv lock stopped -- {Guarded}");
+        await IsGuarded(holder);
 
         holder.Send(Signal.Stop);
         await Shell.Says(holder, "has stalled, so its command has been ended");
@@ -90,7 +90,7 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
     {
         using var holder = _shell.Start(
             """
-            exec env --default-signal setsid akka-kv lock signals -- sh -c '
+            exec env --default-signal setsid akka-kv lock signals --ttl 10m -- sh -c '
               for n in 1 2 3; do trap "echo got $n" $n; done; trap "exit 42" TERM
               sleep 600 & echo started; while :; do wait; done'
             """);
@@ -125,5 +125,13 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
         await terminal.WaitForExit(Shell.Limit);
 
         Assert.Equal((42, 1), (terminal.ExitCode, terminal.Output.Split("got it").Length - 1));
+    }
+
+    /// <summary>A holder tells its guard of the command just after its start, and passes no signal on before.</summary>
+    private static async Task IsGuarded(ChildProcess holder)
+    {
+        await Shell.Says(holder, "started");
+        holder.Send(Signal.Terminate);
+        await Shell.Says(holder, "guarded");
     }
 }

@@ -4,6 +4,7 @@ using KvCluster.Tests.Data;
 
 namespace KvCluster.Tests.Locks;
 
+/// <summary>Where the output must be exact, a long ttl keeps a slow answer from adding a warning.</summary>
 [Collection(nameof(SharedRing))]
 public sealed class LockTests(SharedRing ring) : IDisposable
 {
@@ -15,7 +16,8 @@ public sealed class LockTests(SharedRing ring) : IDisposable
     public async Task The_command_runs_under_the_lease_and_its_status_is_passed_on()
     {
         Assert.Matches(
-            @":\d+ [0-9a-f]{32}$", await _commands.Succeed("lock held -- dotnet", KvNodeBinary.Path, "get", "held"));
+            @":\d+ [0-9a-f]{32}$",
+            await _commands.Succeed("lock held --ttl 10m -- dotnet", KvNodeBinary.Path, "get", "held"));
         (await _commands.Run("lock held --no-wait -- dotnet", KvNodeBinary.Path, "get", "held/none")).With(5);
         (await _commands.Run("get held")).With(5);
     }
@@ -79,9 +81,10 @@ public sealed class LockTests(SharedRing ring) : IDisposable
         Assert.Equal("[][a b][$HOME *][@x][--help]\nin given none\ny\nsecret\n137", await shell.Run(
             """
             export KV_API_KEY=secret
-            akka-kv lock given -- printf '[%s]' '' 'a b' '$HOME *' @x --help; echo
-            echo in | akka-kv lock given -- sh -c 'read x; echo $x $KV_LOCK ${KV_API_KEY-none} >&2; yes | head -1'
-            akka-kv lock given --keep-api-key -- sh -c 'echo $KV_API_KEY; kill -9 $$'; echo $?
+            akka-kv lock given --ttl 10m -- printf '[%s]' '' 'a b' '$HOME *' @x --help; echo
+            echo in |
+              akka-kv lock given --ttl 10m -- sh -c 'read x; echo $x $KV_LOCK ${KV_API_KEY-none} >&2; yes | head -1'
+            akka-kv lock given --ttl 10m --keep-api-key -- sh -c 'echo $KV_API_KEY; kill -9 $$'; echo $?
             """));
     }
 

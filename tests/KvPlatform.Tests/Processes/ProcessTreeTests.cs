@@ -33,9 +33,13 @@ public sealed class ProcessTreeTests
     public async Task A_descendant_that_outlives_its_parent_and_the_grace_is_killed() => Assert.StartsWith(
         "started", await End("""env -i /bin/sh -c 'trap "" TERM; echo started; exec /bin/sleep 600'; :"""));
 
+    /// <summary>In the midst of its exec, a process shows no environment.</summary>
     [Fact, Needs(Need.Linux)]
-    public async Task One_that_had_lost_its_parent_before_is_found_by_the_mark() =>
-        Assert.StartsWith("started", await End("(sleep 600 &); echo started; exec sleep 600"));
+    public async Task One_that_had_lost_its_parent_before_is_found_by_the_mark() => Assert.StartsWith(
+        "started",
+        await End(
+            "(sleep 600 & until grep -qx sleep /proc/$!/comm && grep -q MARK= /proc/$!/environ; do :; done); "
+            + "echo started; exec sleep 600"));
 
     private static async Task<string> End(string script, TimeSpan? grace = null, [CallerMemberName] string test = "")
     {
