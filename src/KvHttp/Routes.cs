@@ -35,9 +35,9 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var batches = new BatchRunner(settings, gate, admission, node.Meter, log);
         var batch = new BatchRoute(settings, grants, batches, admission, discards);
         var range = new RangeRoute(settings, grants, node.Front, admission, log);
-        var keys = new KeysRoute(settings, grants, node.Front, admission, log);
-        var lister = new PrefixLister(settings, node.Front, admission, log);
-        var deletion = new DeletionRoute(settings, grants, lister, batches, node.Memory, node.Meter);
+        var pages = new PageReader(settings, node.Front, admission, log);
+        var keys = new KeysRoute(settings, grants, pages, admission);
+        var deletion = new DeletionRoute(settings, grants, pages, batches, node.Memory, node.Meter);
         var admin = new AdminRoute(settings, grants, node.Reporter, node.Health, log);
         var watch = new WatchRoute(settings, grants, node.Front, admission, log, stopping);
         var health = new HealthRoute(settings, node.Health);

@@ -22,19 +22,22 @@ namespace KvHttp.Prefixes;
 /// </summary>
 internal sealed class DeletionRoute
 {
+    /// <summary>Bytes for a key's operation, request and result.</summary>
+    private const int Overhead = 512;
+
     private readonly HttpSettings _settings;
     private readonly GrantCheck _grants;
-    private readonly PrefixLister _lister;
+    private readonly PageReader _pages;
     private readonly BatchRunner _batches;
     private readonly MemoryBudget _memory;
     private readonly EntityCheck _entities;
     private long _deleted;
 
     public DeletionRoute(
-        HttpSettings settings, GrantCheck grants, PrefixLister lister, BatchRunner batches, MemoryBudget memory,
+        HttpSettings settings, GrantCheck grants, PageReader pages, BatchRunner batches, MemoryBudget memory,
         Meter meter)
     {
-        (_settings, _grants, _lister, _batches, _memory) = (settings, grants, lister, batches, memory);
+        (_settings, _grants, _pages, _batches, _memory) = (settings, grants, pages, batches, memory);
         _entities = new EntityCheck(settings);
         meter.CreateObservableCounter(
             "kv.prefix.deletes", () => Volatile.Read(ref _deleted), "{key}", "Keys deleted by their prefix.");
@@ -52,8 +55,8 @@ internal sealed class DeletionRoute
 
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
-        var listing = PrefixPage.RequestOf(
-            query.Prefix, query.After, query.Limit, Quorum.Majority(delete.Quorum.From), _settings.RangePageTimeout);
+        var (prefix, quorum) = (KeyPrefix.Of(query.Prefix), Quorum.Majority(delete.Quorum.From));
+        var listing = ListingRequest.Of(prefix, query.After, query.Limit, quorum, _settings.RangePageTimeout);
         return AnswerAsync(context, listing, delete);
     }
 
@@ -95,13 +98,17 @@ internal sealed class DeletionRoute
     private async ValueTask AnswerAsync(HttpContext context, RangeEntities listing, EntityOptions delete)
     {
         using var memory = new BatchMemory(_settings, _memory);
-        var (page, unlisted) = await _lister.ListAsync(context, listing, memory.Body);
-        if (page is null)
+        var keys = new List<Key>();
+        var reply = await _pages.ReadAsync(
+            context, listing with { Memory = memory.Body }, chunk => keys.AddRange(chunk.Entries.Select(e => e.Key)));
+        if (reply is not RangeChunk last)
         {
-            await context.RefuseAsync(NothingDeleted(unlisted!));
+            await context.RefuseAsync(NothingDeleted(EntityReply.ProblemOf(listing, reply)));
             return;
         }
 
+        memory.Body.Resize(keys.Sum(key => Overhead + (1L + listing.Quorum.From) * key.Utf8.Length));
+        var page = new PrefixPage(keys, last.Next);
         BatchOperation[] deletes = [.. page.Keys.Select(key => new BatchOperation(delete with { Key = key }, default))];
         var (results, refusal) = await _batches.RunAsync(context, deletes, memory, delete.Timeout);
         if (refusal is not null)

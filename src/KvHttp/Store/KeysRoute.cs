@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Text.Json;
-using Akka.Actor;
 using KvHttp.Access;
 using KvHttp.Load;
 using KvHttp.Queries;
@@ -9,7 +8,6 @@ using KvHttp.Settings;
 using KvMessages;
 using KvMessages.Client;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Store;
 
@@ -17,11 +15,8 @@ namespace KvHttp.Store;
 /// <c>/v0/keys</c>: one page of a prefix, read as a range over the cluster. The page is complete before its first byte
 /// is sent, so every failure has a status, and a slow client keeps no range open.
 /// </summary>
-internal sealed class KeysRoute(
-    HttpSettings settings, GrantCheck grants, IActorRef front, Admission admission, ILogger log)
+internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageReader pages, Admission admission)
 {
-    private readonly ChunkReader _chunks = new(settings, front, log);
-
     public ValueTask HandleAsync(HttpContext context)
     {
         if (KeysQuery.Parse(context.Request.QueryString.Value, settings.MaxListingLimit, out var query) is { } error)
@@ -37,19 +32,13 @@ internal sealed class KeysRoute(
 
     private RangeEntities RequestOf(KeysQuery query, int nodes)
     {
-        var prefix = query.Prefix;
-        var (start, afterStart) = query.After switch
-        {
-            { } inside when prefix.Matches(inside) => (inside, true),
-            { } beyond when prefix.End is { } end && beyond.CompareTo(end) >= 0 => (end, false),
-            _ => (prefix.Start, false),
-        };
         var quorum = Quorum.Majority(Math.Min(settings.CurrentDefaultFrom ?? nodes, nodes));
-        return new RangeEntities(start, prefix.End, query.Limit, IsCluster: true, quorum, settings.RangePageTimeout)
+        var request = ListingRequest.Of(query.Prefix, query.After, query.Limit, quorum, settings.RangePageTimeout);
+        return request with
         {
-            Given = new Quorum(0, 0),
-            Listing = new ListingPage(afterStart, KeysOnly: !query.WantsValues)
+            Listing = request.Listing! with
             {
+                KeysOnly = !query.WantsValues,
                 Folders = query.Folders,
                 WantsSizes = query.WantsSizes,
             },
@@ -62,7 +51,7 @@ internal sealed class KeysRoute(
         var body = new ArrayBufferWriter<byte>();
         if (await ReadPageAsync(context, request with { Memory = lease }, body) is { } failure)
         {
-            await EntityReply.WriteAsync(context, request, OutageNote.AddTo(failure, settings), settings.TimeProvider);
+            await EntityReply.WriteAsync(context, request, failure, settings.TimeProvider);
             return;
         }
 
@@ -77,38 +66,17 @@ internal sealed class KeysRoute(
     private async ValueTask<ClientReply?> ReadPageAsync(
         HttpContext context, RangeEntities request, ArrayBufferWriter<byte> body)
     {
-        using var pass = await admission.EnterAsync(CostOf(request), request.Timeout, context);
         await using var json = new Utf8JsonWriter(body, EntryJson.Options);
         json.WriteStartObject();
         json.WriteStartArray("entries"u8);
         var folders = new List<Key>();
-        var reply = await _chunks.FirstAsync(request, pass);
-        while (reply is RangeChunk chunk)
-        {
-            WriteEntries(json, request.Listing!, chunk, folders);
-            if (chunk.IsLast)
-            {
-                context.Response.Headers["Kv-Acks"] = AcksText.Of(chunk.Acks, chunk.From);
-                WriteEnd(json, request.Listing!.Folders is null ? null : folders, chunk.Next);
-                return null;
-            }
-
-            reply = await _chunks.NextAsync(request, chunk);
-            if (reply is Unavailable)
-                chunk.Stream.Tell(EndRange.Instance, ActorRefs.NoSender);
-        }
-
-        return reply;
-    }
-
-    /// <summary>The page's real size is not known yet, so it counts as the largest possible.</summary>
-    private Cost CostOf(RangeEntities request)
-    {
-        var size = request.Listing!.KeysOnly
-            ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
-            : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
-        var places = Math.Clamp(Lanes.FullScan * size / settings.ListingPageSize, 1, Lanes.FullScan);
-        return new Cost(admission.Lanes.Listings, places, request.Memory, ChunkReader.ChargeOf(request, size));
+        var listing = request.Listing!;
+        var reply = await pages.ReadAsync(context, request, chunk => WriteEntries(json, listing, chunk, folders));
+        if (reply is not RangeChunk last)
+            return reply;
+        context.Response.Headers["Kv-Acks"] = AcksText.Of(last.Acks, last.From);
+        WriteEnd(json, listing.Folders is null ? null : folders, last.Next);
+        return null;
     }
 
     /// <param name="folders">Gets the folders, for each of which the chunk has one entry.</param>

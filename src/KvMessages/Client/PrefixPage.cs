@@ -4,21 +4,6 @@ namespace KvMessages.Client;
 /// <param name="Next">See <see cref="RangeChunk.Next"/>.</param>
 internal sealed record PrefixPage(IReadOnlyList<Key> Keys, Key? Next)
 {
-    /// <summary>The listing. Whatever <paramref name="after"/> is, it stays within the prefix.</summary>
-    /// <param name="prefix">A key, since it must not be empty.</param>
-    public static RangeEntities RequestOf(Key prefix, Key? after, long limit, Quorum quorum, TimeSpan timeout)
-    {
-        var end = KeyPrefix.Of(prefix).End;
-        var (start, afterStart) = after is null || after.CompareTo(prefix) < 0 ? (prefix, false)
-            : end is not null && after.CompareTo(end) >= 0 ? (end, false)
-            : (after, true);
-        return new RangeEntities(start, end, limit, IsCluster: true, quorum, timeout)
-        {
-            Given = new Quorum(0, 0),
-            Listing = new ListingPage(afterStart, KeysOnly: true),
-        };
-    }
-
     /// <summary>
     /// A page ends before the first key that is left, so no loop skips one. It fails if that is no progress, or if a
     /// delete may yet apply.

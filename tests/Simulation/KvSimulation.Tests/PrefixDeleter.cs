@@ -52,7 +52,8 @@ internal sealed class PrefixDeleter(MeteredRing ring, Key prefix, int limit, Act
     {
         Pause();
         var keys = new List<Key>();
-        var reply = Await(ring.Ask(PrefixPage.RequestOf(prefix, after, limit, Majority, MeteredRing.Timeout)));
+        var request = ListingRequest.Of(KeyPrefix.Of(prefix), after, limit, Majority, MeteredRing.Timeout);
+        var reply = Await(ring.Ask(request));
         while (reply is RangeChunk chunk)
         {
             keys.AddRange(chunk.Entries.Select(entry => entry.Key));

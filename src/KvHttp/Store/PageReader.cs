@@ -1,0 +1,44 @@
+using Akka.Actor;
+using KvHttp.Load;
+using KvHttp.Settings;
+using KvMessages;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace KvHttp.Store;
+
+/// <summary>Admits one page of a listing, and fetches all its chunks.</summary>
+internal sealed class PageReader(HttpSettings settings, IActorRef front, Admission admission, ILogger log)
+{
+    private readonly ChunkReader _chunks = new(settings, front, log);
+
+    /// <param name="take">Gets each chunk.</param>
+    /// <returns>The last <see cref="RangeChunk"/>, or why there is no page.</returns>
+    public async ValueTask<ClientReply> ReadAsync(HttpContext context, RangeEntities request, Action<RangeChunk> take)
+    {
+        using var pass = await admission.EnterAsync(CostOf(request), request.Timeout, context);
+        var reply = await _chunks.FirstAsync(request, pass);
+        while (reply is RangeChunk chunk)
+        {
+            take(chunk);
+            if (chunk.IsLast)
+                return chunk;
+            reply = await _chunks.NextAsync(request, chunk);
+            if (reply is Unavailable)
+                chunk.Stream.Tell(EndRange.Instance, ActorRefs.NoSender);
+        }
+
+        return OutageNote.AddTo(reply, settings);
+    }
+
+    /// <summary>The page's real size is not known yet, so it counts as the largest possible.</summary>
+    private Cost CostOf(RangeEntities request)
+    {
+        var size = request.Listing!.KeysOnly
+            ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
+            : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
+        var places = Math.Clamp(Lanes.FullScan * size / settings.ListingPageSize, 1, Lanes.FullScan);
+        return new Cost(admission.Lanes.Listings, places, request.Memory, ChunkReader.ChargeOf(request, size));
+    }
+}
