@@ -79,14 +79,16 @@ internal sealed class ProcessTree : IDisposable
     {
         var start = TimeProvider.System.GetTimestamp();
         using var timer = new PeriodicTimer(LookInterval);
-        while (Send(signal))
+        while (true)
         {
-            if (TimeProvider.System.GetElapsedTime(start) >= limit)
+            // The clock comes first, so that a stall is followed by one more look.
+            var isLate = TimeProvider.System.GetElapsedTime(start) >= limit;
+            if (!Send(signal))
+                return true;
+            if (isLate)
                 return false;
             await timer.WaitForNextTickAsync();
         }
-
-        return true;
     }
 
     private bool KillOnWindows(TimeSpan limit)
