@@ -14,6 +14,8 @@ internal sealed class LockGuard : IDisposable
 {
     private readonly Process _process;
     private readonly PeriodicTimer _beat = new(Timeout.InfiniteTimeSpan);
+    private readonly TaskCompletionSource _lapsed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _deadline = long.MaxValue;
     private volatile bool _isDisposed;
 
     /// <exception cref="CommandFailure">The system refuses another process.</exception>
@@ -36,6 +38,14 @@ internal sealed class LockGuard : IDisposable
         }
     }
 
+    /// <summary>Ends once a deadline has passed unrenewed, so that the guard may have ended the command.</summary>
+    public Task CheckDeadline()
+    {
+        if (GuardCommand.Now.Ticks > Volatile.Read(ref _deadline))
+            _lapsed.TrySetResult();
+        return _lapsed.Task;
+    }
+
     /// <returns>False if it has ended.</returns>
     public async Task<bool> IsReadyAsync()
     {
@@ -56,9 +66,9 @@ internal sealed class LockGuard : IDisposable
         _beat.Period = grace / 4;
         try
         {
-            Tell($"{command} {mark} {grace.Ticks} {DeadlineOf(lease)}\n");
+            Tell($"{command} {mark} {grace.Ticks} {NextDeadline(lease)}\n");
             while (await _beat.WaitForNextTickAsync())
-                Tell($"{DeadlineOf(lease)}\n");
+                Tell($"{NextDeadline(lease)}\n");
         }
         catch (Exception e) when (e is IOException or ObjectDisposedException)
         {
@@ -83,6 +93,12 @@ internal sealed class LockGuard : IDisposable
         _process.Dispose();
     }
 
-    /// <summary>The clock is read last, so that a stall in between cannot make the deadline early.</summary>
-    private static long DeadlineOf(KvLease lease) => lease.Remaining.Ticks + GuardCommand.Now.Ticks;
+    /// <summary>The clock is read after the lease, so that a stall in between cannot make the deadline early.</summary>
+    private long NextDeadline(KvLease lease)
+    {
+        var next = lease.Remaining.Ticks + GuardCommand.Now.Ticks;
+        _ = CheckDeadline();
+        Volatile.Write(ref _deadline, next);
+        return next;
+    }
 }

@@ -26,21 +26,21 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
 
         using var command = new LockedProcess(program, settings, lease.FencingToken);
         _ = guard.WatchAsync(command.Id, command.Mark, settings.Grace, lease);
-        return await SuperviseAsync(command, lease);
+        return await SuperviseAsync(command, lease, guard);
     }
 
-    private async Task<int> SuperviseAsync(LockedProcess command, KvLease lease)
+    private async Task<int> SuperviseAsync(LockedProcess command, KvLease lease, LockGuard guard)
     {
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var notice = lease.Lost.Register(() => lost.SetResult());
         var wasSignalled = false;
-        while (await Task.WhenAny(lost.Task, signals.Next, command.Status) == signals.Next)
+        while (await Task.WhenAny(lost.Task, guard.CheckDeadline(), signals.Next, command.Status) == signals.Next)
         {
             wasSignalled = true;
             command.PassOn(await signals.TakeAsync());
         }
 
-        var isLost = !lease.IsHeld;
+        var isLost = !lease.IsHeld || guard.CheckDeadline().IsCompleted;
         // A signal to the whole group may end the command before this process hears of it.
         wasSignalled |= !isLost && ExitCode.IsOfSignal(await command.Status);
         // A shell that ends at a signal leaves its children running, and they must not meet the next holder.
