@@ -89,10 +89,10 @@ public sealed class ApiKeyTests(WebCluster cluster, ApiKeyTests.SecuredNode node
     [Fact]
     public async Task A_key_that_may_not_be_read_is_not_shown_as_loading()
     {
-        await Enter(node.WriteKey);
-        await _browser.Browse("shop/");
+        await Enter(node.ReadKey);
+        await _browser.Browse("config/");
 
-        await _browser.Visit("#prefix=shop/&key=secret");
+        await _browser.Visit("#prefix=config/&key=secret");
 
         await Expect(Page.Locator("#value-lost")).ToContainTextAsync("Cannot read this key");
         await Expect(Page.Locator("#value-facts")).ToBeEmptyAsync();
