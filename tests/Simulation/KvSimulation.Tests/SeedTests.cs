@@ -62,16 +62,23 @@ public sealed class SeedTests
         return result;
     }
 
+    /// <summary>The last two add what is too rare to be drawn in so few seeds.</summary>
+    private static IEnumerable<RunOptions> Runs()
+    {
+        for (var seed = 1UL; seed < Seeds; seed++)
+            yield return Profile.Of(seed);
+        yield return Profile.Of(Seeds) with { Conditions = ConditionUse.Refused };
+        // A watcher cannot resume once the only copy has restarted.
+        yield return Profile.Of(Seeds + 7) with { Nodes = 1, Watches = true };
+    }
+
     private static (BriefValues Brief, Tally Reached) Run(HashSet<(bool IsCluster, RangeOutcome Outcome)> ends)
     {
         var brief = new BriefValues(0, 0, 0);
         var reached = new Tally();
         var operations = 0;
-        for (var seed = 1UL; seed <= Seeds; seed++)
+        foreach (var options in Runs())
         {
-            // Tables without tags are too rare to be drawn in so few seeds.
-            var drawn = Profile.Of(seed);
-            var options = seed == Seeds ? drawn with { Conditions = ConditionUse.Refused } : drawn;
             var result = Run(options);
             brief += BriefValues.Of(result);
             var ranges = result.History.Entries.OfType<RangeRead>();
