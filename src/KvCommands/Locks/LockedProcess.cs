@@ -11,7 +11,6 @@ namespace KvCommands.Locks;
 internal sealed class LockedProcess : IDisposable
 {
     private const string TokenVariable = "KV_FENCING_TOKEN";
-    private const int UnknownFormatOnUnix = 8;
 
     private readonly Process _process;
     private readonly ProcessTree _tree;
@@ -65,12 +64,11 @@ internal sealed class LockedProcess : IDisposable
         _process.Dispose();
     }
 
-    /// <summary>The runtime has decoded the variables, and cannot give a child other bytes than UTF-8.</summary>
     private static void WarnOfDamage(IDictionary<string, string?> variables)
     {
         foreach (var (name, value) in variables)
         {
-            if (!OperatingSystem.IsWindows() && $"{name}{value}".Contains('\uFFFD'))
+            if (StartFaults.IsDamaged($"{name}{value}"))
                 DataCommand.Report($"In the variable {name}, the command gets U+FFFD for bytes that are not UTF-8.");
         }
     }
@@ -85,7 +83,7 @@ internal sealed class LockedProcess : IDisposable
         catch (Win32Exception e)
         {
             var reason = new Win32Exception(e.NativeErrorCode).Message.TrimEnd('.');
-            var advice = e.NativeErrorCode == UnknownFormatOnUnix && !OperatingSystem.IsWindows()
+            var advice = StartFaults.LacksInterpreter(e)
                 ? " If it is a script, begin it with a line such as #!/bin/sh."
                 : "";
             throw new CommandFailure(ExitCode.CannotRun, $"Cannot run '{start.FileName}': {reason}.{advice}", e);

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using KvPlatform.Processes;
+using KvTesting.Platform;
 using KvTesting.Processes;
 
 namespace KvPlatform.Tests.Processes;
@@ -38,8 +39,8 @@ public sealed class ProcessTreeTests
     public async Task One_that_had_lost_its_parent_before_is_found_by_the_mark() => Assert.StartsWith(
         "started",
         await End(
-            "(sleep 600 & until grep -qx sleep /proc/$!/comm && grep -q MARK= /proc/$!/environ; do :; done); "
-            + "echo started; exec sleep 600"));
+            $"(sleep 600 & cd {LinuxProcess.OfLastJob}; until grep -qx sleep comm && grep -q MARK= environ; "
+            + "do :; done); echo started; exec sleep 600"));
 
     private static async Task<string> End(string script, TimeSpan? grace = null, [CallerMemberName] string test = "")
     {

@@ -9,6 +9,9 @@ public sealed class LinuxProcess
 
     private LinuxProcess(string folder) => _folder = folder;
 
+    /// <summary>For a shell's script: the folder of the job that it has last put in the background.</summary>
+    public const string OfLastJob = "/proc/$!";
+
     public static LinuxProcess Current { get; } = new("/proc/self");
 
     /// <summary>Whichever thread asks.</summary>
