@@ -7,6 +7,9 @@ namespace KvMessages;
 /// </summary>
 public sealed record Entry
 {
+    /// <summary>The expiry of the empty value that carries the intent of a key without a value.</summary>
+    private const long NeverLived = 0;
+
     private Entry(Key key, Version version, bool isTombstone, long? expiresAt, ReadOnlyMemory<byte> value)
     {
         Key = key;
@@ -41,6 +44,9 @@ public sealed record Entry
     public long? ExpiresAt { get; }
 
     public ReadOnlyMemory<byte> Value { get; }
+
+    /// <summary>The transaction that may be about to replace the entry; null = none. A tombstone has none.</summary>
+    internal Intent? Intent { get; private init; }
 
     private Version FirstVersion { get; init; }
 
@@ -77,8 +83,24 @@ public sealed record Entry
     public Entry Expire() => Tombstone(Key, Version) with { FirstVersion = FirstVersion };
 
     /// <summary>For listings: the same version, tag and expiry with an empty value. It must never be stored.</summary>
-    public Entry WithoutValue() =>
-        Value.IsEmpty ? this : Put(Key, Version, default, ExpiresAt) with { FirstVersion = FirstVersion };
+    public Entry WithoutValue() => Value.IsEmpty
+        ? this
+        : Put(Key, Version, default, ExpiresAt) with { FirstVersion = FirstVersion, Intent = Intent };
+
+    /// <summary>The same state with an intent. A tombstone becomes an expired value, which no purge removes.</summary>
+    internal Entry Mark(Intent intent)
+    {
+        var carrier = IsTombstone ? Put(Key, Version, default, NeverLived) : this;
+        return carrier with { FirstVersion = FirstVersion, Intent = intent };
+    }
+
+    /// <summary>Undoes <see cref="Mark"/>. Only under a new version may the result be stored.</summary>
+    internal Entry Unmark() => this switch
+    {
+        { Intent: null } => this,
+        { ExpiresAt: NeverLived, Value.IsEmpty: true } => Expire(),
+        _ => this with { Intent = null },
+    };
 
     /// <summary>The same content under a newer version: what a coordinator sends after <c>Superseded</c>.</summary>
     public Entry Restamp(Version version) => this with { Version = version };

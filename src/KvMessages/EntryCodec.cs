@@ -4,9 +4,9 @@ using System.Runtime.Serialization;
 namespace KvMessages.Wire;
 
 /// <summary>
-/// An entry's stored form, without its key: 8 bytes of version, 1 byte of flags, 8 bytes of expiry and 8 bytes of tag
-/// if the flags say so, then the value. Numbers are big-endian, so stored forms sort by version. Only a lifted entry
-/// stores a tag; the <c>ETag</c> of any other is its first 8 bytes.
+/// An entry's stored form, without its key: 8 bytes of version, 1 byte of flags, 8 bytes of expiry, 8 bytes of tag and
+/// 18 bytes of intent if the flags say so, then the value. Numbers are big-endian, so stored forms sort by version.
+/// Only a lifted entry stores a tag; the <c>ETag</c> of any other is its first 8 bytes.
 /// </summary>
 public static class EntryCodec
 {
@@ -15,12 +15,13 @@ public static class EntryCodec
     private const byte PurgeFlags = 4 | TombstoneFlag;
     private const byte TagFlag = 8;
     private const byte PromiseFlags = 16 | TombstoneFlag;
+    private const byte IntentFlag = 32;
     private const int HeaderSize = sizeof(ulong) + 1;
 
     /// <summary>Length of the stored form, in bytes.</summary>
     public static int SizeOf(Entry entry) =>
         HeaderSize + (entry.ExpiresAt.HasValue ? sizeof(long) : 0) + (entry.IsLifted ? sizeof(ulong) : 0)
-        + entry.Value.Length;
+        + (entry.Intent is null ? 0 : Intent.Size) + entry.Value.Length;
 
     /// <summary>
     /// Writes the stored form to the start of <paramref name="destination"/>, which has room for <see cref="SizeOf"/>
@@ -44,6 +45,12 @@ public static class EntryCodec
             destination = destination[sizeof(ulong)..];
         }
 
+        if (entry.Intent is { } intent)
+        {
+            intent.Write(destination);
+            destination = destination[Intent.Size..];
+        }
+
         entry.Value.Span.CopyTo(destination);
     }
 
@@ -65,11 +72,14 @@ public static class EntryCodec
             throw new SerializationException($"a stored entry needs at least {HeaderSize} bytes, not {stored.Length}");
         var version = VersionOf(stored.Span);
         var (flags, body) = (stored.Span[sizeof(ulong)], stored[HeaderSize..]);
-        if ((flags & ~TagFlag) is not (0 or TombstoneFlag or ExpiresFlag))
+        if ((flags & ~TagFlag) is not (0 or TombstoneFlag or ExpiresFlag or IntentFlag or (IntentFlag | ExpiresFlag)))
             throw new SerializationException($"unknown flags 0x{flags:x2} in a stored entry");
         long? expiresAt = (flags & ExpiresFlag) == 0 ? null : (long)Take(ref body, "expiry");
         var tag = (flags & TagFlag) == 0 ? version : Checked(new Version(Take(ref body, "tag")), version);
-        var entry = (flags & TombstoneFlag) == 0 ? Entry.Put(key, tag, body, expiresAt) : Tombstone(key, tag, body);
+        var intent = (flags & IntentFlag) == 0 ? null : Intent.Read(body.Span);
+        var entry = (flags & TombstoneFlag) != 0 ? Tombstone(key, tag, body)
+            : intent is null ? Entry.Put(key, tag, body, expiresAt)
+            : Entry.Put(key, tag, body[Intent.Size..], expiresAt).Mark(intent);
         return tag == version ? entry : entry.Lift(version);
     }
 
@@ -87,14 +97,17 @@ public static class EntryCodec
             ? new Version(BinaryPrimitives.ReadUInt64BigEndian(stored))
             : Version.None;
 
-    private static byte FlagsOf(Entry entry) => (byte)((entry.IsLifted ? TagFlag : 0) | entry switch
+    private static byte FlagsOf(Entry entry) =>
+        (byte)(KindOf(entry) | (entry.IsLifted ? TagFlag : 0) | (entry.Intent is null ? 0 : IntentFlag));
+
+    private static byte KindOf(Entry entry) => entry switch
     {
         { IsPurge: true } => PurgeFlags,
         { IsPromise: true } => PromiseFlags,
         { IsTombstone: true } => TombstoneFlag,
         { ExpiresAt: not null } => ExpiresFlag,
         _ => 0,
-    });
+    };
 
     private static Version VersionOf(ReadOnlySpan<byte> stored) =>
         new(Checked(BinaryPrimitives.ReadUInt64BigEndian(stored)));

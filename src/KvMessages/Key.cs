@@ -15,6 +15,9 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
     /// <summary>Number of partitions that the hash space is cut into: the hash's top 8 bits.</summary>
     public const int Partitions = 256;
 
+    /// <summary>Longest key that a node stores: see <see cref="HiddenKeys"/>.</summary>
+    internal const int MaxStoredBytes = MaxBytes + HiddenKeys.ImageHeader;
+
     private static readonly UTF8Encoding Strict =
         new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
@@ -32,6 +35,9 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
 
     /// <summary>0 to <see cref="Partitions"/> - 1.</summary>
     public int Partition => (int)(Hash >> 56);
+
+    /// <summary>True for one of the <see cref="HiddenKeys"/>, which no client can name or see.</summary>
+    internal bool IsHidden => _utf8[0] == HiddenKeys.Marker;
 
     /// <summary>
     /// Checks and takes a key; on failure <paramref name="error"/> says what is wrong with it, for a person.
@@ -70,9 +76,12 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
 
     /// <summary>Takes a key that was checked before it was stored or sent; copies the bytes.</summary>
     /// <exception cref="ArgumentException">The length is out of range.</exception>
-    public static Key FromUtf8(ReadOnlySpan<byte> utf8) => utf8.Length is > 0 and <= MaxBytes
+    public static Key FromUtf8(ReadOnlySpan<byte> utf8) => HasValidLength(utf8)
         ? new Key(utf8.ToArray())
         : throw new ArgumentException($"a key needs 1 to {MaxBytes} bytes, not {utf8.Length}", nameof(utf8));
+
+    internal static bool HasValidLength(ReadOnlySpan<byte> utf8) =>
+        utf8.Length > 0 && utf8.Length <= (utf8[0] == HiddenKeys.Marker ? MaxStoredBytes : MaxBytes);
 
     /// <summary>The <see cref="Partition"/> of a key that is not worth an object.</summary>
     internal static int PartitionOf(ReadOnlySpan<byte> utf8) => (int)(XxHash64.Hash(utf8) >> 56);
@@ -86,5 +95,5 @@ public sealed class Key : IEquatable<Key>, IComparable<Key>
 
     public int CompareTo(Key? other) => other is null ? 1 : _utf8.AsSpan().SequenceCompareTo(other._utf8);
 
-    public override string ToString() => Encoding.UTF8.GetString(_utf8);
+    public override string ToString() => IsHidden ? HiddenKeys.NameOf(this) : Encoding.UTF8.GetString(_utf8);
 }

@@ -35,6 +35,12 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     /// </summary>
     internal StampWindow? Window { get; init; }
 
+    /// <summary>
+    /// The request is a step of a transaction, or of a request that has met one, and waits for no outcome. A read gets
+    /// <see cref="Stored"/>, and so does a write whose condition or sum an intent has kept from being judged.
+    /// </summary>
+    internal bool IsStep { get; init; }
+
     internal bool NeedsBallot => this is AddEntity || Condition is not null;
 
     internal bool MayHave(Version version) => Window is not { } window || window.Contains(version);

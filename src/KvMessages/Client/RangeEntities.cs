@@ -30,4 +30,10 @@ public sealed record ListingPage(bool AfterStart, bool KeysOnly)
     internal FolderRule? Folders { get; init; }
 
     internal bool WantsSizes { get; init; }
+
+    /// <summary>
+    /// The view through which to list, without <see cref="Folders"/>; null = none. <see cref="ViewClosed"/> or
+    /// <see cref="OutsideView"/> may take the place of any chunk.
+    /// </summary>
+    internal Version? View { get; init; }
 }

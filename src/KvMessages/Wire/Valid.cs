@@ -8,9 +8,9 @@ internal static class Valid
 {
     public static Key Key(ReadOnlySpan<byte> utf8)
     {
-        if (utf8.Length is 0 or > KvMessages.Key.MaxBytes)
+        if (!KvMessages.Key.HasValidLength(utf8))
             throw new SerializationException($"a key needs 1 to {KvMessages.Key.MaxBytes} bytes, not {utf8.Length}");
-        return Utf8.IsValid(utf8)
+        return utf8[0] == HiddenKeys.Marker || Utf8.IsValid(utf8)
             ? KvMessages.Key.FromUtf8(utf8)
             : throw new SerializationException("a key is not valid UTF-8");
     }

@@ -17,4 +17,7 @@ internal enum RingLevel
 
     /// <summary>Nodes have zones in the ring. Applying zones asks for it.</summary>
     Zones,
+
+    /// <summary>Entries carry intents, and tables hold hidden keys. The first transaction that writes asks.</summary>
+    Transactions,
 }
