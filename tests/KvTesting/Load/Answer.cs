@@ -16,6 +16,12 @@ public sealed record Answer(HttpStatusCode? Status, string Body, string? Failure
 
     public bool IsSuccess => (int?)Status is >= 200 and < 300;
 
+    /// <summary>The ring has not served the request this time, which a fault or a busy machine explains.</summary>
+    public bool IsUnserved => (int?)Status is null or 503 or 504;
+
+    /// <summary>Whether a conditional write or a transaction may apply, although it is not acknowledged.</summary>
+    public bool IsUnknown => Status is null || Body.Contains("\"outcome\":\"unknown\"", StringComparison.Ordinal);
+
     /// <summary>The header with which a write applies only to the value of this answer.</summary>
     public string IfMatch => Version is { } tag
         ? $"If-Match: \"{tag:x16}\""

@@ -62,7 +62,7 @@ public sealed class CounterLoad : IAsyncDisposable
 
     /// <summary>How the writes have ended.</summary>
     public override string ToString() => string.Join(", ", _increments.Values
-        .CountBy(one => $"{(int?)one.Answer.Status ?? 0:000}{(one.IsUnknown ? " unknown" : "")}")
+        .CountBy(one => $"{(int?)one.Answer.Status ?? 0:000}{(one.Answer.IsUnknown ? " unknown" : "")}")
         .OrderBy(group => group.Key, StringComparer.Ordinal)
         .Select(group => $"{group.Key}: {group.Value}"));
 
@@ -115,9 +115,6 @@ public sealed class CounterLoad : IAsyncDisposable
     /// <param name="Base">The value that it has read; null = none.</param>
     private sealed record Increment(string? Base, Answer Answer)
     {
-        public bool IsRefused => !Answer.IsSuccess && !IsUnknown;
-
-        public bool IsUnknown =>
-            Answer.Status is null || Answer.Body.Contains("\"outcome\":\"unknown\"", StringComparison.Ordinal);
+        public bool IsRefused => !Answer.IsSuccess && !Answer.IsUnknown;
     }
 }

@@ -2,6 +2,8 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace KvTesting.Load;
 
@@ -32,19 +34,21 @@ public sealed class KvClient(
     public Task<Answer> Poll(string key, ulong? seen, int wait = 30_000) =>
         Send(HttpMethod.Get, key, $"seen={(seen is null ? "none" : $"{seen:x16}")}&wait={wait}", null, route: "watch");
 
-    public void Dispose() => _http.Dispose();
+    /// <param name="operations">Objects with the members of the JSON. A <c>byte[]</c> becomes Base64.</param>
+    public Task<Answer> Transact(params IEnumerable<object> operations) => Call(
+        HttpMethod.Post, "/v0/transaction",
+        new StringContent(JsonSerializer.Serialize(new { operations }), Encoding.UTF8, "application/json"));
 
-    private async Task<Answer> Send(
-        HttpMethod method, string key, string quorum, string? value, string? condition = null, string route = "entity")
+    /// <summary>Any other request.</summary>
+    /// <param name="target">The path and the query.</param>
+    /// <param name="condition">A header line, as <c>If-Match: *</c>.</param>
+    public async Task<Answer> Call(HttpMethod method, string target, HttpContent? body = null, string? condition = null)
     {
         var clock = Stopwatch.StartNew();
         try
         {
-            var uri =
-                new Uri(node, $"/v0/{route}?id={Uri.EscapeDataString(key)}{(quorum.Length == 0 ? "" : "&" + quorum)}");
-            using var request = new HttpRequestMessage(method, uri);
-            if (value is not null)
-                request.Content = new ByteArrayContent(Encoding.UTF8.GetBytes(value));
+            using var request = new HttpRequestMessage(method, new Uri(node, target));
+            request.Content = body;
             if (condition?.Split(": ") is [var header, var tags])
                 request.Headers.Add(header, tags);
             using var response = await _http.SendAsync(request);
@@ -64,5 +68,36 @@ public sealed class KvClient(
         {
             return new Answer(null, "", failure.Message, clock.Elapsed);
         }
+    }
+
+    /// <summary>The entries of all pages of a listing, with their values. A page that fails is asked again.</summary>
+    /// <param name="parameters">More of the query, as <c>view=1a1fc30134807e32</c>.</param>
+    public async Task<List<JsonNode>> List(string prefix, string parameters = "")
+    {
+        var entries = new List<JsonNode>();
+        var query = $"prefix={Uri.EscapeDataString(prefix)}&values=1&limit=1000{More(parameters)}";
+        for (string? after = ""; after is not null;)
+        {
+            var target = $"/v0/keys?{query}&after={Uri.EscapeDataString(after)}";
+            var answer = await Eventually.Holds(
+                () => Call(HttpMethod.Get, target), get => !get.IsUnserved, $"GET {target}", Eventually.Patience);
+            Assert.True(answer.IsSuccess, $"{answer}");
+            var page = JsonNode.Parse(answer.Body)!;
+            entries.AddRange(page["entries"]!.AsArray().Select(entry => entry!));
+            after = (string?)page["next"];
+        }
+
+        return entries;
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    private static string More(string parameters) => parameters.Length == 0 ? "" : $"&{parameters}";
+
+    private Task<Answer> Send(
+        HttpMethod method, string key, string quorum, string? value, string? condition = null, string route = "entity")
+    {
+        var body = value is null ? null : new ByteArrayContent(Encoding.UTF8.GetBytes(value));
+        return Call(method, $"/v0/{route}?id={Uri.EscapeDataString(key)}{More(quorum)}", body, condition);
     }
 }
