@@ -22,7 +22,9 @@ internal sealed class KeyAnswers(Key key, HashRing ring, int from)
     private Entry? Newest => _replies.OfType<Held>().Select(held => held.Entry).Aggregate((Entry?)null, Entry.Merge);
 
     /// <param name="position">On the preference list.</param>
-    public void Add(int position, ReplicaReply reply) => _replies[position] ??= reply;
+    /// <remarks>An intent is left out: it changes nothing yet, but makes a tombstone look expired in 1970.</remarks>
+    public void Add(int position, ReplicaReply reply) =>
+        _replies[position] ??= reply is Held { Entry: { } entry } ? new Held(entry.Unmark()) : reply;
 
     /// <summary>Marks all nodes that have not replied as failed.</summary>
     public void GiveUp(string reason)

@@ -32,6 +32,8 @@ internal sealed record ProvisionalSpan(long From, long To, long Shift, Provision
     /// <summary>The entry as it would be if the node had known the time.</summary>
     public Entry Timed(Entry entry)
     {
+        if (entry.Intent is { } intent)
+            return Timed(entry.Unmark()).Mark(intent);
         var first = entry.ExpiresAt is { } expiry
             ? Entry.Put(entry.Key, entry.Tag, entry.Value, Math.Min(expiry, long.MaxValue - Lag) + Lag)
             : entry;

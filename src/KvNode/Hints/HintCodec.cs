@@ -65,7 +65,7 @@ internal static class HintCodec
         if (BinaryPrimitives.ReadUInt32BigEndian(record.Span[ChecksumAt..]) != ChecksumOf(body.Span))
             return null;
         var keyLength = BinaryPrimitives.ReadUInt16BigEndian(body.Span[(sizeof(long) + sizeof(ushort))..]);
-        if (keyLength is 0 or > Key.MaxBytes || FixedSize + keyLength > body.Length)
+        if (FixedSize + keyLength > body.Length || !Key.HasValidLength(body.Span.Slice(FixedSize, keyLength)))
             return null;
         try
         {

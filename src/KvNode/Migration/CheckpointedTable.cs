@@ -20,6 +20,8 @@ internal sealed class CheckpointedTable(IEntryTable table, IReadOnlyList<FlushMa
 
     public bool KeepsTags => table.KeepsTags;
 
+    public bool KeepsIntents => table.KeepsIntents;
+
     public IEntryReader OpenReader() => table.OpenReader();
 
     public IEntryReader OpenMainReader() => table.OpenMainReader();

@@ -8,6 +8,7 @@ public sealed class EntryCodecTests
     private static readonly Key Key = Key.Of("key");
     private static readonly Version Version = new(0x0102030405060708);
     private static readonly Version Ballot = new(0x1112131415161718);
+    private static readonly Intent Intent = new(Slot: 0x2122, Id: new Version(0x31), Age: new Version(0x41));
 
     [Fact]
     public void A_value_is_version_flags_value() => AssertForm("0102030405060708 00 CAFE",
@@ -36,6 +37,16 @@ public sealed class EntryCodecTests
     [Fact]
     public void A_lifted_tombstone_has_a_tag() =>
         AssertForm("1112131415161718 09 0102030405060708", Entry.Tombstone(Key, Version).Lift(Ballot));
+
+    [Fact]
+    public void An_intent_stands_between_the_tag_and_the_value() =>
+        AssertForm("1112131415161718 28 0102030405060708 2122 0000000000000031 0000000000000041 CAFE",
+            Entry.Put(Key, Version, new byte[] { 0xCA, 0xFE }).Mark(Intent).Lift(Ballot));
+
+    [Fact]
+    public void A_marked_tombstone_is_stored_as_an_expired_value() =>
+        AssertForm("0102030405060708 22 0000000000000000 2122 0000000000000031 0000000000000041",
+            Entry.Tombstone(Key, Version).Mark(Intent));
 
     [Fact]
     public void A_promise_is_read_only_from_a_journal()
@@ -77,6 +88,8 @@ public sealed class EntryCodecTests
     [InlineData("0000000000000002 08 0000000000000002",
         "an entry's tag 0000000000000002 is not between 0 and its version 0000000000000002")]
     [InlineData("0000000000000002 0D 0000000000000001", "unknown flags 0x0d in a stored entry")]
+    [InlineData("0102030405060708 20 2122 0000000000000031", "a stored entry's intent has 10 of 18 bytes")]
+    [InlineData("0102030405060708 21 2122 0000000000000031 0000000000000041", "unknown flags 0x21 in a stored entry")]
     [InlineData("0102030405060708 80", "unknown flags 0x80 in a stored entry")]
     public void Bytes_that_are_no_stored_form_are_refused(string hex, string error) =>
         Assert.Equal(error, Assert.Throws<SerializationException>(() => EntryCodec.Read(Key, Bytes(hex))).Message);
@@ -90,6 +103,7 @@ public sealed class EntryCodecTests
         Assert.Equal(Bytes(hex), EntryCodec.ToBytes(entry));
         Assert.Equal(entry, EntryCodec.Read(Key, Bytes(hex)));
         Assert.Equal(entry.Tag, EntryCodec.Read(Key, Bytes(hex)).Tag);
+        Assert.Equal(entry.Intent, EntryCodec.Read(Key, Bytes(hex)).Intent);
     }
 
     private static byte[] Bytes(string hex) => Convert.FromHexString(hex.Replace(" ", "", StringComparison.Ordinal));

@@ -103,6 +103,8 @@ internal static class Samples
         ["Promised"] = new Promised(Expiring.Lift(Ballot), [Version, Ballot], MayHaveForgotten: true),
         ["Promised.nothing"] = new Promised(null, [], MayHaveForgotten: false),
         ["WriteReplica.lifted"] = new WriteReplica(Tombstone.Lift(Ballot), IsWriteBack: true) { MustHold = true },
+        ["WriteReplica.marked"] = new WriteReplica(Value.Mark(new Intent(0x0102, new Version(4), new Version(3)))),
+        ["ReadReplica.slot"] = new ReadReplica(HiddenKeys.Slot(0x0102)),
         ["ReadReplica.of-version"] = new ReadReplica(Key) { IsOfVersion = true },
         ["ReadReplica.awaits-promise"] = new ReadReplica(Key) { AwaitsPromise = true },
         ["ReadRoots.awaits-promises"] = new ReadRoots([7]) { AwaitsPromises = true },
@@ -197,7 +199,9 @@ internal static class Samples
     /// <summary>Equality that looks into lists, which a record compares by reference, and at tags.</summary>
     public static void AssertSame(object expected, object actual)
     {
-        Assert.Equal(EntriesOf(expected).Select(entry => entry.Tag), EntriesOf(actual).Select(entry => entry.Tag));
+        Assert.Equal(
+            EntriesOf(expected).Select(entry => (entry.Tag, entry.Intent)),
+            EntriesOf(actual).Select(entry => (entry.Tag, entry.Intent)));
         Assert.Equal((expected as ReplicaFailed)?.Kind, (actual as ReplicaFailed)?.Kind);
         if (expected is Promised promised)
         {

@@ -16,6 +16,7 @@ public sealed class KeyAnswersTests
     private static readonly Entry Newer = Entry.Put(Key, Version.Of(6_000, 0, 0), new byte[4], expiresAt: Now + 1);
     private static readonly Entry Expired = Entry.Put(Key, Version.Of(6_000, 0, 0), new byte[4], expiresAt: Now);
     private static readonly Entry Deletion = Entry.Tombstone(Key, Version.Of(7_000, 0, 0));
+    private static readonly Intent Intent = new(Slot: 1, Old.Version, Old.Version);
 
     public static TheoryData<string, object?[]> Table => new()
     {
@@ -24,6 +25,7 @@ public sealed class KeyAnswersTests
         { "value 3 old, value 4 new*", [Old, Newer] },
         { "none, expired 4 new*", [null, Expired] },
         { "tombstone deleted*, value 4 new", [Deletion, Newer] },
+        { "tombstone deleted*, value 4 new", [Deletion.Mark(Intent), Newer.Mark(Intent)] },
         { "unknown (disk full), value 3 old*", ["disk full", Old] },
         { "unknown (it is down), unknown (disk full)", [new NotAsked("it is down"), "disk full"] },
         { "unknown (no answer), none*", ["no answer", null] },

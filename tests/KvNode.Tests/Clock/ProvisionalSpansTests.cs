@@ -21,6 +21,22 @@ public sealed class ProvisionalSpansTests
         Assert.Equal(61_501, spans.End);
     }
 
+    [Fact]
+    public void A_marked_entry_keeps_its_intent_and_a_marked_tombstone_gets_no_later_expiry()
+    {
+        var span = new ProvisionalSpan(1_001, 1_501, Shift: 60_000, ProvisionalStage.Settled) { Lag = 7 };
+        var (key, version) = (Key.Of("k"), Version.Of(1_200, 1, Node));
+        var intent = new Intent(Slot: 1, new Version(6), new Version(5));
+
+        var value = span.Timed(Entry.Put(key, version, new byte[1], expiresAt: 100).Mark(intent));
+        var absent = span.Timed(Entry.Tombstone(key, version).Mark(intent));
+
+        Assert.Equal(Entry.Put(key, span.Timed(version), new byte[1], expiresAt: 107), value);
+        Assert.Equal(Entry.Tombstone(key, span.Timed(version)), absent.Unmark());
+        Assert.Equal(intent, value.Intent);
+        Assert.Equal(intent, absent.Intent);
+    }
+
     [Theory]
     [InlineData(1_000, 1, Node)]
     [InlineData(1_501, 1, Node)]

@@ -45,6 +45,18 @@ public class HintCodecTests
     }
 
     [Fact]
+    public void A_hint_keeps_an_intent_and_the_longest_hidden_key()
+    {
+        var (hint, intent) = (HintOf("longest key"), new Intent(Slot: 1, new Version(6), new Version(5)));
+        var image = Entry.Tombstone(HiddenKeys.Image(new Version(3), hint.Entry.Key), new Version(7));
+
+        Assert.Equal(intent, RoundTrip(hint.Entry.Mark(intent))?.Intent);
+        Assert.Equal(image, RoundTrip(image));
+
+        Entry? RoundTrip(Entry entry) => HintCodec.Read(HintCodec.ToBytes(hint with { Entry = entry }))?.Entry;
+    }
+
+    [Fact]
     public void Zeros_and_lengths_beyond_the_longest_record_are_no_records()
     {
         Assert.Equal(0, HintCodec.LengthIn(new byte[HintCodec.HeaderSize], int.MaxValue));

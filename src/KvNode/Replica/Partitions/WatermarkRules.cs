@@ -31,8 +31,11 @@ internal static class WatermarkRules
             _ => version < watermark.Cutoff ? new Superseded(watermark.Cutoff, MayHaveBeenShown: true) : null,
         };
 
-    /// <summary>A read may go on only with a tombstone, or with a value that may have expired.</summary>
-    private static ReplicaReply OfDeleted(Entry entry) => entry.IsTombstone || entry.ExpiresAt is not null
-        ? new Journaled(entry.Version)
-        : new ReplicaFailed("the key was deleted after this value was written");
+    /// <summary>
+    /// A read may go on only with a tombstone, or with a value that may have expired. An intent may stand for a value.
+    /// </summary>
+    private static ReplicaReply OfDeleted(Entry entry) =>
+        entry.IsTombstone || entry is { ExpiresAt: not null, Intent: null }
+            ? new Journaled(entry.Version)
+            : new ReplicaFailed("the key was deleted after this value was written");
 }

@@ -14,6 +14,8 @@ internal sealed class BufferedTable(IEntryTable table, Func<Buffers> buffers) : 
 
     public bool KeepsTags => table.KeepsTags;
 
+    public bool KeepsIntents => table.KeepsIntents;
+
     public IEntryReader OpenReader() => new BufferedReader(buffers, table.OpenReader());
 
     public IEntryReader OpenScanner() => new BufferedReader(buffers, table.OpenScanner());

@@ -87,7 +87,7 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
             Column([.. branches.Select(branch => branch.Row)], NpgsqlDbType.Bytea));
     }
 
-    /// <remarks>No UTF-8 contains the byte 0xFF, so that sorts after every key.</remarks>
+    /// <remarks>No key begins with the byte 0xFF, not even a hidden one, so that sorts after them all.</remarks>
     public IReadOnlyList<EntryStamp> List(DigestRange range, int limit) => Select(
         "place > $1 AND place < $2 ORDER BY place LIMIT $3",
         Value(PlaceOf(range.First, range.After is { } after ? after.Utf8.Span : [])),

@@ -50,6 +50,8 @@ public sealed class PostgresEntryTable : IEntryTable
 
     public bool KeepsTags => true;
 
+    public bool KeepsIntents => true;
+
     public IEntryReader OpenReader() => new PostgresEntryReader(_settings);
 
     public IEntryWriter OpenWriter()

@@ -12,6 +12,9 @@ internal static class PostgresSchema
     /// <summary>The same tables, but rows may be lifted entries, and the journal may hold promises.</summary>
     private const string TaggedFormat = "2";
 
+    /// <summary>The same tables again, but entries may have intents, and keys may be hidden ones.</summary>
+    private const string IntentFormat = "3";
+
     private const int OldestServer = 11;
 
     private static readonly string[] Statements =
@@ -54,23 +57,22 @@ internal static class PostgresSchema
             Create(session, schema);
         else if (found != "3")
             throw new EntryTableException($"{session.Place} has conflicting or missing tables: use another schema");
-        if (session.Text("SELECT value FROM meta WHERE name = 'format'") is var format and not (Format or TaggedFormat))
+        var format = session.Text("SELECT value FROM meta WHERE name = 'format'");
+        if (format is not (Format or TaggedFormat or IntentFormat))
         {
             throw new EntryTableException(
-                $"{session.Place} has format '{format}', but this release supports only formats {Format} and "
-                + $"{TaggedFormat}");
+                $"{session.Place} has format '{format}', but this release supports only formats {Format} to "
+                + IntentFormat);
         }
     }
 
     /// <summary>Durably closes the schema to the releases that would take a lifted entry for damage.</summary>
     /// <exception cref="EntryTableException">The schema may still have its earlier format.</exception>
-    public static void AllowTags(PostgresTableSettings settings)
-    {
-        using var session = PostgresSession.ToWrite(settings);
-        using var command = session.Command(
-            $"UPDATE meta SET value = '{TaggedFormat}' WHERE name = 'format' AND value = '{Format}'");
-        PostgresFailure.Wrap(session.Place, command.ExecuteNonQuery);
-    }
+    public static void AllowTags(PostgresTableSettings settings) => Raise(settings, TaggedFormat);
+
+    /// <summary>Likewise for intents and hidden keys. It allows tags too.</summary>
+    /// <exception cref="EntryTableException">The schema may still have its earlier format.</exception>
+    public static void AllowIntents(PostgresTableSettings settings) => Raise(settings, IntentFormat);
 
     public static string ReadId(PostgresSession session) =>
         session.Text("SELECT value FROM meta WHERE name = 'id'")
@@ -96,6 +98,15 @@ internal static class PostgresSchema
             """);
         using var rows = command.ExecuteReader();
         return rows.Read() ? new TableSize(rows.GetInt64(0), rows.GetInt64(1)) : TableSize.Unknown;
+    }
+
+    /// <summary>Changes no table, so open connections and their prepared statements go on.</summary>
+    private static void Raise(PostgresTableSettings settings, string format)
+    {
+        using var session = PostgresSession.ToWrite(settings);
+        using var command = session.Command(
+            $"UPDATE meta SET value = '{format}' WHERE name = 'format' AND value < '{format}'");
+        PostgresFailure.Wrap(session.Place, command.ExecuteNonQuery);
     }
 
     private static void Create(PostgresSession session, string schema)

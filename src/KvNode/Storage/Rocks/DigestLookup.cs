@@ -15,7 +15,9 @@ internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
     private const int Batch = 64;
 
     private readonly ReadOptions _options = new();
-    private readonly byte[] _bytes = GC.AllocateArray<byte>(Batch * (IndexRows.PrefixSize + Key.MaxBytes), true);
+    private readonly byte[] _bytes =
+        GC.AllocateArray<byte>(Batch * (IndexRows.PrefixSize + Key.MaxStoredBytes), pinned: true);
+
     private readonly nint[] _values = GC.AllocateArray<nint>(Batch, pinned: true);
     private readonly nint[] _keys = new nint[Batch];
     private readonly nuint[] _lengths = new nuint[Batch];

@@ -89,7 +89,7 @@ internal sealed class RocksCursor : ISeekingCursor
         {
             _rows.Next();
             var key = _rows.Valid() ? _rows.GetKeySpan() : default;
-            var found = IsWithin(key) ? EntryCodec.VersionOfTombstone(_rows.GetValueSpan()) : Version.None;
+            var found = MayPass(key) ? EntryCodec.VersionOfTombstone(_rows.GetValueSpan()) : Version.None;
             if (found == Version.None)
             {
                 _position = Position.AtRow;
@@ -116,8 +116,9 @@ internal sealed class RocksCursor : ISeekingCursor
         _database.Leave();
     }
 
-    private bool IsWithin(ReadOnlySpan<byte> key) =>
-        key.Length is > 0 and <= Key.MaxBytes && (_end is null || key.SequenceCompareTo(_end.Utf8.Span) < 0);
+    private bool MayPass(ReadOnlySpan<byte> key) =>
+        key is { Length: <= Key.MaxBytes } and [not HiddenKeys.Marker, ..]
+        && (_end is null || key.SequenceCompareTo(_end.Utf8.Span) < 0);
 
     /// <returns>False at the end.</returns>
     private bool TryMove()

@@ -15,7 +15,7 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
 
     private readonly IndexRows _branches = new(database, 'b');
     private readonly IndexRows _digests = new(database, Kind);
-    private readonly byte[] _key = new byte[IndexRows.PrefixSize + Key.MaxBytes];
+    private readonly byte[] _key = new byte[IndexRows.PrefixSize + Key.MaxStoredBytes];
     private DigestLookup? _lookup;
 
     /// <summary>Small, because the journal's writes wait while a batch is written.</summary>

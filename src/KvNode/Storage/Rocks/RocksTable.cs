@@ -101,6 +101,8 @@ internal sealed class RocksTable : IDirectTable
 
     public bool KeepsTags => true;
 
+    public bool KeepsIntents => true;
+
     public void ForgetLost() => _meta.ForgetLost();
 
     public void Reclaim(CancellationToken stop) => _blobs.CollectAll(rewritesAll: true, stop);

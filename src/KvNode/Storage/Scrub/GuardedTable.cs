@@ -22,6 +22,8 @@ internal sealed class GuardedTable(IEntryTable table, KnownDamage damage) : IEnt
 
     public bool KeepsTags => table.KeepsTags;
 
+    public bool KeepsIntents => table.KeepsIntents;
+
     public IEntryReader OpenReader() => new GuardedReader(table.OpenReader(), damage, Place);
 
     public IEntryReader OpenMainReader() => new GuardedReader(table.OpenMainReader(), damage, Place);

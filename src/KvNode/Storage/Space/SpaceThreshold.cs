@@ -1,3 +1,4 @@
+using KvMessages;
 using KvMessages.Repair;
 using KvMessages.Replica;
 
@@ -17,7 +18,8 @@ internal sealed record SpaceThreshold(long Bytes)
 
     public static bool Admits(SpaceLevel level, ReplicaRequest request) => level == SpaceLevel.Enough || request switch
     {
-        WriteReplica { Entry.IsTombstone: true } or RepairReplica { Entry.IsTombstone: true } => true,
+        WriteReplica write when IsVital(write.Entry) => true,
+        RepairReplica repair when IsVital(repair.Entry) => true,
         // A read or a ballot waits for it. Hints are write-backs too, but name their ring.
         WriteReplica { IsWriteBack: true, RingId: 0 } => level == SpaceLevel.Low,
         WriteReplica or RepairReplica => false,
@@ -34,6 +36,14 @@ internal sealed record SpaceThreshold(long Bytes)
 
     /// <summary>A disk with plenty of room is spared the file.</summary>
     public bool NeedsBallast(long free) => free / 4 < Bytes;
+
+    /// <summary>
+    /// A read of a marked key may have to reopen a slot, and a snapshot has to open and close a view. Both entries are
+    /// tiny, and their keys are few.
+    /// </summary>
+    private static bool IsVital(Entry entry) =>
+        entry.IsTombstone || entry.Key.Equals(HiddenKeys.Views)
+        || (HiddenKeys.IsSlot(entry.Key) && entry.Value.IsEmpty);
 }
 
 internal enum SpaceLevel

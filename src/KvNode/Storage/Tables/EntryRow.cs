@@ -26,7 +26,7 @@ internal static class EntryRow
     }
 
     /// <exception cref="EntryDamagedException">The bytes are not a valid key.</exception>
-    public static Key ReadKey(string place, ReadOnlySpan<byte> utf8) => utf8.Length is > 0 and <= Key.MaxBytes
+    public static Key ReadKey(string place, ReadOnlySpan<byte> utf8) => Key.HasValidLength(utf8)
         ? Key.FromUtf8(utf8)
         : throw new EntryDamagedException(null, $"{place} has a damaged row: its key has {utf8.Length} bytes");
 

@@ -45,6 +45,19 @@ public interface IEntryTable : IDisposable
     /// </summary>
     bool KeepsTags => false;
 
+    /// <summary>
+    /// Whether the table keeps what transactions store, which they need on every node of the ring. It must then have
+    /// <see cref="KeepsTags"/> too, and:
+    /// <list type="bullet">
+    /// <item>store the bytes of <see cref="KvMessages.Wire.EntryCodec"/>, and read every entry from them, also for
+    /// <see cref="IEntryReader.Expired"/>. No public property of an entry shows a transaction's intent;</item>
+    /// <item>store and order keys as the bytes of <see cref="KvMessages.Key.Utf8"/>, never as text. Those of
+    /// transactions begin with 0xFE, which is not UTF-8, and have up to 1,034 bytes;</item>
+    /// <item>treat an expiry of 0 as a time, and never remove an expired row by itself.</item>
+    /// </list>
+    /// </summary>
+    bool KeepsIntents => false;
+
     IEntryReader OpenReader();
 
     /// <summary>Opens the reader that serves most lookups and has the largest cache. One is open at a time.</summary>

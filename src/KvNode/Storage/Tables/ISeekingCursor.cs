@@ -8,7 +8,10 @@ internal interface ISeekingCursor : IEntryCursor
     /// <summary>Goes on with the first row at or above a key, which is not below any row that was read.</summary>
     void Seek(Key key);
 
-    /// <summary>Passes tombstones that come next: any number of them, also none.</summary>
+    /// <summary>
+    /// Passes tombstones that come next: any number of them, also none. It passes none of the
+    /// <see cref="HiddenKeys"/>, since a client's range ends at the first of those.
+    /// </summary>
     /// <param name="partitions">Gets the partition of each.</param>
     /// <returns>How many were passed, and the last of them.</returns>
     (int Count, Entry? Last) PassTombstones(int most, PartitionSet partitions) => (0, null);

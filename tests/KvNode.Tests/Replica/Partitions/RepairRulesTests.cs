@@ -26,6 +26,10 @@ public sealed class RepairRulesTests : PartitionTest
         { new WriteReplica(Value(19), IsWriteBack: true), 5, BelowCutoff, Value(5) },
         { WriteBack(9), 0, new ReplicaFailed("the key was deleted after this value was written"), null },
         { WriteBack(9) with { Entry = Entry.Tombstone(Key, V(9)) }, 0, new Journaled(V(9)), null },
+        {
+            WriteBack(9) with { Entry = Entry.Tombstone(Key, V(9)).Mark(new Intent(Slot: 1, V(8), V(7))) }, 0,
+            new ReplicaFailed("the key was deleted after this value was written"), null
+        },
         { WriteBack(9), 5, new Journaled(V(9)), Value(9) },
         { WriteBack(10), 0, new Journaled(V(10)), Value(10) },
         { new RepairReplica(Value(9), V(10)), 0, new Journaled(V(9)), Value(9) },

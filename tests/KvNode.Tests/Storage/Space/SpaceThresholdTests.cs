@@ -30,6 +30,20 @@ public sealed class SpaceThresholdTests
     }
 
     [Fact]
+    public void Open_slots_and_the_list_of_views_never_stop_but_commits_and_images_do()
+    {
+        var (slot, image) = (HiddenKeys.Slot(3), HiddenKeys.Image(Value.Version, Value.Key));
+
+        Assert.Equal(SpaceLevel.Critical, LastLevelForAll(Entry.Put(slot, Value.Version, Array.Empty<byte>())));
+        Assert.Equal(SpaceLevel.Critical, LastLevelForAll(Entry.Put(HiddenKeys.Views, Value.Version, Value.Value)));
+        Assert.Equal(SpaceLevel.Enough, LastLevelForAll(Entry.Put(slot, Value.Version, Value.Value)));
+        Assert.Equal(SpaceLevel.Enough, LastLevelForAll(Entry.Put(image, Value.Version, Array.Empty<byte>())));
+
+        static SpaceLevel LastLevelForAll(Entry entry) =>
+            Arrivals(entry).Append(new WriteReplica(entry, IsWriteBack: true)).Min(LastLevelFor);
+    }
+
+    [Fact]
     public void Values_resume_only_somewhat_above_the_threshold_which_is_at_most_half_the_disk()
     {
         var threshold = SpaceThreshold.Of(configured: 5000, diskSize: 3200);
