@@ -16,6 +16,9 @@ public sealed class WatchCopy
 
     public bool IsSynced { get; private set; }
 
+    /// <summary>Every key that an event has put, even if it was deleted later.</summary>
+    public IReadOnlyCollection<string> SeenKeys => _versions.Keys;
+
     public void Apply(SseItem<string> item)
     {
         var data = JsonNode.Parse(item.Data)!;

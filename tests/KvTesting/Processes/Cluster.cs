@@ -29,7 +29,9 @@ public sealed class Cluster : IDisposable
     /// <summary>Null unless <see cref="RingOptions.IsSecure"/>.</summary>
     public TestSecureFolder? Secure { get; }
 
-    public string Peers => string.Join(',', Nodes.Select(node => node.Address));
+    public IEnumerable<Node> Founders => Nodes.SkipLast(_options.Joiners);
+
+    public string Peers => string.Join(',', Founders.Select(node => node.Address));
 
     /// <summary>What all the nodes said, for the message of a failing test.</summary>
     public string Output => string.Join('\n', Nodes.Select(node => $"--- {node.Name}\n{node.Process.Output}"));
@@ -52,7 +54,13 @@ public sealed class Cluster : IDisposable
         return Task.WhenAll(Nodes.Select(node => node.WaitUntilReady()));
     }
 
-    public void Launch(Node node, params string[] more) => node.Launch(Peers, [.. ArgumentsOf(node), .. more]);
+    public void Launch(Node node, params string[] more)
+    {
+        if (Nodes.TakeLast(_options.Joiners).Contains(node))
+            node.Launch("", [.. ArgumentsOf(node), "--join", Peers, .. more]);
+        else
+            node.Launch(Peers, [.. ArgumentsOf(node), .. more]);
+    }
 
     public async Task<TimeSpan> Restart(Node node)
     {

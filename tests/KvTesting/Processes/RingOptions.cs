@@ -10,6 +10,9 @@ public sealed record RingOptions
 {
     public int Nodes { get; init; } = 5;
 
+    /// <summary>The last so many nodes are no founders: they join the ring when they are launched.</summary>
+    public int Joiners { get; init; }
+
     /// <summary>Null leaves the node's default, a copy on every node.</summary>
     public int? Copies { get; init; } = 3;
 
