@@ -14,7 +14,7 @@ using KvBench.Watches;
 
 namespace KvBench;
 
-/// <summary>The command lines of all benchmarks but the comparison.</summary>
+/// <summary>The command lines of all benchmarks but the comparisons with etcd.</summary>
 internal static class Subcommands
 {
     public static IEnumerable<Command> All =>

@@ -6,5 +6,16 @@ internal sealed record Answer(string? Failure, bool IsRefusal = false)
 {
     public static readonly Answer Success = new(Failure: null);
 
+    /// <summary>A condition of <see cref="WriteAccounts"/> is false.</summary>
+    public static readonly Answer Conflict = new("an account has changed");
+
+    public static readonly Answer NoAccount = new("an account is missing");
+
     public bool IsSuccess => Failure is null;
+
+    /// <summary>What <see cref="ReadAccounts"/> has found, in the order of its keys.</summary>
+    public IReadOnlyList<Account> Accounts { get; init; } = [];
+
+    /// <summary>How many attempts before this answer ended in a <see cref="Conflict"/>.</summary>
+    public int Conflicts { get; init; }
 }

@@ -12,6 +12,10 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
     private static readonly MessageParser<PutReply> PutReplies = PutReply.Parser.WithDiscardUnknownFields(true);
     private static readonly MessageParser<RangeReply> RangeReplies = RangeReply.Parser.WithDiscardUnknownFields(true);
     private static readonly MessageParser<TxnReply> TxnReplies = TxnReply.Parser.WithDiscardUnknownFields(true);
+    private static readonly MessageParser<RangeEntry> RangeEntries = RangeEntry.Parser.WithDiscardUnknownFields(true);
+
+    private static readonly MessageParser<ReadingTxnReply> ReadingTxnReplies =
+        ReadingTxnReply.Parser.WithDiscardUnknownFields(true);
 
     private readonly GrpcCall _call = new();
 
@@ -22,10 +26,12 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
     {
         (string Path, IMessage Message) call = request switch
         {
-            Get get => (Service + "Range", new RangeCall { Key = ByteString.CopyFromUtf8(get.Key) }),
+            Get get => (Service + "Range", RangeOf(get.Key)),
             Put put => (Service + "Put", CallOf(put)),
             PutIfUnchanged write => (Service + "Txn", IfUnchanged(CallOf(write.Put))),
             Batch batch => (Service + "Txn", new TxnCall { Steps = { batch.Puts.Select(StepOf) } }),
+            ReadAccounts read => (Service + "Txn", CallOf(read)),
+            WriteAccounts write => (Service + "Txn", CallOf(write)),
             _ => throw new ArgumentOutOfRangeException(nameof(request), request, "etcd has no call for this request"),
         };
         var answer = await channel.Call(_call, call.Path, call.Message);
@@ -43,12 +49,33 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
 
     private static Step StepOf(Put put) => new() { Put = CallOf(put) };
 
+    private static RangeCall RangeOf(string key) => new() { Key = ByteString.CopyFromUtf8(key) };
+
+    private static TxnCall CallOf(ReadAccounts read) =>
+        new() { Steps = { read.Keys.Select(key => new Step { Range = RangeOf(key) }) } };
+
+    private static TxnCall CallOf(WriteAccounts write) => new()
+    {
+        Conditions = { write.Accounts.Select(one => HasRevision(ByteString.CopyFromUtf8(one.Key), one.Version)) },
+        Steps = { write.Accounts.Select(one => StepOf(one.ToPut())) },
+    };
+
+    private static Condition HasRevision(ByteString key, long revision) =>
+        new() { Subject = Condition.Types.Subject.ModRevision, Key = key, ModRevision = revision };
+
+    private static Answer AnswerOf(ReadAccounts read, ReadingTxnReply reply)
+    {
+        Account[] accounts =
+        [
+            .. reply.Steps.SelectMany(step => step.Range.Entries).Select(bytes => RangeEntries.ParseFrom(bytes))
+                .Zip(read.Keys, (entry, key) => new Account(key, long.Parse(entry.Value.Span), entry.ModRevision)),
+        ];
+        return accounts.Length == read.Keys.Count ? Answer.Success with { Accounts = accounts } : Answer.NoAccount;
+    }
+
     private TxnCall IfUnchanged(PutCall put) => new()
     {
-        Conditions =
-        {
-            new Condition { Subject = Condition.Types.Subject.ModRevision, Key = put.Key, ModRevision = _revision },
-        },
+        Conditions = { HasRevision(put.Key, _revision) },
         Steps = { new Step { Put = put } },
     };
 
@@ -61,6 +88,10 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
             case Put:
                 _revision = PutReplies.ParseFrom(reply).Header.Revision;
                 break;
+            case ReadAccounts read:
+                return AnswerOf(read, ReadingTxnReplies.ParseFrom(reply));
+            case WriteAccounts when !TxnReplies.ParseFrom(reply).Succeeded:
+                return Answer.Conflict;
             case PutIfUnchanged or Batch:
                 var transaction = TxnReplies.ParseFrom(reply);
                 if (!transaction.Succeeded)

@@ -60,6 +60,8 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             return null;
         wire.Consume(response.Length);
         _usableUntil = response.ClosesConnection ? 0 : Environment.TickCount64 + IdleMilliseconds;
+        if (request is WriteAccounts && response.Status == 412)
+            return Answer.Conflict;
         var isWrite = request is Put or PutIfUnchanged;
         if (response.Status != (isWrite ? 201 : 200))
         {
@@ -69,6 +71,8 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
 
         if (isWrite)
             _tag = Encoding.ASCII.GetString(response.Tag);
+        if (request is ReadAccounts read)
+            return TransactionJson.AnswerOf(read, response.Body);
 
         // A batch gets 200 even if its puts fail.
         return request is Batch batch && response.Body.Count("\"status\":201"u8) != batch.Puts.Count
@@ -82,6 +86,8 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
         Put put => Encode(put, ""),
         PutIfUnchanged write => Encode(write.Put, $"If-Match: {_tag}\r\n"),
         Batch batch => Encode(batch.Puts),
+        ReadAccounts read => Post("transaction", TransactionJson.Of(read)),
+        WriteAccounts write => Post("transaction", TransactionJson.Of(write)),
         _ => throw new ArgumentOutOfRangeException(nameof(request), request, "a node has no route for this request"),
     };
 
@@ -109,10 +115,11 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             json.WriteEndObject();
         }
 
-        return Encode(
-            $"POST /v0/batch{_head}Content-Type: application/json\r\nContent-Length: {_body.WrittenCount}\r\n\r\n",
-            _body.WrittenSpan);
+        return Post("batch", _body.WrittenSpan);
     }
+
+    private ReadOnlyMemory<byte> Post(string route, ReadOnlySpan<byte> json) => Encode(
+        $"POST /v0/{route}{_head}Content-Type: application/json\r\nContent-Length: {json.Length}\r\n\r\n", json);
 
     private ReadOnlyMemory<byte> Encode(string head, ReadOnlySpan<byte> body)
     {

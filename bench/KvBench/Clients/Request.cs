@@ -13,3 +13,9 @@ internal sealed record PutIfUnchanged(Put Put) : Request;
 
 /// <summary>Succeeds only if all its puts do. They have distinct keys.</summary>
 internal sealed record Batch(IReadOnlyList<Put> Puts) : Request;
+
+/// <summary>One read-only transaction. Succeeds only if all keys have a value.</summary>
+internal sealed record ReadAccounts(IReadOnlyList<string> Keys) : Request;
+
+/// <summary>One transaction that stores the balances, if all accounts still have their versions.</summary>
+internal sealed record WriteAccounts(IReadOnlyList<Account> Accounts) : Request;

@@ -4,21 +4,21 @@ using KvBench.Rings;
 namespace KvBench.Comparison;
 
 /// <summary>Measures the rings in turn. Only the ring whose turn it is runs: the others are paused.</summary>
-internal sealed class ComparisonBenchmark(IReadOnlyList<Ring> rings, ComparisonOptions options)
+internal sealed class ComparisonBenchmark(
+    IReadOnlyList<Ring> rings, OrderedDictionary<string, Workload> loadsByName, ComparisonOptions options)
 {
     private static readonly TimeSpan FirstSeconds = Scale.Seconds(15);
 
-    private readonly OrderedDictionary<string, Workload> _loads = Workloads.ByName(options.Keys);
     private readonly ComparisonResult _result = new([.. rings.Select(ring => ring.Name)]);
 
     /// <summary>By the kind of store, so that all variants of ours are asked alike.</summary>
     private readonly Dictionary<(Type Store, Workload Load), Way> _ways = [];
 
-    private Workload Puts => _loads["put"];
+    private Workload Puts => loadsByName["put"];
 
     public async Task<ComparisonResult> Run()
     {
-        var loads = _loads.Where(load => options.Includes(load.Key)).Select(load => load.Value).ToList();
+        var loads = loadsByName.Where(load => options.Includes(load.Key)).Select(load => load.Value).ToList();
         foreach (var ring in rings)
             await WarmUp(ring, loads.Count > 0 ? loads : [Puts]);
         foreach (var load in loads)

@@ -25,9 +25,10 @@ internal static class ComparisonCommand
             var rings = newRings();
             var hasEtcd = rings.Any(ring => ring is EtcdRing);
             var plan = new ComparisonOptions(
-                TimeSpan.FromSeconds(seconds() ?? (hasEtcd ? 3 : 10)), rounds() ?? (hasEtcd ? 4 : 8), warmUp(), keys(),
+                TimeSpan.FromSeconds(seconds() ?? (hasEtcd ? 3 : 10)), rounds() ?? (hasEtcd ? 4 : 8), warmUp(),
                 only() ?? [], TriesWays: hasEtcd);
-            var result = await Compare(rings, plan, options.Cancellation);
+            var comparing = new ComparisonBenchmark(rings, Workloads.ByName(keys()), plan).Run();
+            var result = await Finish(comparing, rings, options.Cancellation);
             if (chart() is { } file)
                 await File.WriteAllTextAsync(file, ComparisonChart.Draw(result));
             return new ComparisonTables(result).ToMarkdown();
@@ -35,7 +36,7 @@ internal static class ComparisonCommand
     }
 
     /// <summary>Variants come with a control: a second ring like the first, which shows what chance does.</summary>
-    private static Func<List<Ring>> Rings(CommandOptions options)
+    public static Func<List<Ring>> Rings(CommandOptions options)
     {
         var nodes = options.Number("--nodes", "nodes in each ring", 3, least: 3);
         var build = options.Add(Existing("--build"), "a published KvNode.dll to measure instead of this repository's");
@@ -63,18 +64,18 @@ internal static class ComparisonCommand
         };
     }
 
-    private static Option<FileInfo> Existing(string name) => new Option<FileInfo>(name).AcceptExistingOnly();
-
-    private static async Task<ComparisonResult> Compare(
-        List<Ring> rings, ComparisonOptions options, CancellationToken cancellation)
+    /// <summary>Waits for a comparison, and ends its rings whatever happens.</summary>
+    public static async Task<T> Finish<T>(Task<T> comparing, List<Ring> rings, CancellationToken cancellation)
     {
         try
         {
-            return await new ComparisonBenchmark(rings, options).Run().WaitAsync(cancellation);
+            return await comparing.WaitAsync(cancellation);
         }
         finally
         {
             await Task.WhenAll(rings.Select(ring => ring.DisposeAsync().AsTask()));
         }
     }
+
+    private static Option<FileInfo> Existing(string name) => new Option<FileInfo>(name).AcceptExistingOnly();
 }

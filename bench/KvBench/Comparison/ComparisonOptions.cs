@@ -6,7 +6,7 @@ namespace KvBench.Comparison;
 /// <param name="Only">The names of the rows; empty = all.</param>
 /// <param name="TriesWays">Whether each store gets its fastest way to connect, rather than its usual one.</param>
 internal sealed record ComparisonOptions(
-    TimeSpan Turn, int Rounds, TimeSpan WarmUp, int Keys, IReadOnlyList<string> Only, bool TriesWays)
+    TimeSpan Turn, int Rounds, TimeSpan WarmUp, IReadOnlyList<string> Only, bool TriesWays)
 {
     public const string Idle = "idle";
     public const string Faults = "faults";

@@ -7,6 +7,10 @@ internal sealed class ComparisonTables(ComparisonResult result)
         Figures are means of the rounds. A ratio is our figure over the other's, with its standard error.
         Loads have 64 callers unless stated; each has a connection of its own unless they are multiplexed.
         Times in µs are processor time for one request or entry: of all nodes, or of the load generator.
+
+        """;
+
+    private const string FaultLegend = """
         "No write" is the longest time without a successful write for a client of a healthy node.
         Those clients give up a request after 300 ms, and all servers have their default timers.
 
@@ -17,7 +21,8 @@ internal sealed class ComparisonTables(ComparisonResult result)
         var runs = result.Rows.SelectMany(row => row.Runs ?? []).ToList();
         string[] parts =
         [
-            .. Enumerable.Range(1, result.Rings.Count - 1).Select(Beside), Legend,
+            .. Enumerable.Range(1, result.Rings.Count - 1).Select(Beside),
+            Legend + (result.Rows.Exists(row => row.Runs is null) ? FaultLegend : ""),
             Details("load", runs), Details("trial", result.Trials),
         ];
         return string.Join('\n', parts.Where(part => part != ""));

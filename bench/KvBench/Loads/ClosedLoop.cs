@@ -26,7 +26,7 @@ internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
     public async Task Run(Task end, Tally tally)
     {
         var (clock, before) = (Stopwatch.StartNew(), Environment.CpuUsage.TotalTime);
-        var calling = Task.WhenAll(callers.Select(caller => Repeat(caller, end, tally)));
+        var calling = Task.WhenAll(callers.Select((call, caller) => Repeat(caller, call, end, tally)));
         await end;
         await calling.WaitAsync(Patience);
         tally.EndTurn(clock.Elapsed, Environment.CpuUsage.TotalTime - before);
@@ -34,20 +34,25 @@ internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
         await Task.Yield();
     }
 
-    private static async Task Repeat(Func<ValueTask<Answer>> call, Task end, Tally tally)
+    private static async Task Repeat(int caller, Func<ValueTask<Answer>> call, Task end, Tally tally)
     {
-        var lastSuccess = Stopwatch.GetTimestamp();
+        var (lastSuccess, inTime) = (Stopwatch.GetTimestamp(), 0);
         while (!end.IsCompleted)
         {
             var sent = Stopwatch.GetTimestamp();
             var answer = await call();
             var now = Stopwatch.GetTimestamp();
             tally.Add(answer, Stopwatch.GetElapsedTime(sent, now), Stopwatch.GetElapsedTime(lastSuccess, now));
+            // After the end even a starved caller gets through, since its rivals stop.
+            if (answer.IsSuccess && !end.IsCompleted)
+                inTime++;
             if (answer.IsSuccess)
                 lastSuccess = now;
             else
                 await Task.Delay(PauseAfterFailure);
         }
+
+        tally.Credit(caller, inTime);
     }
 
     private static async ValueTask<Answer> AnswerOf(Task call)

@@ -11,6 +11,7 @@ internal sealed class Tally(int entries = 1)
     private readonly LongHistogram _latencies = new(TimeSpan.TicksPerHour, numberOfSignificantValueDigits: 3);
     private readonly List<Turn> _turns = [];
     private readonly Dictionary<string, int> _failures = [];
+    private readonly Dictionary<int, int> _successes = [];
 
     public IReadOnlyList<Turn> Turns => _turns;
 
@@ -21,6 +22,12 @@ internal sealed class Tally(int entries = 1)
     public IReadOnlyDictionary<string, int> Failures => _failures;
 
     public int Failed => _failures.Values.Sum();
+
+    /// <summary>Attempts that were repeated because a condition had failed.</summary>
+    public int Conflicts { get; private set; }
+
+    /// <summary>For each caller, its requests that succeeded before their turn's time was up.</summary>
+    public IReadOnlyCollection<int> SuccessesOfCallers => _successes.Values;
 
     /// <summary>The longest time that a caller went without a success.</summary>
     public TimeSpan LongestWait { get; private set; }
@@ -41,7 +48,14 @@ internal sealed class Tally(int entries = 1)
                 _latencies.RecordValue(latency.Ticks);
             if (wait > LongestWait)
                 LongestWait = wait;
+            Conflicts += answer.Conflicts;
         }
+    }
+
+    public void Credit(int caller, int successes)
+    {
+        lock (_lock)
+            _successes[caller] = _successes.GetValueOrDefault(caller) + successes;
     }
 
     public void EndTurn(TimeSpan length, TimeSpan generator) =>

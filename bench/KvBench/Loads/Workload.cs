@@ -24,6 +24,7 @@ internal sealed record Workload(string Title, Func<int, Random, Request> Next)
         return () => Next(number, random) switch
         {
             PutIfUnchanged write => Conditionally(write),
+            Transfer transfer => transfer.Through(client),
             var request => client.Ask(request),
         };
 
