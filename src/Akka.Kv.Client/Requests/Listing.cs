@@ -9,7 +9,8 @@ namespace Akka.Kv.Client;
 /// <param name="ring">The nodes.</param>
 /// <param name="prefix">What the keys begin with.</param>
 /// <param name="form">What the pages are asked for at first.</param>
-internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form)
+/// <param name="view">The id of the view to read through, if any.</param>
+internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, string? view = null)
 {
     private ListingForm<T> _form = form;
 
@@ -35,7 +36,7 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form)
     private async Task<(T[] Entries, string? Next)> PageAsync(string? after, CancellationToken cancellationToken)
     {
         var target = $"/v0/keys?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}"
-            + $"&{_form.Query}{_limit}";
+            + $"&{_form.Query}{_limit}{(view is null ? "" : $"&view={view}")}";
         try
         {
             var (entries, next) = await ring
@@ -55,6 +56,9 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form)
 
     private (T[]? Entries, string? Next) PageIn(Answer answer)
     {
+        // An older node ignores the parameter. Another node is then asked.
+        if (view is not null && answer.Header("Kv-View") != view)
+            throw new InvalidDataException("It has ignored the view, or a proxy has dropped the header Kv-View");
         var page = JsonSerializer.Deserialize(answer.Body, Wire.Default.WirePage)
             ?? throw new InvalidDataException("The page is null");
         return (_form.Read(page), page.Next);

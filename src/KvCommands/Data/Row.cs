@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
-using System.Text.Unicode;
 using Akka.Kv.Client;
+using Utf8 = System.Text.Unicode.Utf8;
 
 namespace KvCommands.Data;
 

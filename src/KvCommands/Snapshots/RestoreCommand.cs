@@ -49,6 +49,8 @@ internal static class RestoreCommand
         var snapshot = new SnapshotCatalog(store).Open(StoreOptions.IdIn(parsed), progress.Note);
         var state = StateOf(parsed, store, snapshot.Id);
         progress.Note($"Using the snapshot {snapshot.Id}: {SnapshotText.Summary(snapshot.Manifest)}.");
+        if (!snapshot.Manifest.WholeTransactions)
+            progress.Note($"{SnapshotText.EarlierRelease}.");
         var restorer = new SnapshotRestorer(command.Client, command.Probe, settings, progress, TimeProvider.System);
         command.Aftermath = () => restorer.Aftermath;
         var tally = await restorer.RunAsync(snapshot, state);

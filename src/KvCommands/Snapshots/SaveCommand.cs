@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Security.Cryptography;
 using KvCommands.Bulk;
 using KvCommands.Data;
+using KvPlatform;
 
 namespace KvCommands.Snapshots;
 
@@ -26,7 +27,11 @@ internal static class SaveCommand
 
         using var store = StoreOptions.Open(parsed, command.Progress.Note);
         var ring = new RingChecks(command.Client, command.Probe, command.Timeout, time);
-        var saver = new SnapshotSaver(command.Client, ring, store, command.Progress, time);
+        var saver = new SnapshotSaver(command.Client, ring, store, command.Progress, time)
+        {
+            ViewPatience = BulkCommand.HasTimeout(parsed) ? command.Timeout : WholeListing.DefaultPatience,
+        };
+        using var notice = new StopNotice(_ => saver.Interrupt(), keepsRunning: false);
         command.Aftermath = () => saver.Aftermath;
         var saved = await saver.SaveAsync(prefix, RandomNumberGenerator.GetInt32(int.MaxValue));
         command.Progress.Note($"Saved {SnapshotText.Summary(saved.Manifest)} to {store.Name}.");

@@ -37,6 +37,8 @@ internal static class SnapshotCommand
             output.WriteLine(parsed.GetValue(Json) ? SnapshotText.JsonLines(snapshots) : SnapshotText.Table(snapshots));
         foreach (var problem in snapshots.Select(snapshot => snapshot.Problem).OfType<string>())
             progress.Note(problem);
+        if (SnapshotText.Caveat(snapshots) is { } caveat)
+            progress.Note(caveat);
     }
 
     private static void Verify(ParseResult parsed, Progress progress)

@@ -13,8 +13,12 @@ internal sealed class SnapshotSaver(
     private const string NothingSaved = "No snapshot was saved. Earlier snapshots are untouched.";
 
     private readonly SnapshotCatalog _catalog = new(store);
+    private volatile WholeListing? _listing;
 
     public int PartLength { get; init; } = SnapshotPart.FullLength;
+
+    /// <summary>How long to wait while the ring has no view to spare.</summary>
+    public TimeSpan ViewPatience { get; init; } = WholeListing.DefaultPatience;
 
     /// <summary>What an early end leaves behind, for the user; null if nothing.</summary>
     public string? Aftermath { get; private set; }
@@ -30,21 +34,15 @@ internal sealed class SnapshotSaver(
 
         Aftermath = NothingSaved;
         Sweep(snapshot => SnapshotRetention.IsAbandoned(snapshot, time.GetUtcNow()));
-        var start = time.GetUtcNow();
-        var id = SnapshotNames.Id(start, chance);
-        try
-        {
-            using var target = new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength);
-            progress.Begin("Saving");
-            await new Exporter(client, target, progress).RunAsync();
-            return Finish(id, target.Describe(identity, start, time.GetUtcNow()));
-        }
-        catch (Exception e) when (e is not StoreFailure { Trouble: StoreTrouble.Outage })
-        {
-            Withdraw(id);
-            throw;
-        }
+        var listing = new WholeListing(client, prefix, ViewPatience, progress.Note, time);
+        _listing = listing;
+        // Each attempt has its own id, since the files of the one before may resist removal.
+        return await listing.RunAsync(
+            (entries, start) => AttemptAsync(SnapshotNames.Id(start, chance++), prefix, identity, start, entries));
     }
+
+    /// <inheritdoc cref="WholeListing.Interrupt"/>
+    public void Interrupt() => _listing?.Interrupt();
 
     public void Prune(string id, SnapshotRetention retention)
     {
@@ -53,6 +51,23 @@ internal sealed class SnapshotSaver(
         Aftermath = $"The snapshot {id} is complete, but pruning is not. The next save tries again.";
         var snapshots = _catalog.List();
         new SnapshotPruner(store, progress.Note).Prune(snapshots, retention.AfterSave(snapshots, id, time.GetUtcNow()));
+    }
+
+    private async Task<SnapshotReader> AttemptAsync(
+        string id, string prefix, string? identity, DateTimeOffset start, IAsyncEnumerable<KvEntry> entries)
+    {
+        try
+        {
+            using var target = new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength);
+            progress.Begin("Saving");
+            await new Exporter(target, progress).RunAsync(entries);
+            return Finish(id, target.Describe(identity, start, time.GetUtcNow()) with { WholeTransactions = true });
+        }
+        catch (Exception e) when (e is not StoreFailure { Trouble: StoreTrouble.Outage })
+        {
+            Withdraw(id);
+            throw;
+        }
     }
 
     /// <returns>Whether it has removed any. Remains that cannot be removed are named, and fail no save.</returns>

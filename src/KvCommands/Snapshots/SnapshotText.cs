@@ -10,10 +10,20 @@ namespace KvCommands.Snapshots;
 /// <summary>Describes snapshots, for people and for scripts.</summary>
 internal static class SnapshotText
 {
+    public const string EarlierRelease = "Saved by an earlier release, which could save only part of a transaction";
+
     public static string Summary(SnapshotManifest manifest) =>
         Progress.Entries(manifest.Entries)
         + (manifest.Prefix == "" ? "" : $" under {Cells.Quote(manifest.Prefix)}")
         + (manifest.Ring is { } ring ? $" of the ring {ring}" : "");
+
+    /// <returns>Null unless some of them were saved without regard to transactions.</returns>
+    public static string? Caveat(IEnumerable<StoredSnapshot> snapshots)
+    {
+        var ids = snapshots.Where(snapshot => snapshot.Manifest is { WholeTransactions: false })
+            .Select(snapshot => snapshot.Id).ToList();
+        return ids.Count == 0 ? null : $"{EarlierRelease}: {string.Join(", ", ids)}.";
+    }
 
     public static string Table(IEnumerable<StoredSnapshot> snapshots) => TextTable.Of(
         ["id", "status", "started", "took", "ring", "entries", "size", "prefix"], snapshots.Select(RowOf));
@@ -34,6 +44,7 @@ internal static class SnapshotText
             entries = manifest?.Entries,
             size = snapshot.Files.Sum(file => file.Size),
             problem = snapshot.Problem,
+            wholeTransactions = manifest?.WholeTransactions,
         }));
 
     private static string[] RowOf(StoredSnapshot snapshot)

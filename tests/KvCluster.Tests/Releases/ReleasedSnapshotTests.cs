@@ -21,6 +21,7 @@ public sealed class ReleasedSnapshotTests
 
         var said = await kv.Succeed("snapshot restore --timeout 1m", Path.Combine(folder.Path, "snapshot"));
 
+        Assert.Contains("Saved by an earlier release", said);
         Assert.EndsWith("Restored 300 entries.", said);
         var restored = await entries.Under("");
         Assert.Equal(

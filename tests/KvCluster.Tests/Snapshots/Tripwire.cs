@@ -16,6 +16,7 @@ internal sealed class Tripwire : IAsyncDisposable
     private readonly Task _serving;
     private long _bytesLeft;
     private bool _hasSeenBatch;
+    private volatile bool _hasSeenViewClosed;
 
     public Tripwire(IEnumerable<Node> nodes, long bytes = long.MaxValue)
     {
@@ -27,6 +28,8 @@ internal sealed class Tripwire : IAsyncDisposable
 
     /// <summary>Runs just before the first batch is passed on to a node.</summary>
     public Action? BeforeFirstBatch { get; init; }
+
+    public bool HasSeenViewClosed => _hasSeenViewClosed;
 
     /// <summary>The node whose answer is held up.</summary>
     public Task<Node> Tripped => _tripped.Task;
@@ -68,6 +71,8 @@ internal sealed class Tripwire : IAsyncDisposable
         {
             if (block.AsSpan(0, count).StartsWith("POST /v0/batch"u8) && !Interlocked.Exchange(ref _hasSeenBatch, true))
                 BeforeFirstBatch?.Invoke();
+            if (block.AsSpan(0, count).StartsWith("DELETE /v0/view"u8))
+                _hasSeenViewClosed = true;
             await to.WriteAsync(block.AsMemory(0, count), _stop.Token);
         }
     }

@@ -98,6 +98,6 @@ public sealed class ExporterTests : IDisposable
         using var client = _ring.Connect();
         using var progress = new Progress(TextWriter.Null, isTerminal: false, TimeProvider.System);
         using (target)
-            return await new Exporter(client, target, progress).RunAsync();
+            return await new Exporter(target, progress).RunAsync(client);
     }
 }

@@ -1,3 +1,4 @@
+using Akka.Kv.Client;
 using KvCommands.Bulk;
 using KvCommands.Bulk.Import;
 using KvCommands.Snapshots;
@@ -15,6 +16,7 @@ public abstract class SnapshotTest : IDisposable
 
     protected SnapshotTest()
     {
+        Views = new(Source);
         for (var i = 0; i < 3000; i++)
             Source.Values[$"k{i:D4}"] = new('v', 100);
     }
@@ -23,7 +25,12 @@ public abstract class SnapshotTest : IDisposable
 
     internal FakeRing Target { get; } = new() { Identity = "target" };
 
-    internal FakeTimeProvider Time { get; } = new(Samples.Now);
+    internal FakeViews Views { get; }
+
+    /// <summary>That of the latest save.</summary>
+    internal SnapshotSaver? Saver { get; private set; }
+
+    internal FakeTimeProvider Time { get; } = new SkippingTime();
 
     internal StringWriter Said { get; } = new();
 
@@ -45,13 +52,24 @@ public abstract class SnapshotTest : IDisposable
         },
     };
 
+    /// <summary>A store that acts before it writes a file whose name ends like this.</summary>
+    internal WatchedStore Writing(string file, Action act) => new(Store, Time)
+    {
+        Before = call =>
+        {
+            if (call.StartsWith("write") && call.EndsWith(file))
+                act();
+        },
+    };
+
     internal async Task<SnapshotReader> Save(int? keep = null, string prefix = "", ISnapshotStore? store = null)
     {
         Time.Advance(TimeSpan.FromHours(1));
-        using var client = Source.Connect();
+        var options = new KvClientOptions { TimeProvider = Time }.WithNodes(Source.Urls);
+        using var client = new KvClient(options, new HttpClient(Views));
         using var probe = Source.Probe();
         var ring = new RingChecks(client, probe, TimeSpan.Zero, Time);
-        var saver = new SnapshotSaver(client, ring, store ?? Store, new(Said, false, Time), Time)
+        var saver = Saver = new SnapshotSaver(client, ring, store ?? Store, new(Said, false, Time), Time)
         {
             PartLength = 100_000,
         };
@@ -68,5 +86,17 @@ public abstract class SnapshotTest : IDisposable
         var state = new StateFile<ImportState>(Path.Combine(_folder.FullName, "state"), Time);
         var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
         return await restorer.RunAsync(new SnapshotCatalog(store ?? Store).Open(id, Said.WriteLine), state);
+    }
+
+    /// <summary>Jumps over the client's pauses, which are tasks. All other timers wait for the test.</summary>
+    private sealed class SkippingTime() : FakeTimeProvider(Samples.Now)
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            if (state is not Task)
+                return base.CreateTimer(callback, state, dueTime, period);
+            Advance(dueTime);
+            return TimeProvider.System.CreateTimer(callback, state, TimeSpan.Zero, period);
+        }
     }
 }

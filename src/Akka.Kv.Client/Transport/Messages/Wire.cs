@@ -14,6 +14,7 @@ namespace Akka.Kv.Client.Transport.Messages;
 [JsonSerializable(typeof(WirePage))]
 [JsonSerializable(typeof(WireResults))]
 [JsonSerializable(typeof(WireShare))]
+[JsonSerializable(typeof(WireView))]
 internal sealed partial class Wire : JsonSerializerContext
 {
     public static KvVersion VersionOf(string? text) =>
@@ -42,6 +43,8 @@ internal sealed record WireEntry(
 }
 
 internal sealed record WirePage(WireEntry[] Entries, string? Next = null, string[]? Folders = null);
+
+internal sealed record WireView(string View);
 
 internal sealed record WireDeletion(int Deleted, string? Next = null);
 

@@ -35,7 +35,7 @@ internal static class ExportCommand
             parsed.GetValue(Format) ?? (isCsv ? FileFormat.Csv : FileFormat.Jsonl));
         using var target = await OpenAsync(command, path, start);
         command.Aftermath = () => target.Aftermath;
-        var count = await new Exporter(command.Client, target, command.Progress).RunAsync();
+        var count = await new Exporter(target, command.Progress).RunAsync(command.Client);
         command.Progress.Note($"Exported {Progress.Entries(count)}{(path is null ? "" : $" to {path}")}.");
     }
 

@@ -4,19 +4,22 @@ using KvCommands.Bulk.Formats;
 namespace KvCommands.Bulk.Export;
 
 /// <summary>Copies a listing to a target, a block at a time.</summary>
-internal sealed class Exporter(KvClient client, IExportTarget target, Progress progress)
+internal sealed class Exporter(IExportTarget target, Progress progress)
 {
     private const int BlockSize = 1 << 16;
 
     /// <returns>The number of entries, with those of the run that is resumed.</returns>
-    public async Task<long> RunAsync()
+    public Task<long> RunAsync(KvClient client) => RunAsync(client.ListAsync(target.Start.Prefix, target.Start.After));
+
+    /// <param name="entries">Those that follow the target's start, in key order.</param>
+    public async Task<long> RunAsync(IAsyncEnumerable<KvEntry> entries)
     {
         var state = target.Start;
         var (after, count, highest) = (state.After, state.Entries, state.HighestVersion);
         using var writer = EntryWriter.For(state.Format);
         if (state.Length == 0)
             writer.WriteHeader();
-        await foreach (var entry in client.ListAsync(state.Prefix, after))
+        await foreach (var entry in entries)
         {
             writer.Write(entry);
             (after, count) = (entry.Key, count + 1);

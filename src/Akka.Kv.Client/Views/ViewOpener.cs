@@ -1,0 +1,64 @@
+using System.Text.Json;
+using Akka.Kv.Client.Transport;
+using Akka.Kv.Client.Transport.Calls;
+using Akka.Kv.Client.Transport.Messages;
+
+namespace Akka.Kv.Client.Views;
+
+/// <summary>Opens a view for a snapshot, and waits while the ring has none to spare.</summary>
+/// <param name="patience">How long to ask again while nodes list keys, but open no view.</param>
+/// <param name="note">Tells the user of a delay, or of trouble with the view.</param>
+internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan patience, Action<string> note)
+{
+    /// <summary>An open with an unknown outcome may leave a view behind, and a ring has only four.</summary>
+    private const int UnknownInARow = 2;
+
+    private const string Reason = "Each running save needs one of the ring's four views.";
+
+    private readonly string _query = $"prefix={Uri.EscapeDataString(prefix)}";
+
+    /// <returns>Null if the ring had never written a transaction when the call began.</returns>
+    /// <exception cref="KvException">It is unknown whether the ring needs a view, or none was opened.</exception>
+    public async Task<View?> OpenAsync()
+    {
+        var (end, unknown) = (ring.Clock.Now + patience, 0);
+        for (var attempt = 1; ; attempt++)
+        {
+            var (id, failure) = await AskAsync().ConfigureAwait(false);
+            if (failure is null)
+                return new(ring, prefix, id, note);
+            if (failure.ProblemType == "view-not-needed" || ViewCalls.IsOfOlderNode(failure))
+                return null;
+            if (failure.Kind == FailureKind.Refused)
+                throw failure.AsRefusal();
+
+            var awaitsExpiry = failure.Kind == FailureKind.Unknown && ++unknown % UnknownInARow == 0;
+            var pause = awaitsExpiry
+                ? View.Lifetime
+                : Backoff.AfterFailures(attempt) + (failure.RetryAfter ?? TimeSpan.Zero);
+            var left = end - ring.Clock.Now;
+            if (pause >= left)
+                throw failure.AsUnavailable($"{Reason} This one got none, so try again later.");
+            if (awaitsExpiry)
+                note($"{failure.Text} Waiting {pause.TotalSeconds:0} s, until any view that it has opened expires.");
+            else if (attempt == 2)
+                note($"{failure.Text} {Reason} Trying again for up to {left.TotalSeconds:0} s.");
+            await ring.PauseAsync(pause, CancellationToken.None).ConfigureAwait(false);
+        }
+    }
+
+    private static string IdIn(Answer answer) =>
+        Wire.VersionOf(JsonSerializer.Deserialize(answer.Body, Wire.Default.WireView)?.View).ToString();
+
+    /// <summary>
+    /// Asks a node that has just listed a key, so no open is lost at one that is down or hangs. That also lets an older
+    /// node speak for the ring: a member keeps it from writing transactions, but one that was removed does not.
+    /// </summary>
+    private async Task<Attempt<string>> AskAsync()
+    {
+        var page = new Request(HttpMethod.Get, $"/v0/keys?{_query}&limit=1");
+        var node = await ViewCalls.RepeatAsync(ring, page, ring.NewDeadline(), ring.Closed).ConfigureAwait(false);
+        var open = new Request(HttpMethod.Post, $"/v0/view?{_query}") { Body = ReadOnlyMemory<byte>.Empty };
+        return await ring.Sender.SendAsync(node, open, IdIn, ring.Timeouts.Attempt, ring.Closed).ConfigureAwait(false);
+    }
+}

@@ -1,0 +1,98 @@
+using Akka.Kv.Client;
+using Akka.Kv.Client.Views;
+using KvCommands.Data;
+using KvPlatform;
+
+namespace KvCommands.Snapshots;
+
+/// <summary>
+/// Lists a prefix with each transaction wholly or not at all: through one view, or else from a ring that has still
+/// written no transaction when the listing ends.
+/// </summary>
+/// <param name="patience">How long to wait for a view.</param>
+internal sealed class WholeListing(
+    KvClient client, string prefix, TimeSpan patience, Action<string> note, TimeProvider time)
+{
+    /// <summary>Outlasts the views of saves that were killed.</summary>
+    public static readonly TimeSpan DefaultPatience = View.Lifetime * 1.5;
+
+    private const int MaxAttempts = 3;
+
+    private static readonly TimeSpan InterruptionLimit = TimeSpan.FromSeconds(3);
+
+    private readonly ViewOpener _opener = new(client.Ring, prefix, patience, note);
+    private volatile View? _view;
+    private volatile bool _isInterrupted;
+    private DateTimeOffset _askedAt;
+
+    /// <param name="save">
+    /// Gets the entries, and a time before which they miss no acknowledged write. If they end in an exception, it must
+    /// discard them and pass that on; it may then be run again.
+    /// </param>
+    public async Task<T> RunAsync<T>(Func<IAsyncEnumerable<KvEntry>, DateTimeOffset, Task<T>> save)
+    {
+        await OpenAsync();
+        for (var attempt = 1; ; attempt++)
+        {
+            await using var view = _view;
+            try
+            {
+                return await save(ReadAsync(view), _askedAt);
+            }
+            catch (ViewNowNeeded)
+            {
+                note("The ring has written its first transaction. Starting over, to save only whole ones.");
+            }
+            catch (KvRefusedException e) when (e.ProblemType == View.ClosedProblem)
+            {
+                RequireAnotherAttempt(attempt);
+                note("The ring has closed the save's view. Starting over with a new one.");
+                await OpenAsync();
+            }
+        }
+    }
+
+    /// <summary>Closes the view from another thread, before a signal ends the process.</summary>
+    public void Interrupt()
+    {
+        _isInterrupted = true;
+        _view?.Close(InterruptionLimit);
+    }
+
+    private async Task OpenAsync()
+    {
+        _askedAt = time.GetUtcNow();
+        _view = await _opener.OpenAsync();
+    }
+
+    private async IAsyncEnumerable<KvEntry> ReadAsync(View? view)
+    {
+        // Transactions write images while it is open, so it does not wait for the last upload and the reading back.
+        await using (view)
+        {
+            await foreach (var entry in view?.ListAsync() ?? client.ListAsync(prefix))
+                yield return entry;
+        }
+
+        if (view is not null)
+            yield break;
+        await OpenAsync();
+        if (_view is not null)
+            throw new ViewNowNeeded();
+    }
+
+    private void RequireAnotherAttempt(int attempt)
+    {
+        if (_isInterrupted)
+            throw new CommandFailure(ExitCode.Failure, "The save was interrupted.");
+        if (attempt >= MaxAttempts)
+        {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"The ring closed the save's view before the listing ended, and the save has started {attempt} times. "
+                + "A view expires after two minutes without a renewal: check the connection and the nodes' clocks.");
+        }
+    }
+
+    private sealed class ViewNowNeeded : Exception;
+}

@@ -1,0 +1,74 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Http.Json;
+using System.Web;
+using KvCommands.Tests.Bulk;
+
+namespace KvCommands.Tests.Snapshots;
+
+/// <summary>Puts <c>/v0/view</c> in front of a ring. Its views are numbered from 1, and keep no images.</summary>
+internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
+{
+    private readonly ConcurrentQueue<string> _calls = new();
+    private int _opened;
+
+    /// <summary>Whether the ring has written a transaction.</summary>
+    public bool AreNeeded { get; set; }
+
+    public ConcurrentDictionary<int, bool> Open { get; } = new();
+
+    /// <summary>Gets a call: "check", "open", "page 1" (0 = no view), "renew 1" or "close 1". Null = none.</summary>
+    public Func<string, HttpResponseMessage?> Fault { get; set; } = _ => null;
+
+    /// <summary>The calls so far to <c>/v0/view</c>.</summary>
+    public IEnumerable<string> Calls => _calls;
+
+    public static HttpResponseMessage Answer(int status, object body) =>
+        new((HttpStatusCode)status) { Content = JsonContent.Create(body) };
+
+    public static HttpResponseMessage Problem(int status, string name, string detail = "as the test wishes") =>
+        Answer(status, new { type = $"urn:akka-kv:problem:{name}", detail });
+
+    protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
+    {
+        var query = HttpUtility.ParseQueryString(request.RequestUri!.Query);
+        var id = query["id"] ?? query["view"];
+        var view = id is null ? 0 : Convert.ToInt32(id, 16);
+        if (request.RequestUri.AbsolutePath == "/v0/view")
+            return Run(request.Method.Method, view);
+        if (query["limit"] == "1" && Fault("check") is { } refusal)
+            return refusal;
+        if (query["values"] != "1")
+            return await base.SendAsync(request, token);
+
+        if (Fault($"page {view}") is { } fault)
+            return fault;
+        if (id is not null && !Open.ContainsKey(view))
+            return Problem(410, "view-closed");
+        var page = await base.SendAsync(request, token);
+        if (id is not null)
+            page.Headers.Add("Kv-View", id);
+        return page;
+    }
+
+    private HttpResponseMessage Run(string method, int view)
+    {
+        var call = method switch { "POST" => "open", "PUT" => $"renew {view}", _ => $"close {view}" };
+        _calls.Enqueue(call);
+        if (Fault(call) is { } fault)
+            return fault;
+        if (method == "POST")
+            return AreNeeded ? OpenNext() : Problem(409, "view-not-needed");
+        if (method == "PUT" && !Open.ContainsKey(view))
+            return Problem(410, "view-closed");
+        if (method == "DELETE")
+            Open.TryRemove(view, out _);
+        return new(HttpStatusCode.NoContent);
+    }
+
+    private HttpResponseMessage OpenNext()
+    {
+        Open[++_opened] = true;
+        return Answer(201, new { view = $"{_opened:x16}" });
+    }
+}
