@@ -129,8 +129,21 @@ public interface IKvClient
     /// role, or serves nothing until the deadline, the operations that are left fail without being sent.
     /// </remarks>
     /// <returns>A result for each operation, in their order.</returns>
+    /// <exception cref="ArgumentException">An operation needs <see cref="TransactAsync"/>. None was sent.</exception>
     Task<IReadOnlyList<KvResult>> BatchAsync(
         IEnumerable<KvOperation> operations, CancellationToken cancellationToken = default);
+
+    /// <summary>Applies all operations at one moment if all their conditions hold, and otherwise none.</summary>
+    /// <remarks>A decorator must forward this.</remarks>
+    /// <param name="operations">1 to 128 checks, gets, puts and deletes, each of another key.</param>
+    /// <param name="cancellationToken">Ends the call.</param>
+    /// <exception cref="ArgumentException">The operations are no transaction. Nothing was sent.</exception>
+    /// <exception cref="KvOutcomeUnknownException">All or none of it is applied, and at most once.</exception>
+    /// <exception cref="KvException">Any other type: it was not applied, as on nodes that are too old.</exception>
+    /// <exception cref="NotSupportedException">The class does not implement this member.</exception>
+    Task<KvTransactionResult> TransactAsync(
+        IEnumerable<KvOperation> operations, CancellationToken cancellationToken = default) =>
+        throw new NotSupportedException($"{GetType().Name} has no transactions: implement TransactAsync.");
 
     /// <summary>The entries under a prefix, sorted by the UTF-8 of their keys. They are no snapshot.</summary>
     /// <param name="prefix">Empty for all keys.</param>

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using Akka.Kv.Client.Batches;
 using Akka.Kv.Client.Prefixes;
+using Akka.Kv.Client.Transactions;
 using Akka.Kv.Client.Transport;
 using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.SendOnce;
@@ -170,6 +171,14 @@ public sealed class KvClient : IKvClient, IDisposable
         Tracing.TraceAsync("batch", () => new Batch(Ring, _quorum).RunAsync(operations, cancellationToken));
 
     /// <inheritdoc/>
+    public Task<KvTransactionResult> TransactAsync(
+        IEnumerable<KvOperation> operations, CancellationToken cancellationToken = default)
+    {
+        var transaction = new Transaction(Ring, _quorum, TransactionCheck.Checked(operations));
+        return Tracing.TraceAsync("transaction", () => transaction.RunAsync(cancellationToken));
+    }
+
+    /// <inheritdoc/>
     public IAsyncEnumerable<KvEntry> ListAsync(
         string prefix = "", string? after = null, CancellationToken cancellationToken = default) =>
         new Listing<KvEntry>(Ring, Utf8.CheckPrefix(prefix), ListingForm.Entries)
@@ -215,7 +224,7 @@ public sealed class KvClient : IKvClient, IDisposable
     }
 
     /// <summary>A view of this client whose gets, puts, deletes and batches use another quorum.</summary>
-    /// <remarks>Only the default quorum is linearizable; conditional writes and increments require it.</remarks>
+    /// <remarks>Only the default quorum is linearizable; conditions, increments and transactions need it.</remarks>
     /// <param name="ack">The replicas that must confirm.</param>
     /// <param name="from">The replicas that are asked; by default all.</param>
     public KvClient WithQuorum(int ack, int? from = null)

@@ -54,6 +54,10 @@ public sealed class AkkaKvLease : Lease
     /// <remarks>Pass it to the resource that the lease guards, and let that refuse a token below its highest.</remarks>
     public ulong? FencingToken => _held is { IsHeld: true } held ? held.FencingToken : null;
 
+    /// <summary>The <see cref="IKvLease.Fence"/> for transactions; null while the lease is not held.</summary>
+    /// <remarks>Keep it for as long as the work relies on this acquisition: a later one has another.</remarks>
+    public KvOperation? Fence => _held is { IsHeld: true } held ? held.Fence : null;
+
     /// <summary>Whether the lease is certainly held. It reads a clock, and never blocks.</summary>
     public override bool CheckLease() => _held is { IsHeld: true };
 

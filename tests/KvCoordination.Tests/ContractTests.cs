@@ -40,6 +40,21 @@ public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Its_fence_holds_until_it_is_released()
+    {
+        var lease = NewLease();
+        Assert.True(await lease.Acquire());
+        var fence = lease.Fence!;
+        Assert.True(fence.Condition!.IsMetBy(await ring.Client.GetAsync(fence.Key)));
+
+        Assert.True(await lease.Release());
+        Assert.Null(lease.Fence);
+
+        Assert.True(await lease.Acquire());
+        Assert.False(fence.Condition.IsMetBy(await ring.Client.GetAsync(fence.Key)));
+    }
+
+    [Fact]
     public async Task Its_key_is_the_prefix_and_its_name_and_names_the_owner()
     {
         Assert.True(await NewLease("shop@host:1").Acquire());

@@ -6,7 +6,7 @@ using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Batches;
 
-/// <summary>The body of <c>POST /v0/batch</c>, and its answer.</summary>
+/// <summary>The body of <c>POST /v0/batch</c> and <c>/v0/transaction</c>, and their answers.</summary>
 internal static class BatchFormat
 {
     /// <summary>An upper bound of an operation's JSON. A character of the key may be escaped as six.</summary>
@@ -49,6 +49,7 @@ internal static class BatchFormat
             OperationKind.Put => "put",
             OperationKind.Increment or OperationKind.BoundedIncrement => "add",
             OperationKind.Expire => "expire",
+            OperationKind.Check => "check",
             _ => "delete",
         });
         json.WriteString("key", operation.Key);
@@ -62,7 +63,9 @@ internal static class BatchFormat
             json.WriteNumber("max", max);
         if (operation.Ttl is { } ttl)
             json.WriteNumber("ttl", ttl);
-        if (operation.Condition is { } condition)
+        if (operation.Condition?.ExpectedValue is { } expected)
+            json.WriteBase64String("ifValue", expected);
+        else if (operation.Condition is { } condition)
             json.WriteString(condition.NeedsValue ? "ifMatch" : "ifNoneMatch", condition.Expected?.ToString() ?? "*");
         json.WriteEndObject();
     }
@@ -75,6 +78,7 @@ internal static class BatchFormat
         return result.Status switch
         {
             200 when Adds(operation) => Done(KvOutcome.Succeeded, counter: Wire.CounterOf(result.Value)),
+            200 when operation.IsCheck => Done(KvOutcome.Succeeded),
             200 => Done(KvOutcome.Succeeded,
                 new WireEntry(result.Key, result.Version, result.Value, result.ExpiresAt).ToEntry()),
             201 or 202 or 204 => Done(KvOutcome.Succeeded),

@@ -8,7 +8,14 @@ internal sealed class BatchSlot(KvOperation operation)
     /// <summary>The first attempt that may have written.</summary>
     private Failure? _open;
 
-    public KvOperation Operation { get; } = operation ?? throw new ArgumentException("An operation is null.");
+    public KvOperation Operation { get; } = operation switch
+    {
+        null => throw new ArgumentException("An operation is null."),
+        { IsCheck: true } or { IsGet: true, Condition: not null } or { Condition.Base64: not null } =>
+            throw new ArgumentException(
+                "A batch takes no check, conditional get or condition on a value: use TransactAsync."),
+        _ => operation,
+    };
 
     /// <summary>Null while it may be sent again.</summary>
     public KvResult? Result { get; private set; }

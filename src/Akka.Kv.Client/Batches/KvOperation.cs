@@ -1,6 +1,7 @@
 namespace Akka.Kv.Client;
 
-/// <summary>One get, put, delete, increment or expiry change of a batch.</summary>
+/// <summary>One operation of a batch or a transaction.</summary>
+/// <remarks>Only batches take increments and expiry changes; only transactions, checks and conditional gets.</remarks>
 public sealed class KvOperation
 {
     private KvOperation(OperationKind kind, string key) => (Kind, Key) = (kind, Utf8.CheckKey(key));
@@ -27,6 +28,9 @@ public sealed class KvOperation
     /// <summary>Whether it changes the key's expiry.</summary>
     public bool IsExpire => Kind == OperationKind.Expire;
 
+    /// <summary>Whether it only states a <see cref="Condition"/>.</summary>
+    public bool IsCheck => Kind == OperationKind.Check;
+
     /// <summary>The amount of an increment; otherwise 0.</summary>
     public long By { get; private init; }
 
@@ -42,7 +46,7 @@ public sealed class KvOperation
     /// <summary>The <c>ttl</c> of a write; null if the value never expires.</summary>
     public TimeSpan? Lifetime { get; private init; }
 
-    /// <summary>What must hold for a write to apply, if anything.</summary>
+    /// <summary>What must hold for a write or a transaction to apply, if anything.</summary>
     public KvCondition? Condition { get; private init; }
 
     internal OperationKind Kind { get; }
@@ -53,7 +57,17 @@ public sealed class KvOperation
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
     public static KvOperation Get(string key) => new(OperationKind.Get, key);
 
-    /// <summary>Stores a value, which must not change until the batch has ended.</summary>
+    /// <summary>Reads a key in a transaction, which applies only if the condition holds.</summary>
+    /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
+    public static KvOperation Get(string key, KvCondition condition) =>
+        new(OperationKind.Get, key) { Condition = condition ?? throw new ArgumentNullException(nameof(condition)) };
+
+    /// <summary>Lets a transaction apply only if the condition holds. It returns the key's version.</summary>
+    /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
+    public static KvOperation Check(string key, KvCondition condition) =>
+        new(OperationKind.Check, key) { Condition = condition ?? throw new ArgumentNullException(nameof(condition)) };
+
+    /// <summary>Stores a value, which must not change until the call has ended.</summary>
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
     public static KvOperation Put(
         string key, ReadOnlyMemory<byte> value, TimeSpan? ttl = null, KvCondition? condition = null) =>
@@ -120,4 +134,5 @@ internal enum OperationKind
     Increment,
     BoundedIncrement,
     Expire,
+    Check,
 }

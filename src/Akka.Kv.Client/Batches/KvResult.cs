@@ -1,6 +1,6 @@
 namespace Akka.Kv.Client;
 
-/// <summary>What became of one operation of a batch.</summary>
+/// <summary>What became of one operation of a batch or a transaction.</summary>
 /// <param name="Key">The operation's key.</param>
 /// <param name="Outcome">How it ended.</param>
 public sealed record KvResult(string Key, KvOutcome Outcome)
@@ -24,10 +24,10 @@ public sealed record KvResult(string Key, KvOutcome Outcome)
         new(operation.Key, error is KvOutcomeUnknownException ? KvOutcome.Unknown : KvOutcome.Failed) { Error = error };
 }
 
-/// <summary>How an operation of a batch has ended.</summary>
+/// <summary>How an operation has ended.</summary>
 public enum KvOutcome
 {
-    /// <summary>A get has found its key, or a write was applied.</summary>
+    /// <summary>A get has found its key, a check holds, or a write was applied.</summary>
     Succeeded,
 
     /// <summary>A get or an expiry change has found no value.</summary>

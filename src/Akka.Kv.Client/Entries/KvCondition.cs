@@ -27,6 +27,19 @@ public sealed record KvCondition
     /// <summary>A write that expects a version applies at most once, however often it is sent.</summary>
     internal KvVersion? Expected { get; }
 
+    /// <summary>A copy of the bytes of a <see cref="Value(byte[])"/> condition; null for any other.</summary>
+    public byte[]? ExpectedValue => Base64 is null ? null : Convert.FromBase64String(Base64);
+
+    /// <summary>As text, so that conditions on equal bytes are equal.</summary>
+    internal string? Base64 { get; private init; }
+
+    /// <summary>The key has exactly this value, whatever its version. Only a transaction can ask that.</summary>
+    public static KvCondition Value(byte[] value) =>
+        new(needsValue: true, null) { Base64 = Convert.ToBase64String(Values.Check(value).Span) };
+
+    /// <summary>The key has exactly this text as UTF-8. Only a transaction can ask that.</summary>
+    public static KvCondition Value(string value) => Value(Values.Encode(value));
+
     /// <summary>The key's value has this version.</summary>
     public static KvCondition Version(KvVersion version) => new(needsValue: true, version);
 
@@ -34,8 +47,15 @@ public sealed record KvCondition
     public static KvCondition Unchanged(KvEntry? entry) => entry is null ? Absent : Version(entry.Version);
 
     /// <summary>Whether it holds for this entry, or for no value if that is null. For a test's fake store.</summary>
-    public bool IsMetBy(KvEntry? entry) =>
-        !IsTimely && (entry is null ? !NeedsValue : NeedsValue && (Expected is null || Expected == entry.Version));
+    public bool IsMetBy(KvEntry? entry) => !IsTimely && (entry is null
+        ? !NeedsValue
+        : NeedsValue && (Expected is null || Expected == entry.Version)
+            && (Base64 is null || Base64 == Convert.ToBase64String(entry.Value)));
+
+    /// <summary>For every route but that of transactions, which would take a value for any.</summary>
+    internal static KvCondition? CheckOutsideTransaction(KvCondition? condition) => condition is { Base64: not null }
+        ? throw new ArgumentException("Only a transaction can compare a value: use TransactAsync.", nameof(condition))
+        : condition;
 
     /// <summary>For an expiry change, which needs a value whatever else it needs.</summary>
     internal static KvCondition? CheckForExpiry(KvCondition? condition) => condition is { NeedsValue: false }
@@ -45,6 +65,7 @@ public sealed record KvCondition
     /// <inheritdoc/>
     public override string ToString() => IsTimely ? "timely"
         : Expected is { } version ? $"version {version}"
+        : Base64 is not null ? "the given value"
         : NeedsValue ? "present"
         : "absent";
 }

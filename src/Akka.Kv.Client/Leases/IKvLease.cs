@@ -13,6 +13,13 @@ public interface IKvLease : IAsyncDisposable
     ulong FencingToken { get; }
 
     /// <summary>
+    /// A check that lets a transaction apply only while the lease's key is this holder's. The ring judges it, so it is
+    /// right however long the holder has stalled. Renewals do not change it.
+    /// </summary>
+    /// <exception cref="NotSupportedException">The class does not implement this member.</exception>
+    KvOperation Fence => throw new NotSupportedException($"{GetType().Name} guards no transactions: implement Fence.");
+
+    /// <summary>
     /// Cancelled when the holder must stop: a safety margin before the lease could expire, when a renewal finds the key
     /// changed, and when the lease is released or its client disposed of. A lost lease never comes back.
     /// </summary>

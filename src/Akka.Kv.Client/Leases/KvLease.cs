@@ -31,6 +31,7 @@ public sealed class KvLease : IKvLease
     internal KvLease(Ring ring, LeaseRecord record, LeaseCleanup cleanup, KvLeaseOptions options, Grant grant)
     {
         (_ring, _record, _options, FencingToken) = (ring, record, options, grant.Version.Value);
+        Fence = KvOperation.Check(record.Key, KvCondition.Value(record.Value));
         _loss = new(record.Key, ring.Log);
         _ended = new(Timeout.InfiniteTimeSpan, ring.Clock.Provider);
         _ended.Token.Register(() => _ = _loss.RaiseAsync());
@@ -45,6 +46,9 @@ public sealed class KvLease : IKvLease
 
     /// <inheritdoc/>
     public ulong FencingToken { get; }
+
+    /// <inheritdoc/>
+    public KvOperation Fence { get; }
 
     /// <inheritdoc/>
     public CancellationToken Lost => _loss.Token;

@@ -14,9 +14,11 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <summary>How long a proxy or a stalled node is expected to hold a write back.</summary>
     private static readonly TimeSpan LongestDelay = TimeSpan.FromMinutes(2);
 
-    private readonly byte[] _value = Utf8.Strict.GetBytes(
-        $"{options.OwnerName} {RandomNumberGenerator.GetHexString(32, lowercase: true)}");
+    /// <summary>The beginning of all values that this contender writes.</summary>
+    private readonly byte[] _identity = Utf8.Strict.GetBytes(
+        $"{options.OwnerName} {RandomNumberGenerator.GetHexString(24, lowercase: true)}");
 
+    private uint _edition;
     private KvVersion? _version;
 
     /// <summary>Writes without outcome that expect a free key: no delete keeps them from applying later.</summary>
@@ -30,6 +32,12 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     private int _lateWrites;
 
     public string Key => key;
+
+    /// <summary>
+    /// What it writes next. No stray has this value, so once a lease has ended its value never comes back to the key,
+    /// and its <see cref="IKvLease.Fence"/> never holds again.
+    /// </summary>
+    public byte[] Value => [.. _identity, .. Utf8.Strict.GetBytes($"{_edition:x8}")];
 
     /// <summary>The other contender's entry that the last read found, if any.</summary>
     public KvEntry? Rival { get; private set; }
@@ -50,7 +58,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <summary>The ring works, since it has stored the entry, and a longer lease would give it more time.</summary>
     private bool IsRingTooSlow => _lateWrites > 1 && _version is not null && PerAttempt < ring.Timeouts.Attempt;
 
-    public bool IsMine(KvEntry? entry) => entry is not null && entry.Value.AsSpan().SequenceEqual(_value);
+    public bool IsMine(KvEntry? entry) => entry is not null && entry.Value.AsSpan().StartsWith(_identity);
 
     /// <summary>Writes the entry if the key is free, or still has it.</summary>
     /// <returns>Null if the key is another's, or if a renewal finds it gone.</returns>
@@ -104,7 +112,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         {
             cancellationToken.ThrowIfCancellationRequested();
             var (startedAt, strays) = (ring.Clock.Now, _strays);
-            var written = await WriteAsync(ring, _value, deadline, cutsWrite).ConfigureAwait(false);
+            var written = await WriteAsync(ring, Value, deadline, cutsWrite).ConfigureAwait(false);
             var took = ring.Clock.Now - startedAt;
             _latency = isRenewal ? Min(_latency, took) : took;
             deadline = deadline with { PerAttempt = PerAttempt };
@@ -122,7 +130,8 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
             if (took > Share)
                 _lateWrites++;
             var entry = await ReadAsync(ring, deadline, cancellationToken).ConfigureAwait(false);
-            if (_version is null && (entry is not null || isRenewal))
+            // A renewal that finds a stray has lost the key in between, perhaps to another holder.
+            if (isRenewal ? entry is null || !entry.Value.AsSpan().SequenceEqual(Value) : Rival is not null)
                 return null;
         }
     }
@@ -155,7 +164,7 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         catch (KvOutcomeUnknownException)
         {
             if (_version is null)
-                (_strays, _straysUntil) = (_strays + 1, ring.Clock.Now + LongestDelay);
+                (_strays, _straysUntil, _edition) = (_strays + 1, ring.Clock.Now + LongestDelay, _edition + 1);
             await ring.PauseAsync(Backoff.AfterFailures(1), cancellationToken).ConfigureAwait(false);
             return null;
         }

@@ -128,7 +128,7 @@ internal sealed class EntityRequests(Ring ring, string quorum)
         new(method, TargetOf(key) + parameters)
         {
             Body = body,
-            Condition = condition,
+            Condition = KvCondition.CheckOutsideTransaction(condition),
             Key = new(key, NeedsBallot: condition is { IsTimely: false } || method == HttpMethod.Patch),
         };
 

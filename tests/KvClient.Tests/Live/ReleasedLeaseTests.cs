@@ -19,4 +19,14 @@ public sealed class ReleasedLeaseTests(SharedRing ring)
         await using var next = await ring.Client.TryAcquireLeaseAsync(Key);
         Assert.NotNull(next);
     }
+
+    [Fact]
+    public async Task A_fence_does_not_hold_while_a_namesake_on_the_released_client_has_the_lease()
+    {
+        await using var lease = await ring.Client.AcquireLeaseAsync("leases/taken", new() { Owner = "shop" });
+
+        await ring.Client.PutAsync("leases/taken", ReleasedEntries.All[Key]);
+
+        Assert.False((await ring.Client.TransactAsync([lease.Fence])).IsApplied);
+    }
 }

@@ -72,6 +72,43 @@ public sealed class LeaseTimingTests
     }
 
     [Fact]
+    public async Task A_write_that_may_arrive_after_the_lease_does_not_meet_its_fence()
+    {
+        using var node = new ScriptedNode(Reply.Drop, Reply.NotFound, Reply.Created(8));
+        using var kv = Clients.Of(node);
+
+        var fence = (await kv.TryAcquireLeaseAsync("k", Options))!.Fence.Condition;
+
+        Assert.NotEqual(KvCondition.Value(node.Requests[0].Body), fence);
+        Assert.Equal(KvCondition.Value(node.Requests[2].Body), fence);
+    }
+
+    [Fact]
+    public async Task A_renewal_that_finds_a_late_write_of_its_own_acquisition_has_lost_the_lease()
+    {
+        var stray = "";
+        using var node = new ScriptedNode(request =>
+        {
+            stray = request.Index == 0 ? request.Body : stray;
+            return request.Index switch
+            {
+                0 => Reply.Drop,
+                1 => Reply.NotFound,
+                3 => Reply.ConditionFailed,
+                4 => Reply.Value(stray, 20),
+                _ => Reply.Created((ulong)request.Index),
+            };
+        });
+        using var kv = Clients.Of(node);
+
+        var lease = await kv.TryAcquireLeaseAsync(
+            "k", new() { Duration = TimeSpan.FromMinutes(5), RenewInterval = TimeSpan.FromMilliseconds(5) });
+
+        await lease!.Lost.Cancelled();
+        Assert.Equal(5, node.Requests.Count);
+    }
+
+    [Fact]
     public async Task It_does_not_take_a_namesake_s_write_for_its_own()
     {
         using var node = new ScriptedNode(Reply.Drop, Reply.Value("worker 0123456789abcdef0123456789abcdef", 7));

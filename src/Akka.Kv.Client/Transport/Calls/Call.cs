@@ -33,6 +33,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             _endsAt = ring.Clock.Now;
     }
 
+    /// <summary>Asks the node no more.</summary>
+    /// <returns>False if no other node is left.</returns>
+    public bool TryPassOver(Node node) => _attempts.TryPassOver(node);
+
     /// <returns>Null if no node was due and free before the deadline.</returns>
     public async Task<(Node Node, Attempt<T> Attempt)?> AttemptAsync<T>(
         Func<Node, Request> requestFor, Func<Answer, T> read)

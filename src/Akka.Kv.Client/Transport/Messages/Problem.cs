@@ -5,7 +5,8 @@ namespace Akka.Kv.Client.Transport.Messages;
 
 internal sealed record Problem(
     string Type, int? Status = null, string? Detail = null, string? Outcome = null, string? Member = null,
-    int? Deleted = null, string[]? Unconfirmed = null, string? Parameter = null, string? Counter = null)
+    int? Deleted = null, string[]? Unconfirmed = null, string? Parameter = null, string? Counter = null,
+    int? Operation = null, string? Version = null)
 {
     private const string Prefix = "urn:akka-kv:problem:";
 

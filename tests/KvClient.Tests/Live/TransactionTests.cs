@@ -1,0 +1,72 @@
+using Akka.Kv.Client.Tests.Support;
+
+namespace Akka.Kv.Client.Tests.Live;
+
+[Collection(nameof(SharedRing))]
+public sealed class TransactionTests(SharedRing ring)
+{
+    private readonly KvClient _kv = ring.Client;
+
+    [Fact]
+    public async Task All_operations_apply_and_each_has_its_result()
+    {
+        var state = await _kv.PutAsync("whole/state", "open");
+        var draft = await _kv.PutAsync("whole/draft", "menu");
+        await _kv.PutAsync("whole/name", "shop");
+
+        var result = await _kv.TransactAsync(
+        [
+            KvOperation.Check("whole/state", KvCondition.Value("open")),
+            KvOperation.Check("whole/closed", KvCondition.Absent),
+            KvOperation.Delete("whole/draft", KvCondition.Version(draft)),
+            KvOperation.Put("whole/menu", "menu", TimeSpan.FromHours(1), KvCondition.Absent),
+            KvOperation.Get("whole/name", KvCondition.Present), KvOperation.Get("whole/none"),
+        ]);
+
+        Assert.Equal(
+            "Succeeded Succeeded Succeeded Succeeded Succeeded NotFound",
+            string.Join(' ', result.Results.Select(each => each.Outcome)));
+        Assert.Equal(state, result.Results[0].Version);
+        Assert.Equal("shop", result.Results[4].Entry!.AsText());
+        var menu = (await _kv.GetAsync("whole/menu"))!;
+        Assert.Equal(menu.Version, result.Results[3].Version);
+        Assert.NotNull(menu.ExpiresAt);
+        Assert.Null(await _kv.GetAsync("whole/draft"));
+    }
+
+    [Fact]
+    public async Task A_false_condition_is_named_and_nothing_is_written()
+    {
+        var version = await _kv.PutAsync("none/state", "closed");
+
+        var result = await _kv.TransactAsync(
+            [KvOperation.Put("none/menu", "menu"), KvOperation.Delete("none/state", KvCondition.Value("open"))]);
+
+        Assert.Equal(1, result.FailedOperation);
+        Assert.Equal(version, result.FoundVersion);
+        Assert.Equal(["none/state"], await _kv.ListKeysAsync("none/").Select(key => key.Key).ToListAsync());
+    }
+
+    [Fact]
+    public async Task A_fenced_write_applies_across_renewals_until_another_holds_the_lease()
+    {
+        await using var first = await _kv.AcquireLeaseAsync("fenced/lease", LeaseTests.Lasting);
+        await Eventually.Holds(
+            async () => (await _kv.GetAsync("fenced/lease"))!.Version.Value > first.FencingToken, "a renewal");
+
+        var written = await _kv.TryPutFencedAsync("fenced/page", "first", first);
+
+        Assert.True(written.IsApplied && first.IsHeld);
+        Assert.Equal((await _kv.GetAsync("fenced/page"))!.Version, written.Version);
+
+        await _kv.DeleteAsync("fenced/lease");
+        await first.Lost.Cancelled();
+        Assert.False((await _kv.TryPutFencedAsync("fenced/page", "lost", first)).IsApplied);
+
+        // Both holders have this process's name.
+        await using var second = await _kv.AcquireLeaseAsync("fenced/lease", LeaseTests.Lasting);
+        Assert.False((await _kv.TryPutFencedAsync("fenced/page", "stale", first)).IsApplied);
+        Assert.Equal("first", await _kv.GetTextAsync("fenced/page"));
+        Assert.True((await _kv.TryPutFencedAsync("fenced/page", "second", second)).IsApplied);
+    }
+}

@@ -1,0 +1,115 @@
+using Akka.Kv.Client.Tests.Support;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Akka.Kv.Client.Tests.Scripted;
+
+public sealed class TransactionRetryTests
+{
+    private static readonly KvOperation[] Writing = [KvOperation.Delete("k", KvCondition.Version(new(7)))];
+    private static readonly Reply Applied = Reply.Of(200, """{"results":[{"key":"k","status":202}]}""");
+
+    private static readonly Dictionary<string, Reply> Inconclusive = new()
+    {
+        ["closed connection"] = Reply.Drop,
+        ["outcome unknown"] = Reply.Unknown,
+        ["a proxy's 502"] = Reply.Of(502, "<html>"),
+        ["too few results"] = Reply.Of(200, """{"results":[]}"""),
+        ["a failed result"] = Reply.Of(200, """{"results":[{"key":"k","status":412}]}"""),
+        ["a 412 of no operation"] = Reply.ConditionFailed,
+    };
+
+    public static IEnumerable<object[]> Replies => Inconclusive.Keys.Select(name => new object[] { name });
+
+    [Theory]
+    [MemberData(nameof(Replies))]
+    public async Task Without_an_outcome_one_that_writes_is_not_repeated(string reply)
+    {
+        using var node = new ScriptedNode(Inconclusive[reply], Applied);
+        using var kv = Clients.Of(node);
+
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.TransactAsync(Writing));
+
+        Assert.Single(node.Requests);
+    }
+
+    [Fact]
+    public async Task Without_an_outcome_one_that_only_reads_is_repeated()
+    {
+        using var node = new ScriptedNode(
+            Reply.Drop, Reply.Unknown, Reply.Of(200, """{"results":[{"key":"k","status":404}]}"""));
+        using var kv = Clients.Of(node);
+
+        var result = await kv.TransactAsync([KvOperation.Get("k")]);
+
+        Assert.Equal(KvOutcome.NotFound, Assert.Single(result.Results).Outcome);
+    }
+
+    [Fact]
+    public async Task One_that_was_not_applied_is_repeated()
+    {
+        using var node = new ScriptedNode(
+            Reply.Problem(503, "unavailable"), Reply.Problem(504, "not-enough-replicas", "not-applied"), Applied);
+        using var kv = Clients.Of(node);
+
+        Assert.True((await kv.TransactAsync(Writing)).IsApplied);
+        Assert.Equal(3, node.Requests.Count);
+    }
+
+    [Theory]
+    [InlineData(400, "no-such-route", "knows no transactions: upgrade it")]
+    [InlineData(501, "not-implemented", "501 not-implemented: it is so")]
+    public async Task A_ring_without_transactions_refuses_at_once(int status, string type, string message)
+    {
+        using var node = new ScriptedNode(Reply.Problem(status, type));
+        using var kv = Clients.Of(node);
+
+        var refusal = await Assert.ThrowsAsync<KvRefusedException>(() => kv.TransactAsync(Writing));
+
+        Assert.Contains(message, refusal.Message);
+        Assert.Single(node.Requests);
+    }
+
+    [Fact]
+    public async Task An_older_node_is_passed_over()
+    {
+        var asked = 0;
+        using var first = new ScriptedNode(OlderIfFirst);
+        using var second = new ScriptedNode(OlderIfFirst);
+        using var kv = Clients.Of(first, second);
+
+        Assert.True((await kv.TransactAsync(Writing)).IsApplied);
+        Assert.Equal((1, 1), (first.Requests.Count, second.Requests.Count));
+
+        Reply OlderIfFirst(Received _) =>
+            Interlocked.Increment(ref asked) == 1 ? Reply.Problem(400, "no-such-route") : Applied;
+    }
+
+    [Theory]
+    [InlineData(true, 15, 5, 10_000)]
+    [InlineData(true, 5, 5, 4_000)]
+    [InlineData(true, 300, 100, 30_000)]
+    [InlineData(false, 15, 5, 6_000)]
+    public async Task The_node_is_asked_to_give_up_first(bool writes, int call, int attempt, int timeout)
+    {
+        using var node = new ScriptedNode(Applied);
+        var options = Clients.OptionsFor(node);
+        (options.Timeout, options.AttemptTimeout) = (TimeSpan.FromSeconds(call), TimeSpan.FromSeconds(attempt));
+        options.TimeProvider = new FakeTimeProvider();
+        using var kv = new KvClient(options);
+
+        await kv.TransactAsync([writes ? KvOperation.Delete("k") : KvOperation.Get("k")]);
+
+        Assert.Equal($"POST /v0/transaction?timeout={timeout} HTTP/1.1", node.Requests[0].Line);
+    }
+
+    [Fact]
+    public async Task A_ring_with_a_lower_limit_chooses_the_timeout_itself()
+    {
+        using var node = new ScriptedNode(
+            Reply.Of(400, """{"type":"urn:akka-kv:problem:bad-parameter","parameter":"timeout"}"""), Applied);
+        using var kv = Clients.Of(node);
+
+        Assert.True((await kv.TransactAsync(Writing)).IsApplied);
+        Assert.DoesNotContain("timeout", node.Requests[1].Line);
+    }
+}
