@@ -7,6 +7,7 @@ using KvCommands.Data;
 using KvCommands.Locks;
 using KvCommands.Prefixes;
 using KvCommands.Snapshots;
+using KvCommands.Transactions;
 
 namespace KvCommands;
 
@@ -33,8 +34,8 @@ internal static class ClientCommands
     private static Command[] Create() =>
     [
         GetCommand.Create(), WriteCommands.Put(), DeleteCommand.Create(), IncrementCommand.Create(),
-        WriteCommands.Expire(), ListCommand.Create(), UsageCommand.Create(), WatchCommand.Create(),
-        LockCommand.Create(), GuardCommand.Create(),
+        WriteCommands.Expire(), TransactionCommand.Create(), ListCommand.Create(), UsageCommand.Create(),
+        WatchCommand.Create(), LockCommand.Create(), GuardCommand.Create(),
         ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
         CompletionCommands.Script(), CompletionCommands.Complete(),
     ];

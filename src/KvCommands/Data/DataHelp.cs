@@ -11,7 +11,7 @@ internal sealed class DataHelp : SynchronousCommandLineAction
         """
         Exit codes:
           0  done
-          1  failed; a put, delete, increment or expire has written nothing
+          1  failed; a put, delete, increment, expire or transaction has written nothing
           2  bad usage
           3  no ring reachable
           4  access denied

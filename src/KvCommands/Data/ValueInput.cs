@@ -3,7 +3,7 @@ using KvPlatform;
 
 namespace KvCommands.Data;
 
-/// <summary>Reads the value of a put from an argument, a file or standard input.</summary>
+/// <summary>Reads the value of a put, or a transaction, from an argument, a file or standard input.</summary>
 internal static class ValueInput
 {
     /// <summary>Far above the nodes' default limit. It only keeps an endless input from filling the memory.</summary>
@@ -38,7 +38,7 @@ internal static class ValueInput
                 ? buffer.AsMemory(0, size)
                 : throw new CommandFailure(
                     ExitCode.Failure,
-                    $"The value from {name} is longer than {MaxSize >> 20} MiB, the limit of put. "
+                    $"The value from {name} is longer than {MaxSize >> 20} MiB, the limit of this command. "
                     + "A ring accepts values up to its kv.http.max-value-size, by default 1 MiB.");
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

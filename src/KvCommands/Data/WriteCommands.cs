@@ -59,6 +59,18 @@ internal static class WriteCommands
         Finish(parsed, key, condition, result);
     }
 
+    /// <param name="found">The version of the key's value, if it has one.</param>
+    /// <param name="place">Follows the key's name.</param>
+    public static CommandFailure FalseCondition(string key, KvCondition? condition, KvVersion? found, string place = "")
+    {
+        var state = found is { } version ? $"has version {version}" : "has no value";
+        var expected = condition == KvCondition.Absent ? "no value"
+            : condition == KvCondition.Present ? "a value"
+            : condition?.ToString();
+        return new(
+            ExitCode.ConditionFailed, $"Nothing was written: the key '{key}'{place} {state}; expected {expected}.");
+    }
+
     private static async Task PutAsync(ParseResult parsed, KvClient client)
     {
         var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
@@ -94,13 +106,7 @@ internal static class WriteCommands
     private static void Finish(ParseResult parsed, string key, KvCondition? condition, KvWriteResult result)
     {
         if (!result.IsApplied)
-        {
-            var found = result.Version is { } version ? $"has version {version}" : "has no value";
-            var expected = condition == KvCondition.Absent ? "no value" : condition?.ToString();
-            throw new CommandFailure(
-                ExitCode.ConditionFailed, $"Nothing was written: the key '{key}' {found}; expected {expected}.");
-        }
-
+            throw FalseCondition(key, condition, result.Version);
         if (parsed.GetValue(DataCommand.Json))
             Output.PrintApplied(new Row(key, result.Version, result.ExpiresAt).ToLine(asJson: true));
     }

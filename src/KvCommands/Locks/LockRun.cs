@@ -24,7 +24,7 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
         if (!lease.IsHeld)
             throw Lost("before the command began");
 
-        using var command = new LockedProcess(program, settings, lease.FencingToken);
+        using var command = new LockedProcess(program, settings, lease);
         _ = guard.WatchAsync(command.Id, command.Mark, settings.Grace, lease);
         return await SuperviseAsync(command, lease, guard);
     }

@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Globalization;
+using Akka.Kv.Client;
 using KvCommands.Data;
 using KvPlatform;
 using KvPlatform.Processes;
@@ -18,12 +19,13 @@ internal sealed class LockedProcess : IDisposable
     private readonly TimeSpan _grace;
 
     /// <exception cref="CommandFailure">The system refuses to run the program.</exception>
-    public LockedProcess(string program, LockSettings settings, ulong fencingToken)
+    public LockedProcess(string program, LockSettings settings, KvLease lease)
     {
-        var token = fencingToken.ToString(CultureInfo.InvariantCulture);
+        var token = lease.FencingToken.ToString(CultureInfo.InvariantCulture);
         var start = new ProcessStartInfo(program, settings.Command.Skip(1));
         start.Environment["KV_LOCK"] = settings.Name;
         start.Environment[TokenVariable] = token;
+        start.Environment["KV_FENCE"] = FenceOf(lease);
         if (!settings.KeepsApiKey)
             start.Environment.Remove("KV_API_KEY");
         WarnOfDamage(start.Environment);
@@ -63,6 +65,14 @@ internal sealed class LockedProcess : IDisposable
         _tree.Dispose();
         _process.Dispose();
     }
+
+    /// <summary>An operation for the JSON of a transaction.</summary>
+    private static string FenceOf(KvLease lease) => JsonLine.Of(json =>
+    {
+        json.WriteString("op", "check");
+        json.WriteString("key", lease.Key);
+        json.WriteBase64String("ifValue", lease.Fence.Condition!.ExpectedValue);
+    });
 
     private static void WarnOfDamage(IDictionary<string, string?> variables)
     {

@@ -29,11 +29,17 @@ internal sealed class JsonStream(InputText text)
     public JsonElement Value() => Read(wholeValue: true).Value;
 
     /// <summary>Reads the elements of the array that has just begun.</summary>
+    public IEnumerable<(Location Location, JsonElement Value)> Elements()
+    {
+        while (Read(wholeValue: true) is (not JsonTokenType.EndArray, _, var element, var line))
+            yield return (new Location(line, ++_entries), element);
+    }
+
+    /// <summary>As <see cref="Elements"/>, for an array of entries.</summary>
     public IEnumerable<Item> Entries(Func<Location, JsonMembers, Item> parse)
     {
-        while (Read(wholeValue: true) is (not JsonTokenType.EndArray, _, var entry, var line))
+        foreach (var (location, entry) in Elements())
         {
-            var location = new Location(line, ++_entries);
             yield return Item.Parse(location, () =>
             {
                 text.CheckDecoded(entry.GetRawText());

@@ -1,0 +1,76 @@
+using System.CommandLine;
+using Akka.Kv.Client;
+using KvCommands.Data;
+using KvPlatform;
+
+namespace KvCommands.Transactions;
+
+/// <summary><c>akka-kv transaction</c>.</summary>
+internal static class TransactionCommand
+{
+    private static readonly Option<string> Source = new("--file")
+    {
+        Description = "JSON as for /v0/transaction, where text and ifText may replace the Base64 of value and ifValue "
+            + "[default: standard input]",
+        HelpName = "FILE",
+    };
+
+    public static Command Create() =>
+        new CommandWithExamples(
+            "transaction", "Applies checks, gets, puts and deletes of several keys: all or none",
+            "transaction --file transfer.json --json",
+            """transaction <<< '{"operations":[{"op":"delete","key":"a"},{"op":"put","key":"b","text":"hi"}]}'""")
+        {
+            Source,
+        }.Running(RunAsync);
+
+    private static async Task RunAsync(ParseResult parsed, KvClient client)
+    {
+        var file = parsed.GetValue(Source);
+        if (file is null && !Console.IsInputRedirected)
+            throw CommandFailure.Usage("The transaction is missing. Give its JSON with --file, or through a pipe.");
+        var operations = TransactionInput.Read(ValueInput.Read(argument: null, file).ToArray());
+        var result = await SendAsync(client, operations);
+        if (result.FailedOperation is { } index)
+        {
+            throw WriteCommands.FalseCondition(
+                operations[index].Key, operations[index].Condition, result.FoundVersion, $" of operations[{index}]");
+        }
+
+        Print(operations, result.Results, parsed.GetValue(DataCommand.Json));
+    }
+
+    private static async Task<KvTransactionResult> SendAsync(KvClient client, List<KvOperation> operations)
+    {
+        try
+        {
+            return await CommandFailure.FromOptions(() => client.TransactAsync(operations));
+        }
+        catch (KvOutcomeUnknownException e)
+        {
+            // The usual advice is to read the key, but there are several.
+            throw new CommandFailure(
+                ExitCode.OutcomeUnknown,
+                $"{e.Message} All or none of it applies. Repeat it only if a condition keeps it from applying twice.",
+                e);
+        }
+    }
+
+    private static void Print(List<KvOperation> operations, IReadOnlyList<KvResult> results, bool asJson)
+    {
+        var lines = string.Join('\n', results
+            .Where((_, index) => asJson || operations[index].IsGet)
+            .Select(result => result.Entry is { } entry ? Row.Of(entry) : new Row(result.Key, result.Version))
+            .Select(row => row.ToLine(asJson)));
+        if (lines.Length == 0)
+            return;
+        if (operations.Exists(operation => operation.IsPut || operation.IsDelete))
+        {
+            Output.PrintApplied(lines);
+            return;
+        }
+
+        using var output = new Output();
+        output.WriteLine(lines);
+    }
+}

@@ -1,0 +1,57 @@
+using System.Text.Json;
+using Akka.Kv.Client;
+using KvCommands.Bulk.Formats;
+using KvCommands.Data;
+using KvPlatform;
+
+namespace KvCommands.Transactions;
+
+/// <summary>Reads the JSON of a transaction, in any Unicode encoding.</summary>
+internal static class TransactionInput
+{
+    /// <summary>The ring's limit.</summary>
+    private const int MaxOperations = 128;
+
+    private const string Shape = """Write one object, as in {"operations":[{"op":"get","key":"a"}]}.""";
+
+    /// <exception cref="CommandFailure">It is no transaction. The message has the place.</exception>
+    public static List<KvOperation> Read(byte[] input)
+    {
+        try
+        {
+            // The caller has limited the whole input, and no part of it grows past this as UTF-8.
+            var longest = (3 * input.Length) + 1;
+            using var text = new InputText(new MemoryStream(input), chosen: null, longest);
+            return Parse(new JsonStream(text));
+        }
+        catch (InvalidDataException e)
+        {
+            throw new CommandFailure(ExitCode.BadUsage, e.Message, e);
+        }
+    }
+
+    private static List<KvOperation> Parse(JsonStream json)
+    {
+        if (json.Next().Type != JsonTokenType.StartObject || json.Next().Name != "operations"
+            || json.Next().Type != JsonTokenType.StartArray)
+            throw json.Error($"This is no transaction. {Shape}");
+        List<KvOperation> operations = [.. json.Elements().Select(OperationIn)];
+        return json.Next().Type == JsonTokenType.EndObject && json.Next().Type == JsonTokenType.None
+            ? operations
+            : throw json.Error($"Something follows the operations. {Shape}");
+    }
+
+    private static KvOperation OperationIn((Location Location, JsonElement Value) element, int index)
+    {
+        try
+        {
+            return index < MaxOperations
+                ? OperationInput.Read(element.Value)
+                : throw new FormatException($"A transaction has at most {MaxOperations} operations.");
+        }
+        catch (Exception e) when (e is FormatException or CommandFailure)
+        {
+            throw new InvalidDataException($"Line {element.Location.Line}, operations[{index}]: {e.Message}", e);
+        }
+    }
+}
