@@ -1,9 +1,6 @@
 namespace KvCluster.Tests.Conditions;
 
-/// <summary>
-/// Runs docs/use/recipes.md. A block of bash that a block of text follows is an example with its output; the other
-/// blocks define functions.
-/// </summary>
+/// <summary>Runs docs/use/recipes.md.</summary>
 [Collection(nameof(SharedRing))]
 [Needs(Need.Curl)]
 public sealed class RecipeTests(SharedRing ring)
@@ -25,22 +22,15 @@ public sealed class RecipeTests(SharedRing ring)
 
         """;
 
-    private static readonly string[][] Blocks =
-    [
-        .. File.ReadAllText(Path.Combine(Repository.Root, "docs/use/recipes.md")).Split("```")
-            .Where((_, i) => i % 2 == 1)
-            .Select(block => block.Split('\n', 2)),
-    ];
+    private static readonly RecipePage Page = new("recipes.md");
 
     [Fact]
     public async Task Each_example_prints_what_the_page_says()
     {
-        Assert.All(Blocks, block => Assert.Contains(block[0], (string[])["bash", "text"]));
-        Assert.Equal(6, Blocks.Count(block => block[0] == "text"));
+        Assert.All(Page.Blocks, block => Assert.Contains(block[0], (string[])["bash", "text"]));
+        Assert.Equal(6, Page.Blocks.Count(block => block[0] == "text"));
 
-        Assert.Equal(All("text"), await Run(All("bash")));
-
-        static string All(string kind) => string.Concat(Blocks.Where(one => one[0] == kind).Select(one => one[1]));
+        Assert.Equal(Page.All("text"), await RecipePage.Run(ring, Page.All("bash")));
     }
 
     [Theory]
@@ -89,25 +79,5 @@ public sealed class RecipeTests(SharedRing ring)
             wait; echo served
             """));
 
-    private Task<string> RunWithFunctions(string script)
-    {
-        var functions = Blocks.Index()
-            .Where(block => block.Item[0] == "bash" && Blocks.ElementAtOrDefault(block.Index + 1)?[0] != "text")
-            .Select(block => block.Item[1]);
-
-        return Run(string.Concat(functions) + Faults + script);
-    }
-
-    /// <returns>What it has printed, errors included.</returns>
-    private async Task<string> Run(string script)
-    {
-        var environment = new Dictionary<string, string>
-        {
-            ["KV"] = $"http://{ring.Cluster[0].Url.Authority}",
-            ["no_proxy"] = "*",
-        };
-        using var shell = new ChildProcess(["-c", script], environment, "bash");
-        await shell.WaitForExit(TimeSpan.FromSeconds(60));
-        return shell.Output;
-    }
+    private Task<string> RunWithFunctions(string script) => RecipePage.Run(ring, Page.Functions + Faults + script);
 }

@@ -1,0 +1,40 @@
+using System.Text.RegularExpressions;
+using Akka.Kv.Client;
+
+namespace KvCluster.Tests.Conditions;
+
+/// <summary>Runs docs/use/transactions.md.</summary>
+[Collection(nameof(SharedRing))]
+[Needs(Need.Curl)]
+public sealed class TransactionRecipeTests(SharedRing ring) : IAsyncLifetime
+{
+    private static readonly RecipePage Basics = new("recipes.md");
+    private static readonly RecipePage Page = new("transactions.md");
+
+    /// <summary>The client waits for the ring's first transaction to be admitted, and curl does not.</summary>
+    public Task InitializeAsync() => ring.Client.TransactAsync([KvOperation.Delete("nothing")]);
+
+    public Task DisposeAsync() => Task.CompletedTask;
+
+    [Fact]
+    public async Task Each_example_prints_what_the_page_says()
+    {
+        Assert.Equal(5, Page.Blocks.Count(block => block[0] == "text"));
+
+        var printed = await RecipePage.Run(ring, Basics.Functions + Page.All("bash"));
+
+        Assert.Equal(Comparable(Page.All("text")), Comparable(printed));
+
+        // Versions differ from run to run, and the page breaks the lines of JSON.
+        static string Comparable(string text) => Regex.Replace(text, @"[0-9a-f]{16}|(?<=[,}\[\]])\s+", "");
+    }
+
+    [Theory]
+    [InlineData(
+        "kv PUT rich -d 5; kv PUT poor -d 0; for i in {1..4}; do transfer rich poor 2 & done; wait; "
+        + "kv GET rich; echo $body; kv GET poor; echo $body",
+        "1\n4")]
+    [InlineData("for i in {1..4}; do register rival-$i one@example.com && echo mine & done; wait", "mine")]
+    public async Task Rivals_keep_to_a_recipe_s_rule(string script, string printed) =>
+        Assert.Equal(printed + "\n", await RecipePage.Run(ring, Basics.Functions + Page.Functions + script));
+}
