@@ -1,8 +1,11 @@
 using System.Formats.Tar;
 using System.IO.Compression;
+using System.Text;
 using System.Text.Json.Nodes;
+using KvNode.Files;
 using KvNode.Hosting;
 using KvNode.MultiNode.Support;
+using KvNode.Ring;
 using KvNode.Settings;
 using KvTesting.Releases;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -62,7 +65,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         var time = new ShiftedTime(Made[commit].AddDays(days) - DateTimeOffset.UtcNow);
         var hasZones = commit == "378cccb";
 
-        await Task.WhenAll(Enumerable.Range(0, 3).Select(node => Start(archive, node, hasZones, time)));
+        await StartAll();
 
         var expected = ReleasedRing.EntriesOf(commit, letters);
         foreach (var node in _nodes)
@@ -76,6 +79,10 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         }
 
         await AssertTagsHold(tags);
+        if (archive == "stopped")
+            await AssertTransactionSurvives(StartAll);
+
+        Task StartAll() => Task.WhenAll(Enumerable.Range(0, 3).Select(node => Start(archive, node, hasZones, time)));
 
         // The kill came before the last write's hints were on the disk, so only two nodes hold it.
         bool IsDue((string Key, string Value) entry) => entry.Key != (commit == "378cccb" ? "ccounter" : "ccas19");
@@ -101,6 +108,37 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
                 "the ring takes conditional writes", Repairs.Patience);
             Assert.True(written.IsSuccess, $"{key}: {written}");
         }
+    }
+
+    /// <summary>Renames the first key to one that still sorts first, and restarts the ring.</summary>
+    private async Task AssertTransactionSurvives(Func<Task> startAll)
+    {
+        var expected = await ReadRing();
+        var (key, value) = expected[0];
+        expected[0] = ("a", value);
+        using var client = new KvClient(new Uri($"http://127.0.0.1:{_nodes[0].HttpPort}"));
+        var bytes = Encoding.UTF8.GetBytes(value);
+        object[] rename = [new { op = "delete", key }, new { op = "put", key = "a", value = bytes }];
+
+        var renamed = await Eventually.Holds(
+            () => client.Transact(rename), answer => !answer.IsUnserved, "a transaction is served", Repairs.Patience);
+
+        Assert.True(renamed.IsSuccess, $"{renamed}");
+        await Eventually.Holds(
+            () => _nodes.TrueForAll(node => node.Replication.Ring.Allows(RingLevel.Transactions)), "all have risen");
+        await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
+        _nodes.Clear();
+        Assert.All([1, 2, 3], node => Assert.Equal("6", DataFolder.FormatOf($"{_folder.Path}/stopped/node{node}")));
+        await startAll();
+        Assert.Equal(expected, await ReadRing());
+    }
+
+    private async Task<List<(string Key, string Value)>> ReadRing()
+    {
+        using var ranges = new RangeClient(_nodes[0].HttpPort);
+        await Eventually.Holds(
+            async () => (await ranges.Status("start=%00&cluster=1")) == System.Net.HttpStatusCode.OK, "the ring lists");
+        return await ranges.Read("start=%00&cluster=1");
     }
 
     private async Task Extract(string commit, string archive)

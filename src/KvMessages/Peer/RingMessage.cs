@@ -24,6 +24,9 @@ public abstract record RingMessage(string Node)
 
     /// <summary>The sender's <c>kv.node.zone</c>; null = it has none, or its data is not open yet.</summary>
     internal string? Zone { get; init; }
+
+    /// <summary>The sender's table keeps tags, but no intents. An earlier release has the same level.</summary>
+    internal bool LacksIntents { get; init; }
 }
 
 /// <summary>

@@ -116,6 +116,7 @@ internal static class FromProto
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,
         Zone = proto.Zone.Length > 0 ? proto.Zone : null,
+        LacksIntents = proto.LacksIntents,
     };
 
     public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer)
@@ -126,6 +127,7 @@ internal static class FromProto
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,
         Zone = proto.Zone.Length > 0 ? proto.Zone : null,
+        LacksIntents = proto.LacksIntents,
     };
 
     public static HintsDelivered Map(Proto.HintsDelivered proto) =>

@@ -223,6 +223,7 @@ internal static class ToProto
         GraceS = uint.CreateSaturating(digest.Grace?.TotalSeconds ?? 0),
         IsRestoring = digest.IsRestoring,
         Zone = digest.Zone ?? "",
+        LacksIntents = digest.LacksIntents,
     };
 
     private static Proto.RingNews Map(RingNews news) => new()
@@ -236,5 +237,6 @@ internal static class ToProto
         GraceS = uint.CreateSaturating(news.Grace?.TotalSeconds ?? 0),
         IsRestoring = news.IsRestoring,
         Zone = news.Zone ?? "",
+        LacksIntents = news.LacksIntents,
     };
 }

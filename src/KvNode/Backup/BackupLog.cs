@@ -1,3 +1,4 @@
+using KvNode.Restore;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Backup;
@@ -35,4 +36,7 @@ internal static partial class BackupLog
         26, LogLevel.Warning,
         "Cannot make {Target} readable by its owner only: its file system does not allow that. Protect it otherwise")]
     public static partial void NotPrivate(ILogger log, string target);
+
+    [LoggerMessage(27, LogLevel.Warning, "The backup is of a ring that uses transactions. " + RestoredBackup.Caveat)]
+    public static partial void HasTransactions(ILogger log);
 }

@@ -40,6 +40,10 @@ internal sealed record BackupManifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int DeadNodes { get; init; }
 
+    /// <summary>Whether the node's folder had format 6.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasTransactions { get; init; }
+
     /// <summary>This and the next four are the <see cref="BackupShare"/>; all are null if it is not known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Members { get; init; }
@@ -63,11 +67,13 @@ internal sealed record BackupManifest(
         Members is null ? null : new BackupShare(Members, Copies!.Value, Partitions!, NewMembers) { Places = Places })
     {
         Time = Time.ToUnixTimeMilliseconds(),
+        HasTransactions = HasTransactions,
     };
 
     /// <summary>The ring that the entries belong to, and until when they have followed it.</summary>
     [JsonIgnore]
-    public Lineage Lineage => new(RingIdentity ?? 0, Time.ToUnixTimeMilliseconds(), DeadNodes);
+    public Lineage Lineage =>
+        new(RingIdentity ?? 0, Time.ToUnixTimeMilliseconds(), DeadNodes) { HasTransactions = HasTransactions };
 
     /// <summary>The total size of the files, in bytes.</summary>
     [JsonIgnore]
@@ -106,12 +112,13 @@ internal sealed record BackupManifest(
         return manifest ?? throw new IOException($"{path} is damaged: the manifest is empty");
     }
 
-    /// <summary>A one-line description for the operator.</summary>
+    /// <summary>A line for the operator, and a second one if the backup has transactions.</summary>
     /// <param name="folder">The backup folder.</param>
     public string Describe(string folder) => string.Create(
         CultureInfo.InvariantCulture,
         $"{folder}: the node {Node} at {Time:O}, {Entries} {(Entries == 1 ? "entry" : "entries")}, "
-        + $"{Size} bytes in {Files.Count} {(Files.Count == 1 ? "file" : "files")}");
+        + $"{Size} bytes in {Files.Count} {(Files.Count == 1 ? "file" : "files")}")
+        + (HasTransactions ? $"{Environment.NewLine}This ring uses transactions. {RestoredBackup.Caveat}" : "");
 
     /// <exception cref="IOException">It cannot be written.</exception>
     public void Write(string folder) =>

@@ -55,6 +55,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             {
                 Ring = lineage is { Ring: not 0 } ? $"{lineage.Ring:x16}" : null,
                 DeadNodes = lineage?.Dead ?? 0,
+                HasTransactions = DataFolder.FormatOf(target) == DataFolder.IntentFormat,
                 Members = share?.Members,
                 NewMembers = share?.NewMembers,
                 Places = share?.Places,

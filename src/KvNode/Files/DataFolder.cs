@@ -18,6 +18,9 @@ public sealed class DataFolder : IDisposable
     /// <summary>Like <see cref="TaggedFormat"/>, but the state may have blob files.</summary>
     private const string BlobFormat = "5";
 
+    /// <summary>Like <see cref="BlobFormat"/>, but the data may hold intents and hidden keys.</summary>
+    internal const string IntentFormat = "6";
+
     /// <summary>The first release's format, which is migrated at the start.</summary>
     private const string FormerFormat = "2";
 
@@ -27,8 +30,12 @@ public sealed class DataFolder : IDisposable
     /// <summary>Names that may exist in a folder that still counts as empty.</summary>
     internal static readonly string[] NoData = [FolderFiles.LockName, LostAndFound];
 
+    /// <summary>Each admits all that the earlier ones do.</summary>
+    private static readonly string[] Formats = [FormerFormat, Format, TaggedFormat, BlobFormat, IntentFormat];
+
     private readonly FileStream _lock;
     private readonly Lock _formatting = new();
+    private volatile string _format = Format;
 
     private DataFolder(FolderFiles files, FileStream folderLock)
     {
@@ -44,13 +51,16 @@ public sealed class DataFolder : IDisposable
     internal FolderFiles Files { get; }
 
     /// <summary>Whether the folder is in the previous release's format.</summary>
-    internal bool IsFormer { get; private set; }
+    internal bool IsFormer => _format == FormerFormat;
 
     /// <summary>Whether the folder's format admits promises and lifted entries.</summary>
-    internal bool AllowsTags { get; private set; }
+    internal bool AllowsTags => IsAtLeast(TaggedFormat);
 
     /// <summary>Whether the folder's format admits blob files.</summary>
-    internal bool AllowsBlobs { get; private set; }
+    internal bool AllowsBlobs => IsAtLeast(BlobFormat);
+
+    /// <summary>Whether the folder's format admits intents and hidden keys.</summary>
+    internal bool AllowsIntents => IsAtLeast(IntentFormat);
 
     /// <summary>The address of the node that last ran here; null if none has.</summary>
     internal string? Owner => File.Exists(Files.Address) ? BusyFiles.ReadText(Files.Address).Trim() : null;
@@ -65,9 +75,7 @@ public sealed class DataFolder : IDisposable
         {
             if (!folder.Files.HasData && !File.Exists(folder.Files.Format))
                 folder.WriteFormat(Format);
-            var format = FormatOf(path);
-            (folder.IsFormer, folder.AllowsBlobs) = (format == FormerFormat, format == BlobFormat);
-            folder.AllowsTags = format is TaggedFormat or BlobFormat;
+            folder._format = FormatOf(path);
             return folder;
         }
         catch
@@ -120,11 +128,7 @@ public sealed class DataFolder : IDisposable
 
     /// <summary>Marks the folder as having this release's format.</summary>
     /// <exception cref="IOException">The folder may still be marked with the previous format.</exception>
-    internal void Renew()
-    {
-        WriteFormat(Format);
-        IsFormer = false;
-    }
+    internal void Renew() => WriteFormat(Format);
 
     /// <summary>Closes the folder to the releases that would take a promise or a lifted entry for damage.</summary>
     /// <exception cref="IOException">The folder may still have its earlier format.</exception>
@@ -133,6 +137,10 @@ public sealed class DataFolder : IDisposable
     /// <summary>Closes the folder to the releases whose backups could silently miss a state with blob files.</summary>
     /// <exception cref="IOException">The folder may still have its earlier format.</exception>
     internal void AllowBlobs() => Raise(BlobFormat);
+
+    /// <summary>Closes the folder to the releases that would take an intent or a hidden key for damage.</summary>
+    /// <exception cref="IOException">The folder may still have its earlier format.</exception>
+    internal void AllowIntents() => Raise(IntentFormat);
 
     /// <summary>Checks the format without taking the lock, which another process may hold.</summary>
     /// <exception cref="IOException">The path is not a data folder of this release.</exception>
@@ -159,11 +167,11 @@ public sealed class DataFolder : IDisposable
         }
 
         var found = BusyFiles.ReadText(file).Trim();
-        return found is FormerFormat or Format or TaggedFormat or BlobFormat
+        return Formats.Contains(found)
             ? found
             : throw new IOException(
                 $"the data folder {path} has format {found}, but this release supports only formats {FormerFormat} to "
-                + $"{BlobFormat}");
+                + $"{IntentFormat}");
     }
 
     /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
@@ -183,14 +191,18 @@ public sealed class DataFolder : IDisposable
             throw new IOException($"the data folder {Path} has not been migrated from format {FormerFormat} yet");
         lock (_formatting)
         {
-            if (AllowsBlobs)
-                return;
-            WriteFormat(format);
-            (AllowsTags, AllowsBlobs) = (true, format == BlobFormat);
+            if (!IsAtLeast(format))
+                WriteFormat(format);
         }
     }
 
-    private void WriteFormat(string format) => DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(format));
+    private bool IsAtLeast(string format) => Array.IndexOf(Formats, _format) >= Array.IndexOf(Formats, format);
+
+    private void WriteFormat(string format)
+    {
+        DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(format));
+        _format = format;
+    }
 
     private static DataFolder Take(string path)
     {

@@ -31,13 +31,16 @@ internal sealed class AnnouncedData
         if (data.Found is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
             && ring.State.Identity == 0)
         {
-            var dump = new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null);
-            ring.Restore.Begin(dump with { Time = past.Lineage?.Time ?? 0 });
+            ring.Restore.Begin(new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null)
+            {
+                Time = past.Lineage?.Time ?? 0,
+                HasTransactions = past.Lineage?.HasTransactions ?? false,
+            });
         }
 
         var state = data.Store.State;
-        await ring.OpenAsync(
-            gossiper, new OwnData(() => state.Highest > Version.None, data.CheckForOtherRing, state.Table.KeepsTags));
+        var own = new OwnData(() => state.Highest > Version.None, data.CheckForOtherRing, OwnData.LevelOf(state.Table));
+        await ring.OpenAsync(gossiper, own with { HasTransactions = data.Folder.HasTransactions });
         return new AnnouncedData(data, gossiper);
     }
 
@@ -51,7 +54,8 @@ internal sealed class AnnouncedData
 
         var begun = _data.BeginRun(_node.Time.GetUtcNow().ToUnixTimeMilliseconds());
         var witness = new Witness(begun, _data.Journal, () => repair.Ring.State!, repair.Self.Ordinal, Accuse);
-        var live = new LiveHistory(repair, _data.Folder.Stores, witness, _data.NewRestoreCheck());
+        var live = new LiveHistory(
+            repair, _data.Folder.Stores, witness, _data.NewRestoreCheck(), _data.Folder.HasTransactions);
         live.CheckRestore();
         var props = Props.Create(() => new HistoryRecorder(_node, live, _gossiper, interval));
         var recorder = _node.System.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);

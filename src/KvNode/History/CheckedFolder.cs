@@ -54,6 +54,9 @@ internal sealed class CheckedFolder
     /// <inheritdoc cref="RingSettings.FoundTogether"/>
     public bool FoundsTogether { get; private set; }
 
+    /// <inheritdoc cref="OwnData.HasTransactions"/>
+    public bool HasTransactions => _storage.AllowsIntents || _restore.Record?.Backup?.HasTransactions == true;
+
     /// <summary>Takes the ring of <c>kv.ring.join</c>, else the stored one, else the configured one.</summary>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
     /// <exception cref="IOException">The node is refused, or the ring cannot be fetched or saved.</exception>
@@ -87,11 +90,11 @@ internal sealed class CheckedFolder
         if (stored is not null)
         {
             StartGuard.Require(new JoinFacts(address, stored, other));
-            (await OpenOnceAsync(other)).CheckForOtherRing();
+            (await OpenOnceAsync(other)).CheckForOtherRing(stored);
         }
 
         var entered = RingJoin.Enter(other, address, Node.Time, hasData: stored is not null);
-        // Only an open table can tell whether it keeps the tags that such a ring needs.
+        // Only an open table can tell whether it keeps the tags or intents that such a ring needs.
         if (entered.Allows(RingLevel.Conditions))
             await OpenOnceAsync(entered);
         _restore.Hear(news, entered);

@@ -11,6 +11,8 @@ namespace KvNode.History;
 /// </summary>
 internal static class HistoryText
 {
+    private const string Transactions = "transactions";
+
     private static readonly CultureInfo Plain = CultureInfo.InvariantCulture;
 
     public static string Write(FolderHistory history)
@@ -24,9 +26,9 @@ internal static class HistoryText
         }
 
         if (history.Lineage is { } lineage)
-            text.Append(Plain, $"ring {lineage.Ring:x16} {lineage.Time} {lineage.Dead}\n");
+            text.Append(Plain, $"ring {WordsOf(lineage)}\n");
         if (history.Origin is { } origin)
-            text.Append(Plain, $"origin {origin.Ring:x16} {origin.Time} {origin.Dead}\n");
+            text.Append(Plain, $"origin {WordsOf(origin)}\n");
         foreach (var (began, reached) in history.Runs)
             text.Append(Plain, $"run {began} {reached.Journal} {reached.Event}\n");
         foreach (var (address, seen) in history.Peers)
@@ -57,8 +59,10 @@ internal static class HistoryText
             history with { Address = address, Incarnation = Number(incarnation) },
         ["table", var id, var serial, ..] => history with { Table = id, Serial = Number(serial) },
         ["floor", var cutoff, ..] => history with { Cutoff = new Version(ulong.Parse(cutoff, Plain)) },
-        ["ring", var ring, var time, var dead, ..] => history with { Lineage = LineageIn(ring, time, dead) },
-        ["origin", var ring, var time, var dead, ..] => history with { Origin = LineageIn(ring, time, dead) },
+        ["ring", var ring, var time, var dead, .. var flags] =>
+            history with { Lineage = LineageIn(ring, time, dead, flags) },
+        ["origin", var ring, var time, var dead, .. var flags] =>
+            history with { Origin = LineageIn(ring, time, dead, flags) },
         ["run", var began, var journal, var last, ..] => history with
         {
             Runs = history.Runs.Add(new NodeRun(Number(began), new JournalPosition(Number(journal), Number(last)))),
@@ -71,8 +75,15 @@ internal static class HistoryText
         _ => history,
     };
 
-    private static Lineage LineageIn(string ring, string time, string dead) =>
-        new(ulong.Parse(ring, NumberStyles.HexNumber, Plain), Number(time), int.Parse(dead, Plain));
+    private static string WordsOf(Lineage lineage) =>
+        string.Create(Plain, $"{lineage.Ring:x16} {lineage.Time} {lineage.Dead}")
+        + (lineage.HasTransactions ? $" {Transactions}" : "");
+
+    private static Lineage LineageIn(string ring, string time, string dead, string[] flags) =>
+        new(ulong.Parse(ring, NumberStyles.HexNumber, Plain), Number(time), int.Parse(dead, Plain))
+        {
+            HasTransactions = flags.Contains(Transactions),
+        };
 
     private static long Number(string word) => long.Parse(word, Plain);
 }

@@ -8,18 +8,26 @@ namespace KvNode.History;
 /// <param name="Dead">How many nodes the ring had declared dead by then.</param>
 internal sealed record Lineage(ulong Ring, long Time, int Dead = 0)
 {
+    /// <summary>Whether the ring allowed transactions by then.</summary>
+    public bool HasTransactions { get; init; }
+
     /// <summary>Of a member's data. Other nodes' clocks may be ahead, so all that it knows counts as past.</summary>
     public static Lineage Of(RingState ring, long now) => new(
         ring.Identity,
         Math.Max(now, Math.Max(FoundedAt(ring), ring.Nodes.Max(node => node.AcceptedLoss))),
-        ring.Nodes.Count(node => node.IsDead));
+        ring.Nodes.Count(node => node.IsDead))
+    {
+        HasTransactions = ring.Allows(RingLevel.Transactions),
+    };
+
+    public bool IsForeignTo(RingState ring) => Ring != 0 ? Ring != ring.Identity : FoundedAt(ring) > Time;
 
     /// <summary>
     /// Why the ring may lack a value of this data that nobody has deleted; null if it continues the data's history.
     /// </summary>
     public string? WhyBroken(RingState ring)
     {
-        if (Ring != 0 ? Ring != ring.Identity : FoundedAt(ring) > Time)
+        if (IsForeignTo(ring))
             return $"the data is from another ring, and this one was founded at {Date(FoundedAt(ring))}";
         if (ring.Nodes.FirstOrDefault(node => node.AcceptedLoss > Time) is { } lost)
             return $"the data is from {Date(Time)}, and this ring has since accepted data loss on {lost.Address}";

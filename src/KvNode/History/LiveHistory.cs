@@ -9,10 +9,13 @@ namespace KvNode.History;
 /// The history of a running node. The <see cref="HistoryRecorder"/> checks and saves it; <see cref="Refusal"/> is for
 /// any thread.
 /// </summary>
-internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Witness witness, RestoreCheck restore)
+/// <param name="hasTransactions">See <see cref="CheckedFolder.HasTransactions"/>.</param>
+internal sealed class LiveHistory(
+    RepairContext repair, HistoryStores stores, Witness witness, RestoreCheck restore, bool hasTransactions)
 {
     private static readonly ReplicaFailed RolledBack = new("the node has lost data: its data folder is an older copy");
     private static readonly ReplicaFailed Unchecked = new("the node has not checked its restored data yet");
+    private static readonly ReplicaFailed BelowLevel = new("the node's data needs a ring that allows transactions");
 
     /// <summary>What was saved last, with the time that it had then.</summary>
     private (string Text, long Time) _saved = ("", 0);
@@ -30,6 +33,9 @@ internal sealed class LiveHistory(RepairContext repair, HistoryStores stores, Wi
     {
         if (witness.IsDoubtedIn(ring.State!))
             return RolledBack;
+        // The asker may be unable to read an intent. Roots hold none, and tell who is up and what was restored.
+        if (hasTransactions && !ring.Allows(RingLevel.Transactions) && request is not ReadRoots)
+            return BelowLevel;
         var isUnchecked = request is PurgeReplica && !repair.Marks.IsWhole(ring, request.Key.Partition)
             && restore.PendingFor(SelfIn(ring.State!)) is not null;
         return isUnchecked ? Unchecked : repair.Marks.Refusal(ring, request) ?? repair.Restore.Refusal(ring, request);

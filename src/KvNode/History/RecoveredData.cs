@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvNode.Membership;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Ring;
@@ -51,9 +52,11 @@ internal sealed class RecoveredData
             : new RecoveredData(folder, store, journal, found, loss);
     }
 
-    /// <exception cref="IOException">Another ring would purge a value, or the table cannot be read.</exception>
-    public void CheckForOtherRing() => StartGuard.Require(
-        new ForeignDataFacts(OldValues.Find(Store.State.Table, Folder.Grace.Shortest, Folder.Node.Time.GetUtcNow())));
+    /// <param name="own">The ring that the node is about to give up.</param>
+    /// <exception cref="IOException">The entries must stay in it, or the table cannot be read.</exception>
+    public void CheckForOtherRing(RingState own) => StartGuard.Require(new ForeignDataFacts(
+        OldValues.Find(Store.State.Table, Folder.Grace.Shortest, Folder.Node.Time.GetUtcNow()),
+        Folder.HasTransactions || own.Allows(RingLevel.Transactions)));
 
     public RestoreCheck NewRestoreCheck()
     {
@@ -84,7 +87,7 @@ internal sealed class RecoveredData
     {
         try
         {
-            StartGuard.Require(new TableFacts(ring, table.KeepsTags));
+            StartGuard.Require(new TableFacts(ring, OwnData.LevelOf(table)));
             return (table.Id, stores.LoadCopy());
         }
         catch

@@ -20,6 +20,12 @@ namespace KvNode.History;
 /// </remarks>
 internal static class StartChecks
 {
+    /// <summary>Slots are named by ordinals, which every ring has, and intents would find the wrong outcomes.</summary>
+    private const string ForeignTransactions =
+        "this node's data belongs to another ring, and includes transactions, whose records would collide with this "
+        + "ring's. Give the node an empty data folder (and database schema). To keep the values, run the data as a "
+        + "ring of its own, and copy them with a snapshot";
+
     /// <summary>In the order of a start. Only a join departs from it, by opening the data (4 to 6) early.</summary>
     private static readonly Check[] Checks =
     [
@@ -44,6 +50,9 @@ internal static class StartChecks
             f => f.Stored.Allows(RingLevel.Conditions) && !f.Other.Allows(RingLevel.Identified),
             _ => "kv.ring.join: this node's data includes conditional writes, which an earlier release cannot read. "
                 + "Upgrade all nodes of the new ring first"),
+        RefuseIf<ForeignDataFacts>(
+            f => f.HasTransactions,
+            _ => $"kv.ring.join: {ForeignTransactions}"),
         RefuseIf<ForeignDataFacts>(
             f => f.OldValue is not null,
             f => "kv.ring.join: this node's data folder belongs to another ring, and has values that are "
@@ -92,8 +101,8 @@ internal static class StartChecks
             f => JournalName.NumberOf(f.Name, f.State.Id) > JournalName.NumberOf(f.Checkpoint.Journal, f.State.Id),
             f => $"{f.State.Place} is an older copy: {f.Path} has later events. {Remedies.PutBack}"),
         RefuseIf<TableFacts>(
-            f => f.Ring.Allows(RingLevel.Conditions) && !f.KeepsTags,
-            _ => RingGate.LacksTags),
+            f => f.Ring.Level > f.Supported,
+            f => RingGate.WhyUnfit(f.Ring, f.Supported)!),
 
         // 6. Is the data what the last run left behind?
         LostIf(
@@ -123,7 +132,10 @@ internal static class StartChecks
             f => f.CountsAsIntact && f.Cutoff < f.History.Cutoff && f.Copies > 1,
             _ => "its file 'repairs' was deleted, or is an older copy"),
 
-        // 8. Would a refill purge restored values? A joining node asks this before the ring hears of it.
+        // 8. May restored data mix with the ring's? A joining node asks this before the ring hears of it.
+        RefuseIf<RestoreFacts>(
+            f => f.IsToBeFilled && f.Origin.HasTransactions && f.Origin.IsForeignTo(f.Ring),
+            _ => $"{ForeignTransactions}. To restore the whole cluster instead, see docs/operate/backup.md"),
         RefuseIf<RestoreFacts>(
             f => f.IsToBeFilled && f.Origin.WhyBroken(f.Ring) is not null && f.OldValue.Value is not null,
             f => $"this node's data cannot be restored into this ring: {f.Origin.WhyBroken(f.Ring)}. The ring would "

@@ -21,7 +21,8 @@ internal sealed record JoinFacts(string Address, RingState Stored, RingState Oth
 
 /// <summary>The node is about to take its entries into another ring.</summary>
 /// <param name="OldValue">See <see cref="OldValues.Find"/>.</param>
-internal sealed record ForeignDataFacts(Entry? OldValue) : StartFacts;
+/// <param name="HasTransactions">Whether they may include intents and hidden keys.</param>
+internal sealed record ForeignDataFacts(Entry? OldValue, bool HasTransactions) : StartFacts;
 
 /// <param name="IsNew">Whether the ring comes from the configuration, and has yet to be saved.</param>
 internal sealed record RingFacts(string Address, RingState Ring, bool IsNew) : StartFacts
@@ -45,8 +46,8 @@ internal sealed record JournalFileFacts(string Path, bool IsNew, TableName State
 /// <param name="Name">A journal that has events in the file.</param>
 internal sealed record JournalNameFacts(string Path, string Name, TableName State, JournalMark Checkpoint) : StartFacts;
 
-/// <param name="KeepsTags">See <see cref="IEntryTable.KeepsTags"/>.</param>
-internal sealed record TableFacts(RingState Ring, bool KeepsTags) : StartFacts;
+/// <param name="Supported">See <see cref="Membership.OwnData.LevelOf"/>.</param>
+internal sealed record TableFacts(RingState Ring, RingLevel Supported) : StartFacts;
 
 /// <summary>The journal has been replayed, and nothing has been added to it yet.</summary>
 /// <param name="Copy">The database's copy of the history; null without a database.</param>

@@ -6,7 +6,7 @@ namespace KvNode.Hosting;
 
 /// <summary>
 /// The ring of a data folder. It raises the format of the node's data just before it saves a ring that allows
-/// conditions, so that no earlier release opens data with promises or lifted entries.
+/// conditions or transactions, so that no earlier release opens data that it cannot read.
 /// </summary>
 /// <param name="schema">Null without PostgreSQL.</param>
 internal sealed class FolderRing(DataFolder folder, PostgresLock? schema) : IRingStore
@@ -18,7 +18,14 @@ internal sealed class FolderRing(DataFolder folder, PostgresLock? schema) : IRin
 
     public void Save(string state)
     {
-        if (!folder.AllowsTags && RingText.Read(state).Allows(RingLevel.Conditions))
+        var level = RingText.Read(state).Level;
+        if (level >= RingLevel.Transactions && !folder.AllowsIntents)
+        {
+            if (schema is not null)
+                PostgresSchema.AllowIntents(schema.Settings with { Lock = schema });
+            folder.AllowIntents();
+        }
+        else if (level >= RingLevel.Conditions && !folder.AllowsTags)
         {
             if (schema is not null)
                 PostgresSchema.AllowTags(schema.Settings with { Lock = schema });

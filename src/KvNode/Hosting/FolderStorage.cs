@@ -86,7 +86,9 @@ internal sealed class FolderStorage : INodeStorage
         // Claim last, so that a node that is refused does not fence the rightful one off.
         SchemaLock.Claim();
         // The schema may be new, or come from an older dump.
-        if (_folder.AllowsTags)
+        if (_folder.AllowsIntents)
+            PostgresSchema.AllowIntents(SchemaLock.Settings with { Lock = SchemaLock });
+        else if (_folder.AllowsTags)
             PostgresSchema.AllowTags(SchemaLock.Settings with { Lock = SchemaLock });
         return table;
     }
@@ -101,6 +103,8 @@ internal sealed class FolderStorage : INodeStorage
     public void Remember(string address) => _folder.Remember(address);
 
     string? INodeStorage.Owner => _folder.Owner;
+
+    bool INodeStorage.AllowsIntents => _folder.AllowsIntents;
 
     IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History);
 

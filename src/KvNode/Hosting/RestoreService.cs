@@ -24,6 +24,8 @@ internal sealed class RestoreService(string backup, NodeSettings settings, TimeP
         var configured = settings.Replication.ConfiguredCopies;
         if (manifest.Copies is { } copies && copies != configured)
             BackupLog.OtherCopies(log, RingCopies.TextOf(copies), RingCopies.TextOf(configured));
+        if (manifest.HasTransactions)
+            BackupLog.HasTransactions(log);
         return Task.CompletedTask;
     }
 

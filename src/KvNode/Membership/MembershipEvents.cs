@@ -104,4 +104,9 @@ internal static class MembershipEvents
 
     [LogEvent(2225)]
     public const string MajorityBack = "every partition has a majority again";
+
+    [LogEvent(2226, "peer")]
+    public const string PeerLacksIntents =
+        "the storage class of {0} cannot keep the intents that this ring's transactions need, so that node cannot "
+        + "take part. Give it another storage class, or remove it from the ring";
 }

@@ -8,6 +8,8 @@ namespace KvNode.Membership;
 /// <param name="zone">The configured one.</param>
 internal sealed class OwnMembership(NodeContext node, RingStartup start, string? zone, ILoggingAdapter log)
 {
+    private const string Transactions = "transactions";
+
     private readonly RingMember _self = start.Self;
 
     /// <summary>Why the node's entries cannot go along to another ring. Finding that out reads them all.</summary>
@@ -32,9 +34,17 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
             _ => own.Ordinal == _self.Ordinal ? null : "this node is restarting with a new ordinal in the ring",
         };
         node.Status.Set("place", reason is null ? null : new Refusal(reason));
+        if (ring.Allows(RingLevel.Transactions))
+            node.Status.Set(Transactions, refusal: null);
         if (own is not null && own.Ordinal != _self.Ordinal && node.Status.HasStarted)
             Restart();
     }
+
+    /// <summary>Keeps the node from serving clients until it follows a ring that allows transactions.</summary>
+    /// <param name="obstacle">Null if that ring only has to be saved.</param>
+    public void AwaitTransactions(LevelRefused? obstacle) => node.Status.Set(Transactions, new Refusal(
+        "this node's data includes transactions, which its ring does not allow yet"
+        + (obstacle is null ? "" : $": {obstacle.Reason}")));
 
     /// <summary>Gives up the node's ring for that of a caller, if <see cref="RingEntry"/> says so.</summary>
     /// <param name="data">Null while the node starts.</param>
@@ -58,22 +68,22 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
     /// <summary>Reports that the caller's ring has a level that this node does not support.</summary>
     /// <param name="data">Null while the node starts. It then asks again once it knows what its table can do.</param>
     /// <param name="isMember">That ring is this node's, so nobody would see what this node wrote on its own.</param>
-    public void RefuseLevel(string caller, OwnData? data, bool isMember)
+    public void RefuseLevel(RingState other, string caller, OwnData? data, bool isMember)
     {
-        if (data is null)
+        if (data is null || RingGate.WhyUnfit(other, data.Supported) is not { } reason)
             return;
         if (isMember)
-            node.Status.Set("level", new Refusal(RingGate.LacksTags));
+            node.Status.Set("level", new Refusal(reason));
         if (!_hasRefusedLevel)
-            log.Error(MembershipEvents.LevelUnsupported, caller, RingGate.LacksTags);
+            log.Error(MembershipEvents.LevelUnsupported, caller, reason);
         _hasRefusedLevel = true;
     }
 
     private bool TryEnter(EntryVerdict verdict, RingState other, string caller, OwnData? data, bool hasData)
     {
-        if (verdict != EntryVerdict.Stay && data is { KeepsTags: false } && other.Allows(RingLevel.Conditions))
+        if (verdict != EntryVerdict.Stay && data is not null && other.Level > data.Supported)
         {
-            RefuseLevel(caller, data, isMember: verdict == EntryVerdict.Rejoin);
+            RefuseLevel(other, caller, data, isMember: verdict == EntryVerdict.Rejoin);
             verdict = EntryVerdict.Stay;
         }
 
@@ -105,7 +115,7 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
         try
         {
             if (_whyDataStays is null)
-                data.CheckForOtherRing();
+                data.CheckForOtherRing(start.Rules.Known);
         }
         catch (IOException e)
         {

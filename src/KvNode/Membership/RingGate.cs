@@ -11,8 +11,8 @@ namespace KvNode.Membership;
 /// The ring rises by itself only when it draws its identity. Only the member with the lowest ordinal acts
 /// then, and only when all others have reported exactly its state. So no two nodes draw an identity for one ring, and
 /// none is drawn for a ring that some node knows to have one.
-/// <para>A level above <see cref="RingLevel.Identified"/> shuts out nodes whose table keeps no tags, so it waits until
-/// it is needed. Nothing is drawn for it, so any member may raise it, on the last word that it has of each node.</para>
+/// <para>A level above <see cref="RingLevel.Identified"/> shuts out some tables, so it waits until it is needed.
+/// Nothing is drawn for it, so any member may raise it, on the last word that it has of each node.</para>
 /// </remarks>
 /// <param name="self">This node's address.</param>
 /// <param name="saved">The level of the ring that this node has started with.</param>
@@ -22,11 +22,17 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
     public const string LacksTags =
         $"the ring uses conditional writes or zones, but this node's storage class {NoTags}";
 
+    /// <inheritdoc cref="LacksTags"/>
+    public const string LacksIntents = $"the ring uses transactions, but this node's storage class {NoIntents}";
+
     public const string NoIdentity =
         "the ring has no identity yet; one is assigned as soon as all nodes are up together. Try again";
 
     private const string NoTags =
         "cannot keep the tags of entries. Use a table with IEntryTable.KeepsTags, such as a built-in one";
+
+    private const string NoIntents = "cannot keep the intents of transactions. Use a table with "
+        + "IEntryTable.KeepsTags and IEntryTable.KeepsIntents, such as a built-in one";
 
     private readonly Dictionary<string, Word> _words = [];
 
@@ -41,19 +47,28 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
     /// <summary>The configured zone that this node announces once its table is open.</summary>
     public string? Zone { get; private set; }
 
+    /// <inheritdoc cref="RingMessage.LacksIntents"/>
+    public bool KeepsOnlyTags => _own == RingLevel.Zones;
+
     /// <summary>Whether the sender has levels, and does not know yet what its table can do.</summary>
     public static bool IsStarting(RingMessage message) => message is { Level: > 0, DefaultFrom: 0 };
 
-    /// <summary>Notes what this node's table can do, once it is open.</summary>
-    public void Open(bool keepsTags, string? zone = null) =>
-        (_own, Zone) = (keepsTags ? RingHeader.Supported : RingLevel.Identified, zone);
+    /// <summary>Why a node cannot be in the ring; null if it can.</summary>
+    /// <param name="table">The highest level that its table supports.</param>
+    public static string? WhyUnfit(RingState ring, RingLevel table) => ring.Level <= table ? null
+        : ring.Allows(RingLevel.Transactions) ? LacksIntents
+        : LacksTags;
+
+    /// <summary>Notes the highest level that this node's table supports, once it is open.</summary>
+    public void Open(RingLevel table, string? zone = null) => (_own, Zone) = (table, zone);
 
     /// <param name="version">Of the sender's ring.</param>
     public void Record(RingMessage message, ulong version)
     {
         var level = (RingLevel)message.Level;
-        _words[message.Node] =
-            new Word(version, level, message.DefaultFrom, (RingLevel)message.CommonLevel, ZoneName.Parse(message.Zone));
+        _words[message.Node] = new Word(
+            version, level, message.DefaultFrom, (RingLevel)message.CommonLevel, ZoneName.Parse(message.Zone),
+            message.LacksIntents);
         if (!IsStarting(message))
             _levels[message.Node] = level;
         // It may have been restarted just to support more.
@@ -70,7 +85,7 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
     /// <param name="identity">Becomes the ring's if it has none; not 0.</param>
     public RingState Apply(RingState ring, int defaultFrom, ulong identity)
     {
-        _words[self] = new Word(ring.Version, Supported, defaultFrom, RingLevel.Initial, Zone);
+        _words[self] = new Word(ring.Version, Supported, defaultFrom, RingLevel.Initial, Zone, KeepsOnlyTags);
         var nodes = CountedIn(ring);
         Review(ring, nodes);
         if (Array.Find(nodes, node => node.Status == RingStatus.Up)?.Address != self
@@ -95,16 +110,19 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         Review(ring, nodes);
         if (!Array.Exists(nodes, node => node.Address == self))
             return new(LevelRefusal.Unsettled, $"{self} is no longer a member of the ring. Use another node");
-        if (Names(nodes, node => level > RingLevel.Identified && LevelOf(node) == RingLevel.Identified) is { } tagless)
-            return new(LevelRefusal.Storage, $"the storage class of {tagless} {NoTags}, or remove such nodes");
+        if (Names(nodes, node => HasUnfitTable(node, level)) is { } unfit)
+        {
+            var lack = level == RingLevel.Transactions ? NoIntents : NoTags;
+            return new(LevelRefusal.Storage, $"the storage class of {unfit} {lack}, or remove such nodes");
+        }
+
         if (Names(nodes, node => IsOutdated(node, level)) is { } outdated)
             return new(LevelRefusal.Release, $"an earlier release runs on {outdated}. Upgrade all nodes");
         if (Names(nodes, node => (LevelOf(node) ?? RingLevel.Initial) < level) is { } unheard)
         {
-            var feature = level == RingLevel.Zones ? "zones" : "conditional writes";
             return new(
                 LevelRefusal.Unsettled,
-                $"{self} does not know yet whether all nodes support {feature}: it has not heard from "
+                $"{self} does not know yet whether all nodes support {FeatureOf(level)}: it has not heard from "
                 + $"{unheard}. Try again; start a node that is down, or remove it from the ring");
         }
 
@@ -126,6 +144,13 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
             .OrderBy(node => node.Ordinal),
     ];
 
+    private static string FeatureOf(RingLevel level) => level switch
+    {
+        RingLevel.Transactions => "transactions",
+        RingLevel.Zones => "zones",
+        _ => "conditional writes",
+    };
+
     /// <summary>Of equally common numbers, the greater one.</summary>
     private static int MostCommon(int[] numbers) =>
         numbers.CountBy(number => number).MaxBy(one => (one.Value, one.Key)).Key;
@@ -142,12 +167,24 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
             .Select(word => word.CommonLevel).DefaultIfEmpty().Max();
         if (vouched <= RingLevel.Identified)
             return;
-        foreach (var node in nodes)
-            _levels.TryAdd(node.Address, vouched);
+        foreach (var address in nodes.Select(node => node.Address))
+        {
+            // An earlier voucher may date from before the last upgrade.
+            if (!_levels.TryGetValue(address, out var known) || (known < vouched && !_words.ContainsKey(address)))
+                _levels[address] = vouched;
+        }
     }
 
     private RingLevel? LevelOf(RingNode node) =>
         node.Address == self ? _own : _levels.TryGetValue(node.Address, out var level) ? level : null;
+
+    private bool HasUnfitTable(RingNode node, RingLevel level) => LevelOf(node) switch
+    {
+        RingLevel.Identified => level > RingLevel.Identified,
+        RingLevel.Zones => level > RingLevel.Zones
+            && (node.Address == self || _words.GetValueOrDefault(node.Address).LacksIntents),
+        _ => false,
+    };
 
     /// <summary>A level that a peer has vouched for, or that dates from before a restart, may be too low.</summary>
     private bool IsOutdated(RingNode node, RingLevel level) => LevelOf(node) == RingLevel.Initial
@@ -163,5 +200,5 @@ internal sealed class RingGate(string self, RingLevel saved = RingLevel.Initial)
         _words.TryGetValue(node.Address, out var word) && word.Version == ring.Version && word.DefaultFrom > 0;
 
     private readonly record struct Word(
-        ulong Version, RingLevel Level, int DefaultFrom, RingLevel CommonLevel, string? Zone);
+        ulong Version, RingLevel Level, int DefaultFrom, RingLevel CommonLevel, string? Zone, bool LacksIntents);
 }

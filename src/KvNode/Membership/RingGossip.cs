@@ -42,8 +42,11 @@ internal sealed class RingGossip(
     /// Sends the ring to a peer whose requests carry another version. Thousands of requests may be waiting, but one
     /// message for each retry pause is enough.
     /// </summary>
-    public void TellAtOnce(string peer, RingState ring)
+    public void TellAtOnce(Address asker, RingState ring)
     {
+        if (!asker.HasGlobalScope)
+            return;
+        var peer = $"{asker.Host}:{asker.Port}";
         if (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
             return;
         _told[peer] = node.Time.GetTimestamp();
@@ -86,6 +89,7 @@ internal sealed class RingGossip(
             CommonLevel = (int)start.Gate.CommonLevel(ring),
             DefaultFrom = DefaultFrom,
             Zone = start.Gate.Zone,
+            LacksIntents = start.Gate.KeepsOnlyTags,
             Grace = grace.Own,
             IsRestoring = start.Restore.IsMerging(ring),
         };

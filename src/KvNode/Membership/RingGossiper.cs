@@ -28,15 +28,12 @@ internal sealed class RingGossiper(
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 
+    private readonly RingSaver _saver = new(node, start, founding, settings.Zone, backoff, Context.GetLogger());
     private readonly RingAdvice _advice = new(Context.GetLogger());
 
     private OwnData? _data;
 
     public ITimerScheduler Timers { get; set; } = null!;
-
-    /// <summary>The run is drawn at random, and the start's time fills the other half.</summary>
-    private ulong NewIdentity =>
-        ((ulong)node.Remoting.Run << 32) | (uint)node.Status.StartedAt.ToUnixTimeMilliseconds();
 
     protected override void PreStart()
     {
@@ -63,18 +60,10 @@ internal sealed class RingGossiper(
     {
         if (_membership.IsRestarting)
             return;
-        if (message is RingMessage heard)
-            grace.Hear(heard);
         switch (message)
         {
-            case RingDigest digest when digest.Ring != _rules.Saved.Version:
-                Answer(digest);
-                break;
-            case RingDigest same:
-                Hear(same);
-                break;
-            case RingNews news:
-                Hear(news);
+            case RingMessage heard:
+                OnGossip(heard);
                 break;
             case RingChange change:
                 Change(change);
@@ -84,12 +73,15 @@ internal sealed class RingGossiper(
             case RaiseLevel raise:
                 Sender.Tell(Raise(raise.Level) ?? (object)new LevelReached(), Self);
                 break;
+            case MetIntent:
+                // A refusal needs no answer: the request that has brought the intent is repeated.
+                _ = Raise(RingLevel.Transactions);
+                break;
             case OwnData data:
                 Open(data);
                 break;
             case MetOtherRing met:
-                if (met.Address.HasGlobalScope)
-                    _gossip.TellAtOnce($"{met.Address.Host}:{met.Address.Port}", _rules.Saved);
+                _gossip.TellAtOnce(met.Address, _rules.Saved);
                 break;
             case Founding.Searched searched:
                 Hear(searched.Result);
@@ -110,7 +102,7 @@ internal sealed class RingGossiper(
     private void Open(OwnData data)
     {
         (_data, _gossip.DefaultFrom) = (data, requests.Copies);
-        start.Gate.Open(data.KeepsTags, settings.Zone);
+        start.Gate.Open(data.Supported, settings.Zone);
         founding.Open(data);
         founding.Follow(_rules.Saved);
         Save();
@@ -132,6 +124,17 @@ internal sealed class RingGossiper(
         _warnings.ReportFounding(founding.WhyWaiting);
         if (node.Status.HasStarted && !founding.IsTentative)
             _warnings.ReportOutage(AbsentPeers.FindOutage(peers, requests.Copies));
+    }
+
+    private void OnGossip(RingMessage message)
+    {
+        grace.Hear(message);
+        if (message is not RingDigest digest)
+            Hear((RingNews)message);
+        else if (digest.Ring == _rules.Saved.Version)
+            Hear(digest);
+        else
+            Answer(digest);
     }
 
     private void Answer(RingDigest other)
@@ -181,7 +184,7 @@ internal sealed class RingGossiper(
                 HearForeign(news, other);
                 break;
             case NewsVerdict.LevelUnsupported:
-                _membership.RefuseLevel(news.Node, _data, isMember: true);
+                _membership.RefuseLevel(other, news.Node, _data, isMember: true);
                 break;
             case NewsVerdict.SenderOutdated:
                 _warnings.ReportOutdated(news);
@@ -238,26 +241,15 @@ internal sealed class RingGossiper(
     /// <summary>Saves what is known, together with the changes that all nodes have consented to.</summary>
     private void Save()
     {
-        _rules.NameZone(settings.Zone);
-        if (founding.MayDrawIdentity(_rules.Known, hasOffer: _rules.Offer is not null))
-            _rules.AddAgreed(_gossip.DefaultFrom, NewIdentity);
+        _saver.AddDueChanges(_gossip.DefaultFrom);
+        if (_data is { HasTransactions: true } && !_rules.Saved.Allows(RingLevel.Transactions))
+            _membership.AwaitTransactions(_rules.Raise(RingLevel.Transactions));
         if (_rules.Stage != SaveStage.Due)
             return;
-        try
-        {
-            start.Store.Save(_rules.Known.ToString());
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            var pause = backoff.Next();
-            _log.Error(MembershipEvents.RingNotSaved, pause.TotalMilliseconds, e.Message);
-            _rules.OnSaveFailed();
+        if (_saver.TrySave(out var pause))
+            Publish(_rules.Known);
+        else
             Timers.StartSingleTimer(nameof(SaveAgain), new SaveAgain(), pause);
-            return;
-        }
-
-        backoff.Reset();
-        Publish(_rules.Known);
     }
 
     private void Publish(RingState ring)

@@ -91,15 +91,16 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
 
     /// <summary>
     /// Tells the gossiper that the data is open. Waits until a ring of one has its identity, and until a joiner has
-    /// named its zone: it must not copy for another one.
+    /// named its zone: it must not copy for another one. Nor may intents be served before the ring allows them.
     /// </summary>
     public Task OpenAsync(IActorRef gossiper, OwnData data)
     {
         Data = data;
         gossiper.Tell(data);
         var namesZone = RingZones.AreWanted(State) && !State.Members.Contains(Self);
+        var needsLevel = data.HasTransactions && !State.Allows(RingLevel.Transactions);
         // Akka answers this after the message above, even while the gossiper ignores all others for a restart.
-        return (State.Identity == 0 && State.Members.Length == 1) || namesZone
+        return (State.Identity == 0 && State.Members.Length == 1) || namesZone || needsLevel
             ? gossiper.Ask<ActorIdentity>(new Identify(null))
             : Task.CompletedTask;
     }

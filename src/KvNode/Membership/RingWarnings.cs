@@ -118,7 +118,9 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
     {
         if (RingGate.IsStarting(peer) || !IsDue(MembershipEvents.PeerOutdated, peer.Node, $"{peer.Level}"))
             return;
-        if (peer.Level != (int)RingLevel.Identified)
+        if (peer.LacksIntents)
+            log.Warning(MembershipEvents.PeerLacksIntents, peer.Node);
+        else if (peer.Level != (int)RingLevel.Identified)
             log.Warning(MembershipEvents.PeerOutdated, peer.Node);
         else
             log.Warning(MembershipEvents.PeerLacksTags, peer.Node);

@@ -1,4 +1,6 @@
 using Akka.Actor;
+using KvMessages;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Ring;
 
@@ -16,6 +18,7 @@ internal sealed class RingGuard(
     : MinimalActorRef
 {
     private static readonly ReplicaFailed TooEarly = new("still starting, not serving peers yet");
+    private static readonly ReplicaFailed BelowLevel = new("the node's ring does not allow transactions yet");
 
     /// <summary>Why this node must not count in the quorum that asks; null = it may.</summary>
     public required Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; }
@@ -32,21 +35,28 @@ internal sealed class RingGuard(
             // An asker that names a ring asks again a little later.
             asker.Tell(request.Ring == 0 ? TooEarly : Describe(ring), this);
         }
-        else if (request.Ring == 0 && !IsForeignHint(request, ring))
-        {
-            serverOf(request).Tell(request, asker);
-        }
-        else if (request.Ring == ring.Version)
-        {
-            if (Refusal(ring, request) is { } refusal)
-                asker.Tell(refusal, this);
-            else
-                serverOf(request).Tell(request, new FencedAsker(asker, peers, ring));
-        }
-        else
+        else if (request.Ring == 0 ? IsForeignHint(request, ring) : request.Ring != ring.Version)
         {
             asker.Tell(Describe(ring), this);
             gossiper.Tell(new MetOtherRing(asker.Path.Address), this);
+        }
+        else if (NeedsTransactions(request) && !ring.Allows(RingLevel.Transactions))
+        {
+            // The data's format rises only with the ring. A hint that fails is kept, and sent again.
+            asker.Tell(BelowLevel, this);
+            gossiper.Tell(new MetIntent(), this);
+        }
+        else if (request.Ring == 0)
+        {
+            serverOf(request).Tell(request, asker);
+        }
+        else if (Refusal(ring, request) is { } refusal)
+        {
+            asker.Tell(refusal, this);
+        }
+        else
+        {
+            serverOf(request).Tell(request, new FencedAsker(asker, peers, ring));
         }
     }
 
@@ -56,7 +66,25 @@ internal sealed class RingGuard(
     /// <summary>The address of a former member may serve another ring by now.</summary>
     private static bool IsForeignHint(ReplicaRequest request, HashRing ring) =>
         request is WriteReplica { RingId: not 0 and var id } && id != ring.Name;
+
+    /// <summary>Whether the replica would journal an intent or a hidden key.</summary>
+    private static bool NeedsTransactions(ReplicaRequest request) => request switch
+    {
+        WriteReplica write => IsOfTransaction(write.Entry),
+        ReplaceReplica replace => IsOfTransaction(replace.Entry),
+        RepairReplica repair => IsOfTransaction(repair.Entry),
+        PrepareReplica prepare => prepare.Key.IsHidden,
+        _ => false,
+    };
+
+    private static bool IsOfTransaction(Entry entry) => entry.Intent is not null || entry.Key.IsHidden;
 }
 
 /// <summary>A request has shown that the node at this address works with another ring.</summary>
 internal sealed record MetOtherRing(Address Address) : INoSerializationVerificationNeeded;
+
+/// <summary>
+/// A request has shown that the ring's data includes transactions, although this node's ring does not allow them. Its
+/// ring is either behind, or was founded anew on data whose storage records no format.
+/// </summary>
+internal sealed record MetIntent : INoSerializationVerificationNeeded;

@@ -1,4 +1,5 @@
 using KvNode.Logging;
+using KvNode.Restore;
 
 [assembly: LogsEvents(typeof(KvNode.Repair.RepairEvents))]
 
@@ -52,4 +53,7 @@ internal static class RepairEvents
 
     [LogEvent(2724, "reason")]
     public const string BackupsRefused = "this node does not merge the backups, and serves nothing: {0}";
+
+    [LogEvent(2725)]
+    public const string TransactionsMerged = $"the merged backups include transactions. {RestoredBackup.Caveat}";
 }

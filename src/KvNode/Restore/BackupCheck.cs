@@ -14,8 +14,11 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
 
     public bool IsComplete { get; init; }
 
+    /// <summary>Some backup has transactions, and the ring does not allow them yet.</summary>
+    public bool AwaitsLevel { get; init; }
+
     /// <summary>Whether the node's entries may meet those of others, in a quorum or a repair.</summary>
-    public bool IsPassed => HasMajority && Objection is null;
+    public bool IsPassed => HasMajority && !AwaitsLevel && Objection is null;
 
     /// <summary>What stands in the way of a merge, and what to do; null if nothing does.</summary>
     public string? Objection => (Foreign, TooFarApart) switch

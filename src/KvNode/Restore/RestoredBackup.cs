@@ -6,6 +6,15 @@ namespace KvNode.Restore;
 /// <param name="Share">Null for a database dump, and for a backup that does not describe its ring.</param>
 internal sealed record RestoredBackup(string Node, ulong Ring, BackupShare? Share)
 {
+    /// <summary>What an operator must know of backups that have <see cref="HasTransactions"/>.</summary>
+    public const string Caveat =
+        "The backups of different nodes are of different moments, so a ring that is restored from them may hold only "
+        + "a part of a transaction that ran while they were taken. A snapshot ('akka-kv snapshot save') holds only "
+        + "whole transactions: see docs/operate/backup.md";
+
     /// <summary>When it was taken, in Unix milliseconds; 0 = not known.</summary>
     public long Time { get; init; }
+
+    /// <summary>Whether it may hold intents and hidden keys.</summary>
+    public bool HasTransactions { get; init; }
 }

@@ -8,11 +8,13 @@ internal static class RingDifference
             .Select(node => (Was: former.Nodes.FirstOrDefault(before => before.Ordinal == node.Ordinal), Is: node))
             .SelectMany(node => new[] { Describe(node.Was, node.Is, current), DescribeZone(node.Was, node.Is) })
             .Append(former.Identity == current.Identity ? null : $"assigned identity {current.Identity:x16}")
-            .Append(current.Allows(RingLevel.Conditions) && !former.Allows(RingLevel.Conditions)
-                ? "conditional writes are now enabled"
-                : null)
+            .Append(HasReached(RingLevel.Conditions, former, current) ? "conditional writes are now enabled" : null)
+            .Append(HasReached(RingLevel.Transactions, former, current) ? "transactions are now enabled" : null)
             .Append(Describe(former.Header.Copies, current.Header.Copies))
             .OfType<string>();
+
+    private static bool HasReached(RingLevel level, RingState former, RingState current) =>
+        current.Allows(level) && !former.Allows(level);
 
     private static string? Describe(RingCopies? former, RingCopies? copies) =>
         copies is null ? null

@@ -58,6 +58,9 @@ public interface INodeStorage : IDisposable
     /// <summary>The address that <see cref="Remember"/> has recorded; null if it is not known.</summary>
     internal string? Owner => null;
 
+    /// <summary>Whether the data's format says that it has been in a ring that allowed transactions.</summary>
+    internal bool AllowsIntents => false;
+
     /// <summary>Called once. Without a store, nobody notices that the node's data was rolled back.</summary>
     internal IHistoryStore? OpenHistory() => null;
 

@@ -78,7 +78,7 @@ public sealed partial class UpgradeTests : IDisposable
     }
 
     [Fact, Needs(Need.Releases)]
-    public async Task A_ring_of_the_latest_release_keeps_zones_and_blob_files_and_can_go_back_even_at_the_end()
+    public async Task A_ring_of_the_latest_release_keeps_zones_and_blob_files_and_can_go_back_until_a_transaction()
     {
         var released = new ReleasedBuild(ReleasedBuild.Latest);
         foreach (var node in _cluster.Nodes)
@@ -94,14 +94,21 @@ public sealed partial class UpgradeTests : IDisposable
         {
             await Restart(load, node, build);
             await counter.WaitForProgress(5);
+            if (node == 1)
+                await MixedRingTransactions.WritesAreRefused(upgraded: _cluster[0], former: _cluster[2]);
+            if (node > 0)
+                await MixedRingTransactions.ReadsWork(_cluster[0], _kept[0]);
         }
 
         await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], "watched/");
+        Assert.Equal("5", FormatOf(_cluster[0]));
+        await Restart(load, 0, today);
+        await MixedRingTransactions.WritesWork(_cluster[0]);
         await counter.StopAndCheck();
         await AssertNothingLost(load);
         await ZonesAreApplied();
-        Assert.Equal("5", FormatOf(_cluster[0]));
         Assert.All(_cluster.Nodes, node => Assert.Equal(identity, IdentityOf(node)));
+        await FormerReleaseRefusesFolderOf(_cluster[0], released, format: 6);
     }
 
     public void Dispose() => _cluster.Dispose();

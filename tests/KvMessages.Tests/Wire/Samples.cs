@@ -163,6 +163,8 @@ internal static class Samples
         ["RingNews.restoring"] = new RingNews("127.0.0.1:4053", "ring") { IsRestoring = true },
         ["RingDigest.zone"] = new RingDigest("127.0.0.1:4053", 5) { Zone = "a" },
         ["RingNews.zone"] = new RingNews("127.0.0.1:4053", "ring") { Zone = "a" },
+        ["RingDigest.lacks-intents"] = new RingDigest("127.0.0.1:4053", 5) { LacksIntents = true },
+        ["RingNews.lacks-intents"] = new RingNews("127.0.0.1:4053", "ring") { LacksIntents = true },
         ["RingNews.common-level"] = new RingNews("127.0.0.1:4053", "ring") { Level = 2, CommonLevel = 1 },
         ["RingDigest"] = new RingDigest("127.0.0.1:4053", 0x1122334455667788),
         ["RingNews"] = new RingNews("127.0.0.1:4053", "ring 1122334455667788 1\n0 up 5 5 127.0.0.1:4053\n"),

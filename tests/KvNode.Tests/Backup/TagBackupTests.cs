@@ -1,5 +1,7 @@
 using KvMessages;
 using KvNode.Files;
+using KvNode.History;
+using KvNode.Restore;
 using KvNode.Tests.Storage;
 
 namespace KvNode.Tests.Backup;
@@ -36,6 +38,7 @@ public sealed class TagBackupTests : BackupTest
     [Theory]
     [InlineData("3")]
     [InlineData("4")]
+    [InlineData("6")]
     public void A_restored_folder_has_the_format_of_the_one_that_was_backed_up(string format)
     {
         File.WriteAllText(new FolderFiles(Data).Format, format);
@@ -45,5 +48,21 @@ public sealed class TagBackupTests : BackupTest
 
         Assert.Equal(format, DataFolder.FormatOf(Restored));
         Assert.Equal(SmallFolder.Entries(Data), SmallFolder.Entries(Restored));
+    }
+
+    [Theory]
+    [InlineData("5", false)]
+    [InlineData("6", true)]
+    public void A_backup_with_transactions_points_to_snapshots_and_marks_the_restored_folder(string format, bool has)
+    {
+        File.WriteAllText(new FolderFiles(Data).Format, format);
+
+        var description = Backup().Describe(Target);
+        Restore();
+
+        var restored = new FolderFiles(Restored);
+        Assert.Equal(has, description.Contains("akka-kv snapshot save", StringComparison.Ordinal));
+        Assert.Equal(has, RestoreRecord.Read(new RestoreFile(restored.Restore).Load())!.Backup!.HasTransactions);
+        Assert.Equal(has, HistoryText.Read(new HistoryFile(restored.History).Load()).Origin!.HasTransactions);
     }
 }

@@ -53,6 +53,7 @@ public sealed class DataFolderTests : IDisposable
     [InlineData("3", false, false)]
     [InlineData("4", false, true)]
     [InlineData("5", false, true)]
+    [InlineData("6", false, true)]
     public void Each_known_format_opens_as_it_is(string format, bool isFormer, bool allowsTags)
     {
         File.WriteAllText(Path.Combine(_root, "format"), format);
@@ -80,6 +81,27 @@ public sealed class DataFolderTests : IDisposable
         Assert.Equal(("5", true), (DataFolder.FormatOf(_root), again.AllowsBlobs));
     }
 
+    [Theory]
+    [InlineData("3")]
+    [InlineData("4")]
+    [InlineData("5")]
+    public void Intents_raise_the_format_for_good_and_admit_tags_and_blob_files(string format)
+    {
+        File.WriteAllText(Path.Combine(_root, "format"), format);
+        using (var folder = DataFolder.Open(_root))
+        {
+            Assert.False(folder.AllowsIntents);
+            folder.AllowIntents();
+            folder.AllowBlobs();
+            folder.AllowTags();
+        }
+
+        using var again = DataFolder.Open(_root);
+
+        Assert.Equal("6", DataFolder.FormatOf(_root));
+        Assert.True(again is { AllowsTags: true, AllowsBlobs: true, AllowsIntents: true });
+    }
+
     [Fact]
     public void Format_2_is_migrated_before_it_allows_tags()
     {
@@ -88,6 +110,7 @@ public sealed class DataFolderTests : IDisposable
 
         Assert.Throws<IOException>(folder.AllowTags);
         Assert.Throws<IOException>(folder.AllowBlobs);
+        Assert.Throws<IOException>(folder.AllowIntents);
         folder.Renew();
         folder.AllowTags();
 

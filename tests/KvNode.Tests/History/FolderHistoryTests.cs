@@ -44,12 +44,12 @@ public sealed class FolderHistoryTests
     public void The_text_holds_everything_and_what_a_later_release_adds_is_skipped()
     {
         const string text =
-            "node a:1 5\ntable t 7\nfloor 3\nring 00000000000000ab 9 1\norigin 0000000000000000 8 0\n"
+            "node a:1 5\ntable t 7\nfloor 3\nring 00000000000000ab 9 1 transactions\norigin 0000000000000000 8 0\n"
             + "run 100 1 12\nrun 200 1 20\npeer b:1 1 2 3 4\n";
         var history = TwoRuns with
         {
             Cutoff = new Version(3),
-            Lineage = new Lineage(0xab, 9, Dead: 1),
+            Lineage = new Lineage(0xab, 9, Dead: 1) { HasTransactions = true },
             Origin = new Lineage(0, 8),
             Peers = TwoRuns.Peers.Add("b:1", new FolderProgress(1, 2, 3, 4)),
         };

@@ -54,9 +54,13 @@ public sealed class StartChecksTests
     [Fact]
     public void Old_values_do_not_join_another_ring()
     {
-        AssertVerdict("refuse: such as 'old', written 1970", new ForeignDataFacts(Old));
-        AssertVerdict(Serve, new ForeignDataFacts(null));
+        AssertVerdict("refuse: such as 'old', written 1970", new ForeignDataFacts(Old, HasTransactions: false));
+        AssertVerdict(Serve, new ForeignDataFacts(null, HasTransactions: false));
     }
+
+    [Fact]
+    public void Transactions_do_not_join_another_ring() =>
+        AssertVerdict("refuse: includes transactions", new ForeignDataFacts(null, HasTransactions: true));
 
     [Theory]
     [InlineData("a:1", true, Serve)]
@@ -104,11 +108,14 @@ public sealed class StartChecksTests
         AssertVerdict(verdict, new JournalNameFacts("journal.db", name, State, new JournalMark("journal-t-2", 9)));
 
     [Theory]
-    [InlineData(false, false, Serve)]
-    [InlineData(true, true, Serve)]
-    [InlineData(true, false, "refuse: cannot keep the tags")]
-    public void Conditional_writes_need_a_table_with_tags(bool hasConditions, bool keepsTags, string verdict) =>
-        AssertVerdict(verdict, new TableFacts(hasConditions ? Three.AtLeast(RingLevel.Conditions) : Three, keepsTags));
+    [InlineData(1, 1, Serve)]
+    [InlineData(2, 1, "refuse: cannot keep the tags")]
+    [InlineData(3, 3, Serve)]
+    [InlineData(4, 1, "refuse: cannot keep the intents")]
+    [InlineData(4, 3, "refuse: cannot keep the intents")]
+    [InlineData(4, 4, Serve)]
+    public void The_table_must_support_the_level_of_the_ring(int ring, int table, string verdict) =>
+        AssertVerdict(verdict, new TableFacts(Three.AtLeast((RingLevel)ring), (RingLevel)table));
 
     [Theory]
     [InlineData("t", 1, 20, true, Serve)]
@@ -163,6 +170,18 @@ public sealed class StartChecksTests
         AssertVerdict(Serve, facts with { Self = self.Renew(6) });
         AssertVerdict(Serve, facts with { Self = self with { IsDead = true } });
         AssertVerdict(Serve, facts with { Self = null });
+    }
+
+    [Theory]
+    [InlineData(8, true, "refuse: includes transactions")]
+    [InlineData(8, false, Serve)]
+    [InlineData(7, true, Serve)]
+    public void Restored_transactions_may_found_a_ring_or_return_to_their_own_but_enter_no_other(
+        ulong origin, bool isToBeFilled, string verdict)
+    {
+        var lineage = new Lineage(origin, 2000) { HasTransactions = true };
+
+        AssertVerdict(verdict, new RestoreFacts(lineage, Three, isToBeFilled, new Lazy<Entry?>(() => null)));
     }
 
     [Theory]

@@ -6,14 +6,16 @@ using KvNode.Membership;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage.Postgres;
+using KvTesting.Load;
 using KvTesting.Platform;
 using KvTesting.Postgres;
 using KvTesting.Processes;
+using KvTesting.Releases;
 using ReleasedStorage;
 
 namespace KvNode.Tests.Hosting;
 
-/// <summary>Whole nodes, with and without tags in their tables, and the level of conditions.</summary>
+/// <summary>Whole nodes, with and without tags in their tables, and the levels of their rings.</summary>
 public sealed class LevelTests : IDisposable
 {
     private static readonly string WithoutTags = $"kv.storage.provider=\"{typeof(OwnStorage).AssemblyQualifiedName}\"";
@@ -112,6 +114,69 @@ public sealed class LevelTests : IDisposable
     }
 
     [Fact]
+    public async Task A_folder_of_format_2_takes_a_transaction_and_is_whole_after_a_restart()
+    {
+        ReleasedFolder.Extract(Path.Combine(_root, "old"));
+        await using (var migrated = await Start("old"))
+            Assert.Equal(HttpStatusCode.OK, (await Transact(migrated)).Status);
+
+        await using var node = await Start("old");
+
+        Assert.Equal("6", FormatOf("old"));
+        var expected = new SortedDictionary<string, string>(ReleasedFolder.Entries, StringComparer.Ordinal)
+        {
+            ["k"] = "v",
+        };
+        Assert.Equal(expected, await ReleasedFolder.Read(UrlOf(node)));
+    }
+
+    [Fact]
+    public async Task A_storage_class_without_intents_answers_a_transaction_with_501()
+    {
+        await using var own = await Start("own", WithoutTags);
+
+        var answer = await Transact(own);
+
+        Assert.Equal(HttpStatusCode.NotImplemented, answer.Status);
+        Assert.Contains($"the storage class of {AddressOf(own)}", answer.Body);
+        Assert.Contains("IEntryTable.KeepsIntents", answer.Body);
+    }
+
+    [Fact]
+    public async Task Data_with_transactions_joins_no_other_ring_and_raises_one_that_is_founded_on_it()
+    {
+        await RaiseToTransactions("used");
+        await using var first = await Start("first");
+
+        // First with the file 'ring', and then without it.
+        for (var attempt = 1; attempt <= 2; attempt++)
+        {
+            var refusal = await Assert.ThrowsAsync<IOException>(() => Start("used", Join(first)));
+            Assert.Contains("includes transactions", refusal.Message);
+            File.Delete(Path.Combine(_root, "used", "ring"));
+        }
+
+        await using var founded = await Start("used");
+        Assert.True(founded.Replication.Ring.Allows(RingLevel.Transactions));
+        Assert.Equal("3", FormatOf("first"));
+    }
+
+    [Fact, Needs(Need.Postgres)]
+    public async Task A_schema_gets_format_3_with_a_transaction_and_raises_the_ring_that_is_restored_from_it()
+    {
+        var schema = new PostgresTableSettings(PostgresServer.Shared.ConnectionString, "level_of_intents");
+        using var session = new PostgresSession(schema);
+        await RaiseToTransactions("node", OnPostgres(schema.Schema));
+        Assert.Equal("3", session.Text("SELECT value FROM meta WHERE name = 'format'"));
+        TestFiles.DeleteFolder(Path.Combine(_root, "node"));
+
+        await using var restored = await Start("node", OnPostgres(schema.Schema));
+
+        Assert.True(restored.Replication.Ring.Allows(RingLevel.Transactions));
+        Assert.Equal("6", FormatOf("node"));
+    }
+
+    [Fact]
     public Task A_tag_survives_a_replay_of_the_journal_and_a_flush() => TagSurvivesRestarts([]);
 
     [Fact, Needs(Need.Postgres)]
@@ -135,6 +200,22 @@ public sealed class LevelTests : IDisposable
             Assert.Equal((lifted, lifted.Tag), (held, held?.Tag));
         }
     }
+
+    /// <summary>The second start saves the history, which the first run may not have done since its write.</summary>
+    private async Task RaiseToTransactions(string name, params string[] storage)
+    {
+        await using (var node = await Start(name, storage))
+            Assert.Equal(HttpStatusCode.OK, (await Transact(node)).Status);
+        await (await Start(name, storage)).DisposeAsync();
+    }
+
+    private static async Task<Answer> Transact(NodeHost node)
+    {
+        using var client = new KvClient(UrlOf(node));
+        return await client.Transact(new { op = "put", key = "k", value = "v"u8.ToArray() });
+    }
+
+    private static Uri UrlOf(NodeHost node) => new($"http://127.0.0.1:{node.HttpPort}");
 
     private static string[] OnPostgres(string schema) =>
     [

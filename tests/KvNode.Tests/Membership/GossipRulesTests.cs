@@ -145,7 +145,7 @@ public sealed class GossipRulesTests
     {
         var gate = new RingGate(Self);
         var rules = new GossipRules(Self, Pair, gate);
-        gate.Open(keepsTags: true);
+        gate.Open(RingHeader.Supported);
         Assert.NotNull(rules.Raise(RingLevel.Conditions));
         Assert.Equal(SaveStage.Saved, rules.Stage);
 

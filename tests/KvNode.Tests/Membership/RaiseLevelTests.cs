@@ -43,7 +43,7 @@ public sealed class RaiseLevelTests : ActorTest
     [Fact]
     public void The_level_is_reached_when_the_raised_ring_is_saved_and_in_use_and_the_others_are_told()
     {
-        Open(keepsTags: true);
+        Open(RingHeader.Supported);
         _gossiper.Tell(Raise, TestActor);
         Assert.Equal(LevelRefusal.Unsettled, ExpectMsg<LevelRefused>().Refusal);
 
@@ -59,7 +59,7 @@ public sealed class RaiseLevelTests : ActorTest
     [Fact]
     public void A_level_that_cannot_be_saved_is_not_reached_until_it_can()
     {
-        Open(keepsTags: true);
+        Open(RingHeader.Supported);
         _store.IsFull = true;
         _gossiper.Tell(News(Two), _b);
         _gossiper.Tell(Raise, TestActor);
@@ -79,16 +79,16 @@ public sealed class RaiseLevelTests : ActorTest
         Assert.Equal((Two.ToString(), 1), OwnNews());
         Assert.Null(_node.Status.Reason);
 
-        Open(keepsTags: true);
+        Open(RingHeader.Supported);
         _gossiper.Tell(News(Raised), _b);
 
-        Assert.Equal((Raised.ToString(), 3), OwnNews());
+        Assert.Equal((Raised.ToString(), 4), OwnNews());
     }
 
     [Fact]
     public void A_node_without_tags_does_not_adopt_a_raised_ring_and_stops_serving()
     {
-        Open(keepsTags: false);
+        Open(RingLevel.Identified);
 
         EventFilter.Error(contains: "cannot keep the tags").ExpectOne(() =>
         {
@@ -103,7 +103,7 @@ public sealed class RaiseLevelTests : ActorTest
     [Fact]
     public void An_emptied_node_without_tags_does_not_rejoin_a_raised_ring()
     {
-        Open(keepsTags: false);
+        Open(RingLevel.Identified);
         var former = RingState.Of("a:1", "c:1").Started().Identified(identity: 8).AtLeast(RingLevel.Conditions);
 
         EventFilter.Error(contains: "cannot take part in the ring of c:1")
@@ -117,7 +117,7 @@ public sealed class RaiseLevelTests : ActorTest
     [Fact]
     public void A_join_of_a_node_without_tags_that_comes_after_the_raise_is_not_taken()
     {
-        Open(keepsTags: true);
+        Open(RingHeader.Supported);
         _gossiper.Tell(News(Raised), _b);
         var join = News(Two.Copying(new TakeIn("c:1"))) with { Node = "c:1", Level = 1 };
 
@@ -125,14 +125,14 @@ public sealed class RaiseLevelTests : ActorTest
         {
             _gossiper.Tell(join with { DefaultFrom = 0 }, _b);
             _gossiper.Tell(join, _b);
-            Assert.Equal((Raised.ToString(), 3), OwnNews());
+            Assert.Equal((Raised.ToString(), 4), OwnNews());
         });
     }
 
     [Fact]
     public void A_starting_node_is_told_at_once_what_all_nodes_support()
     {
-        Open(keepsTags: true);
+        Open(RingHeader.Supported);
         _gossiper.Tell(News(Two), _b);
 
         _gossiper.Tell(new RingDigest("b:1", Two.Version) { Level = 1 }, TestActor);
@@ -140,14 +140,55 @@ public sealed class RaiseLevelTests : ActorTest
         Assert.Equal(2, ExpectMsg<RingDigest>().CommonLevel);
     }
 
+    [Fact]
+    public void A_node_that_keeps_only_tags_says_so_and_stops_serving_in_a_ring_with_transactions()
+    {
+        Open(RingLevel.Zones);
+
+        EventFilter.Error(contains: "IEntryTable.KeepsIntents").ExpectOne(
+            () => _gossiper.Tell(News(Two.AtLeast(RingLevel.Transactions)) with { Level = 4 }, _b));
+
+        _gossiper.Tell(new RingDigest("x:1", 0) { Level = 2 }, TestActor);
+        var own = ExpectMsg<RingNews>();
+        Assert.Equal((Two.ToString(), 3, true), (own.State, own.Level, own.LacksIntents));
+        Assert.Equal(RingGate.LacksIntents, _node.Status.Reason);
+    }
+
+    [Fact]
+    public void A_node_whose_data_has_transactions_raises_the_ring_and_serves_nothing_until_it_can()
+    {
+        Open(RingHeader.Supported, hasTransactions: true);
+        _gossiper.Tell(News(Two) with { Level = 3 }, _b);
+        Assert.Equal(Two.ToString(), OwnNews().Ring);
+        Assert.Contains("an earlier release runs on b:1", _node.Status.Reason);
+
+        _gossiper.Tell(News(Two) with { Level = 4 }, _b);
+
+        Assert.Equal(Two.AtLeast(RingLevel.Transactions).ToString(), OwnNews().Ring);
+        Assert.Null(_node.Status.Reason);
+    }
+
+    [Fact]
+    public void An_intent_that_turns_up_below_its_level_raises_the_ring()
+    {
+        Open(RingHeader.Supported);
+        _gossiper.Tell(News(Two) with { Level = 4 }, _b);
+        Assert.Equal(Two.ToString(), OwnNews().Ring);
+
+        _gossiper.Tell(new MetIntent());
+
+        Assert.Equal(Two.AtLeast(RingLevel.Transactions).ToString(), OwnNews().Ring);
+    }
+
     private static RingNews News(RingState ring) =>
         new("b:1", ring.ToString()) { Level = 2, DefaultFrom = RingCopies.All };
 
-    private void Open(bool keepsTags) => _gossiper.Tell(new OwnData(() => false, () => { }, keepsTags));
+    private void Open(RingLevel table, bool hasTransactions = false) =>
+        _gossiper.Tell(new OwnData(() => false, _ => { }, table) { HasTransactions = hasTransactions });
 
     private (string Ring, int Level) OwnNews()
     {
-        _gossiper.Tell(new RingDigest("x:1", 0) { Level = 2 }, TestActor);
+        _gossiper.Tell(new RingDigest("x:1", 0) { Level = 4 }, TestActor);
         var news = ExpectMsg<RingNews>();
         return (news.State, news.Level);
     }

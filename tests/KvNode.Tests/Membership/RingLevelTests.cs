@@ -17,7 +17,7 @@ public sealed class RingLevelTests
 
     private readonly RingGate _gate = new("b:1");
 
-    public RingLevelTests() => _gate.Open(keepsTags: true);
+    public RingLevelTests() => _gate.Open(RingHeader.Supported);
 
     [Fact]
     public void A_ring_does_not_rise_to_conditions_by_itself()
@@ -57,7 +57,7 @@ public sealed class RingLevelTests
     {
         Hear("a:1", WithTags);
         Hear("c:1", WithTags);
-        _gate.Open(keepsTags: false);
+        _gate.Open(RingLevel.Identified);
 
         AssertRefused(LevelRefusal.Storage, "the storage class of b:1", Three);
     }

@@ -13,7 +13,7 @@ public sealed class ZoneGateTests
 
     private readonly RingGate _gate = new("a:1");
 
-    public ZoneGateTests() => _gate.Open(keepsTags: true, "x");
+    public ZoneGateTests() => _gate.Open(RingHeader.Supported, "x");
 
     [Theory]
     [InlineData(3, "z", "/---/xyz", 3)]

@@ -1,9 +1,12 @@
 using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Peers;
+using KvNode.Ring;
 using KvNode.Tests.Requests;
+using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Peers;
 
@@ -46,6 +49,34 @@ public sealed class RingGuardTests : ActorTest
 
         Assert.Equal(Stage.First.Id, asker.ExpectMsg<OtherRing>().Id);
         Assert.Equal(Stage.First.Id, ExpectMsg<WriteReplica>().RingId);
+    }
+
+    [Fact]
+    public void No_intent_or_hidden_key_gets_to_a_replica_until_the_ring_allows_transactions()
+    {
+        var (asker, gossiper, peers) = (CreateTestProbe(), CreateTestProbe(), new Stage(this).Peers);
+        var guard = new RingGuard(peers, gossiper.Ref, _ => false, _ => TestActor) { Refusal = (_, _) => null };
+        var (version, slot) = (new Version(1), HiddenKeys.Slot(0));
+        var marked = Entry.Tombstone(Read.Key, version).Mark(new Intent(0, version, version));
+        ReplicaRequest[] requests =
+        [
+            new WriteReplica(marked, IsWriteBack: true), new WriteReplica(Entry.Tombstone(slot, version)),
+            new RepairReplica(marked, version), new PrepareReplica(slot, version, Version.None),
+        ];
+
+        foreach (var request in requests.SelectMany(one => new[] { one, one with { Ring = peers.Ring.Version } }))
+        {
+            guard.Tell(request, asker.Ref);
+            Assert.Contains("does not allow transactions", asker.ExpectMsg<ReplicaFailed>().Reason);
+            gossiper.ExpectMsg<MetIntent>();
+        }
+
+        peers.Follow(HashRing.Of(peers.Ring.State!.Identified().AtLeast(RingLevel.Transactions)));
+        foreach (var request in requests)
+        {
+            guard.Tell(request, asker.Ref);
+            Assert.Equal(request, ExpectMsg<ReplicaRequest>());
+        }
     }
 
     [Fact]

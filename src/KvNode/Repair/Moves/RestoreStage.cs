@@ -11,6 +11,7 @@ namespace KvNode.Repair.Moves;
 internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
 {
     private int _backups;
+    private bool _hasTransactions;
 
     /// <summary>Compares the backups of the members that answer. Call it before every attempt to merge.</summary>
     /// <param name="ring">That of the merge. While its version lasts, no node has lost the backup that it had.</param>
@@ -29,12 +30,14 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         RestoredBackup[] backups = [.. held.Select(one => one.Backup)];
         var (former, isComplete) = (repair.Restore.Check, answered.Length == calls.Length);
         var isAccepted = ring.State!.Find(repair.Self.Address)!.AcceptedLoss > 0;
+        _hasTransactions = Array.Exists(backups, backup => backup.HasTransactions);
         var check = repair.Restore.Check = new BackupCheck(
             RestoreRules.WhyForeign(held),
             isAccepted ? null : RestoreRules.WhyTooFarApart(backups, repair.Settings.Grace),
             former.HasMajority || 2 * answered.Length > calls.Length)
         {
             IsComplete = isComplete,
+            AwaitsLevel = _hasTransactions && !ring.Allows(RingLevel.Transactions),
             Loss = isComplete ? RestoreRules.LossOf(backups) : null,
         };
         _backups = backups.DistinctBy(backup => backup.Node).Count();
@@ -48,6 +51,9 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
 
         if (!isComplete)
             throw new RepairException(string.Join("; ", calls.Select(call => call.Fault).OfType<string>()));
+        // The nodes that were restored from such backups raise it, and say what is in the way.
+        if (check.AwaitsLevel)
+            throw new RepairException("the ring to allow transactions, which the backups include");
     }
 
     /// <param name="fetched">Bytes.</param>
@@ -59,6 +65,8 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         repair.Status.ChangedAt = repair.Shared.Clock.Now;
         repair.Restore.Finish(repair.Restore.Check.Loss);
         log.Info(RepairEvents.Merged, _backups, fetched);
+        if (_hasTransactions && _backups > 1)
+            log.Warning(RepairEvents.TransactionsMerged);
         LogLoss();
     }
 

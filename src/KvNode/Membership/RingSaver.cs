@@ -1,0 +1,46 @@
+using Akka.Event;
+using KvNode.Lifecycle;
+using KvNode.Storage;
+
+namespace KvNode.Membership;
+
+/// <summary>The part of the <see cref="RingGossiper"/> that completes the known ring, and writes it to disk.</summary>
+/// <param name="zone">The configured one.</param>
+internal sealed class RingSaver(
+    NodeContext node, RingStartup start, Founding founding, string? zone, Backoff backoff, ILoggingAdapter log)
+{
+    private readonly GossipRules _rules = start.Rules;
+
+    /// <summary>The run is drawn at random, and the start's time fills the other half.</summary>
+    private ulong NewIdentity =>
+        ((ulong)node.Remoting.Run << 32) | (uint)node.Status.StartedAt.ToUnixTimeMilliseconds();
+
+    /// <summary>Adds this node's zone, and the changes that all nodes have consented to.</summary>
+    /// <param name="defaultFrom">As in <see cref="RingGossip.DefaultFrom"/>.</param>
+    public void AddDueChanges(int defaultFrom)
+    {
+        _rules.NameZone(zone);
+        if (founding.MayDrawIdentity(_rules.Known, hasOffer: _rules.Offer is not null))
+            _rules.AddAgreed(defaultFrom, NewIdentity);
+    }
+
+    /// <param name="pause">After a failure, how long to wait before the next attempt.</param>
+    public bool TrySave(out TimeSpan pause)
+    {
+        try
+        {
+            start.Store.Save(_rules.Known.ToString());
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            pause = backoff.Next();
+            log.Error(MembershipEvents.RingNotSaved, pause.TotalMilliseconds, e.Message);
+            _rules.OnSaveFailed();
+            return false;
+        }
+
+        backoff.Reset();
+        pause = TimeSpan.Zero;
+        return true;
+    }
+}

@@ -1,0 +1,44 @@
+using System.Net;
+
+namespace KvCluster.Tests.Releases;
+
+/// <summary>Nodes of 1.1.0-alpha.0.1104 keep no intents, so beside them transactions can only read.</summary>
+internal static class MixedRingTransactions
+{
+    private static readonly object Write = new { op = "put", key = "transacted", value = "v"u8.ToArray() };
+
+    public static async Task WritesAreRefused(Node upgraded, Node former)
+    {
+        using var client = new KvClient(upgraded.Url);
+        var refusal = await Eventually.Holds(
+            () => client.Transact(Write),
+            answer => answer.Body.Contains($"an earlier release runs on {former.Address}"),
+            "a transaction is refused for the node of the released commit", Eventually.Patience);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, refusal.Status);
+        Assert.Equal(HttpStatusCode.NotFound, (await client.Get("transacted")).Status);
+    }
+
+    /// <summary>Makes the requests that must leave the ring's level as it is.</summary>
+    /// <param name="key">Is its own value.</param>
+    public static async Task ReadsWork(Node upgraded, string key)
+    {
+        using var client = new KvClient(upgraded.Url);
+        var read = await Served(() => client.Transact(new { op = "get", key }));
+        Assert.Equal(HttpStatusCode.OK, read.Status);
+        Assert.Contains(Convert.ToBase64String(System.Text.Encoding.UTF8.GetBytes(key)), read.Body);
+        var view = await Served(() => client.Call(HttpMethod.Post, "/v0/view?prefix="));
+        Assert.Equal(HttpStatusCode.Conflict, view.Status);
+        var closed = await Served(() => client.Call(HttpMethod.Delete, "/v0/view?id=0000000000000001"));
+        Assert.Equal(HttpStatusCode.NoContent, closed.Status);
+    }
+
+    public static async Task WritesWork(Node through)
+    {
+        using var client = new KvClient(through.Url);
+        Assert.Equal(HttpStatusCode.OK, (await Served(() => client.Transact(Write))).Status);
+        Assert.Equal("v", (await client.Get("transacted")).Body);
+    }
+
+    private static Task<Answer> Served(Func<Task<Answer>> send) =>
+        Eventually.Holds(send, answer => !answer.IsUnserved, "the request is served", Eventually.Patience);
+}
